@@ -1,6 +1,8 @@
 using ActorDist.Testbed;
 using ActorDist.Verification.Judgements;
+using Akka.Actor;
 using Akka.Cluster;
+using Akka.Cluster.Sharding;
 using Akka.Hosting;
 using Xunit;
 
@@ -20,6 +22,11 @@ internal static class ShopCluster
             .AddHocon("akka { loglevel = OFF, stdout-loglevel = OFF }", HoconAddMode.Prepend)));
         using var bound = new CancellationTokenSource(TimeSpan.FromSeconds(60));
         while (shop.Nodes.Cast<HostedNode>().Any(node => Cluster.Get(node.System).State.Members.Count(member => member.Status == MemberStatus.Up) < 3))
+            await Task.Delay(50, bound.Token);
+
+        // A node is given pages only once its region has registered, which is later than Up.
+        var region = ClusterSharding.Get(((HostedNode)shop.First).System).ShardRegion("visits");
+        while ((await region.Ask<CurrentRegions>(GetCurrentRegions.Instance, bound.Token)).Regions.Count < 3)
             await Task.Delay(50, bound.Token);
         return shop;
     }
