@@ -40,6 +40,7 @@ public static class CrdtHosting
         .WithActors((system, _, services) =>
         {
             // Before the replicator, which loads what is on disk when it starts.
+            system.EventStream.Subscribe(system.ActorOf(CrdtMergeWatch.Props(services.GetService<NodeEventLog>()!), "crdt-merges"), typeof(DurableKeyChanged));
             var mayLoad = new TaskCompletionSource<TimeSpan>(TaskCreationOptions.RunContinuationsAsynchronously);
             DurableDataGate.Get(system).WaitFor(mayLoad.Task);
             var (engine, options) = (services.GetService<ReplicaEngine>(), services.GetService<EngineOptions>());
@@ -54,7 +55,6 @@ public static class CrdtHosting
                 ObjectUseActor.Name);
 
             var replicator = DistributedData.Get(system).Replicator;
-            system.ActorOf(CrdtMergeWatch.Props(replicator, services.GetService<NodeEventLog>()!), "crdt-merges");
             system.ActorOf(CatchUpActor.Props(replicator, services.GetService<CrdtSettings>()!.Timeout), CatchUpActor.Name);
         });
 

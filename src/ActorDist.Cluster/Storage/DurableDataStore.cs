@@ -94,6 +94,7 @@ public sealed class DurableDataStore : UntypedActor
         try
         {
             Commit(store, _writer.Write(store.Key, store.Data));
+            Context.System.EventStream.Publish(new DurableKeyChanged(store.Key, store.Data.Data, IsLoaded: false));
         }
         catch (Exception fault)
         {
@@ -165,6 +166,7 @@ public sealed class DurableDataStore : UntypedActor
         {
             var data = _states.Fold(_states.Deserialize(WithLaterMarks(whole, away)), deltas);
             _writer.Loaded(key, data, whole.Length, deltas);
+            Context.System.EventStream.Publish(new DurableKeyChanged(key, data.Data, IsLoaded: true));
             return data;
         }
         catch (Exception fault)

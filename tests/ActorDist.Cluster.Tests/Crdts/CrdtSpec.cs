@@ -150,6 +150,18 @@ public sealed class CrdtSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes>
     }
 
     [Fact]
+    public async Task Merges_are_told_of_at_those_who_merge_also_right_after_a_deletion()
+    {
+        var (gone, name) = (NewName("resettable-counter"), NewName("resettable-counter"));
+        await DoneAsync("n1", gone, Inc(1), CrdtLevel.All);
+        await nodes["n1"].DeleteAsync(gone, CrdtLevel.All, Cancel);
+        await DoneAsync("n1", name, Inc(1), CrdtLevel.All);
+
+        await Eventually.HoldsAsync(() => nodes.EventsOf("n2", name.ToString()).Contains("crdt-merged", StringComparer.Ordinal), "the merge is told of");
+        Assert.DoesNotContain("crdt-merged", nodes.EventsOf("n1", name.ToString()), StringComparer.Ordinal);
+    }
+
+    [Fact]
     public async Task A_watch_shows_each_change_with_who_made_it_and_ends_with_the_deletion()
     {
         var name = NewName("resettable-counter");

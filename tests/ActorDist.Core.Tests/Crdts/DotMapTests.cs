@@ -28,6 +28,23 @@ public sealed class DotMapTests
     }
 
     [Fact]
+    public void Join_OfWholeStates_TakesKeysBeforeBetweenAndBehind_AndIsTheVerySameWhereNothingIsNew()
+    {
+        var shared = Added(AddWinsSet.Empty, 0, "c", "f", "h");
+        var here = Added(shared.Merge(shared.Remove("h")), 0, "g");
+        var there = Added(shared.Merge(shared.Remove("c")), 1, "a", "b", "d", "e", "y", "z");
+
+        var merged = here.Merge(there);
+
+        Assert.Equal("abdefgyz", string.Concat(merged.Elements));
+        Assert.Equal("abdefgyz", string.Concat(there.Merge(here).Elements));
+        Assert.Same(merged, merged.Merge(there));
+
+        static AddWinsSet Added(AddWinsSet set, int by, params string[] elements) =>
+            elements.Aggregate(set, (sum, element) => sum.Merge(sum.Add(LawSuite.OriginOf(by), element)));
+    }
+
+    [Fact]
     public void Join_OfAnElementAddedAgain_KeepsTheOthersAndTheNewEventOnly()
     {
         var one = AddWinsSet.Empty.Add(LawSuite.OriginOf(0), "a");

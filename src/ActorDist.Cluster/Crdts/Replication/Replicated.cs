@@ -102,7 +102,12 @@ public sealed class Replicated<T> : IReplicatedState, IDeltaReplicatedData<Repli
         // The first change of all, or the first that is heard of.
         if (ReferenceEquals(this, Empty))
             return other.ResetDelta();
-        return Grown(State.Merge(other.State), _changedBy.Union(other._changedBy), other, delta: null, madeFrom: null);
+
+        // Gossip and deltas bring the same news twice. What stays the very same is neither encoded nor written again.
+        var merged = State.Merge(other.State);
+        return ReferenceEquals(merged, State) && _changedBy.IsSupersetOf(other._changedBy)
+            ? ResetDelta()
+            : Grown(merged, _changedBy.Union(other._changedBy), other, delta: null, madeFrom: null);
     }
 
     /// <inheritdoc/>

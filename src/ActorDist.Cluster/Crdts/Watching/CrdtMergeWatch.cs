@@ -1,61 +1,68 @@
-using ActorDist.Cluster.Crdts.Replication;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Events;
+using ActorDist.Cluster.Storage;
 using Akka.Actor;
 using Akka.DistributedData;
 
 namespace ActorDist.Cluster.Crdts.Watching;
 
-/// <summary>Records what this node's copies of objects take from those of others.</summary>
+/// <summary>
+/// Records what this node's copies of objects take from those of others. It learns of states as they are stored: for a subscriber the replicator would
+/// encode the whole of a state ten times a second, to see whether it has changed.
+/// </summary>
 internal sealed class CrdtMergeWatch : ReceiveActor, IWithTimers
 {
-    /// <summary>How soon an object that another node has made is followed here.</summary>
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+    /// <summary>Changes within this time are one.</summary>
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
-    private readonly Dictionary<string, Followed> _followed = new(StringComparer.Ordinal);
-    private readonly IActorRef _replicator;
+    private readonly Dictionary<string, IReplicatedData> _known = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, IReplicatedData> _changed = new(StringComparer.Ordinal);
     private readonly NodeEventLog _log;
 
-    public CrdtMergeWatch(IActorRef replicator, NodeEventLog log)
+    public CrdtMergeWatch(NodeEventLog log)
     {
-        (_replicator, _log) = (replicator, log);
-        Receive<Look>(_ => replicator.Tell(Dsl.GetKeyIds));
-        Receive<GetKeysIdsResult>(keys => Follow(keys.Keys));
-        Receive<Changed>(changed => Record(_followed[changed.Key.Id], (IReplicatedData)changed.Data));
-        Receive<DataDeleted>(_ => { });
+        _log = log;
+        Receive<DurableKeyChanged>(Take);
+        Receive<Look>(_ =>
+        {
+            foreach (var (key, data) in _changed)
+                Record(key, data);
+            _changed.Clear();
+        });
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    public static Props Props(IActorRef replicator, NodeEventLog log) => Akka.Actor.Props.Create(() => new CrdtMergeWatch(replicator, log));
+    public static Props Props(NodeEventLog log) => Akka.Actor.Props.Create(() => new CrdtMergeWatch(log));
 
-    protected override void PreStart() => Timers.StartPeriodicTimer(nameof(Look), Look.Instance, TimeSpan.Zero, Interval);
-
-    private void Follow(IEnumerable<string> keys)
+    private void Take(DurableKeyChanged state)
     {
-        foreach (var key in keys)
+        if (state.IsDeleted)
         {
-            if (_followed.ContainsKey(key) || CrdtName.OfKey(key) is not { Type: ReplicatedDataType type } name)
-                continue;
-            _followed.Add(key, new Followed(name, new ChangeSource(type)));
-            _replicator.Tell(new Subscribe(new ReplicatorKey(key), Self));
+            _known.Remove(state.Key);
+            _changed.Remove(state.Key);
+        }
+        else if (state.IsLoaded)
+        {
+            _known[state.Key] = state.Data;
+        }
+        else
+        {
+            if (_changed.Count == 0)
+                Timers.StartSingleTimer(nameof(Look), Look.Instance, Interval);
+            _changed[state.Key] = state.Data;
         }
     }
 
-    private void Record(Followed followed, IReplicatedData data)
+    private void Record(string key, IReplicatedData data)
     {
-        var others = followed.Source.Of(followed.Last, data).Where(node => !node.Equals(_cluster.SelfUniqueAddress)).ToArray();
-        followed.Last = data;
-        if (others.Length == 0 || !_log.TakesSample(EventKind.CrdtMerged))
+        if (CrdtName.OfKey(key) is not { Type: ReplicatedDataType type } name)
             return;
-        var from = string.Join(", ", others.Select(_cluster.NameOf).Order(StringComparer.Ordinal));
-        _log.Record(EventKind.CrdtMerged, followed.Name.ToString(), from: from);
-    }
-
-    private sealed record Followed(CrdtName Name, ChangeSource Source)
-    {
-        public IReplicatedData? Last { get; set; }
+        var others = new ChangeSource(type).Of(_known.GetValueOrDefault(key), data).Where(node => !node.Equals(_cluster.SelfUniqueAddress)).ToArray();
+        _known[key] = data;
+        if (others.Length > 0 && _log.TakesSample(EventKind.CrdtMerged))
+            _log.Record(EventKind.CrdtMerged, name.ToString(), from: string.Join(", ", others.Select(_cluster.NameOf).Order(StringComparer.Ordinal)));
     }
 
     private sealed record Look : INoSerializationVerificationNeeded

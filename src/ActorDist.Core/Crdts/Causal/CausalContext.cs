@@ -73,15 +73,18 @@ public sealed class CausalContext
     {
         var clock = reader.Clock();
         var cloud = ReadDots(ref reader, "cloud");
-        var context = Shortest(clock, cloud);
-        return context.Cloud.Count == cloud.Count ? context : throw new FormatException("cloud: an event that is not after a gap");
+        var context = Shortest(clock, [.. cloud]);
+        return context.Cloud.Count == cloud.Length ? context : throw new FormatException("cloud: an event that is not after a gap");
     }
 
+    /// <summary>Whether the clocks differ, or the numbers of events after a gap.</summary>
+    internal bool DiffersAtSight(CausalContext other) => Clock != other.Clock || Cloud.Count != other.Cloud.Count;
+
     /// <summary>Reads events in their order.</summary>
-    internal static ImmutableSortedSet<Dot> ReadDots(ref CrdtReader reader, string field)
+    internal static ImmutableArray<Dot> ReadDots(ref CrdtReader reader, string field)
     {
         var count = reader.Count(field);
-        var dots = new List<Dot>();
+        var dots = ImmutableArray.CreateBuilder<Dot>(count);
         for (var i = 0; i < count; i++)
         {
             var dot = reader.Dot(field);
@@ -90,7 +93,7 @@ public sealed class CausalContext
             dots.Add(dot);
         }
 
-        return [.. dots];
+        return dots.MoveToImmutable();
     }
 
     private static CausalContext Shortest(VectorClock clock, ImmutableSortedSet<Dot> dots)

@@ -20,10 +20,10 @@ public abstract class CausalCrdt<TSelf, TStore>
     private protected CausalState<TStore> State { get; }
 
     /// <summary>The least state above both.</summary>
-    public TSelf Merge(TSelf other) => From(State.Merge(other.State));
+    public TSelf Merge(TSelf other) => State.Merge(other.State) is var merged && ReferenceEquals(merged, State) ? (TSelf)this : From(merged);
 
     /// <summary>Whether not the same events are known of.</summary>
-    public bool DiffersAtSight(TSelf other) => Context.Clock != other.Context.Clock || Context.Cloud.Count != other.Context.Cloud.Count;
+    public bool DiffersAtSight(TSelf other) => Context.DiffersAtSight(other.Context);
 
     /// <summary>Without a removed origin; see <see cref="ICrdt{TSelf}.Prune"/>.</summary>
     public TSelf Prune(Origin removed, Origin? collapseInto) => From(State.Prune(removed, collapseInto));

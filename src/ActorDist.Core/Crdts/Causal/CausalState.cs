@@ -21,11 +21,16 @@ public sealed class CausalState<TStore>
     /// <summary>A change: what it puts there, and what it replaces or removes because it has seen it.</summary>
     public static CausalState<TStore> Delta(TStore store, IEnumerable<Dot> seen) => new(store, CausalContext.Of(seen.Concat(store.Dots)));
 
-    /// <summary>The join of both.</summary>
-    public CausalState<TStore> Merge(CausalState<TStore> other) =>
-        ReferenceEquals(this, other)
-            ? this
-            : new CausalState<TStore>(Store.Join(Context, other.Store, other.Context), Context.Merge(other.Context));
+    /// <summary>The join of both; this very one where the other has nothing new.</summary>
+    public CausalState<TStore> Merge(CausalState<TStore> other)
+    {
+        if (ReferenceEquals(this, other))
+            return this;
+        var (store, context) = (Store.Join(Context, other.Store, other.Context), Context.Merge(other.Context));
+
+        // A context only grows: with the same clock and as many events beside it, it is the same.
+        return ReferenceEquals(store, Store) && !context.DiffersAtSight(Context) ? this : new CausalState<TStore>(store, context);
+    }
 
     /// <summary>
     /// Without a removed origin: what it put there gets the next events of another, in the same order, or goes. An event that is only

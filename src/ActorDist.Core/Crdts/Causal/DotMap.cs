@@ -10,68 +10,85 @@ public sealed class DotMap<TKey, TStore> : IDotStore<DotMap<TKey, TStore>>
     where TKey : struct, ICrdtValue<TKey>
     where TStore : class, IDotStore<TStore>
 {
-    private readonly ImmutableSortedDictionary<TKey, TStore> _stores;
+    private static readonly Comparer<Entry> ByKey = Comparer<Entry>.Create(static (left, right) => left.Key.CompareTo(right.Key));
 
-    private DotMap(ImmutableSortedDictionary<TKey, TStore> stores) => _stores = stores;
+    /// <summary>In the order of the keys. A balanced tree as a sorted dictionary is, but one that is made of sorted entries without a search for each.</summary>
+    private readonly ImmutableList<Entry> _stores;
+
+    private DotMap(ImmutableList<Entry> stores) => _stores = stores;
 
     /// <inheritdoc/>
-    public static DotMap<TKey, TStore> Empty { get; } = new(ImmutableSortedDictionary<TKey, TStore>.Empty);
+    public static DotMap<TKey, TStore> Empty { get; } = new([]);
 
     /// <inheritdoc/>
     public bool IsEmpty => _stores.IsEmpty;
 
     /// <inheritdoc/>
-    public IEnumerable<Dot> Dots => _stores.Values.SelectMany(store => store.Dots);
+    public IEnumerable<Dot> Dots => _stores.SelectMany(entry => entry.Store.Dots);
 
     /// <summary>The keys in their order.</summary>
-    public IEnumerable<TKey> Keys => _stores.Keys;
+    public IEnumerable<TKey> Keys => _stores.Select(entry => entry.Key);
 
     /// <summary>The store of a key; without events where the key is not there.</summary>
-    public TStore this[TKey key] => _stores.TryGetValue(key, out var store) ? store : TStore.Empty;
+    public TStore this[TKey key] => PlaceOf(key) is >= 0 and var place ? _stores[place].Store : TStore.Empty;
 
     /// <summary>With the store of one more key. A store without events is no key.</summary>
-    public DotMap<TKey, TStore> With(TKey key, TStore store) => new(store.IsEmpty ? _stores.Remove(key) : _stores.SetItem(key, store));
+    public DotMap<TKey, TStore> With(TKey key, TStore store) => (PlaceOf(key), store.IsEmpty) switch
+    {
+        ( < 0, true) => this,
+        ( < 0 and var place, false) => new(_stores.Insert(~place, new Entry(key, store))),
+        (var place, true) => new(_stores.RemoveAt(place)),
+        (var place, false) => new(_stores.SetItem(place, new Entry(key, store))),
+    };
 
     /// <summary>Whether a key is there.</summary>
-    public bool Contains(TKey key) => _stores.ContainsKey(key);
+    public bool Contains(TKey key) => PlaceOf(key) >= 0;
 
     /// <inheritdoc/>
     public DotMap<TKey, TStore> Join(CausalContext context, DotMap<TKey, TStore> other, CausalContext otherContext)
     {
-        var result = _stores.ToBuilder();
+        var (result, none) = (this, TStore.Empty);
         // A side that knows of nothing this side knows of can take nothing from it: then a small delta costs what it holds, not what
         // is here already.
-        if (!context.IsDisjointFrom(otherContext))
+        if (context.IsDisjointFrom(otherContext))
         {
-            foreach (var (key, store) in _stores)
+            foreach (var (key, store) in other._stores)
+                JoinAt(key, this[key], store);
+            return result;
+        }
+
+        // Anti-entropy brings whole states that differ in a few keys: one walk along both, and only what differs is searched for.
+        using var theirs = other._stores.GetEnumerator();
+        var hasTheirs = theirs.MoveNext();
+        foreach (var (key, store) in _stores)
+        {
+            var there = none;
+            for (; hasTheirs && theirs.Current is var next && next.Key.CompareTo(key) is <= 0 and var order; hasTheirs = theirs.MoveNext())
             {
-                if (!other._stores.ContainsKey(key))
-                    Put(result, key, store, store.Join(context, TStore.Empty, otherContext));
+                if (order == 0)
+                    there = next.Store;
+                else
+                    JoinAt(next.Key, none, next.Store);
             }
+
+            JoinAt(key, store, there);
         }
 
-        foreach (var (key, store) in other._stores)
+        for (; hasTheirs; hasTheirs = theirs.MoveNext())
+            JoinAt(theirs.Current.Key, none, theirs.Current.Store);
+        return result;
+
+        void JoinAt(TKey key, TStore here, TStore there)
         {
-            var here = this[key];
-            Put(result, key, here, here.Join(context, store, otherContext));
+            var joined = here.Join(context, there, otherContext);
+            if (!ReferenceEquals(joined, here))
+                result = result.With(key, joined);
         }
-
-        return new DotMap<TKey, TStore>(result.ToImmutable());
     }
 
     /// <inheritdoc/>
-    public DotMap<TKey, TStore> Rename(Func<Dot, Dot?> name)
-    {
-        var result = Empty._stores.ToBuilder();
-        foreach (var (key, store) in _stores)
-        {
-            var renamed = store.Rename(name);
-            if (!renamed.IsEmpty)
-                result.Add(key, renamed);
-        }
-
-        return new DotMap<TKey, TStore>(result.ToImmutable());
-    }
+    public DotMap<TKey, TStore> Rename(Func<Dot, Dot?> name) =>
+        new([.. _stores.Select(entry => entry with { Store = entry.Store.Rename(name) }).Where(entry => !entry.Store.IsEmpty)]);
 
     /// <inheritdoc/>
     public void Write(CrdtWriter writer)
@@ -88,30 +105,23 @@ public sealed class DotMap<TKey, TStore> : IDotStore<DotMap<TKey, TStore>>
     public static DotMap<TKey, TStore> Read(ref CrdtReader reader)
     {
         var count = reader.Count("keys");
-        var stores = Empty._stores.ToBuilder();
-        TKey? last = null;
+        List<Entry> stores = [];
         for (var i = 0; i < count; i++)
         {
             var key = TKey.Read(ref reader);
-            if (last is { } before)
-                CrdtReader.RequireOrder(before, key, "keys");
+            if (i > 0)
+                CrdtReader.RequireOrder(stores[^1].Key, key, "keys");
             var store = TStore.Read(ref reader);
             if (store.IsEmpty)
                 throw new FormatException($"key {key}: without events");
-            stores.Add(key, store);
-            last = key;
+            stores.Add(new Entry(key, store));
         }
 
-        return new DotMap<TKey, TStore>(stores.ToImmutable());
+        return new DotMap<TKey, TStore>(ImmutableList.CreateRange(stores));
     }
 
-    private static void Put(ImmutableSortedDictionary<TKey, TStore>.Builder stores, TKey key, TStore before, TStore joined)
-    {
-        if (ReferenceEquals(before, joined))
-            return;
-        if (joined.IsEmpty)
-            stores.Remove(key);
-        else
-            stores[key] = joined;
-    }
+    /// <summary>Where a key is; else the complement of where it would be.</summary>
+    private int PlaceOf(TKey key) => _stores.BinarySearch(new Entry(key, TStore.Empty), ByKey);
+
+    private readonly record struct Entry(TKey Key, TStore Store);
 }

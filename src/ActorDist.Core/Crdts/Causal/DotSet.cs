@@ -8,9 +8,10 @@ namespace ActorDist.Core.Crdts.Causal;
 [SuppressMessage("Naming", "CA1711:Identifiers should not have incorrect suffix", Justification = "The structure's name in the field.")]
 public sealed class DotSet : IDotStore<DotSet>
 {
-    private readonly ImmutableSortedSet<Dot> _dots;
+    /// <summary>In their order. Nearly always one, and at most one of each origin that wrote concurrently.</summary>
+    private readonly ImmutableArray<Dot> _dots;
 
-    private DotSet(ImmutableSortedSet<Dot> dots) => _dots = dots;
+    private DotSet(ImmutableArray<Dot> dots) => _dots = dots;
 
     /// <inheritdoc/>
     public static DotSet Empty { get; } = new([]);
@@ -30,26 +31,26 @@ public sealed class DotSet : IDotStore<DotSet>
         var result = _dots;
         foreach (var dot in _dots)
         {
-            if (otherContext.Contains(dot) && !other._dots.Contains(dot))
+            if (otherContext.Contains(dot) && other._dots.BinarySearch(dot) < 0)
                 result = result.Remove(dot);
         }
 
         foreach (var dot in other._dots)
         {
-            if (!context.Contains(dot))
-                result = result.Add(dot);
+            if (!context.Contains(dot) && result.BinarySearch(dot) is < 0 and var place)
+                result = result.Insert(~place, dot);
         }
 
-        return ReferenceEquals(result, _dots) ? this : new DotSet(result);
+        return result == _dots ? this : new DotSet(result);
     }
 
     /// <inheritdoc/>
-    public DotSet Rename(Func<Dot, Dot?> name) => new([.. _dots.Select(name).OfType<Dot>()]);
+    public DotSet Rename(Func<Dot, Dot?> name) => new([.. _dots.Select(name).OfType<Dot>().Distinct().Order()]);
 
     /// <inheritdoc/>
     public void Write(CrdtWriter writer)
     {
-        writer.Unsigned((ulong)_dots.Count);
+        writer.Unsigned((ulong)_dots.Length);
         foreach (var dot in _dots)
             writer.Dot(dot);
     }

@@ -75,6 +75,6 @@ public abstract class DottedElements : IDelivery
             var other => throw new FormatException($"puts: {other} is neither 0 nor 1"),
         };
         reader.End("operation on elements");
-        return seen;
+        return [.. seen];
     }
 }
