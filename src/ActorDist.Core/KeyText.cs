@@ -16,7 +16,8 @@ internal static class KeyText
         var slash = text.IndexOf('/', StringComparison.Ordinal);
         if (slash <= 0 || slash == text.Length - 1)
             return $"key '{text}' is not of the form {form}";
-        var units = text.AsSpan();
+        // Printable ASCII, as most keys are, needs no look at each character.
+        var units = text.AsSpan().ContainsAnyExceptInRange(' ', '~') ? text.AsSpan() : [];
         while (!units.IsEmpty)
         {
             if (Rune.DecodeFromUtf16(units, out var rune, out var used) != System.Buffers.OperationStatus.Done)

@@ -5,6 +5,9 @@ namespace ActorDist.Cluster.Engines;
 /// </summary>
 internal sealed class Crowd
 {
+    /// <summary>So many that wait at one node are a crowd, however slowly a busy machine lets them arrive.</summary>
+    public const int AtOnce = 8;
+
     /// <summary>Above what a few clients bring that wait for each answer.</summary>
     private const int PerMillisecond = 8;
 

@@ -20,6 +20,7 @@ internal abstract class Engine<TSelf> : IDisposable
     private readonly Thread _thread;
     private readonly List<Action> _afterSync = [];
     private readonly Crowd _crowd = new();
+    private readonly SyncSharing _sharing = new();
     private List<IEngineInput<TSelf>> _arrived = [];
     private List<IEngineInput<TSelf>> _turn = [];
     private ExceptionDispatchInfo? _fault;
@@ -46,6 +47,9 @@ internal abstract class Engine<TSelf> : IDisposable
     /// <summary>When a turn is due though nothing arrives, by that clock; <see cref="long.MaxValue"/> for never.</summary>
     protected abstract long NextWake { get; }
 
+    /// <summary>Operations of this node that wait for their answers, roughly: it is asked on any thread.</summary>
+    protected virtual int UnderWay => 0;
+
     public void Start() => _thread.Start();
 
     /// <summary>Hands something to the engine's thread.</summary>
@@ -64,7 +68,7 @@ internal abstract class Engine<TSelf> : IDisposable
     {
         lock (_gate)
         {
-            if (_crowd.Add(Environment.TickCount64) || _isTaken || _isClosing || _fault is not null)
+            if (_crowd.Add(Environment.TickCount64) || UnderWay >= Crowd.AtOnce || _isTaken || _isClosing || _fault is not null)
                 return Add(input);
             _arrived.Add(input);
             _isTaken = true;
@@ -128,6 +132,25 @@ internal abstract class Engine<TSelf> : IDisposable
     {
         lock (_gate)
             return _arrived.Count > 0 && !_isClosing;
+    }
+
+    /// <summary>
+    /// Before a sync: under load, lets the threads run first that are about to bring more, so that it shares the sync. Where cores are free, that takes no
+    /// time. Within a turn.
+    /// </summary>
+    /// <param name="unsynced">How many changes wait.</param>
+    /// <returns>Whether more has come, and the sync is left to the next turn.</returns>
+    protected bool PutsOffSync(int unsynced)
+    {
+        if (_sharing.MayWait(unsynced))
+        {
+            Thread.Yield();
+            if (HasArrived())
+                return true;
+        }
+
+        _sharing.Syncs(unsynced);
+        return false;
     }
 
     /// <summary>The thread has begun.</summary>

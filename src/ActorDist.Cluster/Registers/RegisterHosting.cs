@@ -1,4 +1,5 @@
 using System.Net;
+using ActorDist.Cluster.Engines;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Faults.Table;
 using ActorDist.Cluster.Membership;
@@ -22,6 +23,7 @@ using ActorDist.Core.Transactions;
 using Akka.Actor;
 using Akka.Event;
 using Akka.Hosting;
+using Google.Protobuf;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorDist.Cluster.Registers;
@@ -140,15 +142,25 @@ public static class RegisterHosting
         var flows = services.GetService<NodeFaults>() is { } faults ? new StreamFlows(faults, services.GetRequiredService<NodeDirectory>()) : null;
         return new StreamListener(endPoint, Take, Logging.GetLogger(services.GetRequiredService<ActorSystem>(), typeof(StreamListener)));
 
-        void Take(byte[] bytes)
+        void Take(IReadOnlyList<ReadOnlyMemory<byte>> arrived)
         {
-            var frame = Schema.Frame.Parser.ParseFrom(bytes);
-            if (flows?.Arrives(ReplicaWire.Decode(frame.From), bytes.Length) == false)
-                return;
-            if (frame.Passenger.IsEmpty)
-                engine.Run(ReceivedFrame.Decode(frame), maySync: true);
-            else
-                passenger?.Take(frame.Passenger);
+            List<ReceivedFrame> own = [];
+            List<ByteString> others = [];
+            foreach (var bytes in arrived)
+            {
+                var frame = Schema.Frame.Parser.ParseFrom(bytes.Span);
+                if (flows?.Arrives(ReplicaWire.Decode(frame.From), bytes.Length) == false)
+                    continue;
+                if (frame.Passenger.IsEmpty)
+                    own.Add(ReceivedFrame.Decode(frame));
+                else
+                    others.Add(frame.Passenger);
+            }
+
+            if (own.Count > 0)
+                engine.Run(new EngineInputs<ReplicaEngine>(own), maySync: true);
+            if (others.Count > 0)
+                passenger?.Take(others);
         }
     }
 }

@@ -8,7 +8,7 @@ internal sealed class KeyTurns
 
     /// <summary>A turn at all of these, which is not taken yet.</summary>
     public KeyTurn Of(IEnumerable<string> keys) =>
-        new([.. keys.Select(key => (uint)string.GetHashCode(key, StringComparison.Ordinal) % Count).Distinct().Order().Select(place => _places[place])]);
+        new(() => [.. keys.Select(key => (uint)string.GetHashCode(key, StringComparison.Ordinal) % Count).Distinct().Order().Select(place => _places[place])]);
 }
 
 /// <summary>Where a node's transactions wait for some register.</summary>
@@ -22,8 +22,8 @@ internal sealed class TurnPlace
 }
 
 /// <summary>A turn at some registers.</summary>
-/// <param name="places">One each, always in one order, so that nobody waits in a circle.</param>
-internal sealed class KeyTurn(IReadOnlyList<TurnPlace> places) : IDisposable
+/// <param name="find">Its places: one each, always in one order, so that nobody waits in a circle.</param>
+internal sealed class KeyTurn(Func<TurnPlace[]> find) : IDisposable
 {
     private const int LongestPause = 16;
     private const long ContentionLasts = 1000;
@@ -33,12 +33,15 @@ internal sealed class KeyTurn(IReadOnlyList<TurnPlace> places) : IDisposable
     public Task Until { get; set; } = Task.CompletedTask;
 
     /// <summary>Whether transactions of other nodes have lately been in the way here.</summary>
-    public bool IsContended => places.Any(place => Environment.TickCount64 < place.ContendedUntil);
+    public bool IsContended => Places.Any(place => Environment.TickCount64 < place.ContendedUntil);
+
+    /// <summary>Most of those that only read never need them.</summary>
+    private TurnPlace[] Places => field ??= find();
 
     /// <summary>Waits for the turn, unless it is taken.</summary>
     public async Task TakeAsync()
     {
-        while (_taken < places.Count && await TakeNextAsync(Timeout.InfiniteTimeSpan))
+        while (_taken < Places.Length && await TakeNextAsync(Timeout.InfiniteTimeSpan))
         {
         }
     }
@@ -47,7 +50,7 @@ internal sealed class KeyTurn(IReadOnlyList<TurnPlace> places) : IDisposable
     /// <param name="patience">How long to wait at each register.</param>
     public async Task TryTakeAsync(TimeSpan patience)
     {
-        while (_taken < places.Count && await TakeNextAsync(patience))
+        while (_taken < Places.Length && await TakeNextAsync(patience))
         {
         }
     }
@@ -62,7 +65,7 @@ internal sealed class KeyTurn(IReadOnlyList<TurnPlace> places) : IDisposable
         {
             if (await attempt() is { } answer)
                 return answer;
-            foreach (var place in places)
+            foreach (var place in Places)
                 place.ContendedUntil = Environment.TickCount64 + ContentionLasts;
             await Task.Delay(Random.Shared.Next(pause, 2 * pause + 1));
             await TakeAsync();
@@ -82,7 +85,7 @@ internal sealed class KeyTurn(IReadOnlyList<TurnPlace> places) : IDisposable
 
     private async Task<bool> TakeNextAsync(TimeSpan patience)
     {
-        var isTaken = await places[_taken].Turn.WaitAsync(patience);
+        var isTaken = await Places[_taken].Turn.WaitAsync(patience);
         _taken += isTaken ? 1 : 0;
         return isTaken;
     }
@@ -90,6 +93,6 @@ internal sealed class KeyTurn(IReadOnlyList<TurnPlace> places) : IDisposable
     private void Release()
     {
         for (; _taken > 0; _taken--)
-            places[_taken - 1].Turn.Release();
+            Places[_taken - 1].Turn.Release();
     }
 }

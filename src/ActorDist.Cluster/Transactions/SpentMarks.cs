@@ -17,6 +17,9 @@ internal sealed class SpentMarks(ConsensusClient registers, NodeDirectory direct
     /// <summary>The marks of a node that is killed in this time stay, some bytes each.</summary>
     private const long Longest = 2000;
 
+    /// <summary>Marks are swept at every so many milliseconds, so that they share frames and syncs.</summary>
+    private const long Together = 250;
+
     private const int AtOnce = 256;
     private readonly Lock _lock = new();
     private readonly Dictionary<string, List<OpId>> _marks = new(StringComparer.Ordinal);
@@ -27,7 +30,7 @@ internal sealed class SpentMarks(ConsensusClient registers, NodeDirectory direct
     public void Add(TransactionLock transaction)
     {
         // Each node leaves a mark or two at a register that all want, and there is room for few.
-        var due = Environment.TickCount64 + (directory.Nodes.Count() <= RegisterLocks.MaxOpen / 2 ? Longest : 0);
+        var due = directory.Nodes.Count() <= RegisterLocks.MaxOpen / 2 ? (Environment.TickCount64 + Longest) / Together * Together : Environment.TickCount64;
         lock (_lock)
         {
             foreach (var participant in transaction.Participants)

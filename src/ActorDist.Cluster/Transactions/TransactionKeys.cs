@@ -14,16 +14,20 @@ internal sealed record TransactionKeys(
     /// <exception cref="FormatException">A name is not allowed, or there are too many.</exception>
     public static TransactionKeys Of(TransactionRequest request)
     {
-        var steps = request.Success.Concat(request.Failure).ToList();
-        var named = request.Compare.Select(condition => condition.Key).Concat(steps.Select(step => step.Key)).ToHashSet(StringComparer.Ordinal);
-        var known = request.Reads.Select(read => read.Key).ToHashSet(StringComparer.Ordinal);
+        var (all, changed) = (new SortedSet<RegisterKey>(), new HashSet<RegisterKey>());
+        foreach (var condition in request.Compare)
+            all.Add(TransactionPlan.Key(condition.Key));
+        foreach (var step in request.Failure.Count == 0 ? request.Success : request.Success.Concat(request.Failure))
+        {
+            var key = TransactionPlan.Key(step.Key);
+            all.Add(key);
+            if (step.Kind != TransactionOperationKind.Get)
+                changed.Add(key);
+        }
 
-        // What a snapshot reads or writes now must be of the moment of its earlier reads; where it has read all of it before, others may have changed since.
-        TransactionRead[] expected = !request.Isolation.ReadsOneMoment() ? [.. request.Reads.Where(read => read.IsHeld)]
-            : request.Isolation == Isolation.Snapshot && !named.IsSubsetOf(known) ? [.. request.Reads]
-            : [.. request.Reads.Where(read => read.IsHeld || named.Contains(read.Key) || request.Isolation.Holds(read.Key))];
-        var all = new SortedSet<RegisterKey>(named.Concat(expected.Select(read => read.Key)).Select(TransactionPlan.Key));
-        var changed = steps.Where(step => step.Kind != TransactionOperationKind.Get).Select(step => TransactionPlan.Key(step.Key)).ToHashSet();
+        var expected = request.Reads.Count == 0 ? [] : ExpectedOf(request);
+        foreach (var read in expected)
+            all.Add(TransactionPlan.Key(read.Key));
         if (request.Name is { } name)
         {
             all.Add(TransactionResultStateMachine.KeyOf(name));
@@ -31,7 +35,18 @@ internal sealed record TransactionKeys(
         }
 
         return all.Count is > 0 and <= TransactionRequest.MaxRegisters
-            ? new TransactionKeys(all, changed, expected)
+            ? new TransactionKeys(all.ToArray(), changed, expected)
             : throw new FormatException($"a transaction has 1 to {TransactionRequest.MaxRegisters} registers, its name among them; this one has {all.Count}");
+    }
+
+    private static TransactionRead[] ExpectedOf(TransactionRequest request)
+    {
+        var named = request.Compare.Select(condition => condition.Key)
+            .Concat(request.Success.Concat(request.Failure).Select(step => step.Key)).ToHashSet(StringComparer.Ordinal);
+
+        // What a snapshot reads or writes now must be of the moment of its earlier reads; where it has read all of it before, others may have changed since.
+        return !request.Isolation.ReadsOneMoment() ? [.. request.Reads.Where(read => read.IsHeld)]
+            : request.Isolation == Isolation.Snapshot && !named.IsSubsetOf(request.Reads.Select(read => read.Key)) ? [.. request.Reads]
+            : [.. request.Reads.Where(read => read.IsHeld || named.Contains(read.Key) || request.Isolation.Holds(read.Key))];
     }
 }

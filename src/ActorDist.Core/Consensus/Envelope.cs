@@ -9,4 +9,8 @@ namespace ActorDist.Core.Consensus;
 /// <param name="Epoch">Epoch of the configuration under which it was sent; other epochs are fenced off.</param>
 /// <param name="Message">The message.</param>
 [StructLayout(LayoutKind.Auto)]
-public readonly record struct Envelope(ReplicaId From, ReplicaId To, string Cluster, long Epoch, RegisterProtocol.Message Message);
+public readonly record struct Envelope(ReplicaId From, ReplicaId To, string Cluster, long Epoch, RegisterProtocol.Message Message)
+{
+    /// <summary>A quorum is asked without it: it may wait for some milliseconds, to share a frame and the receiver's sync with others.</summary>
+    public bool MayWait { get; init; }
+}

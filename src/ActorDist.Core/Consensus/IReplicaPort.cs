@@ -10,7 +10,10 @@ internal interface IReplicaPort
     Configuration Configuration { get; }
 
     /// <summary>Sends to the members whose bits are set; this replica itself is one of them like any other.</summary>
-    void Send(uint members, RegisterProtocol.Message message);
+    /// <param name="members">Who gets it.</param>
+    /// <param name="message">The message.</param>
+    /// <param name="spare">For whom of them it may wait (<see cref="Envelope.MayWait"/>).</param>
+    void Send(uint members, RegisterProtocol.Message message, uint spare = 0);
 
     /// <summary>Answers a request.</summary>
     void Complete(RegisterRequest request, in Outcome outcome);

@@ -21,8 +21,8 @@ internal sealed class Outgoing(ReplicaOptions options, IAcceptorStore store)
     /// </summary>
     public void SaveMeta(ReplicaMeta meta) => _metaCommit = store.SaveMeta(meta);
 
-    /// <summary>Sends at once.</summary>
-    public void Send(ReplicaId to, Message message) => Send(Enclose(to, message));
+    /// <summary>Sends without waiting for the disk.</summary>
+    public void Send(ReplicaId to, Message message, bool mayWait = false) => Send(Enclose(to, message) with { MayWait = mayWait });
 
     /// <summary>Answers another replica when what the answer rests on is durable.</summary>
     public void Reply(ReplicaId to, in AcceptorReply reply)

@@ -10,13 +10,16 @@ public readonly struct RegisterKey : IEquatable<RegisterKey>, IComparable<Regist
 
     private readonly string _text;
 
+    /// <summary>One operation looks its key up a dozen times at each replica.</summary>
+    private readonly int _hash;
+
     /// <summary>From its text.</summary>
     /// <exception cref="FormatException">The text is not a key; the message says why.</exception>
     public RegisterKey(string text)
     {
         if (Fault(text) is { } fault)
             throw new FormatException(fault);
-        _text = text;
+        (_text, _hash) = (text, string.GetHashCode(text, StringComparison.Ordinal));
     }
 
     /// <summary>From its two parts.</summary>
@@ -47,7 +50,7 @@ public readonly struct RegisterKey : IEquatable<RegisterKey>, IComparable<Regist
     public override bool Equals(object? obj) => obj is RegisterKey other && Equals(other);
 
     /// <inheritdoc/>
-    public override int GetHashCode() => _text is null ? 0 : string.GetHashCode(_text, StringComparison.Ordinal);
+    public override int GetHashCode() => _hash;
 
     /// <summary>Order of the UTF-8 bytes, which is also the order of an ordered byte store.</summary>
     public int CompareTo(RegisterKey other) => KeyText.Compare(Text, other.Text);

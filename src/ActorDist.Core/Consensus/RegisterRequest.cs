@@ -10,6 +10,9 @@ namespace ActorDist.Core.Consensus;
 /// <param name="Tag">Given back with the completion, never looked at.</param>
 public sealed record RegisterRequest(RegisterKey Key, RequestPurpose Purpose, Command? Command, long Deadline, object? Tag)
 {
+    /// <summary>The replica that handed it over and waits for the answer, if another did. Only speed hangs on it.</summary>
+    public ReplicaId? HandedOverBy { get; init; }
+
     /// <summary>For <see cref="RequestPurpose.Release"/>: the operations.</summary>
     public IReadOnlyList<OpId> Receipted { get; init; } = [];
 

@@ -193,13 +193,13 @@ public sealed class Replica : IReplicaPort
 
     long IReplicaPort.Now => _now;
 
-    void IReplicaPort.Send(uint members, Message message)
+    void IReplicaPort.Send(uint members, Message message, uint spare)
     {
         var configuration = Configuration;
         for (var i = 0; i < configuration.Members.Length; i++)
         {
             if ((members >> i & 1) != 0)
-                _outgoing.Send(configuration.Members[i].Id, message);
+                _outgoing.Send(configuration.Members[i].Id, message, mayWait: (spare >> i & 1) != 0);
         }
     }
 

@@ -53,6 +53,8 @@ internal static class NodeHost
         };
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { ApplicationName = "actordist" });
         builder.Logging.AddProvider(new SerilogLoggerProvider(resources.Log));
+        // Where this category is on at any level, ASP.NET makes an activity and a scope for each request. It logs nothing that the node does not say itself.
+        builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None);
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
         {
             kestrel.ListenHttp(settings.Http, settings.Http2, settings.HttpTls);

@@ -44,6 +44,7 @@ internal static class JsonBody
         [0xFF, 0xFE, 0, 0, ..] => Converted(body.AsSpan(4), Encoding.UTF32),
         [0xFF, 0xFE, ..] => Converted(body.AsSpan(2), Encoding.Unicode),
         [0xFE, 0xFF, ..] => Converted(body.AsSpan(2), Encoding.BigEndianUnicode),
+        _ when contentType is "application/json" or "application/json; charset=utf-8" => body,
         _ => MediaTypeHeaderValue.TryParse(contentType, out var type) && type.Charset.HasValue ? Converted(body, Named(type.Charset.Value)) : body,
     };
 

@@ -22,15 +22,13 @@ internal static class NamedRequests
     public static void UseNamedRequests(this IApplicationBuilder app, params string[] prefixes)
     {
         var effects = new Lazy<NamedEffects>(app.ApplicationServices.GetRequiredService<NamedEffects>, LazyThreadSafetyMode.PublicationOnly);
-        app.Use(async (http, next) =>
-        {
-            if (TokenGuard.IsRead(http.Request.Method)
-                || !Array.Exists(prefixes, prefix => http.Request.Path.StartsWithSegments(prefix, StringComparison.OrdinalIgnoreCase)))
-            {
-                await next(http);
-                return;
-            }
+        var paths = Array.ConvertAll(prefixes, prefix => new PathString(prefix));
+        app.Use((http, next) => TokenGuard.IsRead(http.Request.Method) || !IsBelow(http.Request.Path) ? next(http) : ServeChangeAsync(http, next));
 
+        bool IsBelow(PathString path) => Array.Exists(paths, prefix => path.StartsWithSegments(prefix, StringComparison.OrdinalIgnoreCase));
+
+        async Task ServeChangeAsync(HttpContext http, RequestDelegate next)
+        {
             try
             {
                 if (RegisterHeaders.IdempotencyKey(http.Request) is { } key)
@@ -42,7 +40,7 @@ internal static class NamedRequests
             {
                 await NodeJson.WriteErrorAsync(http, refused.Status, refused.Message);
             }
-        });
+        }
     }
 
     private static async Task ServeOnceAsync(HttpContext http, RequestDelegate next, NamedEffects effects, string key)

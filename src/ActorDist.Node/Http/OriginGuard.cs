@@ -38,7 +38,8 @@ public static class OriginGuard
 
     /// <summary>Whether a host is this machine to itself.</summary>
     internal static bool IsLoopback(string host) =>
-        string.Equals(host, "localhost", StringComparison.OrdinalIgnoreCase)
+        host is "127.0.0.1"
+        || string.Equals(host, "localhost", StringComparison.OrdinalIgnoreCase)
         || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));
 
     /// <summary>Whether a request comes from a page of this very node, or from no page.</summary>

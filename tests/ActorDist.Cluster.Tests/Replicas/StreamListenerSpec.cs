@@ -20,7 +20,7 @@ public sealed class StreamListenerSpec
     public void Frames_arrive_whole_and_in_order()
     {
         using var received = new BlockingCollection<Frame>();
-        using var listener = new StreamListener(new IPEndPoint(IPAddress.Loopback, 0), bytes => received.Add(Frame.Parser.ParseFrom(bytes)), NoLogger.Instance);
+        using var listener = Listen(received);
         using var peer = new PeerStream(listener.EndPoint);
         var deadline = Environment.TickCount64 + 20_000;
 
@@ -51,7 +51,7 @@ public sealed class StreamListenerSpec
     public async Task A_stream_that_makes_no_sense_is_closed_and_others_go_on(byte[] sent)
     {
         using var received = new BlockingCollection<Frame>();
-        using var listener = new StreamListener(new IPEndPoint(IPAddress.Loopback, 0), bytes => received.Add(Frame.Parser.ParseFrom(bytes)), NoLogger.Instance);
+        using var listener = Listen(received);
         using var bad = new Socket(SocketType.Stream, ProtocolType.Tcp);
         await bad.ConnectAsync(listener.EndPoint, Cancel);
         await bad.SendAsync(sent, Cancel);
@@ -65,6 +65,15 @@ public sealed class StreamListenerSpec
             good.Send(FrameOf(7, 1));
         Assert.Equal(7, received.Take(Cancel).Epoch);
     }
+
+    private static StreamListener Listen(BlockingCollection<Frame> received) => new(
+        new IPEndPoint(IPAddress.Loopback, 0),
+        frames =>
+        {
+            foreach (var bytes in frames)
+                received.Add(Frame.Parser.ParseFrom(bytes.Span));
+        },
+        NoLogger.Instance);
 
     private static Frame FrameOf(long epoch, int bytes)
     {

@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Engines;
 using ActorDist.Cluster.Quorum.Replication;
 using ActorDist.Cluster.Replicas.Streams;
 using Google.Protobuf;
@@ -9,5 +10,6 @@ namespace ActorDist.Cluster.Quorum.Channel;
 internal sealed class QuorumPassenger(QuorumEngine engine) : IStreamPassenger
 {
     /// <inheritdoc/>
-    public void Take(ByteString frame) => engine.Run(ReceivedQuorumFrame.Decode(Schema.Frame.Parser.ParseFrom(frame)), maySync: true);
+    public void Take(IReadOnlyList<ByteString> frames) => engine.Run(
+        new EngineInputs<QuorumEngine>([.. frames.Select(frame => ReceivedQuorumFrame.Decode(Schema.Frame.Parser.ParseFrom(frame)))]), maySync: true);
 }

@@ -56,7 +56,7 @@ internal sealed class QuorumEngine : Engine<QuorumEngine>
     protected override long Now => _options.Clock.Moment.Elapsed;
 
     /// <inheritdoc/>
-    protected override long NextWake => _store.HasUnsynced ? 0 : _replica?.NextWake ?? long.MaxValue;
+    protected override long NextWake => _store.Unsynced > 0 ? 0 : _replica?.NextWake ?? long.MaxValue;
 
     /// <summary>Takes over a set of replicas. Within a turn.</summary>
     public void Install(string cluster, Placement placement)
@@ -137,9 +137,9 @@ internal sealed class QuorumEngine : Engine<QuorumEngine>
         Drain();
         // Requests leave before the sync, so that the other disks work at the same time as this one.
         _frames.Flush();
-        if (!_store.HasUnsynced)
+        if (_store.Unsynced == 0)
             return true;
-        if (!maySync)
+        if (!maySync || PutsOffSync(_store.Unsynced))
             return false;
         _store.Sync();
         _replica.Durable(_options.Clock.Moment, _store.DurableCommit, _outbox);

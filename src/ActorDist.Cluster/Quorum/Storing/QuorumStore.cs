@@ -60,8 +60,8 @@ internal sealed class QuorumStore : IQuorumStore
     /// <summary>Why no change is to be taken in now; null where there is room.</summary>
     public string? Shortage => _storage.Shortage;
 
-    /// <summary>Whether changes wait for <see cref="Sync"/>.</summary>
-    public bool HasUnsynced => _unsynced.Count > 0 || _isMetaUnsynced;
+    /// <summary>Changes that wait for <see cref="Sync"/>.</summary>
+    public int Unsynced => _unsynced.Count + (_isMetaUnsynced ? 1 : 0);
 
     private long OpenCommit => DurableCommit + 1;
 
@@ -152,7 +152,7 @@ internal sealed class QuorumStore : IQuorumStore
                 found[place.Key] = record;
         }
 
-        commit = HasUnsynced ? OpenCommit : 0;
+        commit = Unsynced > 0 ? OpenCommit : 0;
         return [.. found.Take(limit)];
     }
 

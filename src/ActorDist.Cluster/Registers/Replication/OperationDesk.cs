@@ -33,6 +33,9 @@ internal sealed class OperationDesk(
     /// <summary>When <see cref="Tick"/> is due; <see cref="long.MaxValue"/> when nothing waits for time to pass.</summary>
     public long NextWake => _hedges.TryPeek(out _, out var due) ? due : long.MaxValue;
 
+    /// <summary>Operations of this node that are not answered yet.</summary>
+    public int UnderWay => _underWay.Count;
+
     public void Take(Operation operation, Replica replica, long now, Outbox outbox)
     {
         if (_underWay.Count >= options.Settings.MaxUnderWay)
@@ -83,7 +86,7 @@ internal sealed class OperationDesk(
             Releases = forward.HasReleases ? forward.Releases : null,
         };
         var budget = Math.Clamp(forward.Budget, 0, (long)options.Settings.OperationTimeout.TotalMilliseconds);
-        replica.Submit(now, new RegisterRequest(key, RequestPurpose.Command, command, now + budget, tag), outbox);
+        replica.Submit(now, new RegisterRequest(key, RequestPurpose.Command, command, now + budget, tag) { HandedOverBy = from }, outbox);
     }
 
     /// <summary>Another node hands an operation over that this one certainly does nothing about.</summary>

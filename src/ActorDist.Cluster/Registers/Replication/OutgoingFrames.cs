@@ -16,39 +16,56 @@ internal sealed class OutgoingFrames(ReplicaId self, IReplicaChannel channel)
     /// <summary>What a message takes beside its blocks, roughly.</summary>
     private const int MessageBytes = 128;
 
+    /// <summary>Milliseconds for which what may wait does, where nothing else goes to its replica.</summary>
+    private const long LongestWait = 5;
+
     private readonly Dictionary<ReplicaId, Gathering> _frames = [];
 
     /// <summary>The cluster named in every frame.</summary>
     public string Cluster { get; set; } = "";
 
+    /// <summary>When <see cref="Flush"/> is due for what it has left to wait; <see cref="long.MaxValue"/> when it has left nothing.</summary>
+    public long NextWake { get; private set; } = long.MaxValue;
+
     public void Add(in Envelope envelope)
     {
         ref var gathering = ref At(envelope.To);
-        if (gathering.Frame is not null && gathering.Frame.Epoch != envelope.Epoch)
+        if (gathering.Frame is { Messages.Count: > 0 } && gathering.Frame.Epoch != envelope.Epoch)
             Send(envelope.To, ref gathering);
-        Open(envelope.To, ref gathering, envelope.Epoch).Messages.Add(FrameCodec.Encode(envelope.Message));
+        var frame = Open(envelope.To, ref gathering, envelope.MayWait);
+        frame.Epoch = envelope.Epoch;
+        frame.Messages.Add(FrameCodec.Encode(envelope.Message));
         Grow(envelope.To, ref gathering, SizeOf(envelope.Message));
     }
 
     public void Add(ReplicaId to, Schema.Forward forward)
     {
         ref var gathering = ref At(to);
-        Open(to, ref gathering, epoch: 0).Forwards.Add(forward);
+        Open(to, ref gathering, mayWait: false).Forwards.Add(forward);
         Grow(to, ref gathering, forward.Body.Length);
     }
 
     public void Add(ReplicaId to, Schema.ForwardReply reply)
     {
         ref var gathering = ref At(to);
-        Open(to, ref gathering, epoch: 0).Replies.Add(reply);
+        Open(to, ref gathering, mayWait: false).Replies.Add(reply);
         Grow(to, ref gathering, reply.Reply.Length);
     }
 
-    /// <summary>Sends everything gathered.</summary>
-    public void Flush()
+    /// <summary>Sends everything gathered, but for frames in which everything may wait and has not for long.</summary>
+    public void Flush(long now)
     {
+        var isDue = now >= NextWake;
+        if (isDue)
+            NextWake = long.MaxValue;
         foreach (var to in _frames.Keys)
-            Send(to, ref At(to));
+        {
+            ref var gathering = ref At(to);
+            if (isDue || gathering.IsUrgent)
+                Send(to, ref gathering);
+            else if (gathering.Frame is not null)
+                NextWake = Math.Min(NextWake, now + LongestWait);
+        }
     }
 
     private static int SizeOf(RegisterProtocol.Message message) => message switch
@@ -63,13 +80,11 @@ internal sealed class OutgoingFrames(ReplicaId self, IReplicaChannel channel)
 
     private ref Gathering At(ReplicaId to) => ref CollectionsMarshal.GetValueRefOrAddDefault(_frames, to, out _);
 
-    private Schema.Frame Open(ReplicaId to, ref Gathering gathering, long epoch) => gathering.Frame ??= new Schema.Frame
+    private Schema.Frame Open(ReplicaId to, ref Gathering gathering, bool mayWait)
     {
-        Cluster = Cluster,
-        From = ReplicaWire.Encode(self),
-        To = ReplicaWire.Encode(to),
-        Epoch = epoch,
-    };
+        gathering.IsUrgent |= !mayWait;
+        return gathering.Frame ??= new Schema.Frame { Cluster = Cluster, From = ReplicaWire.Encode(self), To = ReplicaWire.Encode(to) };
+    }
 
     private void Grow(ReplicaId to, ref Gathering gathering, int bytes)
     {
@@ -90,5 +105,6 @@ internal sealed class OutgoingFrames(ReplicaId self, IReplicaChannel channel)
     {
         public Schema.Frame? Frame;
         public int Bytes;
+        public bool IsUrgent;
     }
 }

@@ -54,7 +54,10 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
 
     /// <inheritdoc/>
     protected override long NextWake =>
-        _store.Unsynced > 0 ? 0 : Math.Min(Replica?.NextWake ?? long.MaxValue, _desk.NextWake);
+        _store.Unsynced > 0 ? 0 : Math.Min(Replica?.NextWake ?? long.MaxValue, Math.Min(_desk.NextWake, _frames.NextWake));
+
+    /// <inheritdoc/>
+    protected override int UnderWay => _desk.UnderWay;
 
     /// <summary>Says why the registers are not founded yet. May be called on any thread.</summary>
     public void WaitFor(string reason) => Volatile.Write(ref _waitingFor, reason);
@@ -137,10 +140,10 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
         Drain(now);
 
         // Requests leave before the sync, so that the other disks work at the same time as this one.
-        _frames.Flush();
+        _frames.Flush(now);
         if (_store.Unsynced == 0)
             return true;
-        if (!maySync)
+        if (!maySync || PutsOffSync(_store.Unsynced))
             return false;
         _store.Sync();
         now = Now;
@@ -149,7 +152,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
 
         // When more has arrived meanwhile, these answers travel with the next turn's requests: half as many frames under load.
         if (!HasArrived())
-            _frames.Flush();
+            _frames.Flush(now);
         return true;
     }
 

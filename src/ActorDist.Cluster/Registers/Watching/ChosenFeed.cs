@@ -26,7 +26,7 @@ internal sealed class ChosenFeed
     /// <summary>A state is known to be chosen.</summary>
     public void Publish(RegisterKey key, RegisterState state)
     {
-        if (!_watched.IsEmpty && _watched.ContainsKey(key))
+        if (_watched.ContainsKey(key))
             Volatile.Read(ref _keeper).Tell(new WatchProtocol.Changed(key, new Snapshot(state.Version, state.Exists, state.Content)));
     }
 }

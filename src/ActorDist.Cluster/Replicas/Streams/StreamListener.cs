@@ -14,15 +14,15 @@ internal sealed class StreamListener : IDisposable
 
     private readonly ConcurrentDictionary<Socket, byte> _connections = new();
     private readonly Socket _listener;
-    private readonly Action<byte[]> _receive;
+    private readonly Action<IReadOnlyList<ReadOnlyMemory<byte>>> _receive;
     private readonly ILoggingAdapter _log;
     private volatile bool _isClosing;
 
     /// <param name="endPoint">Where to listen; port 0 takes a free one.</param>
-    /// <param name="receive">Gets the bytes of every frame, on the thread of its connection; may throw <see cref="FormatException"/> and <see cref="InvalidProtocolBufferException"/>.</param>
+    /// <param name="receive">Gets the frames that have arrived, on the thread of their connection and valid during the call; may throw <see cref="FormatException"/> and <see cref="InvalidProtocolBufferException"/>.</param>
     /// <param name="log">For streams that are refused.</param>
     /// <exception cref="SocketException">The port is taken.</exception>
-    public StreamListener(IPEndPoint endPoint, Action<byte[]> receive, ILoggingAdapter log)
+    public StreamListener(IPEndPoint endPoint, Action<IReadOnlyList<ReadOnlyMemory<byte>>> receive, ILoggingAdapter log)
     {
         (_receive, _log) = (receive, log);
         _listener = new Socket(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
@@ -74,14 +74,10 @@ internal sealed class StreamListener : IDisposable
     {
         try
         {
-            using var stream = new BufferedStream(new NetworkStream(connection, ownsSocket: true), 64 * 1024);
-            Span<byte> prefix = stackalloc byte[FrameLength.Size];
-            while (stream.ReadAtLeast(prefix, prefix.Length, throwOnEndOfStream: false) == prefix.Length)
-            {
-                var body = new byte[FrameLength.Read(prefix)];
-                stream.ReadExactly(body);
-                _receive(body);
-            }
+            using var stream = new NetworkStream(connection, ownsSocket: true);
+            var reader = new FrameReader(stream);
+            while (reader.Read() is { Count: > 0 } frames)
+                _receive(frames);
         }
         catch (Exception e) when (e is InvalidProtocolBufferException or FormatException)
         {

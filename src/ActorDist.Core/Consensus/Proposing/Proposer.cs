@@ -21,7 +21,8 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
     private long _counter;
     private long _reads = options.Incarnation << ReadsPerIncarnationBits;
     private uint _silent;
-    private int _turn;
+    private uint _lastQuorum;
+    private uint _turn;
     private double _usualAnswer;
 
     /// <summary>When <see cref="Wake"/> is due; <see cref="long.MaxValue"/> when nothing waits.</summary>
@@ -92,7 +93,7 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
     /// <summary>The configuration changed: nothing promised under the old one counts.</summary>
     public void ConfigurationChanged(long now)
     {
-        _silent = 0;
+        (_silent, _lastQuorum) = (0, 0);
         foreach (var round in _rounds.Values.ToArray())
         {
             round.Restart(now);
@@ -126,25 +127,33 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
     /// <summary>
     /// The fewest members that make a quorum: this replica first, then those that answer, in turn so that reads spread.
     /// </summary>
-    public uint ReadTargets()
+    public uint ReadTargets() => Quorum(++_turn, [~_silent, uint.MaxValue]);
+
+    /// <summary>These were the first to accept something.</summary>
+    public void AcceptedBy(uint members) => _lastQuorum = members;
+
+    /// <summary>
+    /// The fewest members that make a quorum for an accept: this replica, the one that waits for the answer and is woken anyway, then those that were first
+    /// last time. So a member that has died or become slow holds up one round, until the others have got the accept too.
+    /// </summary>
+    public uint WriteTargets(ReplicaId? handedOverBy) => Quorum(turn: 0, [handedOverBy is { } waiting ? BitOf(waiting) : 0, _lastQuorum, uint.MaxValue]);
+
+    /// <summary>This replica, and as many of each choice, one choice after the other, as a quorum still lacks.</summary>
+    private uint Quorum(uint turn, ReadOnlySpan<uint> choices)
     {
         var configuration = port.Configuration;
         var count = configuration.Members.Length;
-        var self = configuration.IndexOf(options.Self);
-        var targets = self >= 0 ? 1u << self : 0;
-        _turn++;
-        foreach (var spareSilent in (ReadOnlySpan<bool>)[true, false])
+        var targets = BitOf(options.Self);
+        foreach (var choice in choices)
         {
             for (var i = 0; i < count && !options.Quorums.IsQuorum(configuration, targets); i++)
-            {
-                var bit = 1u << (_turn + i) % count;
-                if (!spareSilent || (_silent & bit) == 0)
-                    targets |= bit;
-            }
+                targets |= choice & 1u << (int)((turn + i) % count);
         }
 
         return targets;
     }
+
+    private uint BitOf(ReplicaId replica) => port.Configuration.IndexOf(replica) is >= 0 and var index ? 1u << index : 0;
 
     private RegisterRound? Find(RegisterKey key) => _rounds.GetValueOrDefault(key);
 

@@ -133,6 +133,7 @@ internal sealed class RegisterRound(RegisterKey key, IStateMachine machine, Prop
         }
 
         proposer.Answered(now - _phaseBegan);
+        proposer.AcceptedBy(_tally.Heard);
         (_preparedBallot, _preparedState, _chosen) = (_ballot.Next(), _proposed!, _ballot);
         Finish(_ballot, _proposed!, isNew: true, now);
     }
@@ -324,7 +325,7 @@ internal sealed class RegisterRound(RegisterKey key, IStateMachine machine, Prop
         _tally = default;
         Arm(now + Patience);
         _asked = port.Configuration.All;
-        port.Send(_asked, ProposedAccept());
+        port.Send(_asked, ProposedAccept(), spare: _batch.NeedsAll ? 0 : ~proposer.WriteTargets(_batch.HandedOverBy));
     }
 
     private Accept ProposedAccept() => new(key, _ballot, _proposed!.Encode(), _chosen);

@@ -22,6 +22,9 @@ internal sealed class RoundBatch
     /// <summary>Whether every replica must accept, not just a quorum.</summary>
     public bool NeedsAll => _items.Exists(item => item.Request.Purpose == RequestPurpose.WriteBackToAll);
 
+    /// <summary>Who handed the first request over, if another replica did.</summary>
+    public ReplicaId? HandedOverBy => _items[0].Request.HandedOverBy;
+
     public long EarliestDeadline => Earliest(_items);
 
     public static long Earliest(List<Pending> items)

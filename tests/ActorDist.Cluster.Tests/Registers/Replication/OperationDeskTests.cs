@@ -41,7 +41,7 @@ public sealed class OperationDeskTests : IReplicaChannel
         _operation = Operations().First(operation =>
         {
             _desk.Take(operation, _replica, 0, _outbox);
-            _frames.Flush();
+            _frames.Flush(0);
             return _sent.Any(frame => frame.Forwards.Count > 0);
         });
     }
