@@ -2,7 +2,7 @@
 # Restores exactly the locked packages, builds in Release, and runs tests:
 #   test.sh                             every test, after a look at the format
 #   test.sh --fast                      what needs no process and no actor system: under 90 seconds where it is built
-#   test.sh Cluster                     one library's tests: Architecture, Autoscale, Cluster, Core, Lab, Node, Pbm, Verification; System starts nodes
+#   test.sh Cluster                     one library's tests: Architecture, Autoscale, Cluster, Core, Lab, Node, Pbm, Testbed, Verification; System starts nodes
 #   test.sh Cluster Core --filter Lock  of two, those whose name has "Lock" in it: namespace, class or method
 # The last line is "N passed, N failed, N skipped", the names of the failed tests stand right before it, and the slowest ones before those; the
 # exit code is 0 only if something was tested and nothing failed.
@@ -83,6 +83,10 @@ if [[ -n $has_system ]]; then
   done
 fi
 
+# The compiler is short-lived too. Keeping compiled code from being writable slows the start of each process, and guards nothing in a test.
+. scripts/short-lived.env
+export DOTNET_EnableWriteXorExecute=${DOTNET_EnableWriteXorExecute:-0}
+
 # One compiler for all projects, which is ended again: starting one for each takes most of the time of a build.
 compiler=actordist-$$
 build() {
@@ -125,7 +129,6 @@ if [[ -n $whole ]]; then
   dotnet format whitespace . --folder --exclude artifacts --verify-no-changes
 fi
 
-. scripts/short-lived.env
 results=$(mktemp -d)
 trap 'rm -rf "$results"' EXIT
 
@@ -146,9 +149,9 @@ run() {
   cat "$results/$1.log"
 }
 
-# Two at a time, but the system tests by themselves: their nodes need the cores.
+# Two at a time, but the system tests by themselves: their nodes need the cores. All tests of the testbed start clusters.
 for name in "${projects[@]}"; do
-  if [[ $name != ActorDist.SystemTests ]]; then
+  if [[ $name != ActorDist.SystemTests && ($name != ActorDist.Testbed.Tests || -z $fast) ]]; then
     while [[ $(jobs -rp | wc -l) -ge 2 ]]; do
       wait -n
     done
