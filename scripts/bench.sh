@@ -12,6 +12,7 @@
 #   bench.sh registers --help      everything else
 #   bench.sh compare OLD [NEW] [options]   the registers of two commits in turns, or of one and the sources as they are; exit code 4: NEW is slower
 #   bench.sh transactions [options]  1, 2 and 5 keys at once, apart and contended, beside Txn of three members of etcd
+#   bench.sh curves [options]      what an operation costs with more registers, objects, groups, locks, elements, nodes and bytes; --svg FILE draws it
 #   bench.sh takeover [options]    stages of the takeover after SIGKILL: by evidence, by the tuned resolver alone, by Akka's defaults
 #   bench.sh takeover --help       cases, load and other systems
 #   bench.sh recipes [options]     acquire and release of a lock, three durable nodes beside three members of etcd and three servers of ZooKeeper
@@ -39,10 +40,12 @@ case "${1:-}" in
     shift
     exec "$root/scripts/bench-crdt.sh" "$@"
     ;;
-  registers | transactions | takeover | recipes | quorum | autoscale | judge | telemetry)
+  registers | transactions | curves | takeover | recipes | quorum | autoscale | judge | telemetry)
     what=$1
     shift
     "$root/scripts/build-lab.sh"
+    # Else the first points of a curve would be those of code that is still being compiled.
+    [[ $what != curves ]] || . "$root/scripts/short-lived.env"
     exec dotnet "$root/artifacts/bin/ActorDist.Lab/release/lab.dll" "bench-$what" "$@"
     ;;
   compare)

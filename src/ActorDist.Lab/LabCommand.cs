@@ -1,6 +1,7 @@
 using System.CommandLine;
 using ActorDist.Bench.Autoscale;
 using ActorDist.Bench.Crdts;
+using ActorDist.Bench.Curves;
 using ActorDist.Bench.Judges;
 using ActorDist.Bench.Quorum;
 using ActorDist.Bench.Recipes;
@@ -43,6 +44,7 @@ public static class LabCommand
             BenchQuorumCommand.Create(),
             BenchAutoscaleCommand.Create(),
             BenchTransactionsCommand.Create(),
+            BenchCurvesCommand.Create(),
             BenchJudgeCommand.Create(),
             BenchTelemetryCommand.Create(),
             HoldLockCommand.Create(),

@@ -16,9 +16,9 @@ internal static class BenchRegistersCommand
     private const int ExitSlower = 4;
 
     private static readonly Option<int> Seconds = Number("--seconds", "How long each workload is measured.", 5, 1, 600);
-    private static readonly Option<int> Rounds = Number("--rounds", "How often each system runs, in turns; medians are shown.", 1, 1, 99);
+    private static readonly Option<int> Rounds = Number("--rounds", "How often each workload is measured on each system, in turns; medians are shown.", 1, 1, 99);
     private static readonly Option<int> WarmUp = Number(
-        "--warm-up", "Seconds of all workloads mixed after each start. Below 10 the figures are those of code still being compiled.", 10, 0, 600);
+        "--warm-up", "Seconds of all workloads mixed after each start. On two cores, less measures code still being compiled.", 40, 0, 600);
     private static readonly Option<int> Rate = Number("--rate", "With --kill: writes a second, all doors together.", 400, 10, 10_000);
 
     private static readonly Option<bool> Kill = new("--kill")
@@ -71,7 +71,7 @@ internal static class BenchRegistersCommand
         Only.AcceptOnlyFromAmong([.. BenchWorkload.All.Select(workload => workload.Name).Distinct(StringComparer.Ordinal)]);
         return new Command(
             "bench-registers",
-            "Registers of three fresh durable nodes beside three members of etcd, one system after the other, each over its own network "
+            "Registers of three fresh durable nodes beside three members of etcd, in turns, each over its own network "
             + "protocol. Exit code 0: every operation was done, 1: could not run or increments were lost or doubled, 3: operations failed "
             + "or are unknown, 4: slower than the version beside it. Example: bench.sh registers --rounds 3")
         {

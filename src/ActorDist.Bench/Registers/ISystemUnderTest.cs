@@ -17,4 +17,10 @@ internal interface ISystemUnderTest : IAsyncDisposable
     /// <summary>Starts the members; returns when each has acknowledged a write.</summary>
     /// <exception cref="ClusterException">A member did not come up; the message names it and its log.</exception>
     Task StartAsync(IProgress<string> progress, CancellationToken cancellation);
+
+    /// <summary>Leaves the cores to another system, where this one would take them though nothing is asked of it.</summary>
+    Task PauseAsync(CancellationToken cancellation) => Task.CompletedTask;
+
+    /// <summary>Goes on after that.</summary>
+    Task ResumeAsync(CancellationToken cancellation) => Task.CompletedTask;
 }

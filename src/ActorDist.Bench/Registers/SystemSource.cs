@@ -5,7 +5,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Registers;
 
-/// <summary>Starts the systems that a run is about, one at a time.</summary>
+/// <summary>Starts the systems that a run is about.</summary>
 /// <param name="options">Which, and how.</param>
 /// <param name="timeline">Where to show what happens.</param>
 internal sealed class SystemSource(BenchOptions options, BenchTimeline timeline)
@@ -38,10 +38,11 @@ internal sealed class SystemSource(BenchOptions options, BenchTimeline timeline)
         });
     }
 
-    private ISystemUnderTest Create(string name) => name switch
+    /// <summary>One that is not started yet; nodes of ours get the settings beside those that were asked for.</summary>
+    public ISystemUnderTest Create(string name, params string[] settings) => name switch
     {
         SystemNames.Etcd => new EtcdSystem(_etcd!, options.LeaderOnly),
-        SystemNames.Other => new NodeSystem(options.Profile, options.Settings, options.Beside),
-        _ => new NodeSystem(options.Profile, options.Settings, options.Program),
+        SystemNames.Other => new NodeSystem(options.Profile, [.. settings, .. options.Settings], options.Beside),
+        _ => new NodeSystem(options.Profile, [.. settings, .. options.Settings], options.Program),
     };
 }

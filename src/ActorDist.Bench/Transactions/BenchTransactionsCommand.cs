@@ -17,8 +17,8 @@ internal static class BenchTransactionsCommand
     public static Command Create()
     {
         var seconds = BoundedOption.Number("--seconds", "How long each workload is measured.", 5, 1, 600);
-        var warmUp = BoundedOption.Number("--warm-up", "How long all kinds of transactions run before that.", 10, 1, 600);
-        var rounds = BoundedOption.Number("--rounds", "How often each system runs, in turns; medians are shown.", 1, 1, 99);
+        var warmUp = BoundedOption.Number("--warm-up", "How long all kinds of transactions run before that.", 40, 1, 600);
+        var rounds = BoundedOption.Number("--rounds", "How often each workload is measured on each system, in turns; medians are shown.", 1, 1, 99);
         var system = new Option<string>("--system")
         {
             Description = $"{SystemNames.Ours}, {SystemNames.Etcd} or {SystemNames.Both}.",
@@ -31,8 +31,8 @@ internal static class BenchTransactionsCommand
         var json = new Option<bool>("--json") { Description = "One JSON object instead of a table." };
         return new Command(
             "bench-transactions",
-            "Transactions over 1, 2 and 5 keys, apart and on the same keys: three fresh durable nodes beside three members of etcd and its Txn, one system after "
-            + "the other. Exit code 0: every one was done, 3: some were not. Example: bench.sh transactions --rounds 3")
+            "Transactions over 1, 2 and 5 keys, apart and on the same keys: three fresh durable nodes beside three members of etcd and its Txn, in turns. "
+            + "Exit code 0: every one was done, 3: some were not. Example: bench.sh transactions --rounds 3")
         {
             seconds, warmUp, rounds, system, set, only, json,
         }.WithAction((parsed, cancellation) => RunAsync(
@@ -59,61 +59,17 @@ internal static class BenchTransactionsCommand
         var systems = new SystemSource(options, timeline);
         var machine = BenchMachine.Here();
         timeline.Say(machine.ToString());
-        var measured = new List<(string System, TransactionWorkload Workload, Measurement Measurement)>();
-        for (var round = 1; round <= options.Rounds; round++)
-        {
-            foreach (var name in systems.Available())
-            {
-                timeline.Say($"round {round} of {options.Rounds}, {name}");
-                measured.AddRange(await systems.WithAsync(name, (system, _) => RoundAsync(name, system, options.Load, workloads, timeline, cancellation), cancellation));
-            }
-        }
-
-        var rows = measured.GroupBy(each => each.Workload)
-            .Select(row => new TransactionRow(row.Key, Of(row, SystemNames.Ours), Of(row, SystemNames.Etcd))).ToList();
+        var measured = await new Turns(systems, options.Load, options.Rounds, timeline).MeasureAsync(
+            workloads, (system, _) => new TransactionRun(system, options.Load), cancellation);
+        TransactionRow[] rows = [.. workloads.Select(workload => new TransactionRow(workload, Of(SystemNames.Ours, workload), Of(SystemNames.Etcd, workload)))];
         if (json)
             Console.WriteLine(JsonSerializer.Serialize(new { Machine = machine, Transactions = rows }, Format));
         else
             Print(machine, rows);
-        return measured.TrueForAll(each => each.Measurement.IsClean) ? CommandAction.Done : ExitNotClean;
+        return measured.All(windows => windows.All(window => window.IsClean)) ? CommandAction.Done : ExitNotClean;
 
-        static Measurement? Of(IEnumerable<(string System, TransactionWorkload Workload, Measurement Measurement)> row, string system) =>
-            row.Where(each => string.Equals(each.System, system, StringComparison.Ordinal)).Select(each => each.Measurement).ToArray() is { Length: > 0 } own
-                ? Measurement.MedianOf(own)
-                : null;
-    }
-
-    private static async Task<IReadOnlyList<(string System, TransactionWorkload Workload, Measurement Measurement)>> RoundAsync(
-        string name,
-        ISystemUnderTest system,
-        LoadOptions load,
-        IReadOnlyList<TransactionWorkload> workloads,
-        BenchTimeline timeline,
-        CancellationToken cancellation)
-    {
-        ITransactionDoor[] doors = [.. system.Members.Select(member => string.Equals(name, SystemNames.Etcd, StringComparison.Ordinal)
-            ? (ITransactionDoor)new EtcdTransactionDoor(member.Address)
-            : new NodeTransactionDoor(member.Address))];
-        try
-        {
-            var run = new TransactionRun(system, doors, load);
-            await run.PrepareAsync(cancellation);
-            var round = new List<(string, TransactionWorkload, Measurement)>();
-            foreach (var workload in workloads)
-            {
-                var measured = await run.MeasureAsync(workload, cancellation);
-                timeline.Say($"  {workload.Title,-36} {Cells.Count(measured.OpsPerSecond),8} /s  p50 {Cells.Milliseconds(measured.P50Ms),6} ms"
-                    + (measured.IsClean ? "" : $"  NOT CLEAN: {measured.Failed} failed, {measured.Unknown} unknown: {measured.FirstError}"));
-                round.Add((name, workload, measured));
-            }
-
-            return round;
-        }
-        finally
-        {
-            foreach (var door in doors)
-                door.Dispose();
-        }
+        Measurement? Of(string system, TransactionWorkload workload) =>
+            measured.Contains((system, workload)) ? Measurement.MedianOf([.. measured[(system, workload)]]) : null;
     }
 
     private static void Print(BenchMachine machine, IReadOnlyList<TransactionRow> rows)

@@ -9,11 +9,14 @@ namespace ActorDist.Bench.Transactions;
 
 /// <summary>All workloads on one system, once, a client at each of its members in turn.</summary>
 /// <param name="system">The system, started.</param>
-/// <param name="doors">A door a member.</param>
 /// <param name="options">How long and with how many keys.</param>
-internal sealed class TransactionRun(ISystemUnderTest system, IReadOnlyList<ITransactionDoor> doors, LoadOptions options)
+internal sealed class TransactionRun(ISystemUnderTest system, LoadOptions options) : IWorkloadRun<TransactionWorkload>, IDisposable
 {
     private static readonly string Value = new('v', BenchKeys.ValueBytes);
+
+    private readonly ITransactionDoor[] _doors = [.. system.Members.Select(member => string.Equals(system.Name, SystemNames.Etcd, StringComparison.Ordinal)
+        ? (ITransactionDoor)new EtcdTransactionDoor(member.Address)
+        : new NodeTransactionDoor(member.Address))];
 
     /// <summary>Loads the keys, and lets all kinds of transactions warm the processes up.</summary>
     public async Task PrepareAsync(CancellationToken cancellation)
@@ -25,10 +28,10 @@ internal sealed class TransactionRun(ISystemUnderTest system, IReadOnlyList<ITra
 
     /// <summary>Measures one workload.</summary>
     /// <exception cref="ClusterException">Something was added that was not acknowledged, or the other way round.</exception>
-    public async Task<Measurement> MeasureAsync(TransactionWorkload workload, CancellationToken cancellation)
+    public async Task<Measurement> MeasureAsync(TransactionWorkload workload, TimeSpan warmUp, CancellationToken cancellation)
     {
         var hot = Hot(workload.Keys);
-        var meter = await RunAsync(workload, hot, options.WorkloadWarmUp, options.Window, cancellation);
+        var meter = await RunAsync(workload, hot, warmUp, options.Window, cancellation);
         if (workload.Kind == TransactionKind.Add)
         {
             foreach (var key in hot)
@@ -38,14 +41,21 @@ internal sealed class TransactionRun(ISystemUnderTest system, IReadOnlyList<ITra
         return Measurement.Of(meter, options.Window);
     }
 
+    /// <inheritdoc/>
+    public void Dispose()
+    {
+        foreach (var door in _doors)
+            door.Dispose();
+    }
+
     private Task<LoadMeter> RunAsync(
         TransactionWorkload workload, string[] hot, TimeSpan warmUp, TimeSpan window, CancellationToken cancellation) =>
         new MeteredClients(system.Members, workload.Clients).RunAsync(warmUp, window, async (number, meter, to, bound) =>
         {
-            var random = new Random(number);
+            var random = new Random();
             for (var (began, turn) = (Stopwatch.GetTimestamp(), number); began < to && !bound.IsCancellationRequested; turn++)
             {
-                var door = doors[turn % doors.Count];
+                var door = _doors[turn % _doors.Length];
                 var keys = workload.Kind == TransactionKind.Add ? hot : Some(random, workload.Keys);
                 var reply = await (workload.Kind switch
                 {

@@ -6,7 +6,7 @@ namespace ActorDist.Bench.Transactions;
 /// <param name="Kind">What a transaction does.</param>
 /// <param name="Keys">With how many keys.</param>
 /// <param name="Clients">How many clients there are.</param>
-internal sealed record TransactionWorkload(TransactionKind Kind, int Keys, int Clients)
+internal sealed record TransactionWorkload(TransactionKind Kind, int Keys, int Clients) : IWorkload
 {
     /// <summary>All of them, in the order in which they run.</summary>
     public static IReadOnlyList<TransactionWorkload> All { get; } =

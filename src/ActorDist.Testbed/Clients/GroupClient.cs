@@ -22,15 +22,17 @@ internal sealed class GroupClient(Uri node, string tenant)
     public async Task<GroupHandle> CreateAsync(
         string name, int most, IReadOnlyList<int> changes, string key, CancellationToken cancellation)
     {
-        var body = new
-        {
-            GroupConfiguration = new { Name = name, Cooldown = 0, MinEntities = 0, MaxEntities = most, Metadata = new { } },
-            LaunchConfiguration = new { Type = "launch_server", Args = new { Server = new { FlavorRef = "small", ImageRef = "base" } } },
-            ScalingPolicies = changes.Select(change => new { Name = $"by {change:+0;-0}", Type = "webhook", Cooldown = 0, Change = change }),
-        };
-        var created = (await PostAsync(_groups, NodeHttp.Json(body), key, ChangeTimeout, cancellation)).Read<CreatedBody>(_groups).Group;
+        var created = (await PostAsync(_groups, NodeHttp.Json(Definition(name, most, changes)), key, ChangeTimeout, cancellation)).Read<CreatedBody>(_groups).Group;
         return new GroupHandle(tenant, created.Id, name, created.ScalingPolicies.ToDictionary(policy => policy.Change, policy => policy.Id));
     }
+
+    /// <summary>What <see cref="CreateAsync"/> sends.</summary>
+    public static object Definition(string name, int most, IReadOnlyList<int> changes) => new
+    {
+        GroupConfiguration = new { Name = name, Cooldown = 0, MinEntities = 0, MaxEntities = most, Metadata = new { } },
+        LaunchConfiguration = new { Type = "launch_server", Args = new { Server = new { FlavorRef = "small", ImageRef = "base" } } },
+        ScalingPolicies = changes.Select(change => new { Name = $"by {change:+0;-0}", Type = "webhook", Cooldown = 0, Change = change }),
+    };
 
     /// <summary>Asks once for a policy to be executed.</summary>
     public async Task<SubmitReply> ExecuteAsync(GroupHandle group, int change, string key, TimeSpan timeout, CancellationToken cancellation) =>

@@ -4,7 +4,7 @@ namespace ActorDist.Bench.Registers.Loads;
 /// <param name="Name">Its name in tables.</param>
 /// <param name="Kind">What the clients do.</param>
 /// <param name="Clients">How many there are.</param>
-internal sealed record BenchWorkload(string Name, OperationKind Kind, int Clients)
+internal sealed record BenchWorkload(string Name, OperationKind Kind, int Clients) : IWorkload
 {
     /// <summary>The most clients of any workload.</summary>
     public const int MostClients = 64;

@@ -13,14 +13,25 @@ internal static class KeyLoader
     /// <summary>Writes the keys from <paramref name="first"/> on; returns when all are acknowledged.</summary>
     /// <returns>Attempts that were not acknowledged and were made again.</returns>
     /// <exception cref="ClusterException">A key was not acknowledged at any attempt.</exception>
-    public static async Task<long> LoadAsync(ISystemUnderTest system, int first, int count, CancellationToken cancellation)
+    public static Task<long> LoadAsync(ISystemUnderTest system, int first, int count, CancellationToken cancellation) => LoadAsync(
+        first,
+        count,
+        number =>
+        {
+            var client = new BenchClient(number, system.Doors, count, "");
+            return key => client.PutAsync(key, cancellation);
+        },
+        cancellation);
+
+    /// <summary>The same of anything else that has numbers; <paramref name="clientOf"/> tells how each client writes one.</summary>
+    public static async Task<long> LoadAsync(int first, int count, Func<int, Func<int, Task<DoorReply>>> clientOf, CancellationToken cancellation)
     {
         var next = first - 1;
         long repeated = 0;
         await Task.WhenAll(Enumerable.Range(0, BenchWorkload.MostClients).Select(number => Task.Run(
             async () =>
             {
-                var client = new BenchClient(number, system.Doors, count, "");
+                var client = clientOf(number);
                 for (var key = Interlocked.Increment(ref next); key < first + count; key = Interlocked.Increment(ref next))
                 {
                     var again = await PutAsync(client, key, cancellation);
@@ -31,12 +42,12 @@ internal static class KeyLoader
         return repeated;
     }
 
-    private static async Task<int> PutAsync(BenchClient client, int key, CancellationToken cancellation)
+    private static async Task<int> PutAsync(Func<int, Task<DoorReply>> client, int key, CancellationToken cancellation)
     {
         string? error = null;
         for (var attempt = 0; attempt < Attempts; attempt++)
         {
-            var reply = await client.PutAsync(key, cancellation);
+            var reply = await client(key);
             if (reply.Outcome == OperationOutcome.Ok)
                 return attempt;
             error = reply.Error;

@@ -6,7 +6,7 @@ namespace ActorDist.Bench.Registers.Loads;
 /// <param name="system">The system, started.</param>
 /// <param name="options">How long and with how many keys.</param>
 /// <param name="progress">What is done now.</param>
-internal sealed class SystemRun(ISystemUnderTest system, LoadOptions options, IProgress<string> progress)
+internal sealed class SystemRun(ISystemUnderTest system, LoadOptions options, IProgress<string> progress) : IWorkloadRun<BenchWorkload>
 {
     /// <summary>Increments of one key hold up each other: a small part of the mix.</summary>
     private const int IncrementingClients = 8;
@@ -25,12 +25,12 @@ internal sealed class SystemRun(ISystemUnderTest system, LoadOptions options, IP
 
     /// <summary>Measures one workload.</summary>
     /// <exception cref="ClusterException">An answer was wrong.</exception>
-    public async Task<Measurement> MeasureAsync(BenchWorkload workload, CancellationToken cancellation)
+    public async Task<Measurement> MeasureAsync(BenchWorkload workload, TimeSpan warmUp, CancellationToken cancellation)
     {
         progress.Report(workload.Title);
         var hotKey = $"counter-{Guid.NewGuid():N}";
         var meter = await _loop.RunAsync(
-            workload.Clients, hotKey, _ => workload.Kind, options.WorkloadWarmUp, options.Window, cancellation);
+            workload.Clients, hotKey, _ => workload.Kind, warmUp, options.Window, cancellation);
         if (workload.Kind == OperationKind.Increment)
             await HotCounter.VerifyAsync(system, hotKey, meter.Done, meter.Unknown, cancellation);
         return Measurement.Of(meter, options.Window);

@@ -2,7 +2,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Registers.Nodes;
 
-/// <summary>Three node processes of ours on fresh data, on free ports.</summary>
+/// <summary>Node processes of ours on fresh data, on free ports.</summary>
 internal sealed class NodeSystem : ISystemUnderTest
 {
     private readonly string _profile;
@@ -25,8 +25,14 @@ internal sealed class NodeSystem : ISystemUnderTest
         _control = new ClusterControl(_home);
     }
 
-    /// <summary>How many nodes.</summary>
+    /// <summary>How many nodes there are where nothing else is said.</summary>
     public const int Size = 3;
+
+    /// <summary>The setting with which nodes do not take each other for dead after a pause.</summary>
+    public const string BearsPauses = "akka.cluster.failure-detector.acceptable-heartbeat-pause=1h";
+
+    /// <summary>How many nodes, all of them replicas.</summary>
+    public int Nodes { get; init; } = Size;
 
     /// <inheritdoc/>
     public string Name => SystemNames.Ours;
@@ -43,7 +49,7 @@ internal sealed class NodeSystem : ISystemUnderTest
     /// <inheritdoc/>
     public async Task StartAsync(IProgress<string> progress, CancellationToken cancellation)
     {
-        var spec = ClusterSpec.Of(Size, _profile, freePorts: true, _settings);
+        var spec = ClusterSpec.Of(Nodes, _profile, freePorts: true, _settings);
         await _control.StartAllAsync(spec with { Nodes = [.. spec.Nodes.Select(node => node with { Program = _program })] }, progress, cancellation);
         _members = [.. _home.Nodes.Select(node => new NodeMember(node, _control))];
         foreach (var member in _members)
@@ -52,6 +58,12 @@ internal sealed class NodeSystem : ISystemUnderTest
             await member.WaitForWriteAsync(cancellation);
         }
     }
+
+    /// <summary>Idle nodes gossip, sweep and compile, so they are stopped by a signal. Wants <see cref="BearsPauses"/>.</summary>
+    public Task PauseAsync(CancellationToken cancellation) => Task.WhenAll(_home.Nodes.Select(node => node.PauseAsync(cancellation)));
+
+    /// <inheritdoc/>
+    public Task ResumeAsync(CancellationToken cancellation) => Task.WhenAll(_home.Nodes.Select(node => node.ResumeAsync(cancellation)));
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()

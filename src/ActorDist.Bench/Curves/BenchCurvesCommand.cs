@@ -1,0 +1,81 @@
+using System.CommandLine;
+using System.Text.Json;
+using ActorDist.Bench.Commands;
+using ActorDist.Bench.Registers.Loads;
+using ActorDist.Bench.Registers.Output;
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.Bench.Curves;
+
+/// <summary><c>lab bench-curves</c>.</summary>
+internal static class BenchCurvesCommand
+{
+    private const int ExitNotClean = 3;
+
+    /// <summary>The command.</summary>
+    public static Command Create()
+    {
+        var upTo = BoundedOption.Number("--up-to", "The most registers, objects, groups, locks and elements.", 100_000, 1000, 1_000_000);
+        var seconds = BoundedOption.Number("--seconds", "How long a window is.", 1, 1, 600);
+        var rounds = BoundedOption.Number("--rounds", "Windows at each size; medians are shown.", 5, 1, 99);
+        var warmUp = BoundedOption.Number("--warm-up", "Seconds of work before a cluster's first window, for every three nodes.", 15, 0, 600);
+        var only = new Option<string[]>("--only") { Description = "Only this curve; may be repeated.", DefaultValueFactory = _ => [] };
+        only.AcceptOnlyFromAmong([.. Curve.All.Select(curve => curve.Name)]);
+        var svg = new Option<string?>("--svg") { Description = "Draws the curves into this file." };
+        var json = new Option<bool>("--json") { Description = "One JSON object instead of a table." };
+        return new Command(
+            "bench-curves",
+            "What an operation costs durable nodes under 64 clients, as there are more things, more nodes or larger values. Exit code 0: every operation was done, "
+            + "3: some were not. Example: bench.sh curves --only registers --up-to 1000000 --svg curves.svg")
+        {
+            upTo, seconds, rounds, warmUp, only, svg, json,
+        }.WithAction(async (parsed, cancellation) =>
+        {
+            var (timeline, machine, names) = (new BenchTimeline(), BenchMachine.Here(), parsed.GetRequiredValue(only));
+            var load = new LoadOptions(parsed.GetValue(upTo), TimeSpan.FromSeconds(parsed.GetValue(warmUp)), TimeSpan.FromSeconds(parsed.GetValue(seconds)));
+            var run = new CurveRun(load, parsed.GetValue(rounds), timeline);
+            List<CurvePoint> points = [];
+
+            // A file that cannot be written is told before the minutes of measuring, and a run that is stopped leaves what it has.
+            Draw(parsed.GetValue(svg), points);
+            foreach (var curve in Curve.All.Where(curve => names.Length == 0 || names.Contains(curve.Name, StringComparer.Ordinal)))
+            {
+                points.AddRange(await run.RunAsync(curve, cancellation));
+                Draw(parsed.GetValue(svg), points);
+            }
+
+            if (parsed.GetValue(json))
+                Console.WriteLine(JsonSerializer.Serialize(new { Machine = machine, Points = points }, JsonSerializerOptions.Web));
+            else
+                Print(machine, points);
+            return points.TrueForAll(point => point.Use.IsClean) ? CommandAction.Done : ExitNotClean;
+        });
+    }
+
+    private static void Draw(string? file, IReadOnlyList<CurvePoint> points)
+    {
+        try
+        {
+            if (file is not null)
+                File.WriteAllText(file, CurveChart.Draw(points));
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new ClusterException($"--svg wants a file that can be written: {e.Message}", e);
+        }
+    }
+
+    private static void Print(BenchMachine machine, IReadOnlyList<CurvePoint> points)
+    {
+        Console.WriteLine($"{machine}; driver and members share it");
+        var table = new MarkdownTable("curve", "size", "ops/s", "p50 ms", "p99 ms", "CPU us/op", "CPU us to make one", "MiB a node");
+        foreach (var (curve, operation, size, use, making, memory) in points)
+        {
+            table.Add(
+                $"{curve}: {operation}", Cells.Count(size), Cells.Count(use.OpsPerSecond) + (use.IsClean ? "" : " (!)"), Cells.Milliseconds(use.P50Ms),
+                Cells.Milliseconds(use.P99Ms), Cells.Count(use.ServerCpuMicrosPerOp), Cells.Count(making), Cells.Mebibytes(memory));
+        }
+
+        table.Print();
+    }
+}

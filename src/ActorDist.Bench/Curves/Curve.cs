@@ -1,0 +1,40 @@
+using ActorDist.Bench.Registers.Loads;
+using ActorDist.Bench.Registers.Nodes;
+using ActorDist.Core.StateMachines;
+
+namespace ActorDist.Bench.Curves;
+
+/// <summary>What an operation costs while one thing grows and all else stays.</summary>
+/// <param name="Name">What grows.</param>
+/// <param name="Operation">What is measured, for people.</param>
+/// <param name="Sizes">Where it is measured, in rising order.</param>
+/// <param name="At">What is there at a size.</param>
+internal sealed record Curve(string Name, string Operation, IReadOnlyList<int> Sizes, Func<int, Population> At)
+{
+    private const int Few = 1000;
+    private static readonly int[] Counts = [Few, 10_000, 100_000, 1_000_000];
+
+    /// <summary>All of them. Sets and values end where a node refuses larger ones.</summary>
+    public static IReadOnlyList<Curve> All { get; } =
+    [
+        new("registers", "put", Counts, count => new Population(count, ItemOperations.PutRegister(BenchKeys.ValueBytes))),
+        new("objects", "put into the quorum store", Counts, count => new Population(count, ItemOperations.PutObject(BenchKeys.ValueBytes))),
+        new("groups", "scale by one", Counts, count => new Population(count, ItemOperations.ScaleGroupAsync) { Make = ItemOperations.CreateGroupAsync }),
+        new("locks", "open, acquire, close", Counts, count => new Population(count, ItemOperations.HoldLockAsync)),
+        new("elements", "add to one set again", [Few, 20_000, 50_000, 100_000], count => new Population(count, ItemOperations.AddElementAsync)),
+        new("nodes", "put", [3, 5, 7, 9], nodes => new Population(Few, ItemOperations.PutRegister(BenchKeys.ValueBytes)) { Nodes = nodes }),
+        new("bytes", "put", [16, 256, 4096, RegisterState.MaxContentBytes], bytes => new Population(Few, ItemOperations.PutRegister(bytes))),
+    ];
+}
+
+/// <summary>What a cluster holds at one point of a curve.</summary>
+/// <param name="Items">How many registers, groups or whatever else.</param>
+/// <param name="Use">What is measured, on any of them with the same probability.</param>
+internal sealed record Population(int Items, ItemOperation Use)
+{
+    /// <summary>Makes one; most are made by their first use.</summary>
+    public ItemOperation Make { get; init; } = Use;
+
+    /// <summary>How many replicas.</summary>
+    public int Nodes { get; init; } = NodeSystem.Size;
+}

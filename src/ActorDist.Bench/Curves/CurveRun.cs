@@ -1,0 +1,77 @@
+using System.Diagnostics;
+using ActorDist.Bench.Registers.Loads;
+using ActorDist.Bench.Registers.Memory;
+using ActorDist.Bench.Registers.Nodes;
+using ActorDist.Bench.Registers.Output;
+
+namespace ActorDist.Bench.Curves;
+
+/// <summary>Measures a curve on a fresh durable cluster that grows from point to point; for another number of nodes there is another cluster.</summary>
+/// <param name="load">How long, and up to how many items.</param>
+/// <param name="rounds">Windows at each point.</param>
+/// <param name="timeline">Where to show what happens.</param>
+internal sealed class CurveRun(LoadOptions load, int rounds, BenchTimeline timeline)
+{
+    public async Task<IReadOnlyList<CurvePoint>> RunAsync(Curve curve, CancellationToken cancellation)
+    {
+        List<CurvePoint> points = [];
+        foreach (var sizes in curve.Sizes.Where(size => curve.At(size).Items <= load.Keys).GroupBy(size => curve.At(size).Nodes))
+            points.AddRange(await timeline.ShowAsync(curve.Name, progress => GrowAsync(curve, sizes, progress, cancellation)));
+        return points;
+    }
+
+    private async Task<IReadOnlyList<CurvePoint>> GrowAsync(Curve curve, IGrouping<int, int> sizes, IProgress<string> progress, CancellationToken cancellation)
+    {
+        await using var system = new NodeSystem("production", []) { Nodes = sizes.Key };
+        await system.StartAsync(progress, cancellation);
+        NodeConnection[] nodes = [.. system.Members.Select(member => new NodeConnection(member.Address))];
+        try
+        {
+            List<CurvePoint> points = [];
+            var made = 0;
+            foreach (var size in sizes)
+            {
+                var (population, before) = (curve.At(size), MemberCpu.Of(system.Members));
+                var more = population.Items - made;
+                progress.Report($"making {more:N0} more");
+                await KeyLoader.LoadAsync(made, more, _ => item => population.Make(nodes[item % nodes.Length], item, cancellation), cancellation);
+                double? making = made > 0 && more > 0 ? (MemberCpu.Of(system.Members) - before).TotalMicroseconds / more : null;
+                progress.Report($"measuring at {size:N0}");
+                // Each node compiles for itself, on the same cores.
+                var warmUp = made == 0 ? load.WarmUp * nodes.Length / NodeSystem.Size : TimeSpan.Zero;
+                var use = await MeasureAsync(system, nodes, population, warmUp, cancellation);
+                points.Add(new CurvePoint(curve.Name, curve.Operation, size, use, making, system.Members.Max(member => MemberMemory.Of(member).AnonymousBytes)));
+                timeline.Say($"{size:N0} {curve.Name}: {Cells.Count(use.OpsPerSecond)} /s, {Cells.Count(use.ServerCpuMicrosPerOp)} us each"
+                    + (use.IsClean ? "" : $"  NOT CLEAN: {use.FirstError}"));
+                made = population.Items;
+            }
+
+            return points;
+        }
+        finally
+        {
+            foreach (var node in nodes)
+                node.Dispose();
+        }
+    }
+
+    private async Task<Measurement> MeasureAsync(NodeSystem system, NodeConnection[] nodes, Population population, TimeSpan warmUp, CancellationToken cancellation)
+    {
+        var clients = new MeteredClients(system.Members, BenchWorkload.MostClients);
+        List<Measurement> windows = [];
+        while (windows.Count < rounds)
+            windows.Add(Measurement.Of(await clients.RunAsync(windows.Count == 0 ? warmUp : TimeSpan.Zero, load.Window, WorkAsync, cancellation), load.Window));
+        return Measurement.MedianOf(windows);
+
+        async Task<LoadMeter> WorkAsync(int number, LoadMeter meter, long to, CancellationTokenSource bound)
+        {
+            for (var began = Stopwatch.GetTimestamp(); began < to && !bound.IsCancellationRequested; began = Stopwatch.GetTimestamp())
+            {
+                var reply = await population.Use(nodes[number % nodes.Length], Random.Shared.Next(population.Items), bound.Token);
+                meter.Record(began, Stopwatch.GetTimestamp(), reply);
+            }
+
+            return meter;
+        }
+    }
+}

@@ -1,0 +1,52 @@
+using System.Text.Json.Nodes;
+using ActorDist.Bench.Registers;
+using ActorDist.Bench.Registers.Loads;
+using ActorDist.Bench.Registers.Nodes;
+using ActorDist.Testbed.Clients;
+
+namespace ActorDist.Bench.Curves;
+
+/// <summary>What the clients of the curves do.</summary>
+internal static class ItemOperations
+{
+    private const int GroupsOfTenant = 10;
+    private const int MostServers = 1000;
+    private const int LeaseMs = 60_000;
+
+    public static ItemOperation PutRegister(int bytes) => Put("v1/registers", bytes);
+
+    public static ItemOperation PutObject(int bytes) => Put("v1/quorum/lww", bytes);
+
+    public static Task<DoorReply> AddElementAsync(NodeConnection node, int item, CancellationToken cancellation) =>
+        PostAsync(node, "v1/crdts/aw-set/bench?w=local", new CrdtAct("add", BenchKeys.Name(item)), cancellation);
+
+    public static Task<DoorReply> CreateGroupAsync(NodeConnection node, int item, CancellationToken cancellation) =>
+        PostAsync(node, GroupsOf(item), GroupClient.Definition(BenchKeys.Name(item), MostServers, changes: []), cancellation);
+
+    public static Task<DoorReply> ScaleGroupAsync(NodeConnection node, int item, CancellationToken cancellation) =>
+        PostAsync(node, $"{GroupsOf(item)}/{BenchKeys.Name(item)}/scale", new { Change = 1 }, cancellation);
+
+    /// <summary>Under a session of its own, since one may use few recipes. Its end releases the lock.</summary>
+    public static async Task<DoorReply> HoldLockAsync(NodeConnection node, int item, CancellationToken cancellation)
+    {
+        var opened = await PostAsync(node, "v1/recipes/sessions", new { LeaseMs }, cancellation);
+        if (opened.Value is not { } body)
+            return opened;
+        var session = (string)JsonNode.Parse(body.Span)!["session"]!;
+        var held = await PostAsync(node, $"v1/recipes/lock/{BenchKeys.Name(item)}/acquire", new { Session = session, WaitMs = LeaseMs / 2 }, cancellation);
+        var closed = await node.ChangeAsync(node.Request(HttpMethod.Delete, $"v1/recipes/sessions/{session}"), seen: null, cancellation);
+        return held.Error is null ? closed : held;
+    }
+
+    private static string GroupsOf(int item) => $"v1.0/{BenchKeys.Name(item / GroupsOfTenant)}/groups";
+
+    private static ItemOperation Put(string route, int bytes) => (node, item, cancellation) =>
+    {
+        var value = new byte[bytes];
+        Random.Shared.NextBytes(value);
+        return node.ChangeAsync(node.Request(HttpMethod.Put, $"{route}/{BenchKeys.Name(item)}", new ByteArrayContent(value)), seen: null, cancellation);
+    };
+
+    private static Task<DoorReply> PostAsync(NodeConnection node, string path, object body, CancellationToken cancellation) =>
+        node.ChangeAsync(node.Request(HttpMethod.Post, path, NodeHttp.Json(body)), seen: null, cancellation);
+}

@@ -1,0 +1,72 @@
+using ActorDist.Bench.Registers.Nodes;
+using ActorDist.Bench.Registers.Output;
+
+namespace ActorDist.Bench.Registers.Loads;
+
+/// <summary>
+/// Measures systems in turns, window by window. A shared machine is twice as fast in one minute as in the next, so only windows that lie seconds apart
+/// compare: all systems are there from the first window to the last, and pause when it is not their turn.
+/// </summary>
+/// <param name="systems">Makes the systems.</param>
+/// <param name="load">How long workloads run.</param>
+/// <param name="rounds">How many windows each has of each workload.</param>
+/// <param name="timeline">Where to show what was measured.</param>
+internal sealed class Turns(SystemSource systems, LoadOptions load, int rounds, BenchTimeline timeline)
+{
+    /// <summary>Until all clients are at work, and the system has caught up on its timers.</summary>
+    private static readonly TimeSpan Change = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>Starts the systems, measures, and takes them down whatever becomes of that.</summary>
+    /// <param name="workloads">In the order in which they run.</param>
+    /// <param name="connect">Makes the clients of a system.</param>
+    /// <param name="cancellation">Ends everything.</param>
+    public Task<ILookup<(string System, TWorkload Workload), Measurement>> MeasureAsync<TWorkload>(
+        IReadOnlyList<TWorkload> workloads, Func<ISystemUnderTest, IProgress<string>, IWorkloadRun<TWorkload>> connect, CancellationToken cancellation)
+        where TWorkload : IWorkload
+    {
+        var names = systems.Available();
+        return timeline.ShowAsync(string.Join(" and ", names), progress => StartNextAsync([], progress));
+
+        async Task<ILookup<(string, TWorkload), Measurement>> StartNextAsync(Entrant<TWorkload>[] started, IProgress<string> progress)
+        {
+            if (started.Length == names.Count)
+                return await TakeAsync(workloads, started, cancellation);
+            var name = names[started.Length];
+            timeline.Say($"starting {name}, and warming it up");
+            await using var system = systems.Create(name, NodeSystem.BearsPauses);
+            await system.StartAsync(progress, cancellation);
+            var run = connect(system, progress);
+            using var connections = run as IDisposable;
+            await run.PrepareAsync(cancellation);
+            await system.PauseAsync(cancellation);
+            return await StartNextAsync([.. started, new(name, system, run)], progress);
+        }
+    }
+
+    private async Task<ILookup<(string, TWorkload), Measurement>> TakeAsync<TWorkload>(
+        IReadOnlyList<TWorkload> workloads, Entrant<TWorkload>[] entrants, CancellationToken cancellation)
+        where TWorkload : IWorkload
+    {
+        List<(string Name, TWorkload Workload, Measurement Measured)> windows = [];
+        foreach (var workload in workloads)
+        {
+            for (var round = 1; round <= rounds; round++)
+            {
+                foreach (var (name, system, run) in entrants)
+                {
+                    await system.ResumeAsync(cancellation);
+                    var measured = await run.MeasureAsync(workload, round == 1 ? load.WorkloadWarmUp : Change, cancellation);
+                    await system.PauseAsync(cancellation);
+                    timeline.Say($"round {round} of {rounds}, {name,-10} {workload.Title,-36} {Cells.Count(measured.OpsPerSecond),8} /s  "
+                        + $"p50 {Cells.Milliseconds(measured.P50Ms),6} ms  p99 {Cells.Milliseconds(measured.P99Ms),6} ms"
+                        + (measured.IsClean ? "" : $"  NOT CLEAN: {measured.Failed} failed, {measured.Unknown} unknown: {measured.FirstError}"));
+                    windows.Add((name, workload, measured));
+                }
+            }
+        }
+
+        return windows.ToLookup(window => (window.Name, window.Workload), window => window.Measured);
+    }
+
+    private sealed record Entrant<TWorkload>(string Name, ISystemUnderTest System, IWorkloadRun<TWorkload> Run);
+}

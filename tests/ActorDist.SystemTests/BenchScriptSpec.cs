@@ -1,0 +1,54 @@
+using System.Text.Json.Nodes;
+using System.Xml.Linq;
+using Xunit;
+
+namespace ActorDist.SystemTests;
+
+/// <summary>The benchmarks in their shortest form: that they run and report, not how fast.</summary>
+public sealed class BenchScriptSpec : IDisposable
+{
+    private readonly string _home = Directory.CreateTempSubdirectory("actordist-bench-").FullName;
+
+    public void Dispose() => Directory.Delete(_home, recursive: true);
+
+    [Fact]
+    public async Task Should_measure_two_versions_in_turns()
+    {
+        var program = Path.GetFullPath(Path.Combine(AppContext.BaseDirectory, "../../ActorDist.Node/release/actordist"));
+
+        var result = await RunAsync("registers --rounds 2 --seconds 1 --warm-up 0 --json --beside", program, "--only", "stale get");
+
+        // 4: by chance the same program is slower than itself.
+        Assert.True(result.ExitCode is 0 or 4, $"{result}");
+        Assert.True((double)Assert.Single(JsonNode.Parse(result.Output)!["comparison"]!.AsArray())!["ratio"]! > 0);
+        Assert.Equal(
+            [false, true, false, true],
+            result.Error.Split('\n').Where(line => line.Contains("stale get", StringComparison.Ordinal)).Select(line => line.Contains("actordist", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task Should_measure_a_curve_and_draw_it()
+    {
+        var file = Path.Combine(_home, "curves.svg");
+
+        var result = await RunAsync("curves --only registers --up-to 10000 --rounds 1 --warm-up 0 --json --svg", file);
+
+        Assert.True(result.ExitCode == 0, $"{result}");
+        var points = JsonNode.Parse(result.Output)!["points"]!.AsArray();
+        Assert.Equal([1000, 10_000], points.Select(point => (int)point!["size"]!));
+        Assert.True((double)points[1]!["makeCpuMicros"]! > 0);
+        Assert.Equal(2, XDocument.Load(file).Descendants().Count(element => element.Name.LocalName is "circle"));
+        Assert.Empty(Directory.GetDirectories(_home, "actordist-*"));
+    }
+
+    [Fact]
+    public async Task Should_refuse_a_picture_that_cannot_be_written_before_it_measures()
+    {
+        var result = await RunAsync("curves --svg", Path.Combine(_home, "nowhere", "curves.svg"));
+
+        Assert.Equal(1, result.ExitCode);
+        Assert.Contains("error: --svg wants a file that can be written", result.Error, StringComparison.Ordinal);
+    }
+
+    private Task<Script.Result> RunAsync(string words, params string[] more) => Script.RunAsync("scripts/bench.sh", _home, [.. words.Split(' '), .. more]);
+}
