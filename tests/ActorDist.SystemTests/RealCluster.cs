@@ -88,8 +88,9 @@ public sealed class RealCluster : IAsyncLifetime
     internal async Task<NodeProcess> OldestAsync(CancellationToken cancellation) =>
         Node((await Nodes[0].Client.MembersAsync(cancellation)).OldestName!);
 
-    /// <summary>Requests that no other test sends.</summary>
-    internal IReadOnlyList<ScalingRequest> NewRequests(int count) => Workload.Of(Interlocked.Increment(ref _workloads), count);
+    /// <summary>Requests that no other test sends, to groups whose names no test gives its own: a name that two tenants have is refused.</summary>
+    internal IReadOnlyList<ScalingRequest> NewRequests(int count) =>
+        [.. Workload.Of(Interlocked.Increment(ref _workloads), count).Select(request => request with { GroupId = $"load-{request.GroupId}" })];
 
     /// <summary>Where every shard lives, as all regions answer.</summary>
     internal async Task<IReadOnlyDictionary<string, string>> ShardHomesAsync(NodeProcess witness, CancellationToken cancellation)
