@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Security.Cryptography;
 using ActorDist.Cluster.Registers;
@@ -25,8 +26,12 @@ internal sealed class TransactionLocks(ConsensusClient registers, SpentMarks spe
     /// <summary>How many rounds the average remembers.</summary>
     private const int Remembered = 8;
 
+    /// <summary>Most holders that are watched at once. Nearly all are over by then, and the others are met again.</summary>
+    private const int MostMet = 4096;
+
     private static readonly byte[] Get = RegisterCommand.Get();
     private static readonly byte[] GetResult = TransactionResultStateMachine.Get();
+    private readonly ConcurrentDictionary<OpId, long> _firstMet = new();
     private double _usualRound;
 
     /// <summary>How long a holder is waited for: over slow links, or on a busy machine, whoever is ended too soon is ended again and again.</summary>
@@ -60,7 +65,10 @@ internal sealed class TransactionLocks(ConsensusClient registers, SpentMarks spe
         // What no quorum answered tells how long one waits, not how long a round takes. Two at once may lose one of their times: it is an average.
         if (Array.TrueForAll(answers, answer => answer.Outcome.Kind == OutcomeKind.Done))
             Volatile.Write(ref _usualRound, _usualRound + ((Stopwatch.GetElapsedTime(began).TotalMilliseconds - _usualRound) / Remembered));
-        return [.. answers.Select(answer => answer.Outcome.Kind == OutcomeKind.Done ? Vote.Decode(answer.Outcome.Reply) : null)];
+        Vote?[] votes = [.. answers.Select(answer => answer.Outcome.Kind == OutcomeKind.Done ? Vote.Decode(answer.Outcome.Reply) : null)];
+        if (kind == StepKind.Lock && Array.Exists(votes, vote => vote?.Kind == VoteKind.Busy))
+            await EndOverdueAsync(votes);
+        return votes;
     }
 
     /// <summary>
@@ -92,6 +100,13 @@ internal sealed class TransactionLocks(ConsensusClient registers, SpentMarks spe
         }
     }
 
+    /// <summary>
+    /// Ends those that have kept registers from voting for long. Reads wait for writers only, so the lock of a reader whose node has died is met by nothing but votes.
+    /// A reader that lives keeps one register until it has got all others, which takes many rounds: it has the longest patience.
+    /// </summary>
+    private Task EndOverdueAsync(IEnumerable<Vote?> votes) =>
+        Task.WhenAll(votes.Select(vote => vote?.Holder).OfType<TransactionLock>().Where(IsOverdue).Select(EndAsync));
+
     /// <summary>Ends a transaction in its coordinator's place, as far as its registers answer.</summary>
     public async Task EndAsync(TransactionLock transaction)
     {
@@ -110,6 +125,14 @@ internal sealed class TransactionLocks(ConsensusClient registers, SpentMarks spe
         if (Array.TrueForAll(settled, vote => vote is not null))
             spent.Add(transaction);
         return settled;
+    }
+
+    private bool IsOverdue(TransactionLock holder)
+    {
+        if (_firstMet.Count >= MostMet)
+            _firstMet.Clear();
+        var now = Environment.TickCount64;
+        return now - _firstMet.GetOrAdd(holder.Transaction, now) >= LongestPatience && _firstMet.TryRemove(holder.Transaction, out _);
     }
 
     private static byte[] GetOf(RegisterKey key) => key.Kind.SequenceEqual(RegisterStateMachine.KindName) ? Get : GetResult;
