@@ -1,9 +1,10 @@
 using System.Globalization;
+using ActorDist.Lab.Demo;
 using ActorDist.Lab.Runs;
 
 namespace ActorDist.Lab.Soak;
 
-/// <summary>The last round on disk, with a table of all rounds: histories of those before are gone once they are judged.</summary>
+/// <summary>The last round on disk, with a table of all rounds: histories of those before are gone, unless they are undecided.</summary>
 internal static class SoakReport
 {
     private const int MostRows = 500;
@@ -21,6 +22,8 @@ internal static class SoakReport
         string folder, RunRecorder run, RoundResult result, IReadOnlyList<SoakRow> rounds, DateTimeOffset began, SoakCluster cluster, string again)
     {
         var place = Path.Combine(folder, "round");
+        if (rounds is [.., { Verdict: Verdict.Unknown } before, _])
+            Directory.Move(place, $"{place}-{N(before.Round)}");
         if (Directory.Exists(place))
             Directory.Delete(place, recursive: true);
         var (kept, row) = (new RunFolder(place), rounds[^1]);

@@ -28,7 +28,7 @@ internal sealed class BarrierClients(WorkloadPlace place) : ISoakWorkload
     /// <inheritdoc/>
     public async Task RunAsync(CancellationToken stop)
     {
-        var chances = Enumerable.Range(0, Parties).Select(party => new Random(unchecked((place.Seed * 31) + party))).ToList();
+        var chances = Enumerable.Range(0, Parties).Select(place.Chance).ToList();
         for (var barrier = 0; !stop.IsCancellationRequested; barrier++)
         {
             var name = $"{place.Prefix}-{barrier}";

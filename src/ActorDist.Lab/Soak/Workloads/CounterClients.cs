@@ -36,7 +36,7 @@ internal sealed class CounterClients(WorkloadPlace place, string type) : ISoakWo
         Clients,
         Think,
         (client, random) => History.DoAsync(client, "add", key: null, 1L, async () =>
-            (await _doors[random.Next(_doors.Length)].ChangeAsync(type, place.Prefix, new CrdtAct("inc"), Level, CancellationToken.None), 1L)),
+            (await random.NextDoor(_doors).ChangeAsync(type, place.Prefix, new CrdtAct("inc"), Level, CancellationToken.None), 1L)),
         stop);
 
     /// <inheritdoc/>

@@ -40,9 +40,9 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
         return [LockJudge.Exclusion(holds), LockJudge.Fencing(InOrder(Writes()))];
     }
 
-    private async Task HoldAsync(int client, Random random)
+    private async Task HoldAsync(int client, ClientChance random)
     {
-        var (door, session) = (_doors[random.Next(_doors.Length)], _sessions[client]);
+        var (door, session) = (random.NextDoor(_doors), _sessions[client]);
         if (!await session.EnsureAsync(door))
             return;
         long? token = null;
@@ -84,9 +84,9 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
         }
     }
 
-    private Task WriteAsync(int client, Random random, long token) => History.DoAsync(client, "put", $"fenced-{place.Prefix}", token, async () =>
+    private Task WriteAsync(int client, ClientChance random, long token) => History.DoAsync(client, "put", $"fenced-{place.Prefix}", token, async () =>
     {
-        var (end, reply) = await _doors[random.Next(_doors.Length)].DoAsync(
+        var (end, reply) = await random.NextDoor(_doors).DoAsync(
             $"fenced/{place.Prefix}", "put", new { Token = token, Value = $"{client}" });
         return (end, reply is null ? null : reply.Code == HttpStatusCode.PreconditionFailed ? "stale" : reply.Outcome);
     });

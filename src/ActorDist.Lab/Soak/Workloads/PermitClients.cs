@@ -41,9 +41,9 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
             return [new PermitJudge(_limit).Judge([.. _holds])];
     }
 
-    private async Task HoldAsync(int client, Random random)
+    private async Task HoldAsync(int client, ClientChance random)
     {
-        var (door, session) = (_doors[random.Next(_doors.Length)], _sessions[client]);
+        var (door, session) = (random.NextDoor(_doors), _sessions[client]);
         if (!await session.EnsureAsync(door))
             return;
         var permits = kind switch

@@ -42,9 +42,9 @@ internal sealed class QuorumSessionClients(WorkloadPlace place) : ISoakWorkload
         return Judges.Select(judge => StoreJudging.Judge(judge, events));
     }
 
-    private Task StepAsync(int client, Random random) => random.Next(3) == 0
-        ? WriteAsync(client, _doors[random.Next(_doors.Length)])
-        : ReadAsync(client, random.Next(2) == 0 ? client : random.Next(History.Clients), _doors[random.Next(_doors.Length)]);
+    private Task StepAsync(int client, ClientChance random) => random.Next(3) == 0
+        ? WriteAsync(client, random.NextDoor(_doors))
+        : ReadAsync(client, random.Next(2) == 0 ? client : random.Next(History.Clients), random.NextDoor(_doors));
 
     private Task WriteAsync(int client, QuorumHttpClient door)
     {

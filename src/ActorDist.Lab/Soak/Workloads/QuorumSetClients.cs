@@ -90,9 +90,9 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
 
     private string Key(int key) => $"{place.Prefix}/{key}";
 
-    private async Task AddAsync(int client, Random random)
+    private async Task AddAsync(int client, ClientChance random)
     {
-        var (key, door) = (Key(random.Next(Keys)), _doors[random.Next(_doors.Length)]);
+        var (key, door) = (Key(random.Next(Keys)), random.NextDoor(_doors));
         var read = await door.GetAsync(key, "r=2&timeout=2s", CancellationToken.None);
         if (!read.IsAnswered)
             return;

@@ -34,7 +34,7 @@ internal sealed class RegisterClients(WorkloadPlace place) : ISoakWorkload
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge() => [StoreJudging.Judge(Judged, History.Events()) with { Property = Judged }];
 
-    private async Task StepAsync(int client, Random random)
+    private async Task StepAsync(int client, ClientChance random)
     {
         var register = random.Next(Registers);
         var (name, seen) = ($"{place.Prefix}-{register}", _seen[client]);
@@ -42,7 +42,7 @@ internal sealed class RegisterClients(WorkloadPlace place) : ISoakWorkload
         var (function, value) = Codec.WriteInput(command);
         await History.DoAsync(client, function, name, value, async () =>
         {
-            var (outcome, reply) = await _doors[random.Next(_doors.Length)].DoAsync(name, command, CancellationToken.None);
+            var (outcome, reply) = await random.NextDoor(_doors).DoAsync(name, command, CancellationToken.None);
             if (outcome != OperationOutcome.Ok)
                 return (outcome, null);
             seen[register] = reply;

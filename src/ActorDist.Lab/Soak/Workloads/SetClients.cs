@@ -78,12 +78,12 @@ internal sealed class SetClients(WorkloadPlace place, string type) : ISoakWorklo
         new ConvergenceJudge().Judge(Acknowledged(), Elements(operation => operation.Outcome != OperationOutcome.Failed), _views),
     ];
 
-    private Task AddAsync(int client, Random random)
+    private Task AddAsync(int client, ClientChance random)
     {
         var element = (client * (long)ElementsOfAClient) + _added[client]++;
         var act = new CrdtAct("add", element.ToString(CultureInfo.InvariantCulture));
         return History.DoAsync(client, "add", key: null, element, async () =>
-            (await _doors[random.Next(_doors.Length)].ChangeAsync(type, place.Prefix, act, Level, CancellationToken.None), element));
+            (await random.NextDoor(_doors).ChangeAsync(type, place.Prefix, act, Level, CancellationToken.None), element));
     }
 
     private HashSet<string> Acknowledged() => Elements(operation => operation.Outcome == OperationOutcome.Ok);

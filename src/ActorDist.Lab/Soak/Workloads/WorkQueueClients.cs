@@ -38,7 +38,7 @@ internal sealed class WorkQueueClients(WorkloadPlace place) : ISoakWorkload
     /// <inheritdoc/>
     public async Task FinishAsync(CancellationToken cancellation)
     {
-        var random = new Random(place.Seed);
+        var random = place.Chance(0);
         _isDrained = await Polling.UntilAsync(
             async _ =>
             {
@@ -75,19 +75,19 @@ internal sealed class WorkQueueClients(WorkloadPlace place) : ISoakWorkload
 
     private static string Item(ClientOperation operation) => operation.Input!.GetValue<string>();
 
-    private Task PutAsync(int client, Random random)
+    private Task PutAsync(int client, ClientChance random)
     {
         var item = $"{client}-{_put[client]++}";
         return History.DoAsync(client, "put", key: null, item, async () =>
         {
-            var (outcome, reply) = await AnyDoor(random).DoAsync(Queue, "put", new { Value = item, Limit = MostDeliveries });
+            var (outcome, reply) = await random.NextDoor(_doors).DoAsync(Queue, "put", new { Value = item, Limit = MostDeliveries });
             return (outcome == OperationOutcome.Ok && !reply!.IsOk ? OperationOutcome.Failed : outcome, item);
         });
     }
 
-    private async Task TakeAsync(int client, Random random)
+    private async Task TakeAsync(int client, ClientChance random)
     {
-        var (door, session) = (AnyDoor(random), _sessions[client]);
+        var (door, session) = (random.NextDoor(_doors), _sessions[client]);
         if (!await session.EnsureAsync(door))
             return;
         (string Item, long Token)? taken = null;
@@ -110,13 +110,11 @@ internal sealed class WorkQueueClients(WorkloadPlace place) : ISoakWorkload
         {
             isKnown = await History.DoAsync(client, "ack", key: null, delivery.Item, async () =>
             {
-                var (end, reply) = await AnyDoor(random).DoAsync(Queue, "ack", new { delivery.Token });
+                var (end, reply) = await random.NextDoor(_doors).DoAsync(Queue, "ack", new { delivery.Token });
                 return (end, reply is null ? null : reply.Code == HttpStatusCode.PreconditionFailed ? "stale" : reply.Outcome);
             }) == OperationOutcome.Ok;
             if (!isKnown)
                 await Task.Delay(Interval, CancellationToken.None);
         }
     }
-
-    private RecipeDoor AnyDoor(Random random) => _doors[random.Next(_doors.Length)];
 }

@@ -23,18 +23,18 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
     /// <summary>A new history.</summary>
     public ClientHistory History(int clients) => new(Run, clients);
 
-    /// <summary>Any node, whether it lives or not.</summary>
-    public NodeProcess AnyNode(Random random) => Nodes[random.Next(Nodes.Count)];
+    /// <summary>A client's chance. Every second client is wary; the others keep asking nodes that are cut off, which must not answer wrongly.</summary>
+    public ClientChance Chance(int client) => new(unchecked((Seed * 31) + client), isWary: client % 2 == 1, TimeProvider.System);
 
     /// <summary>Lets clients work in steps until told to stop; the steps under way then are waited for.</summary>
     /// <param name="clients">How many.</param>
     /// <param name="think">Between two steps of a client: it keeps the load moderate.</param>
     /// <param name="step">A step of a client, with chance of its own.</param>
     /// <param name="stop">Ends it.</param>
-    public Task EachAsync(int clients, TimeSpan think, Func<int, Random, Task> step, CancellationToken stop) =>
+    public Task EachAsync(int clients, TimeSpan think, Func<int, ClientChance, Task> step, CancellationToken stop) =>
         Task.WhenAll(Enumerable.Range(0, clients).Select(async client =>
         {
-            var random = new Random(unchecked((Seed * 31) + client));
+            var random = Chance(client);
             while (!stop.IsCancellationRequested)
             {
                 await step(client, random);

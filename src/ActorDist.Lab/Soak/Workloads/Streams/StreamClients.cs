@@ -114,7 +114,7 @@ internal sealed class StreamClients : ISoakWorkload
     }
 
     private T[] Each<T>(int kind, Func<int, Random, T> make) =>
-        [.. Enumerable.Range(Writers + (kind * WatchersOfEach), WatchersOfEach).Select(client => make(client, new Random(unchecked((_place.Seed * 31) + client))))];
+        [.. Enumerable.Range(Writers + (kind * WatchersOfEach), WatchersOfEach).Select(client => make(client, _place.Chance(client)))];
 
     private static string NameOf(int client) => string.Create(CultureInfo.InvariantCulture, $"Watcher {client}");
 
@@ -137,19 +137,19 @@ internal sealed class StreamClients : ISoakWorkload
         }
     }
 
-    private async Task WriteAsync(int client, Random random)
+    private async Task WriteAsync(int client, ClientChance random)
     {
         var number = Interlocked.Increment(ref _number);
         await History.DoAsync(client, Set, _place.Prefix, number, async () =>
         {
             var act = new CrdtAct(Set, Value: number.ToString(CultureInfo.InvariantCulture));
-            var outcome = await _objects[random.Next(_objects.Length)].ChangeAsync(Type, _place.Prefix, act, Level, CancellationToken.None);
+            var outcome = await random.NextDoor(_objects).ChangeAsync(Type, _place.Prefix, act, Level, CancellationToken.None);
             Acknowledge(_set, outcome, number);
             return (outcome, number);
         });
         await History.DoAsync(client, Add, Recipe, 1L, async () =>
         {
-            var (outcome, reply) = await _recipes[random.Next(_recipes.Length)].DoAsync(Recipe, Add, new { Number = 1 });
+            var (outcome, reply) = await random.NextDoor(_recipes).DoAsync(Recipe, Add, new { Number = 1 });
             Acknowledge(_added, outcome, reply?.Version ?? 0);
             return (outcome, reply?.Version);
         });

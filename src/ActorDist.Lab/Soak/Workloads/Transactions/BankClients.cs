@@ -47,7 +47,7 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
     /// <inheritdoc/>
     public async Task FinishAsync(CancellationToken cancellation)
     {
-        await ReadAsync(0, new Random(place.Seed));
+        await ReadAsync(0, place.Chance(0));
         var counted = await _doors[0].SendAsync(new TransactionAsk(AskedStep.Read(_count)), cancellation);
         _counted = counted.Outcome == OperationOutcome.Ok
             ? long.Parse(counted.Responses[0].Value ?? "0", CultureInfo.InvariantCulture)
@@ -68,7 +68,7 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
     }
 
     /// <summary>Now and then a client asks again though it was answered, as one does whose answer came too late.</summary>
-    private Task TransferAsync(int client, Random random)
+    private Task TransferAsync(int client, ClientChance random)
     {
         var name = $"{place.Prefix} {Interlocked.Increment(ref _transfers)}";
         var input = new BankInput(_accounts[random.Next(_accounts.Length)], _accounts[random.Next(_accounts.Length)], random.Next(1, Most));
@@ -78,7 +78,7 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
             var (wasUnknown, until) = (false, Environment.TickCount64 + (long)WorkloadPlace.Convergence.TotalMilliseconds);
             for (var left = random.Next(Impatient) == 0 ? 2 : 1; left > 0;)
             {
-                var reply = await _doors[random.Next(_doors.Length)].SendAsync(transfer, CancellationToken.None);
+                var reply = await random.NextDoor(_doors).SendAsync(transfer, CancellationToken.None);
                 left -= reply.Outcome == OperationOutcome.Ok ? 1 : 0;
                 wasUnknown |= reply.Outcome == OperationOutcome.Unknown;
                 if (left > 0 && Environment.TickCount64 >= until)
@@ -91,9 +91,9 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
         });
     }
 
-    private Task ReadAsync(int client, Random random) => History.DoAsync(client, "read", key: null, input: null, async () =>
+    private Task ReadAsync(int client, ClientChance random) => History.DoAsync(client, "read", key: null, input: null, async () =>
     {
-        var reply = await _doors[random.Next(_doors.Length)].SendAsync(new TransactionAsk([.. _accounts.Select(AskedStep.Read)]), CancellationToken.None);
+        var reply = await random.NextDoor(_doors).SendAsync(new TransactionAsk([.. _accounts.Select(AskedStep.Read)]), CancellationToken.None);
         return (reply.Outcome, reply.Outcome != OperationOutcome.Ok ? null : Codec.WriteOutput(
             BankInput.Read,
             reply.Responses.ToDictionary(found => found.Key, found => found.Exists ? long.Parse(found.Value!, CultureInfo.InvariantCulture) : (long?)null, StringComparer.Ordinal)).Value);

@@ -53,7 +53,7 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
 
     private string[] Pair(int number) => [$"{place.Prefix}-{number}-a", $"{place.Prefix}-{number}-b"];
 
-    private Task CountAsync(int client, Random random)
+    private Task CountAsync(int client, ClientChance random)
     {
         var pair = random.Next(Pairs);
         return History.DoAsync(client, Count, $"pair {pair}", input: null, async () =>
@@ -63,7 +63,7 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
         });
     }
 
-    private async Task ChangeAsync(int client, Random random)
+    private async Task ChangeAsync(int client, ClientChance random)
     {
         var (pair, person) = (random.Next(Pairs), random.Next(2));
         var seen = await LookAsync(random, pair);
@@ -76,15 +76,15 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
         var what = isLeaving ? "leaves" : "comes";
         await History.DoAsync(client, Change, $"pair {pair}", what, async () =>
         {
-            var reply = await _doors[random.Next(_doors.Length)].SendAsync(
+            var reply = await random.NextDoor(_doors).SendAsync(
                 new TransactionAsk(AskedStep.Write(self.Key, isLeaving ? "0" : On)) { Read = [.. seen.Responses.Select(each => new AskedRead(each.Key, each.Version))] },
                 CancellationToken.None);
             return (reply.Outcome, what);
         });
     }
 
-    private Task<TransactionReply> LookAsync(Random random, int pair) =>
-        _doors[random.Next(_doors.Length)].SendAsync(new TransactionAsk([.. Pair(pair).Select(AskedStep.Read)]), CancellationToken.None);
+    private Task<TransactionReply> LookAsync(ClientChance random, int pair) =>
+        random.NextDoor(_doors).SendAsync(new TransactionAsk([.. Pair(pair).Select(AskedStep.Read)]), CancellationToken.None);
 
     private static bool IsOn(FoundRegister person) => string.Equals(person.Value, On, StringComparison.Ordinal);
 }

@@ -76,11 +76,11 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
     /// <param name="isWrittenLater">Whether a later step writes it.</param>
     protected abstract MicroOperation Told(in MicroOperation step, FoundRegister found, bool isWrittenLater);
 
-    private async Task StepAsync(int client, Random random)
+    private async Task StepAsync(int client, ClientChance random)
     {
         // A register is written once at most: its version rises once, and what stood in between has none.
         var steps = new Transaction([.. Enumerable.Range(0, random.Next(1, MostSteps + 1)).Select(_ => Draw(random)).DistinctBy(step => (step.Key, step.Function))]);
-        var node = random.Next(_doors.Length);
+        var node = random.NextNode(_doors.Length);
         await DoAsync(client, steps, () => steps.Count == 1 && random.Next(Plain) == 0 ? PlainAsync(_plain[node], steps[0]) : TransactAsync(_doors[node], steps));
     }
 
