@@ -33,6 +33,9 @@ public sealed record RegisterSettings(
     /// <summary>Bytes of records that are kept in memory as they are on disk.</summary>
     public long RecentBytes { get; init; }
 
+    /// <summary>Whether each replica is the preferred proposer of some registers; else one is that of all.</summary>
+    public bool SpreadsProposers { get; init; }
+
     /// <summary>No operation lives longer, so a tombstone may go after twice this.</summary>
     private static readonly TimeSpan LongestTimeout = TimeSpan.FromMinutes(1);
 
@@ -66,6 +69,7 @@ public sealed record RegisterSettings(
         {
             Idempotency = ReceiptSettings.From(root),
             RecentBytes = root.Size("actordist.registers.recent-bytes"),
+            SpreadsProposers = root.Switch("actordist.registers.spread-proposers"),
             AcceptLoss = root.Switch("actordist.storage.accept-loss"),
         };
         if (settings.OperationTimeout <= TimeSpan.Zero || settings.OperationTimeout > LongestTimeout)

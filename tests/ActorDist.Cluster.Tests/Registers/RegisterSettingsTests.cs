@@ -33,6 +33,13 @@ public sealed class RegisterSettingsTests
         Assert.Equal(streams, Read("akka.remote.dot-netty.tcp.hostname", host, "actordist.registers.channel", channel).StreamEndPoint is not null);
 
     [Fact]
+    public void Proposers_AreSpreadOnlyWhereThatIsAskedFor()
+    {
+        Assert.False(Read().SpreadsProposers);
+        Assert.True(Read("actordist.registers.spread-proposers", "on").SpreadsProposers);
+    }
+
+    [Fact]
     public void StreamsElsewhere_AreRefused()
     {
         var refused = Assert.Throws<ConfigurationException>(

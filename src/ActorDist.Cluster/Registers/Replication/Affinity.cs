@@ -7,24 +7,35 @@ namespace ActorDist.Cluster.Registers.Replication;
 /// Which replica should propose for a register, so that its next ballot stays promised to one proposer: rendezvous hashing (Thaler and
 /// Ravishankar, "A Name-Based Mapping Scheme for Rendezvous", 1996) over the replicas that are not suspected. Only speed hangs on it.
 /// </summary>
-internal sealed class Affinity
+/// <param name="isByKey">Whether registers are spread over the replicas. Else one proposes for all, whose changes then share frames and syncs.</param>
+internal sealed class Affinity(bool isByKey)
 {
-    private readonly HashSet<ReplicaId> _suspected = [];
+    /// <summary>Milliseconds for which one that gets nothing done is passed over.</summary>
+    private const long PassedOverFor = 10_000;
+
+    /// <summary>Those that are suspected, and from when on it is enough to hear of them.</summary>
+    private readonly Dictionary<ReplicaId, long> _suspected = [];
+
     private Configuration _configuration = Configuration.None;
     private ReplicaId[] _candidates = [];
 
-    /// <summary>Replicas that did not answer in time and were not heard since.</summary>
-    public IReadOnlySet<ReplicaId> Suspected => _suspected;
-
+    /// <summary>A replica is silent: it is not preferred until it is heard.</summary>
     public void Suspect(ReplicaId replica)
     {
-        if (_suspected.Add(replica))
+        if (_suspected.TryAdd(replica, long.MinValue))
             Select();
     }
 
-    public void Heard(ReplicaId replica)
+    /// <summary>A replica is heard and gets nothing done: it does not hear this one, or reaches no majority.</summary>
+    public void PassOver(ReplicaId replica, long now)
     {
-        if (_suspected.Count > 0 && _suspected.Remove(replica))
+        Suspect(replica);
+        _suspected[replica] = now + PassedOverFor;
+    }
+
+    public void Heard(ReplicaId replica, long now)
+    {
+        if (_suspected.TryGetValue(replica, out var until) && now >= until && _suspected.Remove(replica))
             Select();
     }
 
@@ -37,7 +48,7 @@ internal sealed class Affinity
             Select();
         }
 
-        var hash = (uint)MurmurHash.StringHash(key.Text);
+        var hash = isByKey ? (uint)MurmurHash.StringHash(key.Text) : 0;
         var (preferred, highest) = (self, 0UL);
         foreach (var candidate in _candidates)
         {
@@ -50,7 +61,7 @@ internal sealed class Affinity
     }
 
     private void Select() =>
-        _candidates = [.. _configuration.New.Select(member => member.Id).Where(id => !_suspected.Contains(id))];
+        _candidates = [.. _configuration.New.Select(member => member.Id).Where(id => !_suspected.ContainsKey(id))];
 
     /// <summary>Finalizer of SplitMix64 (Steele, Lea and Flood, 2014): every input bit moves every output bit.</summary>
     private static ulong Mix(ulong value)

@@ -19,7 +19,7 @@ internal sealed record EngineOptions(
     private const long LongestBackoff = 200;
 
     /// <summary>What is kept of each costs about a kilobyte beside its state.</summary>
-    private const int PreparedRegisters = 8 * 1024;
+    private const int PreparedRegisters = 24 * 1024;
 
     /// <summary>A few hundred bytes each.</summary>
     private const int ChosenMarks = 32 * 1024;

@@ -19,10 +19,11 @@ internal sealed class OperationDesk(
     private const int PatienceWithLiving = 10;
 
     private readonly OperationIds _ids = new(options.Session);
-    private readonly Affinity _affinity = new();
+    private readonly Affinity _affinity = new(options.Settings.SpreadsProposers);
     private readonly HashSet<Operation> _underWay = [];
     private readonly Dictionary<long, Operation> _forwarded = [];
     private readonly Dictionary<ReplicaId, long> _heard = [];
+    private readonly Dictionary<ReplicaId, long> _lastDone = [];
     private readonly PriorityQueue<Operation, long> _hedges = new();
     private readonly long _hedgeAfter = (long)options.Settings.HedgeAfter.TotalMilliseconds;
     private readonly AnswerTimes _times = new(
@@ -66,7 +67,7 @@ internal sealed class OperationDesk(
     public void Heard(ReplicaId replica, long now)
     {
         _heard[replica] = now;
-        _affinity.Heard(replica);
+        _affinity.Heard(replica, now);
     }
 
     /// <summary>Another node hands an operation over.</summary>
@@ -104,6 +105,8 @@ internal sealed class OperationDesk(
             Name = (NameVerdict)reply.Name,
             Releases = reply.Releases,
         };
+        if (outcome.Kind == OutcomeKind.Done)
+            _lastDone[operation.ForwardedTo] = now;
         if (operation.IsHedged)
         {
             // The hedge may still change the register, so only its own answer, which the register remembers, can be believed.
@@ -164,6 +167,8 @@ internal sealed class OperationDesk(
 
             if (isSilent)
                 _affinity.Suspect(operation.ForwardedTo);
+            else if (now < operation.Deadline && _lastDone.GetValueOrDefault(operation.ForwardedTo, long.MinValue) < operation.ForwardedAt)
+                _affinity.PassOver(operation.ForwardedTo, now);
             operation.IsHedged = true;
             replica.Submit(now, operation.AsRequest(SettledOf(operation)), outbox);
         }

@@ -103,12 +103,35 @@ public sealed class OperationDeskTests : IReplicaChannel
         Assert.True(_operation.IsHedged);
     }
 
+    [Theory]
+    [InlineData(false, 1500, false)]
+    [InlineData(false, 11_000, true)]
+    [InlineData(true, 1500, true)]
+    public void AProposerThatIsHeardAndGetsNothingDone_IsPassedOverForAWhile(bool doesOthers, long later, bool isPreferred)
+    {
+        var other = Take(10);
+        _desk.Heard(Preferred, 50);
+        if (doesOthers)
+            _desk.TakeReply(new Schema.ForwardReply { Number = other.ForwardNumber, Kind = (int)OutcomeKind.Done }, _replica, 50, _outbox);
+        Tick(1000);
+        _desk.Heard(Preferred, later);
+        Assert.Equal(isPreferred, Take(later).ForwardedTo == Preferred);
+    }
+
+    [Theory]
+    [InlineData(false, 1)]
+    [InlineData(true, 3)]
+    public void Registers_HaveOneProposerUnlessTheyAreSpread(bool isByKey, int proposers)
+    {
+        var affinity = new Affinity(isByKey);
+        Assert.Equal(proposers, Operations().Select(operation => affinity.Preferred(operation.Key, _replica.Configuration, Member(1).Id)).Distinct().Count());
+    }
+
     [Fact]
     public void AProposerWhoseAnswersTakeLong_IsTakenForSilentLater()
     {
         Reply(OutcomeKind.Done, 300);
-        var next = new Operation(_operation.Key, RegisterCommand.Put("b"u8), named: null, read: null, stays: false, Patience);
-        _desk.Take(next, _replica, 1000, _outbox);
+        var next = Take(1000);
         Tick(1899);
         Assert.False(next.IsHedged);
         Tick(1900);
@@ -123,6 +146,13 @@ public sealed class OperationDeskTests : IReplicaChannel
 
     private static IEnumerable<Operation> Operations() => Enumerable.Range(1, 100).Select(number => new Operation(
         new RegisterKey($"register/{number}"), RegisterCommand.Put("a"u8), named: null, read: null, stays: false, Patience));
+
+    private Operation Take(long now)
+    {
+        var next = new Operation(_operation.Key, RegisterCommand.Put("b"u8), named: null, read: null, stays: false, Patience);
+        _desk.Take(next, _replica, now, _outbox);
+        return next;
+    }
 
     private void Hedge()
     {
