@@ -81,7 +81,7 @@ internal sealed class GroupCommit(TransactionReads reads, TransactionVotes votes
     {
         if (plan.Count == 0 || plan.Draft.Bytes > TransactionPlan.MaxBytes)
             return All(requests, answer: null);
-        (var ended, turn.Until) = await votes.CommitAsync(plan.Draft.Participants, plan.Draft.Writes, turn.IsContended, plan.Count);
+        var ended = await votes.CommitAsync(plan.Draft.Participants, plan.Draft.Writes, turn, plan.Count);
         reads.Forget(plan.Draft.Writes.Keys);
         return ended switch
         {

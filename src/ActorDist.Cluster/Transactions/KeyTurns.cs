@@ -19,6 +19,9 @@ internal sealed class TurnPlace
 
     /// <summary>Until when another node's transactions are taken to want the same.</summary>
     public long ContendedUntil { get; set; }
+
+    /// <summary>Until when whoever has had it last is taken to come again.</summary>
+    public long InDemandUntil { get; set; }
 }
 
 /// <summary>A turn at some registers.</summary>
@@ -27,6 +30,7 @@ internal sealed class KeyTurn(Func<TurnPlace[]> find) : IDisposable
 {
     private const int LongestPause = 16;
     private const long ContentionLasts = 1000;
+    private const long DemandLasts = 50;
     private int _taken;
 
     /// <summary>It is given on when this has ended, not before.</summary>
@@ -34,6 +38,9 @@ internal sealed class KeyTurn(Func<TurnPlace[]> find) : IDisposable
 
     /// <summary>Whether transactions of other nodes have lately been in the way here.</summary>
     public bool IsContended => Places.Any(place => Environment.TickCount64 < place.ContendedUntil);
+
+    /// <summary>Whether the next transaction is likely to want one of its registers soon.</summary>
+    public bool IsInDemand { get => field || IsContended; private set; }
 
     /// <summary>Most of those that only read never need them.</summary>
     private TurnPlace[] Places => field ??= find();
@@ -85,14 +92,19 @@ internal sealed class KeyTurn(Func<TurnPlace[]> find) : IDisposable
 
     private async Task<bool> TakeNextAsync(TimeSpan patience)
     {
-        var isTaken = await Places[_taken].Turn.WaitAsync(patience);
-        _taken += isTaken ? 1 : 0;
-        return isTaken;
+        if (!await Places[_taken].Turn.WaitAsync(patience))
+            return false;
+        if (Environment.TickCount64 < Places[_taken++].InDemandUntil)
+            IsInDemand = true;
+        return true;
     }
 
     private void Release()
     {
         for (; _taken > 0; _taken--)
+        {
+            Places[_taken - 1].InDemandUntil = Environment.TickCount64 + DemandLasts;
             Places[_taken - 1].Turn.Release();
+        }
     }
 }

@@ -140,8 +140,7 @@ internal sealed class TransactionClient(
     private async Task<TransactionAnswer?> CommitAsync(
         TransactionRequest request, IReadOnlyList<Participant> participants, TransactionDraft draft, KeyTurn turn, TransactionAnswer answer)
     {
-        // The client is answered now; the next one could do nothing before the registers are settled.
-        (var ended, turn.Until) = await votes.CommitAsync(participants, draft.Writes, turn.IsContended);
+        var ended = await votes.CommitAsync(participants, draft.Writes, turn);
         reads.Forget(draft.Writes.Keys);
         if (ended == OutcomeKind.Done && request.Name is not null)
             book.Wrote(1);

@@ -11,6 +11,7 @@ public static class TransactionHosting
     public static IServiceCollection AddTransactions(this IServiceCollection services)
     {
         services.AddSingleton<SpentMarks>();
+        services.AddSingleton<Settlements>();
         services.AddSingleton<TransactionLocks>();
         services.AddSingleton<IConsensus>(provider => new PatientConsensus(
             provider.GetRequiredService<NamedOperations>(),

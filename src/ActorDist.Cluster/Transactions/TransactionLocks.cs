@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Security.Cryptography;
 using ActorDist.Cluster.Registers;
@@ -14,8 +13,9 @@ namespace ActorDist.Cluster.Transactions;
 /// part not to vote any more. If all had, the transaction is committed; else it never will be.
 /// </summary>
 /// <param name="registers">The registers.</param>
+/// <param name="settlements">Has them apply what is committed.</param>
 /// <param name="spent">What is left of transactions that are over.</param>
-internal sealed class TransactionLocks(ConsensusClient registers, SpentMarks spent)
+internal sealed class TransactionLocks(ConsensusClient registers, Settlements settlements, SpentMarks spent)
 {
     /// <summary>A lock stands for two or three rounds of consensus. Whoever holds one for longer may be dead, and loses nothing but another try.</summary>
     private const long ShortestPatience = 150;
@@ -26,12 +26,9 @@ internal sealed class TransactionLocks(ConsensusClient registers, SpentMarks spe
     /// <summary>How many rounds the average remembers.</summary>
     private const int Remembered = 8;
 
-    /// <summary>Most holders that are watched at once. Nearly all are over by then, and the others are met again.</summary>
-    private const int MostMet = 4096;
-
     private static readonly byte[] Get = RegisterCommand.Get();
     private static readonly byte[] GetResult = TransactionResultStateMachine.Get();
-    private readonly ConcurrentDictionary<OpId, long> _firstMet = new();
+    private readonly MetHolders _holders = new();
     private double _usualRound;
 
     /// <summary>How long a holder is waited for: over slow links, or on a busy machine, whoever is ended too soon is ended again and again.</summary>
@@ -65,9 +62,12 @@ internal sealed class TransactionLocks(ConsensusClient registers, SpentMarks spe
         // What no quorum answered tells how long one waits, not how long a round takes. Two at once may lose one of their times: it is an average.
         if (Array.TrueForAll(answers, answer => answer.Outcome.Kind == OutcomeKind.Done))
             Volatile.Write(ref _usualRound, _usualRound + ((Stopwatch.GetElapsedTime(began).TotalMilliseconds - _usualRound) / Remembered));
-        Vote?[] votes = [.. answers.Select(answer => answer.Outcome.Kind == OutcomeKind.Done ? Vote.Decode(answer.Outcome.Reply) : null)];
+        Vote?[] votes = [.. answers.Select(Settlements.VoteIn)];
+
+        // Reads wait for writers only, so the lock of a reader whose node has died is met by nothing but votes. A reader that lives keeps one register until it has got
+        // all others, which takes many rounds: it has the longest patience.
         if (kind == StepKind.Lock && Array.Exists(votes, vote => vote?.Kind == VoteKind.Busy))
-            await EndOverdueAsync(votes);
+            await Task.WhenAll(votes.Select(vote => vote?.Holder).OfType<TransactionLock>().Select(holder => MeetAsync(holder, LongestPatience)));
         return votes;
     }
 
@@ -100,39 +100,36 @@ internal sealed class TransactionLocks(ConsensusClient registers, SpentMarks spe
         }
     }
 
-    /// <summary>
-    /// Ends those that have kept registers from voting for long. Reads wait for writers only, so the lock of a reader whose node has died is met by nothing but votes.
-    /// A reader that lives keeps one register until it has got all others, which takes many rounds: it has the longest patience.
-    /// </summary>
-    private Task EndOverdueAsync(IEnumerable<Vote?> votes) =>
-        Task.WhenAll(votes.Select(vote => vote?.Holder).OfType<TransactionLock>().Where(IsOverdue).Select(EndAsync));
-
     /// <summary>Ends a transaction in its coordinator's place, as far as its registers answer.</summary>
     public async Task EndAsync(TransactionLock transaction)
     {
         var votes = await StepAllAsync(StepKind.Deny, transaction);
         if (Array.TrueForAll(votes, vote => vote?.Kind == VoteKind.Voted))
-            await SettleAsync(transaction);
-        else if (Array.Exists(votes, vote => vote?.Kind is VoteKind.Never or VoteKind.Forgotten))
-            await StepAllAsync(StepKind.Abort, transaction);
-    }
-
-    /// <summary>Has all apply a transaction for which all have voted; once all have, none needs to know it any more.</summary>
-    /// <returns>Their answers.</returns>
-    public async Task<Vote?[]> SettleAsync(TransactionLock transaction)
-    {
-        var settled = await StepAllAsync(StepKind.Commit, transaction);
-        if (Array.TrueForAll(settled, vote => vote is not null))
+        {
+            await settlements.SettleAsync(transaction);
+        }
+        else if (Array.Exists(votes, vote => vote?.Kind is VoteKind.Never or VoteKind.Forgotten)
+            && Array.TrueForAll(await StepAllAsync(StepKind.Abort, transaction), vote => vote is not null))
+        {
+            // It holds no lock anywhere. It may be one that was committed long ago, whose node died when some registers had forgotten it and others not.
             spent.Add(transaction);
-        return settled;
+        }
     }
 
-    private bool IsOverdue(TransactionLock holder)
+    /// <summary>A transaction is in somebody's way. When it is met again it is settled, where all have voted for it; past the patience it is ended.</summary>
+    private Task MeetAsync(TransactionLock holder, long patience) => _holders.Meet(holder.Transaction, Environment.TickCount64, patience) switch
     {
-        if (_firstMet.Count >= MostMet)
-            _firstMet.Clear();
-        var now = Environment.TickCount64;
-        return now - _firstMet.GetOrAdd(holder.Transaction, now) >= LongestPatience && _firstMet.TryRemove(holder.Transaction, out _);
+        Meeting.Overdue => EndAsync(holder),
+        Meeting.Lingering when holder.Participants.All(participant => participant.IsWritten) => SettleIfCommittedAsync(holder),
+        _ => Task.CompletedTask,
+    };
+
+    /// <summary>Only looks at the votes, so that one that is still gathering them loses nothing.</summary>
+    private async Task SettleIfCommittedAsync(TransactionLock holder)
+    {
+        var read = await ReadAllAsync([.. holder.Participants.Select(participant => new RegisterKey(participant.Key))], isPlanSeen: _ => true);
+        if (Array.TrueForAll(read, register => register?.Now.Locks?.Find(holder.Transaction) is not null))
+            await settlements.SettleAsync(holder);
     }
 
     private static byte[] GetOf(RegisterKey key) => key.Kind.SequenceEqual(RegisterStateMachine.KindName) ? Get : GetResult;
@@ -143,23 +140,12 @@ internal sealed class TransactionLocks(ConsensusClient registers, SpentMarks spe
         private const int ShortestPause = 1;
         private const int LongestPause = 16;
         private int _pause = ShortestPause;
-        private OpId _holder;
-        private long _since;
 
-        /// <summary>Waits for a moment; ends the transaction where the same one has stood in the way for long.</summary>
+        /// <summary>Waits for a moment; ends the transaction where it has stood in the way for long.</summary>
         public async Task ForAsync(TransactionLock? holder)
         {
-            var now = Environment.TickCount64;
-            if (holder is null || holder.Transaction != _holder)
-            {
-                (_holder, _since) = (holder?.Transaction ?? OpId.None, now);
-            }
-            else if (now - _since >= locks.Patience)
-            {
-                await locks.EndAsync(holder);
-                _since = Environment.TickCount64;
-            }
-
+            if (holder is not null)
+                await locks.MeetAsync(holder, locks.Patience);
             await Task.Delay(Random.Shared.Next(_pause, 2 * _pause + 1));
             _pause = Math.Min(2 * _pause, LongestPause);
         }

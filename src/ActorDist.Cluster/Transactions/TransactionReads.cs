@@ -8,7 +8,8 @@ namespace ActorDist.Cluster.Transactions;
 /// <summary>What a transaction reads: several registers, as they stood at one moment where that is wanted.</summary>
 /// <param name="registers">The registers.</param>
 /// <param name="locks">Reads one register, and waits for who is about to change it.</param>
-internal sealed class TransactionReads(ConsensusClient registers, TransactionLocks locks)
+/// <param name="settlements">Lets go of registers that were held.</param>
+internal sealed class TransactionReads(ConsensusClient registers, TransactionLocks locks, Settlements settlements)
 {
     /// <summary>How old an answer may be to a transaction that only reads, where its level allows that.</summary>
     private const long OldestMilliseconds = 1000;
@@ -54,7 +55,7 @@ internal sealed class TransactionReads(ConsensusClient registers, TransactionLoc
         var held = await Task.WhenAll(keys.Select(key => HoldAsync(key, deadline)));
 
         // Those that are still held now stood as they were read when the last one was.
-        var settled = await Task.WhenAll(held.Select(one => one.Reader is null ? Task.FromResult<Vote?[]>([]) : locks.SettleAsync(one.Reader)));
+        var settled = await Task.WhenAll(held.Select(one => one.Reader is null ? Task.FromResult<Vote?[]>([]) : settlements.SettleAsync(one.Reader)));
         return held.FirstOrDefault(one => one.Error is not null) is { Error: { } error }
             ? new TransactionSight(null, false, error)
             : new TransactionSight(

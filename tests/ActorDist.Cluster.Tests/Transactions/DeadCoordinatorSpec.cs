@@ -1,6 +1,7 @@
 using System.Text;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines;
 using ActorDist.Core.Transactions;
 using Xunit;
 
@@ -26,5 +27,54 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
 
         Assert.True(answer.Outcome == OutcomeKind.Done, answer.Error);
         Assert.Equal("4", Encoding.UTF8.GetString((await dead.Registers.GetAsync(name)).Value.Span));
+    }
+
+    [Theory]
+    [InlineData(1, "old")]
+    [InlineData(2, "new")]
+    public async Task Who_meets_its_lock_settles_it_only_where_all_have_voted(int voted, string expected)
+    {
+        string[] names = [$"a{Guid.NewGuid():N}", $"b{Guid.NewGuid():N}"];
+        foreach (var name in names)
+            await nodes.All["n1"].Registers.PutAsync(name, "old"u8.ToArray());
+        await VoteAsync(names, voted);
+
+        foreach (var name in names)
+            Assert.Equal(expected, Encoding.UTF8.GetString((await nodes.All["n2"].Registers.GetAsync(name)).Value.Span));
+    }
+
+    [Fact]
+    public async Task Marks_that_only_some_registers_have_forgotten_make_room()
+    {
+        var (full, other, locks) = ($"a{Guid.NewGuid():N}", $"b{Guid.NewGuid():N}", nodes.All["n1"].Part<TransactionLocks>());
+        for (var i = 0; i < RegisterLocks.MaxOpen; i++)
+        {
+            var transaction = await VoteAsync([full, other], voted: 2);
+            await locks.StepAllAsync(StepKind.Commit, transaction);
+            await locks.StepAllAsync(StepKind.Forget, transaction, [transaction.Participants[1]]);
+        }
+
+        // Beside the marks, a register remembers its last operations.
+        for (var i = 0; i < RegisterState.MaxOperations; i++)
+        {
+            var transaction = await VoteAsync([other], voted: 1);
+            await nodes.All["n1"].Part<Settlements>().SettleAsync(transaction);
+        }
+
+        var answer = await nodes.All["n2"].Transactions.ExecuteAsync(new TransactionRequest([], TransactionText.Steps($"put {full} 1; put {other} 1"), []));
+
+        Assert.True(answer.Outcome == OutcomeKind.Done, answer.Error);
+    }
+
+    /// <summary>A transaction that writes "new" to registers, of which the first ones have voted.</summary>
+    private async Task<TransactionLock> VoteAsync(string[] names, int voted)
+    {
+        var locks = nodes.All["n1"].Part<TransactionLocks>();
+        var transaction = TransactionLocks.Create(await Task.WhenAll(names.Select(TransactionPlan.Key).Select(async key =>
+            new Participant(key.Text, TransactionDraft.StampOf((await locks.ReadAsync(key, long.MaxValue)).State!), IsWritten: true))));
+        var writes = transaction.Participants.ToDictionary(one => one.Key, _ => new PlannedWrite(Exists: true, "new"u8.ToArray()), StringComparer.Ordinal);
+        var votes = await locks.StepAllAsync(StepKind.Lock, transaction, [.. transaction.Participants.Take(voted)], writes);
+        Assert.All(votes, vote => Assert.Equal(VoteKind.Voted, vote?.Kind));
+        return transaction;
     }
 }
