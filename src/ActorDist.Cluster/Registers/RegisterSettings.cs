@@ -33,7 +33,7 @@ public sealed record RegisterSettings(
     /// <summary>Bytes of records that are kept in memory as they are on disk.</summary>
     public long RecentBytes { get; init; }
 
-    /// <summary>Whether each replica is the preferred proposer of some registers; else one is that of all.</summary>
+    /// <summary>Whether each replica is the preferred proposer of some plain registers; else one is that of all.</summary>
     public bool SpreadsProposers { get; init; }
 
     /// <summary>No operation lives longer, so a tombstone may go after twice this.</summary>

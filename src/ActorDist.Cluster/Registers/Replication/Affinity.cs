@@ -1,4 +1,5 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines.Registers;
 using Akka.Util;
 
 namespace ActorDist.Cluster.Registers.Replication;
@@ -7,7 +8,10 @@ namespace ActorDist.Cluster.Registers.Replication;
 /// Which replica should propose for a register, so that its next ballot stays promised to one proposer: rendezvous hashing (Thaler and
 /// Ravishankar, "A Name-Based Mapping Scheme for Rendezvous", 1996) over the replicas that are not suspected. Only speed hangs on it.
 /// </summary>
-/// <param name="isByKey">Whether registers are spread over the replicas. Else one proposes for all, whose changes then share frames and syncs.</param>
+/// <param name="isByKey">
+/// Whether plain registers are spread over the replicas. Else one proposes for all of them, whose changes then share frames and syncs. Other kinds always are: the large
+/// states of groups and recipes would fill one node's links.
+/// </param>
 internal sealed class Affinity(bool isByKey)
 {
     /// <summary>Milliseconds for which one that gets nothing done is passed over.</summary>
@@ -48,7 +52,7 @@ internal sealed class Affinity(bool isByKey)
             Select();
         }
 
-        var hash = isByKey ? (uint)MurmurHash.StringHash(key.Text) : 0;
+        var hash = isByKey || !key.Kind.SequenceEqual(RegisterStateMachine.KindName) ? (uint)MurmurHash.StringHash(key.Text) : 0;
         var (preferred, highest) = (self, 0UL);
         foreach (var candidate in _candidates)
         {

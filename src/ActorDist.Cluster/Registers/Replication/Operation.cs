@@ -52,6 +52,9 @@ internal sealed class Operation(RegisterKey key, ReadOnlyMemory<byte> body, Name
     /// <summary>Whether this node proposes it too, while the other one may.</summary>
     public bool IsHedged { get; set; }
 
+    /// <summary>When it was hedged though the replica that it was handed to is heard; null where it was not.</summary>
+    public long? OverdueAt { get; set; }
+
     /// <summary>The group that waits for it with others, and its place there; null where its own <see cref="TaskCompletionSource{T}.Task"/> is waited for.</summary>
     public (OperationGroup Group, int Place)? Member { get; init; }
 

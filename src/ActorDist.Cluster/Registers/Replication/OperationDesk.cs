@@ -141,6 +141,8 @@ internal sealed class OperationDesk(
                 Finish(hedged, WithoutHedge(hedged, completion.Outcome), replica, now);
                 break;
             case Operation operation:
+                if (IsProposerStuck(operation, now))
+                    _affinity.PassOver(operation.ForwardedTo, now);
                 Finish(operation, completion.Outcome, replica, now);
                 break;
             case StateRequest request:
@@ -167,8 +169,8 @@ internal sealed class OperationDesk(
 
             if (isSilent)
                 _affinity.Suspect(operation.ForwardedTo);
-            else if (now < operation.Deadline && _lastDone.GetValueOrDefault(operation.ForwardedTo, long.MinValue) < operation.ForwardedAt)
-                _affinity.PassOver(operation.ForwardedTo, now);
+            else
+                operation.OverdueAt = now;
             operation.IsHedged = true;
             replica.Submit(now, operation.AsRequest(SettledOf(operation)), outbox);
         }
@@ -203,6 +205,12 @@ internal sealed class OperationDesk(
         _ => new Outcome(
             OutcomeKind.Unknown, here.Version, default, $"the node that it was handed to did not settle it; here: {here.Reason}"),
     };
+
+    /// <summary>
+    /// Whether it was done here quickly, after its proposer had been heard and done nothing for long. Where everybody is slow, a second proposer only adds to the work.
+    /// </summary>
+    private bool IsProposerStuck(Operation done, long now) =>
+        now - done.OverdueAt < _hedgeAfter && _lastDone.GetValueOrDefault(done.ForwardedTo, long.MinValue) < done.ForwardedAt;
 
     private ulong SettledOf(Operation operation) => operation.Named?.Request ?? (operation.Id.Session == options.Session ? _ids.Settled : 0);
 

@@ -104,27 +104,30 @@ public sealed class OperationDeskTests : IReplicaChannel
     }
 
     [Theory]
-    [InlineData(false, 1500, false)]
-    [InlineData(false, 11_000, true)]
-    [InlineData(true, 1500, true)]
-    public void AProposerThatIsHeardAndGetsNothingDone_IsPassedOverForAWhile(bool doesOthers, long later, bool isPreferred)
+    [InlineData(false, 10, 1500, false)]
+    [InlineData(false, 10, 11_010, true)]
+    [InlineData(false, 400, 1500, true)]
+    [InlineData(true, 10, 1500, true)]
+    public void AProposerThatIsHeardAndGetsNothingDone_IsPassedOverForAWhile(bool doesOthers, long takesHere, long later, bool isPreferred)
     {
         var other = Take(10);
         _desk.Heard(Preferred, 50);
         if (doesOthers)
             _desk.TakeReply(new Schema.ForwardReply { Number = other.ForwardNumber, Kind = (int)OutcomeKind.Done }, _replica, 50, _outbox);
         Tick(1000);
+        AnswerHere(OutcomeKind.Done, 1000 + takesHere);
         _desk.Heard(Preferred, later);
         Assert.Equal(isPreferred, Take(later).ForwardedTo == Preferred);
     }
 
     [Theory]
-    [InlineData(false, 1)]
-    [InlineData(true, 3)]
-    public void Registers_HaveOneProposerUnlessTheyAreSpread(bool isByKey, int proposers)
+    [InlineData("register", false, 1)]
+    [InlineData("register", true, 3)]
+    [InlineData("lock", false, 3)]
+    public void PlainRegisters_HaveOneProposerUnlessTheyAreSpread(string kind, bool isByKey, int proposers)
     {
         var affinity = new Affinity(isByKey);
-        Assert.Equal(proposers, Operations().Select(operation => affinity.Preferred(operation.Key, _replica.Configuration, Member(1).Id)).Distinct().Count());
+        Assert.Equal(proposers, Enumerable.Range(1, 100).Select(name => affinity.Preferred(new RegisterKey($"{kind}/{name}"), _replica.Configuration, Member(1).Id)).Distinct().Count());
     }
 
     [Fact]
