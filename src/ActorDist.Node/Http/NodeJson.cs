@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -131,13 +132,17 @@ public static class NodeJson
     /// <summary>In Retry-After: what stands in the way passes by itself, mostly within a second.</summary>
     public const string Soon = "1";
 
-    /// <summary>Writes an answer.</summary>
+    /// <summary>Writes an answer. It leaves when its route has ended: head, body and end in one write.</summary>
     public static Task WriteAsync<T>(HttpContext http, int status, T body)
     {
         http.Response.StatusCode = status;
         if (status == StatusCodes.Status503ServiceUnavailable)
             http.Response.Headers.RetryAfter = Soon;
-        return http.Response.WriteAsJsonAsync(body, typeof(T), Answers);
+        var json = Line(body);
+        http.Response.ContentType = "application/json; charset=utf-8";
+        http.Response.ContentLength = json.Length;
+        http.Response.BodyWriter.Write(json);
+        return Task.CompletedTask;
     }
 
     /// <summary>Writes an error.</summary>

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorDist.Client;
@@ -27,7 +26,8 @@ internal static class NodeHttp
     };
 
     /// <summary>A body.</summary>
-    public static HttpContent Json(object body) => JsonContent.Create(body, body.GetType(), options: Format);
+    public static HttpContent Json(object body) =>
+        new ByteArrayContent(JsonSerializer.SerializeToUtf8Bytes(body, body.GetType(), Format)) { Headers = { ContentType = new("application/json", "utf-8") } };
 
     /// <summary>Sends a request.</summary>
     /// <param name="method">GET asks only.</param>
