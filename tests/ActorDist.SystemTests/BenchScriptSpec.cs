@@ -27,6 +27,18 @@ public sealed class BenchScriptSpec : IDisposable
     }
 
     [Fact]
+    public async Task Should_measure_a_lock_in_several_windows()
+    {
+        var result = await RunAsync("recipes --system actordist --rounds 2 --seconds 1 --warm-up 1 --json");
+
+        Assert.True(result.ExitCode == 0, $"{result}");
+        var rows = JsonNode.Parse(result.Output)!["locks"]!.AsArray();
+        Assert.Equal([1, 16], rows.Select(row => (int)row!["contenders"]!));
+        Assert.All(rows, row => Assert.True((double)row!["cyclesPerSecond"]! > 0));
+        Assert.Contains("round 2 of 2", result.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Should_measure_a_curve_and_draw_it()
     {
         var file = Path.Combine(_home, "curves.svg");

@@ -10,7 +10,6 @@ namespace ActorDist.Bench.Autoscale;
 /// <summary><c>lab bench-autoscale</c>.</summary>
 internal static class BenchAutoscaleCommand
 {
-    private const int ExitNotClean = 3;
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web);
 
     private static readonly Option<bool> Executes = new("--executes") { Description = "Only executions of policies." };
@@ -85,7 +84,7 @@ internal static class BenchAutoscaleCommand
             Console.WriteLine(JsonSerializer.Serialize(new { Machine = machine, Executes = executes, Converge = converge, Gaps = gaps }, Format));
         else
             Print(machine, executes, converge, gaps);
-        return executes is null or { Failed: 0 } ? CommandAction.Done : ExitNotClean;
+        return executes is null or { Failed: 0 } ? CommandAction.Done : CommandAction.NotClean;
 
         Task<T> WithAsync<T>(bool withCloud, string title, Func<AutoscaleCluster, IProgress<string>, Task<T>> measure) => timeline.ShowAsync(
             title,

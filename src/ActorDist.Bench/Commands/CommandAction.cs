@@ -15,6 +15,9 @@ internal static class CommandAction
     /// <summary>The command line itself is wrong.</summary>
     public const int BadUsage = 2;
 
+    /// <summary>It measured, and some of what it measured was not done.</summary>
+    public const int NotClean = 3;
+
     /// <summary>Ctrl+C, as shells report it.</summary>
     public const int Cancelled = 130;
 

@@ -11,7 +11,6 @@ namespace ActorDist.Bench.Crdts;
 /// <summary><c>lab bench-crdt-updates</c> and <c>lab bench-crdt-spread</c>.</summary>
 internal static class BenchCrdtCommand
 {
-    private const int ExitNotClean = 3;
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web);
     private static readonly Option<bool> Json = new("--json") { Description = "One JSON object instead of a table." };
 
@@ -69,7 +68,7 @@ internal static class BenchCrdtCommand
             table.Print();
         }
 
-        return rows.All(row => row.Median.IsClean) ? CommandAction.Done : ExitNotClean;
+        return rows.All(row => row.Median.IsClean) ? CommandAction.Done : CommandAction.NotClean;
     }
 
     private static async Task<int> SpreadAsync(SpreadRun run, bool json, CancellationToken cancellation)

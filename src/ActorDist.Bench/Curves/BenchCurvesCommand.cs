@@ -10,8 +10,6 @@ namespace ActorDist.Bench.Curves;
 /// <summary><c>lab bench-curves</c>.</summary>
 internal static class BenchCurvesCommand
 {
-    private const int ExitNotClean = 3;
-
     /// <summary>The command.</summary>
     public static Command Create()
     {
@@ -48,7 +46,7 @@ internal static class BenchCurvesCommand
                 Console.WriteLine(JsonSerializer.Serialize(new { Machine = machine, Points = points }, JsonSerializerOptions.Web));
             else
                 Print(machine, points);
-            return points.TrueForAll(point => point.Use.IsClean) ? CommandAction.Done : ExitNotClean;
+            return points.TrueForAll(point => point.Use.IsClean) ? CommandAction.Done : CommandAction.NotClean;
         });
     }
 

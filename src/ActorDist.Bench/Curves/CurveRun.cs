@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Memory;
 using ActorDist.Bench.Registers.Nodes;
@@ -58,20 +57,10 @@ internal sealed class CurveRun(LoadOptions load, int rounds, BenchTimeline timel
     private async Task<Measurement> MeasureAsync(NodeSystem system, NodeConnection[] nodes, Population population, TimeSpan warmUp, CancellationToken cancellation)
     {
         var clients = new MeteredClients(system.Members, BenchWorkload.MostClients);
+        var work = MeteredClients.OneAfterAnother((number, _, bound) => population.Use(nodes[number % nodes.Length], Random.Shared.Next(population.Items), bound));
         List<Measurement> windows = [];
         while (windows.Count < rounds)
-            windows.Add(Measurement.Of(await clients.RunAsync(windows.Count == 0 ? warmUp : TimeSpan.Zero, load.Window, WorkAsync, cancellation), load.Window));
+            windows.Add(Measurement.Of(await clients.RunAsync(windows.Count == 0 ? warmUp : TimeSpan.Zero, load.Window, work, cancellation), load.Window));
         return Measurement.MedianOf(windows);
-
-        async Task<LoadMeter> WorkAsync(int number, LoadMeter meter, long to, CancellationTokenSource bound)
-        {
-            for (var began = Stopwatch.GetTimestamp(); began < to && !bound.IsCancellationRequested; began = Stopwatch.GetTimestamp())
-            {
-                var reply = await population.Use(nodes[number % nodes.Length], Random.Shared.Next(population.Items), bound.Token);
-                meter.Record(began, Stopwatch.GetTimestamp(), reply);
-            }
-
-            return meter;
-        }
     }
 }

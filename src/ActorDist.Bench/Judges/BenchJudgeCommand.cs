@@ -11,7 +11,6 @@ namespace ActorDist.Bench.Judges;
 /// <summary><c>lab bench-judge</c>.</summary>
 internal static class BenchJudgeCommand
 {
-    private const int ExitNotClean = 3;
     private const string MadeHistory = "one register, every write a new value";
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web);
 
@@ -77,7 +76,7 @@ internal static class BenchJudgeCommand
         else
             Print(machine, rows);
         var isAgreed = rows.GroupBy(row => row.Histories, StringComparer.Ordinal).All(judged => judged.DistinctBy(row => row.Held).Count() == 1);
-        return isAgreed && byZones.Held == 1 && rows.TrueForAll(row => row.Unknown == 0) ? CommandAction.Done : ExitNotClean;
+        return isAgreed && byZones.Held == 1 && rows.TrueForAll(row => row.Unknown == 0) ? CommandAction.Done : CommandAction.NotClean;
     }
 
     private static void Print(BenchMachine machine, List<JudgeRow> rows)

@@ -15,7 +15,6 @@ namespace ActorDist.Bench.Quorum;
 /// <summary><c>lab bench-quorum</c>.</summary>
 internal static class BenchQuorumCommand
 {
-    private const int ExitNotClean = 3;
     private const int MostHints = 1_000_000;
     private const int MostKeys = 100_000_000;
 
@@ -93,6 +92,6 @@ internal static class BenchQuorumCommand
             Console.WriteLine(report.ToJson());
         else
             QuorumTables.Print(report);
-        return report.IsClean ? CommandAction.Done : ExitNotClean;
+        return report.IsClean ? CommandAction.Done : CommandAction.NotClean;
     }
 }

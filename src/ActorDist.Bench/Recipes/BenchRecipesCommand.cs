@@ -12,16 +12,15 @@ namespace ActorDist.Bench.Recipes;
 /// <summary><c>lab bench-recipes</c>.</summary>
 internal static class BenchRecipesCommand
 {
-    private const int ExitNotClean = 3;
     private const string All = "all";
-    private static readonly int[] Contenders = [1, 16];
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web);
 
     /// <summary>The command.</summary>
     public static Command Create()
     {
         var seconds = BoundedOption.Number("--seconds", "How long each number of contenders is measured.", 5, 1, 600);
-        var warmUp = BoundedOption.Number("--warm-up", "How long they work before that.", 10, 1, 600);
+        var warmUp = BoundedOption.Number("--warm-up", "How long they work before that.", 40, 1, 600);
+        var rounds = BoundedOption.Number("--rounds", "How often each number of contenders is measured on each system; medians are shown.", 1, 1, 99);
         var system = new Option<string>("--system")
         {
             Description = $"{SystemNames.Ours}, {SystemNames.Etcd}, {ZooKeeperEnsemble.Name} or {All}.",
@@ -37,14 +36,14 @@ internal static class BenchRecipesCommand
         return new Command(
             "bench-recipes",
             "Acquire and release of one lock by 1 and by 16 contenders: three fresh durable nodes over HTTP/2 beside three members of etcd "
-            + "and its lock service over gRPC, and three servers of ZooKeeper and Kazoo's recipe, one system after the other. Exit code 3: a cycle was not done. Example: bench.sh recipes")
+            + "and its lock service over gRPC, in turns, and then three servers of ZooKeeper and Kazoo's recipe. Exit code 3: a cycle was not done. Example: bench.sh recipes --rounds 5")
         {
-            seconds, warmUp, system, set, json,
+            seconds, warmUp, rounds, system, set, json,
         }.WithAction((parsed, cancellation) => RunAsync(
             new BenchOptions(
                 new LoadOptions(
                     BenchKeys.DefaultCount, TimeSpan.FromSeconds(parsed.GetValue(warmUp)), TimeSpan.FromSeconds(parsed.GetValue(seconds))),
-                Rounds: 1,
+                parsed.GetValue(rounds),
                 parsed.GetRequiredValue(system) is var name && string.Equals(name, All, StringComparison.Ordinal)
                     ? [SystemNames.Ours, SystemNames.Etcd, ZooKeeperEnsemble.Name]
                     : [name],
@@ -72,50 +71,53 @@ internal static class BenchRecipesCommand
         var machine = BenchMachine.Here();
         timeline.Say(machine.ToString());
         var rows = new List<LockRow>();
-        foreach (var name in others.Length == 0 ? [] : systems.Available())
+        if (others.Length > 0)
         {
-            rows.AddRange(await systems.WithAsync(
-                name,
-                (system, progress) => MeasureAsync(
-                    new LockRun(
-                        name,
-                        [.. system.Members.Select(member => member.Address)],
-                        address => string.Equals(name, SystemNames.Etcd, StringComparison.Ordinal) ? new EtcdLockDoor(address) : new NodeLockDoor(address),
-                        options.Load.WarmUp,
-                        options.Load.Window),
-                    progress,
-                    cancellation),
-                cancellation));
+            var measured = await new Turns(systems, options.Load, options.Rounds, timeline).MeasureAsync(
+                LockWorkload.All,
+                (system, _) => new LockRun(
+                    system.Name,
+                    [.. system.Members.Select(member => member.Address)],
+                    address => string.Equals(system.Name, SystemNames.Etcd, StringComparison.Ordinal) ? new EtcdLockDoor(address) : new NodeLockDoor(address),
+                    options.Load),
+                cancellation);
+            rows.AddRange(measured.GroupBy(windows => windows.Key.System, StringComparer.Ordinal)
+                .SelectMany(system => system.Select(windows => RowOf(system.Key, windows.Key.Workload, [.. windows]))));
         }
 
         if (zooKeeper)
-        {
-            await using var ensemble = new ZooKeeperEnsemble();
-            ensemble.Start();
-            rows.AddRange(await timeline.ShowAsync(ZooKeeperEnsemble.Name, progress => MeasureAsync(
-                new LockRun(ZooKeeperEnsemble.Name, ensemble.Members, server => new KazooLockDoor(server), options.Load.WarmUp, options.Load.Window),
-                progress,
-                cancellation)));
-        }
+            rows.AddRange(await timeline.ShowAsync(ZooKeeperEnsemble.Name, progress => MeasureZooKeeperAsync(options, progress, cancellation)));
 
         if (json)
             Console.WriteLine(JsonSerializer.Serialize(new { Machine = machine, Locks = rows }, Format));
         else
             Print(machine, rows);
-        return rows.TrueForAll(row => row.Failed == 0) ? CommandAction.Done : ExitNotClean;
+        return rows.TrueForAll(row => row.Failed == 0) ? CommandAction.Done : CommandAction.NotClean;
     }
 
-    private static async Task<IReadOnlyList<LockRow>> MeasureAsync(
-        LockRun run, IProgress<string> progress, CancellationToken cancellation)
+    private static async Task<IReadOnlyList<LockRow>> MeasureZooKeeperAsync(BenchOptions options, IProgress<string> progress, CancellationToken cancellation)
     {
+        await using var ensemble = new ZooKeeperEnsemble();
+        ensemble.Start();
+        var run = new LockRun(ZooKeeperEnsemble.Name, ensemble.Members, server => new KazooLockDoor(server), options.Load);
+        await run.PrepareAsync(cancellation);
         var rows = new List<LockRow>();
-        foreach (var contenders in Contenders)
+        foreach (var workload in LockWorkload.All)
         {
-            progress.Report($"lock, {contenders} contenders");
-            rows.Add(await run.MeasureAsync(contenders, cancellation));
+            progress.Report(workload.Title);
+            List<Measurement> windows = [];
+            while (windows.Count < options.Rounds)
+                windows.Add(await run.MeasureAsync(workload, options.Load.WorkloadWarmUp, cancellation));
+            rows.Add(RowOf(ZooKeeperEnsemble.Name, workload, windows));
         }
 
         return rows;
+    }
+
+    private static LockRow RowOf(string system, LockWorkload workload, IReadOnlyCollection<Measurement> windows)
+    {
+        var median = Measurement.MedianOf(windows);
+        return new LockRow(system, workload.Contenders, median.OpsPerSecond, median.P50Ms, median.P99Ms, median.Failed, median.FirstError);
     }
 
     private static void Print(BenchMachine machine, List<LockRow> rows)
@@ -125,7 +127,7 @@ internal static class BenchRecipesCommand
         foreach (var row in rows.OrderBy(row => row.Contenders))
         {
             table.Add(
-                $"{row.Contenders} contender{(row.Contenders == 1 ? "" : "s")}", row.System, Cells.Count(row.CyclesPerSecond),
+                new LockWorkload(row.Contenders).Title, row.System, Cells.Count(row.CyclesPerSecond),
                 Cells.Milliseconds(row.P50Ms), Cells.Milliseconds(row.P99Ms),
                 Cells.Ratio(Times(SystemNames.Etcd)), Cells.Ratio(Times(ZooKeeperEnsemble.Name)));
             if (row.FirstError is { } error)

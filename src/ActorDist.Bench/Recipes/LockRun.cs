@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Testbed.Processes;
@@ -9,31 +8,30 @@ namespace ActorDist.Bench.Recipes;
 /// <param name="system">The system's name.</param>
 /// <param name="members">Where its members listen.</param>
 /// <param name="doorOf">A contender at a member.</param>
-/// <param name="warmUp">How long they work before anything counts.</param>
-/// <param name="window">How long they are measured.</param>
-internal sealed class LockRun(
-    string system, IReadOnlyList<Uri> members, Func<Uri, ILockDoor> doorOf, TimeSpan warmUp, TimeSpan window)
+/// <param name="load">How long they work.</param>
+internal sealed class LockRun(string system, IReadOnlyList<Uri> members, Func<Uri, ILockDoor> doorOf, LoadOptions load) : IWorkloadRun<LockWorkload>
 {
     private int _inside;
+    private int _runs;
 
-    /// <summary>Measures.</summary>
+    /// <inheritdoc/>
+    public Task PrepareAsync(CancellationToken cancellation) => RunAsync(LockWorkload.All[^1], load.WarmUp, TimeSpan.Zero, cancellation);
+
+    /// <inheritdoc/>
     /// <exception cref="ClusterException">Two held the lock at a time.</exception>
-    public async Task<LockRow> MeasureAsync(int contenders, CancellationToken cancellation)
+    public async Task<Measurement> MeasureAsync(LockWorkload workload, TimeSpan warmUp, CancellationToken cancellation) =>
+        Measurement.Of(await RunAsync(workload, warmUp, load.Window, cancellation), load.Window);
+
+    private async Task<LoadMeter> RunAsync(LockWorkload workload, TimeSpan warmUp, TimeSpan window, CancellationToken cancellation)
     {
-        var doors = Enumerable.Range(0, contenders).Select(i => doorOf(members[i % members.Count])).ToArray();
+        // The member that proposes is quicker than the others: a lone contender is at the next one each time.
+        var doors = Enumerable.Range(_runs++, workload.Contenders).Select(i => doorOf(members[i % members.Count])).ToArray();
         try
         {
             await Task.WhenAll(doors.Select(door => door.OpenAsync(cancellation)));
             var name = $"bench-{Guid.NewGuid():N}";
-            var from = Stopwatch.GetTimestamp() + (long)(warmUp.TotalSeconds * Stopwatch.Frequency);
-            var to = from + (long)(window.TotalSeconds * Stopwatch.Frequency);
-            var meters = await Task.WhenAll(doors.Select(door => Task.Run(() => WorkAsync(door, name, from, to, cancellation), cancellation)));
-            var sum = new LoadMeter(from, to);
-            foreach (var meter in meters)
-                sum.Add(meter);
-            return new LockRow(
-                system, contenders, sum.InWindow / window.TotalSeconds, sum.LatencyMilliseconds(50), sum.LatencyMilliseconds(99),
-                sum.Failed, sum.FirstError);
+            return await new MeteredClients([], doors.Length).RunAsync(
+                warmUp, window, MeteredClients.OneAfterAnother((number, _, _) => CycleAsync(doors[number], name, cancellation)), cancellation);
         }
         finally
         {
@@ -42,23 +40,13 @@ internal sealed class LockRun(
         }
     }
 
-    private async Task<LoadMeter> WorkAsync(ILockDoor door, string name, long from, long to, CancellationToken cancellation)
+    private async Task<DoorReply> CycleAsync(ILockDoor door, string name, CancellationToken cancellation)
     {
-        var meter = new LoadMeter(from, to);
-        for (var began = Stopwatch.GetTimestamp(); began < to; began = Stopwatch.GetTimestamp())
-        {
-            var error = await door.AcquireAsync(name, cancellation);
-            if (error is null)
-            {
-                if (Interlocked.Increment(ref _inside) != 1)
-                    throw new ClusterException($"two held the lock of {system} at a time");
-                Interlocked.Decrement(ref _inside);
-                error = await door.ReleaseAsync(name, cancellation);
-            }
-
-            meter.Record(began, Stopwatch.GetTimestamp(), error is null ? DoorReply.Done : DoorReply.Failed(error));
-        }
-
-        return meter;
+        if (await door.AcquireAsync(name, cancellation) is { } refused)
+            return DoorReply.Failed(refused);
+        if (Interlocked.Increment(ref _inside) != 1)
+            throw new ClusterException($"two held the lock of {system} at a time");
+        Interlocked.Decrement(ref _inside);
+        return await door.ReleaseAsync(name, cancellation) is { } error ? DoorReply.Failed(error) : DoorReply.Done;
     }
 }

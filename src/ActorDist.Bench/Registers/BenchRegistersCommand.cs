@@ -12,7 +12,6 @@ namespace ActorDist.Bench.Registers;
 /// <summary><c>lab bench-registers</c>.</summary>
 internal static class BenchRegistersCommand
 {
-    private const int ExitNotClean = 3;
     private const int ExitSlower = 4;
 
     private static readonly Option<int> Seconds = Number("--seconds", "How long each workload is measured.", 5, 1, 600);
@@ -114,7 +113,7 @@ internal static class BenchRegistersCommand
             kill ? await new KillRun(options, parsed.GetValue(Rate), systems, timeline).RunAsync(cancellation) : null,
             keys is { } count ? await new MemoryRun(count, systems, timeline).RunAsync(cancellation) : null);
         Print(report, parsed.GetValue(Json));
-        return !report.IsClean ? ExitNotClean
+        return !report.IsClean ? CommandAction.NotClean
             : report.Comparison?.Any(row => row.IsSlower) is true ? ExitSlower
             : CommandAction.Done;
     }

@@ -9,8 +9,6 @@ namespace ActorDist.Bench.Takeover;
 /// <summary><c>lab bench-takeover</c>.</summary>
 internal static class BenchTakeoverCommand
 {
-    private const int ExitNotClean = 3;
-
     private static readonly Option<int> Kills = Number("--kills", "Kills of each case.", 20, 1, 1000);
     private static readonly Option<int> Nodes = Number("--nodes", "Nodes of the cluster; a majority must be left.", 5, 3, NodeSpec.MaxNodes);
     private static readonly Option<int> Rate = Number("--rate", "Requests asked for each second while nodes die; 0: an idle cluster.", 100, 0, 1000);
@@ -80,7 +78,7 @@ internal static class BenchTakeoverCommand
             Console.WriteLine(report.ToJson());
         else
             report.Print();
-        return report.IsClean ? CommandAction.Done : ExitNotClean;
+        return report.IsClean ? CommandAction.Done : CommandAction.NotClean;
     }
 
     private static IReadOnlyList<TakeoverCase> Chosen(string[]? names) => names is null or []

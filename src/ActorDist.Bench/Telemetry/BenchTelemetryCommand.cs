@@ -11,7 +11,6 @@ namespace ActorDist.Bench.Telemetry;
 /// <summary><c>lab bench-telemetry</c>.</summary>
 internal static class BenchTelemetryCommand
 {
-    private const int ExitNotClean = 3;
     private const string Off = "actordist.telemetry.enabled=off";
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web);
 
@@ -99,7 +98,7 @@ internal static class BenchTelemetryCommand
         var failed = on.Concat(off).FirstOrDefault(sample => sample.Failed > 0);
         if (failed is not null)
             Console.Error.WriteLine($"Requests failed: {failed.FirstError}");
-        return failed is null ? CommandAction.Done : ExitNotClean;
+        return failed is null ? CommandAction.Done : CommandAction.NotClean;
     }
 
     private static RequestSample Median(List<RequestSample> samples) => new(

@@ -10,7 +10,6 @@ namespace ActorDist.Bench.Transactions;
 /// <summary><c>lab bench-transactions</c>.</summary>
 internal static class BenchTransactionsCommand
 {
-    private const int ExitNotClean = 3;
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web);
 
     /// <summary>The command.</summary>
@@ -66,7 +65,7 @@ internal static class BenchTransactionsCommand
             Console.WriteLine(JsonSerializer.Serialize(new { Machine = machine, Transactions = rows }, Format));
         else
             Print(machine, rows);
-        return measured.All(windows => windows.All(window => window.IsClean)) ? CommandAction.Done : ExitNotClean;
+        return measured.All(windows => windows.All(window => window.IsClean)) ? CommandAction.Done : CommandAction.NotClean;
 
         Measurement? Of(string system, TransactionWorkload workload) =>
             measured.Contains((system, workload)) ? Measurement.MedianOf([.. measured[(system, workload)]]) : null;

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text;
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Loads;
@@ -50,34 +49,26 @@ internal sealed class TransactionRun(ISystemUnderTest system, LoadOptions option
 
     private Task<LoadMeter> RunAsync(
         TransactionWorkload workload, string[] hot, TimeSpan warmUp, TimeSpan window, CancellationToken cancellation) =>
-        new MeteredClients(system.Members, workload.Clients).RunAsync(warmUp, window, async (number, meter, to, bound) =>
+        new MeteredClients(system.Members, workload.Clients).RunAsync(warmUp, window, MeteredClients.OneAfterAnother(async (number, done, bound) =>
         {
-            var random = new Random();
-            for (var (began, turn) = (Stopwatch.GetTimestamp(), number); began < to && !bound.IsCancellationRequested; turn++)
+            var door = _doors[(number + done) % _doors.Length];
+            var keys = workload.Kind == TransactionKind.Add ? hot : Some(workload.Keys);
+            var reply = await (workload.Kind switch
             {
-                var door = _doors[turn % _doors.Length];
-                var keys = workload.Kind == TransactionKind.Add ? hot : Some(random, workload.Keys);
-                var reply = await (workload.Kind switch
-                {
-                    TransactionKind.Write => door.WriteAsync(keys, Value, bound.Token),
-                    TransactionKind.Add => door.AddAsync(keys, bound.Token),
-                    _ => door.ReadAsync(keys, bound.Token),
-                });
-                if (workload.Kind == TransactionKind.Read && reply is { Outcome: OperationOutcome.Ok, Value.Length: not BenchKeys.ValueBytes })
-                    throw new ClusterException($"A wrong answer: {keys[^1]} was written with {BenchKeys.ValueBytes} bytes and read as '{Encoding.UTF8.GetString((reply.Value ?? default).Span)}'.");
-                var ended = Stopwatch.GetTimestamp();
-                meter.Record(began, ended, reply);
-                began = ended;
-            }
-
-            return meter;
-        }, cancellation);
+                TransactionKind.Write => door.WriteAsync(keys, Value, bound),
+                TransactionKind.Add => door.AddAsync(keys, bound),
+                _ => door.ReadAsync(keys, bound),
+            });
+            if (workload.Kind == TransactionKind.Read && reply is { Outcome: OperationOutcome.Ok, Value.Length: not BenchKeys.ValueBytes })
+                throw new ClusterException($"A wrong answer: {keys[^1]} was written with {BenchKeys.ValueBytes} bytes and read as '{Encoding.UTF8.GetString((reply.Value ?? default).Span)}'.");
+            return reply;
+        }), cancellation);
 
     private static string[] Hot(int keys) => [.. Enumerable.Range(0, keys).Select(_ => $"counter-{Guid.NewGuid():N}")];
 
-    private string[] Some(Random random, int count)
+    private string[] Some(int count)
     {
-        var first = random.Next(options.Keys);
+        var first = Random.Shared.Next(options.Keys);
         return [.. Enumerable.Range(0, count).Select(i => BenchKeys.Name((first + (i * (options.Keys / count))) % options.Keys))];
     }
 }

@@ -42,5 +42,18 @@ internal sealed class MeteredClients(IReadOnlyList<ISystemMember> members, int c
         return sum;
     }
 
+    /// <summary>The work of clients that begin an operation as soon as their last one has ended.</summary>
+    /// <param name="operation">One of a client, by the client's number and by how many it has done.</param>
+    public static Work OneAfterAnother(Func<int, int, CancellationToken, Task<DoorReply>> operation) => async (number, meter, to, bound) =>
+    {
+        for (var (began, done) = (Stopwatch.GetTimestamp(), 0); began < to && !bound.IsCancellationRequested; began = Stopwatch.GetTimestamp())
+        {
+            var reply = await operation(number, done++, bound.Token);
+            meter.Record(began, Stopwatch.GetTimestamp(), reply);
+        }
+
+        return meter;
+    };
+
     private static long Ticks(TimeSpan time) => (long)(time.TotalSeconds * Stopwatch.Frequency);
 }
