@@ -27,6 +27,9 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
     private int _retries;
     private int _failed;
 
+    /// <summary>How long a request that is sent again is waited for. Where a slow cluster needs longer than this, it is given ever more to do.</summary>
+    public TimeSpan RetryTimeout { get; init; } = AttemptTimeout;
+
     /// <summary>The acknowledgements so far, by request ID.</summary>
     public IReadOnlyDictionary<string, Acknowledgement> Acknowledged => _acknowledged;
 
@@ -88,10 +91,10 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
     {
         var giveUpAt = clock.Elapsed + GiveUpAfter;
         var pause = FirstPause;
-        while (true)
+        for (var timeout = AttemptTimeout; ; timeout = RetryTimeout)
         {
             var sentAt = clock.Elapsed;
-            var reply = await NextTarget().SubmitAsync(request, AttemptTimeout, cancellation);
+            var reply = await NextTarget().SubmitAsync(request, timeout, cancellation);
             switch (reply.Outcome)
             {
                 case SubmitOutcome.Executed:

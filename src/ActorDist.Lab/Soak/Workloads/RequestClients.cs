@@ -21,6 +21,7 @@ internal sealed class RequestClients : ISoakWorkload
     private const int Lanes = 64;
 
     private static readonly TimeSpan Gap = TimeSpan.FromMilliseconds(80);
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(7);
     private readonly WorkloadPlace _place;
     private readonly IReadOnlyList<ScalingRequest> _requests;
     private readonly RequestFlow _flow;
@@ -34,7 +35,7 @@ internal sealed class RequestClients : ISoakWorkload
     {
         (_place, _clockStarted) = (place, place.Run.Now);
         _requests = Workload.Of(place.Seed, MostRequests);
-        _flow = new RequestFlow([.. place.Nodes.Select(node => node.Client)], _clock);
+        _flow = new RequestFlow([.. place.Nodes.Select(node => node.Client)], _clock) { RetryTimeout = Patience };
         History = place.History(Lanes);
     }
 
