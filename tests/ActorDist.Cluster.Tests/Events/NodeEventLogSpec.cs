@@ -58,14 +58,14 @@ public sealed class NodeEventLogSpec
     [Fact]
     public void Should_record_so_many_beginnings_a_second_and_tell_how_many_were_left_out()
     {
-        var time = new SettableTime();
+        var time = new ManualTime();
         var log = new NodeEventLog("n1", 7, Small, time);
         Assert.Equal(3, Enumerable.Range(0, 10).Count(_ => log.TakesSample(EventKind.RequestAccepted)));
         Assert.True(log.TakesSample(EventKind.RegisterChosen));
         Assert.Equal(0, log.Recorded);
         Assert.Equal(7, log.Suppressed);
 
-        time.Now += TimeSpan.FromSeconds(1);
+        time.Advance(TimeSpan.FromSeconds(1));
         Assert.True(log.TakesSample(EventKind.RequestAccepted));
         var events = new NodeEvent[1];
         Assert.Equal(1, log.Read(0, events));
@@ -112,11 +112,4 @@ public sealed class NodeEventLogSpec
     }
 
     private static NodeEventLog Log(string node = "n1") => new(node, 7, Small, TimeProvider.System);
-
-    private sealed class SettableTime : TimeProvider
-    {
-        public DateTimeOffset Now { get; set; } = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
-
-        public override DateTimeOffset GetUtcNow() => Now;
-    }
 }

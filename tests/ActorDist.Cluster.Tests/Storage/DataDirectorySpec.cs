@@ -97,13 +97,13 @@ public sealed class DataDirectorySpec : IDisposable
     [Fact]
     public void Should_name_each_start_by_a_higher_number_on_a_new_disk_and_when_the_clock_was_set_back()
     {
-        var clock = new SetClock();
+        var clock = new ManualTime();
         var first = NamedStart(clock);
-        clock.Now -= TimeSpan.FromHours(1);
+        clock.Advance(-TimeSpan.FromHours(1));
         Assert.Equal(first + 1, NamedStart(clock));
-        clock.Now += TimeSpan.FromHours(2);
+        clock.Advance(TimeSpan.FromHours(2));
         Directory.Delete(Path, recursive: true);
-        Assert.Equal(clock.Now.ToUnixTimeMilliseconds(), NamedStart(clock));
+        Assert.Equal(clock.GetUtcNow().ToUnixTimeMilliseconds(), NamedStart(clock));
     }
 
     [Fact]
@@ -167,12 +167,5 @@ public sealed class DataDirectorySpec : IDisposable
         Assert.Contains(because, refusal.Message, StringComparison.Ordinal);
         if (!node.Contains('\n', StringComparison.Ordinal))
             Assert.DoesNotContain('\n', refusal.Message);
-    }
-
-    private sealed class SetClock : TimeProvider
-    {
-        public DateTimeOffset Now { get; set; } = new(2026, 12, 22, 18, 0, 0, TimeSpan.Zero);
-
-        public override DateTimeOffset GetUtcNow() => Now;
     }
 }

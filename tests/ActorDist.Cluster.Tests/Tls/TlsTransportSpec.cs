@@ -172,15 +172,4 @@ public sealed class TlsTransportSpec : IAsyncLifetime
     {
         public Echo() => ReceiveAny(message => Sender.Tell(message));
     }
-
-    private sealed class ManualTime : TimeProvider
-    {
-        private long _now;
-
-        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
-
-        public void Advance(TimeSpan time) => Interlocked.Add(ref _now, time.Ticks);
-
-        public override long GetTimestamp() => Interlocked.Read(ref _now);
-    }
 }

@@ -54,15 +54,4 @@ public sealed class AccessTokensTests : IDisposable
         System.IO.File.WriteAllText(File, "# none\n");
         Assert.Contains("no token", Assert.Throws<SettingException>(() => AccessTokens.Open("", File, TimeProvider.System)).Message, StringComparison.Ordinal);
     }
-
-    private sealed class ManualTime : TimeProvider
-    {
-        private long _now;
-
-        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
-
-        public void Advance(TimeSpan time) => _now += time.Ticks;
-
-        public override long GetTimestamp() => _now;
-    }
 }

@@ -284,13 +284,4 @@ public sealed class OpenStackCloudSpec : IAsyncLifetime
                 throw new InvalidOperationException($"{output} was not expected");
         }
     }
-
-    private sealed class ManualTime : TimeProvider
-    {
-        private DateTimeOffset _now = DateTimeOffset.UtcNow;
-
-        public void Advance(TimeSpan time) => _now += time;
-
-        public override DateTimeOffset GetUtcNow() => _now;
-    }
 }

@@ -1,0 +1,16 @@
+namespace ActorDist.Testing;
+
+/// <summary>A clock that stands still from its making on, until it is moved, backwards too. Its timers are the machine's.</summary>
+internal sealed class ManualTime : TimeProvider
+{
+    private readonly DateTimeOffset _made = DateTimeOffset.UtcNow;
+    private long _ticks;
+
+    public override long TimestampFrequency => TimeSpan.TicksPerSecond;
+
+    public void Advance(TimeSpan time) => Interlocked.Add(ref _ticks, time.Ticks);
+
+    public override long GetTimestamp() => Interlocked.Read(ref _ticks);
+
+    public override DateTimeOffset GetUtcNow() => _made.AddTicks(GetTimestamp());
+}
