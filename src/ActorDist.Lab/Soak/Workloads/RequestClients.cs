@@ -20,6 +20,12 @@ internal sealed class RequestClients : ISoakWorkload
     /// <summary>Requests under way at once, each as if a client of its own had sent it.</summary>
     private const int Lanes = 64;
 
+    /// <summary>
+    /// Where more are not answered yet, new ones come more slowly. A steady rate is more than narrow links carry: their queues grow to seconds, and no lease of another
+    /// workload can be kept.
+    /// </summary>
+    private const double UsuallyOpen = 2;
+
     private static readonly TimeSpan Gap = TimeSpan.FromMilliseconds(80);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(7);
     private readonly WorkloadPlace _place;
@@ -116,7 +122,7 @@ internal sealed class RequestClients : ISoakWorkload
         while (_sent < _requests.Count && !stop.IsCancellationRequested)
         {
             yield return _requests[_sent++];
-            await Task.Delay(Gap, cancellation);
+            await Task.Delay(Gap * Math.Max(1, (_sent - Answered) / UsuallyOpen), cancellation);
         }
     }
 }
