@@ -1,4 +1,6 @@
 using System.Text;
+using ActorDist.Cluster.Backups.Parts;
+using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
@@ -7,7 +9,7 @@ using Xunit;
 
 namespace ActorDist.Cluster.Tests.Transactions;
 
-/// <summary>What a node leaves at a register when it dies in the middle of a transaction, where only other transactions come by.</summary>
+/// <summary>What a node leaves at a register when it dies in the middle of a transaction.</summary>
 public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixture<TransactSpec.Nodes>
 {
     [Theory]
@@ -41,6 +43,24 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
 
         foreach (var name in names)
             Assert.Equal(expected, Encoding.UTF8.GetString((await nodes.All["n2"].Registers.GetAsync(name)).Value.Span));
+    }
+
+    [Fact]
+    public async Task A_backup_has_what_was_committed_and_not_settled()
+    {
+        var (changed, made, node) = ($"a{Guid.NewGuid():N}", $"b{Guid.NewGuid():N}", nodes.All["n2"]);
+        await node.Registers.PutAsync(changed, "old"u8.ToArray());
+        var transaction = await VoteAsync([changed, made], voted: 2);
+
+        var saved = await new RegisterPart(node.Consensus, node.Part<ReplicaEngine>(), node.Part<EngineOptions>())
+            .ReadAsync(TestContext.Current.CancellationToken).ToListAsync(TestContext.Current.CancellationToken);
+
+        Assert.Equal(
+            ["new", "new"],
+            from entry in saved
+            where transaction.Participants.Any(one => string.Equals(one.Key, entry.Register.Key, StringComparison.Ordinal))
+            select Encoding.UTF8.GetString(RegisterState.Decode(entry.Register.State.Memory).Content.Span),
+            StringComparer.Ordinal);
     }
 
     [Fact]

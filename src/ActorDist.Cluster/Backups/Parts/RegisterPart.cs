@@ -3,12 +3,14 @@ using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
+using ActorDist.Core.StateMachines.Registers;
+using ActorDist.Core.Transactions;
 using Google.Protobuf;
 
 namespace ActorDist.Cluster.Backups.Parts;
 
 /// <summary>Registers of every kind: those of people, locks and queues, scaling groups, what was done under a name. Each is read as one chosen state.</summary>
-/// <param name="consensus">Lists them.</param>
+/// <param name="consensus">Lists them, and waits for transactions.</param>
 /// <param name="engine">The node's engine.</param>
 /// <param name="options">Knows the kinds.</param>
 internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, EngineOptions options) : IBackupPart
@@ -28,7 +30,7 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
                 foreach (var some in keys.Chunk(AtOnce))
                 {
                     cancellation.ThrowIfCancellationRequested();
-                    var states = await Task.WhenAll(some.Select(key => AskAsync(key, restored: null, isOfThisCluster: true)));
+                    var states = await Task.WhenAll(some.Select(ReadSettledAsync));
                     foreach (var (key, state) in some.Zip(states).Where(pair => pair.Second is { Exists: true }))
                         yield return new Schema.Entry { Register = new Schema.Register { Key = key.Text, State = UnsafeByteOperations.UnsafeWrap(state!.Encode()) } };
                 }
@@ -74,6 +76,26 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
         {
             throw new BackupException($"The registers cannot be listed: {e.Message}", e);
         }
+    }
+
+    /// <summary>
+    /// A transaction that is about to change a register may have been acknowledged, and a lock is not restored: the state is one after that transaction. The next one has
+    /// voted since the backup began.
+    /// </summary>
+    private async Task<RegisterState?> ReadSettledAsync(RegisterKey key)
+    {
+        var state = await AskAsync(key, restored: null, isOfThisCluster: true);
+        var writer = state?.Locks?.Writer?.Transaction;
+        for (var attempt = 0; writer is not null && state?.Locks?.Writer?.Transaction == writer; attempt++)
+        {
+            if (attempt == Attempts)
+                throw new BackupException($"Register {key} is held by a transaction that could not be ended. Try again when a majority of the replicas answers.");
+            var get = key.Kind.SequenceEqual(RegisterStateMachine.KindName) ? RegisterCommand.Get() : TransactionResultStateMachine.Get();
+            await consensus.ExecuteAsync(key, get, new OperationOptions(ReadMode.Linearizable));
+            state = await AskAsync(key, restored: null, isOfThisCluster: true);
+        }
+
+        return state;
     }
 
     /// <summary>Reads a state, or brings one back: either may be asked for again.</summary>
