@@ -132,7 +132,8 @@ internal sealed class TransactionLocks(ConsensusClient registers, Settlements se
             await settlements.SettleAsync(holder);
     }
 
-    private static byte[] GetOf(RegisterKey key) => key.Kind.SequenceEqual(RegisterStateMachine.KindName) ? Get : GetResult;
+    /// <summary>The command that reads a register which takes part in transactions.</summary>
+    public static byte[] GetOf(RegisterKey key) => key.Kind.SequenceEqual(RegisterStateMachine.KindName) ? Get : GetResult;
 
     /// <summary>Somebody who waits for a register.</summary>
     internal sealed class LockWait(TransactionLocks locks)

@@ -23,10 +23,8 @@ internal static class SoakReport
     {
         var place = Path.Combine(folder, "round");
         if (rounds is [.., { Verdict: Verdict.Unknown } before, _])
-            Directory.Move(place, $"{place}-{N(before.Round)}");
-        if (Directory.Exists(place))
-            Directory.Delete(place, recursive: true);
-        var (kept, row) = (new RunFolder(place), rounds[^1]);
+            Directory.Move(place, Vacated($"{place}-{N(before.Round)}"));
+        var (kept, row) = (new RunFolder(Vacated(place)), rounds[^1]);
         kept.Write(
             new RunRecord(
                 "soak",
@@ -49,6 +47,14 @@ internal static class SoakReport
             },
             [.. result.Workloads.Select(workload => workload.History!)]);
         return kept.Report;
+    }
+
+    /// <summary>A place without what an earlier round or soak has left there.</summary>
+    private static string Vacated(string place)
+    {
+        if (Directory.Exists(place))
+            Directory.Delete(place, recursive: true);
+        return place;
     }
 
     private static Dictionary<string, long> Counts(SoakRow row, RoundResult result)

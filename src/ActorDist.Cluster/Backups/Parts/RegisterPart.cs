@@ -1,10 +1,9 @@
 using System.Runtime.CompilerServices;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Replication;
+using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
-using ActorDist.Core.StateMachines.Registers;
-using ActorDist.Core.Transactions;
 using Google.Protobuf;
 
 namespace ActorDist.Cluster.Backups.Parts;
@@ -90,8 +89,7 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
         {
             if (attempt == Attempts)
                 throw new BackupException($"Register {key} is held by a transaction that could not be ended. Try again when a majority of the replicas answers.");
-            var get = key.Kind.SequenceEqual(RegisterStateMachine.KindName) ? RegisterCommand.Get() : TransactionResultStateMachine.Get();
-            await consensus.ExecuteAsync(key, get, new OperationOptions(ReadMode.Linearizable));
+            await consensus.ExecuteAsync(key, TransactionLocks.GetOf(key), new OperationOptions(ReadMode.Linearizable));
             state = await AskAsync(key, restored: null, isOfThisCluster: true);
         }
 
