@@ -10,7 +10,7 @@ namespace ActorDist.Cluster.Registers;
 /// <param name="Copied">Registers copied, while a joint configuration asks it to copy; else null.</param>
 /// <param name="CopyDone">Whether that copy is complete.</param>
 /// <param name="BusyRegisters">Registers with a round under way at its proposer.</param>
-/// <param name="LastQuorumContact">How long ago a quorum answered its proposer; null if none has since the start.</param>
+/// <param name="LastQuorumContact">How long ago a quorum answered it, or one that proposed for it; null if none has since the start.</param>
 public sealed record ReplicaReport(
     string Node,
     string Replica,

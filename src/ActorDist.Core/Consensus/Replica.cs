@@ -49,7 +49,7 @@ public sealed class Replica : IReplicaPort
         Math.Min(_proposer.NextWake, _notices.Due),
         Math.Min(_copy.NextWake, Math.Min(_reconfiguration.NextWake, _collection.NextWake)));
 
-    /// <summary>When a quorum last answered this replica; null when none has since the start.</summary>
+    /// <summary>When a quorum last answered this replica, or one that proposed for it; null when none has since the start.</summary>
     public long? LastQuorumContact { get; private set; }
 
     /// <summary>Registers with a round under way.</summary>
@@ -119,6 +119,9 @@ public sealed class Replica : IReplicaPort
         _outgoing.Release(commit);
         End();
     }
+
+    /// <summary>Another replica has had a quorum decide what this one handed over to it at that moment.</summary>
+    public void ReachedQuorum(long at) => LastQuorumContact = Math.Max(at, LastQuorumContact ?? at);
 
     /// <summary>Time has passed; call it when <see cref="NextWake"/> is due, or at any other time.</summary>
     public void Tick(long now, Outbox outbox)

@@ -86,6 +86,8 @@ public sealed class RegistersSpec
             Assert.Equal("after", Text(await nodes["n2"].Registers.GetAsync($"k{i}")));
         }
 
+        // Where n2 proposes, n1 is told a moment later what was chosen.
+        await Eventually.HoldsAsync(async () => Text(await nodes["n1"].Registers.GetAsync("k0", ReadMode.Stale)) is "after", "n1 knows what was chosen");
         await nodes.StopAsync("n2");
         var alone = await nodes["n1"].Registers.PutAsync("k0", Bytes("alone"));
         Assert.NotEqual(OutcomeKind.Done, alone.Outcome);

@@ -106,7 +106,11 @@ internal sealed class OperationDesk(
             Releases = reply.Releases,
         };
         if (outcome.Kind == OutcomeKind.Done)
+        {
             _lastDone[operation.ForwardedTo] = now;
+            replica.ReachedQuorum(operation.ForwardedAt);
+        }
+
         if (operation.IsHedged)
         {
             // The hedge may still change the register, so only its own answer, which the register remembers, can be believed.
@@ -159,7 +163,9 @@ internal sealed class OperationDesk(
             _hedges.Dequeue();
             if (operation.IsHedged || !_forwarded.ContainsKey(operation.ForwardNumber))
                 continue;
-            var isSilent = _heard.GetValueOrDefault(operation.ForwardedTo, long.MinValue) < operation.ForwardedAt;
+            // The last frames of one that dies arrive after what it was handed last has left.
+            var isSilent = _heard.GetValueOrDefault(operation.ForwardedTo, long.MinValue)
+                < Math.Max(operation.ForwardedAt, now - _times.PatienceWith(operation.ForwardedTo));
             var longest = Math.Min(operation.Deadline, operation.ForwardedAt + PatienceWithLiving * _hedgeAfter);
             if (!isSilent && now < longest)
             {

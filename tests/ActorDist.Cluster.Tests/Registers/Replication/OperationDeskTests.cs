@@ -54,6 +54,15 @@ public sealed class OperationDeskTests : IReplicaChannel
         Assert.False(_operation.IsHedged);
     }
 
+    [Theory]
+    [InlineData(OutcomeKind.Done, 0L)]
+    [InlineData(OutcomeKind.Unknown, null)]
+    public void WhatThePreferredProposerDid_CountsAsContactWithAQuorum(OutcomeKind there, long? contact)
+    {
+        Reply(there, 10);
+        Assert.Equal(contact, _replica.LastQuorumContact);
+    }
+
     [Fact]
     public async Task ARefusalBeforeTheHedge_IsFollowedByAProposalHere()
     {
@@ -96,10 +105,22 @@ public sealed class OperationDeskTests : IReplicaChannel
     [Fact]
     public void AProposerThatIsHeard_IsWaitedForLonger()
     {
-        _desk.Heard(Preferred, 50);
+        for (var now = 100; now <= 1000; now += 100)
+        {
+            Assert.False(_operation.IsHedged);
+            _desk.Heard(Preferred, now - 50);
+            Tick(now);
+        }
+
+        Assert.True(_operation.IsHedged);
+    }
+
+    [Fact]
+    public void AProposerThatFallsSilentMeanwhile_IsNotWaitedForLonger()
+    {
+        _desk.Heard(Preferred, 1);
         Tick(100);
-        Assert.False(_operation.IsHedged);
-        Tick(1000);
+        Tick(200);
         Assert.True(_operation.IsHedged);
     }
 
@@ -111,9 +132,9 @@ public sealed class OperationDeskTests : IReplicaChannel
     public void AProposerThatIsHeardAndGetsNothingDone_IsPassedOverForAWhile(bool doesOthers, long takesHere, long later, bool isPreferred)
     {
         var other = Take(10);
-        _desk.Heard(Preferred, 50);
         if (doesOthers)
             _desk.TakeReply(new Schema.ForwardReply { Number = other.ForwardNumber, Kind = (int)OutcomeKind.Done }, _replica, 50, _outbox);
+        _desk.Heard(Preferred, 950);
         Tick(1000);
         AnswerHere(OutcomeKind.Done, 1000 + takesHere);
         _desk.Heard(Preferred, later);
