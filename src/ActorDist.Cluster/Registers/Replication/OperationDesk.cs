@@ -18,6 +18,9 @@ internal sealed class OperationDesk(
     /// <summary>A preferred proposer that lives but does not answer one operation is waited for this many times longer.</summary>
     private const int PatienceWithLiving = 10;
 
+    /// <summary>One that was heard since may then be silent this many times longer: on a busy machine the living stand still too.</summary>
+    private const int PatienceWithHeard = 3;
+
     private readonly OperationIds _ids = new(options.Session);
     private readonly Affinity _affinity = new(options.Settings.SpreadsProposers);
     private readonly HashSet<Operation> _underWay = [];
@@ -165,7 +168,7 @@ internal sealed class OperationDesk(
                 continue;
             // The last frames of one that dies arrive after what it was handed last has left.
             var isSilent = _heard.GetValueOrDefault(operation.ForwardedTo, long.MinValue)
-                < Math.Max(operation.ForwardedAt, now - _times.PatienceWith(operation.ForwardedTo));
+                < Math.Max(operation.ForwardedAt, now - (PatienceWithHeard * _times.PatienceWith(operation.ForwardedTo)));
             var longest = Math.Min(operation.Deadline, operation.ForwardedAt + PatienceWithLiving * _hedgeAfter);
             if (!isSilent && now < longest)
             {

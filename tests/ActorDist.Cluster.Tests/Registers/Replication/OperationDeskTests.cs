@@ -116,11 +116,12 @@ public sealed class OperationDeskTests : IReplicaChannel
     }
 
     [Fact]
-    public void AProposerThatFallsSilentMeanwhile_IsNotWaitedForLonger()
+    public void AProposerThatFallsSilentMeanwhile_IsNotWaitedForToTheEnd()
     {
         _desk.Heard(Preferred, 1);
-        Tick(100);
-        Tick(200);
+        Tick(300);
+        Assert.False(_operation.IsHedged);
+        Tick(400);
         Assert.True(_operation.IsHedged);
     }
 
