@@ -39,7 +39,7 @@ public sealed class DurableDataStore : UntypedActor
         _writeBehind = config.GetBoolean("write-behind");
         _storage = Context.System.NodeStorage();
         _states = new DurableStates(Context.System);
-        _writer = new DurableStateWriter(_states);
+        _writer = new DurableStateWriter(_states, GossipPace.Get(Context.System));
     }
 
     /// <inheritdoc/>

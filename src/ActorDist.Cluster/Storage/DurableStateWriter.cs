@@ -7,7 +7,8 @@ namespace ActorDist.Cluster.Storage;
 /// the whole: then the whole is written again, so a change costs the same however large the state is.
 /// </summary>
 /// <param name="states">What lies on the disk.</param>
-internal sealed class DurableStateWriter(DurableStates states)
+/// <param name="pace">Is told of large states that change.</param>
+internal sealed class DurableStateWriter(DurableStates states, GossipPace pace)
 {
     /// <summary>Below so many bytes a whole state costs little more than a delta, which has its record too.</summary>
     private const int SmallState = 2048;
@@ -57,6 +58,7 @@ internal sealed class DurableStateWriter(DurableStates states)
             return false;
         states.Put(batch, key, written.Next, delta);
         written.Add(data, delta.Length);
+        pace.Changed(key, written.Whole);
         return true;
     }
 
@@ -64,6 +66,8 @@ internal sealed class DurableStateWriter(DurableStates states)
     {
         var whole = states.Serialize(data);
         states.Put(batch, key, whole);
+        if (whole.Length >= SmallState)
+            pace.Changed(key, whole.Length);
         if (_uncertain.Remove(key) || _large.GetValueOrDefault(key) is { HasDeltas: true })
             states.DeleteDeltas(batch, key);
         if (whole.Length >= SmallState && data.Data is IGrowingData)

@@ -34,6 +34,8 @@ internal sealed class CrdtNode : IAsyncDisposable
 
     public Address Address => AkkaCluster.Get(System).SelfAddress;
 
+    public GossipPace Pace => GossipPace.Get(System);
+
     private ActorSystem System => _host.Services.GetRequiredService<ActorSystem>();
 
     /// <summary>Starts one whose replicator gossips so often, and sends deltas five times as often. It is no member yet.</summary>
@@ -56,6 +58,8 @@ internal sealed class CrdtNode : IAsyncDisposable
                     akka.cluster.periodic-tasks-initial-delay = 100ms
                     akka.cluster.distributed-data {
                       gossip-interval = {{gossip}}
+                      use-dispatcher = akka.cluster.distributed-data.paced-dispatcher
+                      paced-dispatcher.mailbox-type = "ActorDist.Cluster.Crdts.Replication.PacedGossipMailbox, ActorDist.Cluster"
                       notify-subscribers-interval = 50ms
                       pruning-interval = 300ms
                       max-pruning-dissemination = 1s

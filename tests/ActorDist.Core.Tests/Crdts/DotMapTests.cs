@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorDist.Core.Crdts;
 using ActorDist.Core.Crdts.Causal;
 using ActorDist.Core.Crdts.Sets;
 using ActorDist.Core.Tests.Crdts.Laws;
@@ -24,6 +25,50 @@ public sealed class DotMapTests
 
         Assert.Equal(4001, merged.Elements.Count());
         // A path of the tree and a few objects; one object for each of the 4000 elements would be over 90 KiB.
+        Assert.InRange(allocated, 1, 16 * 1024);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void Join_OfDeltasIntoALargeSet_InAnyOrderAndTwice_GivesWhatWholeStatesGive(int seed)
+    {
+        var chance = new Random(seed);
+        AddWinsSet[] replicas = [AddWinsSet.Empty, AddWinsSet.Empty];
+        HashSet<Core.Clocks.Dot> alive = [];
+        List<AddWinsSet> deltas = [];
+        while (deltas.Count < 2000)
+        {
+            var (at, element) = (chance.Next(2), chance.Next(300).ToString(CultureInfo.InvariantCulture));
+            var delta = chance.Next(4) == 0 ? replicas[at].Remove(element) : replicas[at].Add(LawSuite.OriginOf(at), element);
+            alive.RemoveWhere(delta.Context.Contains);
+            alive.UnionWith(delta.Store.Dots);
+            deltas.Add(delta);
+            replicas[at] = replicas[at].Merge(delta).Merge(chance.Next(200) == 0 ? replicas[1 - at] : deltas[chance.Next(deltas.Count)]);
+        }
+
+        var byDeltas = deltas.Concat(deltas).OrderBy(_ => chance.Next()).Aggregate((sum, delta) => sum.Merge(delta));
+
+        Assert.Equal(alive.Order(), byDeltas.Store.Dots.Order());
+        Assert.Equal(CrdtEncoding.Encode(replicas[0].Merge(replicas[1])), CrdtEncoding.Encode(byDeltas));
+    }
+
+    [Fact]
+    public void Join_OfARemoval_CostsTheDeltaAndNotTheSet()
+    {
+        // Of stores whose join allocates, so that each key that is looked at shows.
+        Core.Clocks.Dot[] dots = [.. Enumerable.Range(1, 4000).Select(i => new Core.Clocks.Dot(LawSuite.OriginOf(0), (ulong)i))];
+        var none = DotMap<Element, DotFun<Element>>.Empty;
+        var map = dots.Aggregate(none, (sum, dot) => sum.With(new Element(dot.ToString()), DotFun<Element>.Of(dot, new Element("value"))));
+        var context = CausalContext.Of(dots);
+        map = map.Join(context, none, CausalContext.Of([dots[7]]));
+
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        var joined = map.Join(context, none, CausalContext.Of([dots[8]]));
+        var allocated = GC.GetAllocatedBytesForCurrentThread() - before;
+
+        Assert.Equal(dots[7..9], dots.Except(joined.Dots));
         Assert.InRange(allocated, 1, 16 * 1024);
     }
 

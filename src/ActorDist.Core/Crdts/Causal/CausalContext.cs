@@ -80,6 +80,23 @@ public sealed class CausalContext
     /// <summary>Whether the clocks differ, or the numbers of events after a gap.</summary>
     internal bool DiffersAtSight(CausalContext other) => Clock != other.Clock || Cloud.Count != other.Cloud.Count;
 
+    /// <summary>All its events; null where they are more than so many.</summary>
+    internal List<Dot>? EventsUpTo(int most)
+    {
+        if (Cloud.Count > most)
+            return null;
+        List<Dot> events = [.. Cloud];
+        foreach (var entry in Clock.Entries)
+        {
+            if (entry.Counter > (ulong)(most - events.Count))
+                return null;
+            for (var counter = 1UL; counter <= entry.Counter; counter++)
+                events.Add(new Dot(entry.Origin, counter));
+        }
+
+        return events;
+    }
+
     /// <summary>Reads events in their order.</summary>
     internal static ImmutableArray<Dot> ReadDots(ref CrdtReader reader, string field)
     {

@@ -10,10 +10,16 @@ public sealed class DotMap<TKey, TStore> : IDotStore<DotMap<TKey, TStore>>
     where TKey : struct, ICrdtValue<TKey>
     where TStore : class, IDotStore<TStore>
 {
+    /// <summary>Looking one event up costs as much as walking along so many keys.</summary>
+    private const int KeysPerLookUp = 16;
+
     private static readonly Comparer<Entry> ByKey = Comparer<Entry>.Create(static (left, right) => left.Key.CompareTo(right.Key));
 
     /// <summary>In the order of the keys. A balanced tree as a sorted dictionary is, but one that is made of sorted entries without a search for each.</summary>
     private readonly ImmutableList<Entry> _stores;
+
+    /// <summary>The keys that may have an event. Made when a delta first replaces or removes something, and handed on from delta to delta.</summary>
+    private ImmutableDictionary<Dot, TKey[]>? _keysOf;
 
     private DotMap(ImmutableList<Entry> stores) => _stores = stores;
 
@@ -48,9 +54,20 @@ public sealed class DotMap<TKey, TStore> : IDotStore<DotMap<TKey, TStore>>
     public DotMap<TKey, TStore> Join(CausalContext context, DotMap<TKey, TStore> other, CausalContext otherContext)
     {
         var (result, none) = (this, TStore.Empty);
-        // A side that knows of nothing this side knows of can take nothing from it: then a small delta costs what it holds, not what
-        // is here already.
-        if (context.IsDisjointFrom(otherContext))
+        var isDisjoint = context.IsDisjointFrom(otherContext);
+        if ((!isDisjoint || _keysOf is not null) && otherContext.EventsUpTo(_stores.Count / KeysPerLookUp) is { } events)
+        {
+            // A delta changes its own keys, and those with an event that it knows of. Such an event stays only where the delta has it.
+            var keysOf = _keysOf ??= ImmutableDictionary.CreateRange(KeysOfEvents());
+            foreach (var key in other.Keys.Union(events.SelectMany(dot => keysOf.GetValueOrDefault(dot, []))))
+                JoinAt(key, this[key], other[key]);
+            if (!ReferenceEquals(result, this))
+                result._keysOf = keysOf.RemoveRange(events).SetItems(other.KeysOfEvents());
+            return result;
+        }
+
+        // A side that knows of nothing this side knows of can take nothing from it.
+        if (isDisjoint)
         {
             foreach (var (key, store) in other._stores)
                 JoinAt(key, this[key], store);
@@ -119,6 +136,10 @@ public sealed class DotMap<TKey, TStore> : IDotStore<DotMap<TKey, TStore>>
 
         return new DotMap<TKey, TStore>(ImmutableList.CreateRange(stores));
     }
+
+    private IEnumerable<KeyValuePair<Dot, TKey[]>> KeysOfEvents() => _stores
+        .SelectMany(entry => entry.Store.Dots, (entry, dot) => (Dot: dot, entry.Key))
+        .GroupBy(one => one.Dot, one => one.Key, (dot, keys) => KeyValuePair.Create(dot, keys.ToArray()));
 
     /// <summary>Where a key is; else the complement of where it would be.</summary>
     private int PlaceOf(TKey key) => _stores.BinarySearch(new Entry(key, TStore.Empty), ByKey);
