@@ -18,10 +18,8 @@ namespace ActorDist.Autoscale.Doors;
 /// <param name="time">Stamps commands.</param>
 public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence, TimeProvider time)
 {
-    private static readonly byte[] Get = GroupCommandEncoding.Encode(new GroupCommand.Get());
-
-    private const int ReadsAtOnce = 32;
-
+    private readonly GroupReads _reads = new(consensus);
+    private readonly GroupFinder _finder = new(new GroupReads(consensus), time);
     private readonly ConcurrentDictionary<(string Scope, string Key), byte> _deciding = new();
     private GroupNames? _names;
 
@@ -86,14 +84,7 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
     /// <param name="group">The group, <c>TENANT/GROUP</c>.</param>
     /// <exception cref="FormatException">The name is not one of a group.</exception>
     /// <exception cref="QuorumUnavailableException">No quorum answered.</exception>
-    public async Task<GroupState?> ReadAsync(string group)
-    {
-        var outcome = (await consensus.ExecuteAsync(
-            new RegisterKey(ScalingGroupStateMachine.KindName, group), Get, new OperationOptions(ReadMode.Linearizable))).Outcome;
-        return outcome.Kind is not OutcomeKind.Done
-            ? throw new QuorumUnavailableException(outcome.Reason ?? $"group {group} could not be read")
-            : outcome.Reply.IsEmpty ? null : GroupStateEncoding.Decode(outcome.Reply);
-    }
+    public Task<GroupState?> ReadAsync(string group) => _reads.ReadAsync(group);
 
     /// <summary>A tenant's groups, <c>TENANT/GROUP</c>, in the order of their creation.</summary>
     /// <exception cref="FormatException">The tenant's name is not allowed.</exception>
@@ -108,30 +99,7 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
     /// <exception cref="AmbiguousNameException">Several groups are called so.</exception>
     /// <exception cref="FormatException">The tenant's name is not allowed.</exception>
     /// <exception cref="QuorumUnavailableException">No quorum answered.</exception>
-    public async Task<string?> FindAsync(string group)
-    {
-        var slash = group.IndexOf('/', StringComparison.Ordinal);
-        var (tenant, called) = (slash > 0 ? group[..slash] : null, group[(slash + 1)..]);
-        if (Guid.TryParse(called, out var id))
-        {
-            if (tenant is not null)
-                return $"{tenant}/{id}";
-        }
-        else if (tenant is null && await FindAsync($"{GroupNames.UsualTenant}/{called}") is { } usual)
-        {
-            // Whoever names no tenant goes on with the same group when another tenant makes one of that name.
-            return usual;
-        }
-
-        var known = new List<Tuple<string, string>>();
-        foreach (var some in (tenant is null ? await ListAllAsync() : await ListAsync(tenant)).Chunk(ReadsAtOnce))
-        {
-            var read = await Task.WhenAll(some.Select(async name => (Name: name, State: await PeekAsync(name))));
-            known.AddRange(read.Where(one => one.State is { Status: not GroupStatus.Deleting }).Select(one => Tuple.Create(one.Name, one.State!.Configuration.Name)));
-        }
-
-        return Called.Find(known, called, one => Guid.Parse(one.Item1.AsSpan(one.Item1.IndexOf('/', StringComparison.Ordinal) + 1)), one => one.Item2, "groups")?.Item1;
-    }
+    public Task<string?> FindAsync(string group) => _finder.FindAsync(group);
 
     /// <summary>Groups of all tenants by name, as this node knows them: some may have changed since.</summary>
     /// <param name="limit">At most so many.</param>
@@ -139,35 +107,13 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
     public async Task<IReadOnlyList<KeyValuePair<string, GroupState>>> SurveyAsync(int limit)
     {
         var groups = new List<KeyValuePair<string, GroupState>>();
-        foreach (var key in await consensus.ListAsync(ScalingGroupStateMachine.KindName, "", limit))
+        foreach (var group in await _reads.ListAsync("", limit))
         {
-            var outcome = (await consensus.ExecuteAsync(key, Get, new OperationOptions(ReadMode.Stale))).Outcome;
-            if (outcome.Kind is OutcomeKind.Done && !outcome.Reply.IsEmpty)
-                groups.Add(new(key.Text[(ScalingGroupStateMachine.KindName.Length + 1)..], GroupStateEncoding.Decode(outcome.Reply)));
+            if (await _reads.ReadStaleAsync(group) is { } state)
+                groups.Add(new(group, state));
         }
 
         return groups;
-    }
-
-    /// <summary>A group as this node knows it; one that it has not heard of may have been created just now.</summary>
-    private async Task<GroupState?> PeekAsync(string group)
-    {
-        var known = (await consensus.ExecuteAsync(
-            new RegisterKey(ScalingGroupStateMachine.KindName, group), Get, new OperationOptions(ReadMode.Stale))).Outcome;
-        return known.Kind is OutcomeKind.Done && !known.Reply.IsEmpty ? GroupStateEncoding.Decode(known.Reply) : await ReadAsync(group);
-    }
-
-    private async Task<IReadOnlyList<string>> ListAllAsync()
-    {
-        const int Page = 1000;
-        var groups = new List<string>();
-        for (var after = ""; ; after = groups[^1])
-        {
-            var page = await consensus.ListAsync(ScalingGroupStateMachine.KindName, after, Page);
-            groups.AddRange(page.Select(key => key.Text[(ScalingGroupStateMachine.KindName.Length + 1)..]));
-            if (page.Count == 0)
-                return groups;
-        }
     }
 
     /// <summary>Refuses a request while another with its key is being decided at this node; that one's answer is asked for again later.</summary>
@@ -272,14 +218,7 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
     private async Task<bool> ForgetAsync(string tenant, Guid groupId) => (await consensus.ExecuteAsync(
         TenantStateMachine.KeyOf(tenant), new TenantCommand.Remove(groupId).Encode(), default)).Outcome.Kind is OutcomeKind.Done;
 
-    private async Task<IReadOnlyList<TenantGroup>> ListedAsync(string tenant)
-    {
-        var outcome = (await consensus.ExecuteAsync(
-            TenantStateMachine.KeyOf(tenant), new TenantCommand.Get().Encode(), new OperationOptions(ReadMode.Linearizable))).Outcome;
-        return outcome.Kind is OutcomeKind.Done
-            ? TenantState.Decode(outcome.Reply).Groups
-            : throw new QuorumUnavailableException(outcome.Reason ?? $"the groups of {tenant} could not be listed");
-    }
+    private async Task<IReadOnlyList<TenantGroup>> ListedAsync(string tenant) => TenantState.Decode(await _reads.ReadTenantAsync(tenant)).Groups;
 
     private CommandStamp Stamp(string? key, ReadOnlySpan<byte> body)
     {

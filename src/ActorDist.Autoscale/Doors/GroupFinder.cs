@@ -1,0 +1,96 @@
+using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Tenants;
+
+namespace ActorDist.Autoscale.Doors;
+
+/// <summary>
+/// Finds the group that somebody names. A name stands in its group alone, so all groups of the tenant are read. Where those are many, what was read
+/// serves the next callers too, while the tenant has the same groups and the one that is found is still called so.
+/// </summary>
+internal sealed class GroupFinder(GroupReads reads, TimeProvider time)
+{
+    private const int ReadsAtOnce = 32;
+    private const int Page = 1000;
+    private const int MaxIndexes = 100;
+
+    /// <summary>For so long it may go unnoticed that a second group has got the same name.</summary>
+    private static readonly TimeSpan IndexLasts = TimeSpan.FromSeconds(1);
+
+    private readonly Lock _gate = new();
+    private readonly Dictionary<string, NameIndex> _indexes = new(StringComparer.Ordinal);
+
+    /// <inheritdoc cref="ScalingGroups.FindAsync"/>
+    public async Task<string?> FindAsync(string group)
+    {
+        var slash = group.IndexOf('/', StringComparison.Ordinal);
+        var (tenant, called) = (slash > 0 ? group[..slash] : null, group[(slash + 1)..]);
+        var isId = Guid.TryParse(called, out var id);
+        if (tenant is not null)
+            return isId ? $"{tenant}/{id}" : await FindAsync(tenant, called);
+
+        // Whoever names no tenant goes on with the same group when another tenant makes one of that name.
+        return (isId ? null : await FindAsync(GroupNames.UsualTenant, called)) ?? await SearchAsync(await ListAllAsync(), called);
+    }
+
+    private static string[] GroupsOf(string tenant, ReadOnlyMemory<byte> listing) => [.. TenantState.Decode(listing).Groups.Select(group => $"{tenant}/{group.Id}")];
+
+    private async Task<string?> FindAsync(string tenant, string called)
+    {
+        var listing = await reads.ReadTenantAsync(tenant);
+        return IndexOf(tenant, listing) is { } index && (await index.Groups)[called].ToArray() is [var only] && await PeekAsync(only.Group) == only
+            ? only.Group
+            : await SearchAsync(GroupsOf(tenant, listing), called);
+    }
+
+    /// <summary>Null for a tenant whose groups are all read at once.</summary>
+    private NameIndex? IndexOf(string tenant, ReadOnlyMemory<byte> listing)
+    {
+        lock (_gate)
+        {
+            if (_indexes.GetValueOrDefault(tenant) is { Groups.IsFaulted: false } known
+                && time.GetElapsedTime(known.Since) < IndexLasts && known.Listing.Span.SequenceEqual(listing.Span))
+            {
+                return known;
+            }
+
+            if (GroupsOf(tenant, listing) is not { Length: > ReadsAtOnce } groups)
+                return null;
+            if (_indexes.Count >= MaxIndexes)
+                _indexes.Clear();
+            return _indexes[tenant] = new NameIndex(
+                listing, time.GetTimestamp(), Task.Run(async () => (await PeekAsync(groups)).ToLookup(one => one.Name, StringComparer.Ordinal)));
+        }
+    }
+
+    private async Task<string?> SearchAsync(IEnumerable<string> groups, string called) =>
+        Called.Find(await PeekAsync(groups), called, one => one.Id, one => one.Name, "groups")?.Group;
+
+    private async Task<List<NamedGroup>> PeekAsync(IEnumerable<string> groups)
+    {
+        List<NamedGroup> named = [];
+        foreach (var some in groups.Chunk(ReadsAtOnce))
+            named.AddRange((await Task.WhenAll(some.Select(PeekAsync))).OfType<NamedGroup>());
+        return named;
+    }
+
+    /// <summary>A group that this node has not heard of may have been created just now.</summary>
+    private async Task<NamedGroup?> PeekAsync(string group) =>
+        (await reads.ReadStaleAsync(group) ?? await reads.ReadAsync(group)) is { Status: not GroupStatus.Deleting } state
+            ? new NamedGroup(group, state.Configuration.Name)
+            : null;
+
+    private async Task<List<string>> ListAllAsync()
+    {
+        List<string> groups = [];
+        while (await reads.ListAsync(groups is [.., var last] ? last : "", Page) is { Length: > 0 } page)
+            groups.AddRange(page);
+        return groups;
+    }
+
+    private sealed record NamedGroup(string Group, string Name)
+    {
+        public Guid Id => Guid.Parse(Group.AsSpan(Group.IndexOf('/', StringComparison.Ordinal) + 1));
+    }
+
+    private sealed record NameIndex(ReadOnlyMemory<byte> Listing, long Since, Task<ILookup<string, NamedGroup>> Groups);
+}

@@ -1,0 +1,42 @@
+using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Tenants;
+using ActorDist.Cluster.Registers;
+using ActorDist.Core.Consensus;
+
+namespace ActorDist.Autoscale.Doors;
+
+/// <summary>Reads the registers of groups, <c>TENANT/ID</c>, and of tenants.</summary>
+internal sealed class GroupReads(IConsensus consensus)
+{
+    private static readonly byte[] Get = GroupCommandEncoding.Encode(new GroupCommand.Get());
+
+    /// <summary>A group as a quorum knows it; null where there is none.</summary>
+    public async Task<GroupState?> ReadAsync(string group)
+    {
+        var outcome = await AskAsync(group, ReadMode.Linearizable);
+        return outcome.Kind is not OutcomeKind.Done
+            ? throw new QuorumUnavailableException(outcome.Reason ?? $"group {group} could not be read")
+            : outcome.Reply.IsEmpty ? null : GroupStateEncoding.Decode(outcome.Reply);
+    }
+
+    /// <summary>A group as this node knows it; null where it has not heard of it.</summary>
+    public async Task<GroupState?> ReadStaleAsync(string group) =>
+        await AskAsync(group, ReadMode.Stale) is { Kind: OutcomeKind.Done, Reply: { IsEmpty: false } known } ? GroupStateEncoding.Decode(known) : null;
+
+    /// <summary>The binary form of a <see cref="TenantState"/> as a quorum knows it.</summary>
+    public async Task<ReadOnlyMemory<byte>> ReadTenantAsync(string tenant)
+    {
+        var outcome = (await consensus.ExecuteAsync(
+            TenantStateMachine.KeyOf(tenant), new TenantCommand.Get().Encode(), new OperationOptions(ReadMode.Linearizable))).Outcome;
+        return outcome.Kind is OutcomeKind.Done
+            ? outcome.Reply
+            : throw new QuorumUnavailableException(outcome.Reason ?? $"the groups of {tenant} could not be listed");
+    }
+
+    /// <summary>A page of the groups of all tenants.</summary>
+    public async Task<string[]> ListAsync(string after, int limit) =>
+        [.. (await consensus.ListAsync(ScalingGroupStateMachine.KindName, after, limit)).Select(key => key.Text[(ScalingGroupStateMachine.KindName.Length + 1)..])];
+
+    private async Task<Outcome> AskAsync(string group, ReadMode mode) =>
+        (await consensus.ExecuteAsync(new RegisterKey(ScalingGroupStateMachine.KindName, group), Get, new OperationOptions(mode))).Outcome;
+}

@@ -1,0 +1,66 @@
+using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.Groups;
+using Xunit;
+
+namespace ActorDist.Node.Tests.Http;
+
+/// <summary>Names among the many groups of one tenant, which another node changes, on the real state machines.</summary>
+public sealed class GroupFinderTests : IAsyncLifetime
+{
+    private readonly InMemoryGroups _registers = new();
+    private readonly ManualTime _time = new();
+    private readonly List<string> _made = [];
+    private readonly ScalingGroups _here;
+    private readonly ScalingGroups _there;
+
+    public GroupFinderTests() => (_here, _there) = (new(_registers, _registers, _time), new(_registers, _registers, _time));
+
+    public async ValueTask InitializeAsync()
+    {
+        while (_made.Count < 100)
+            _made.Add(await CreateAsync($"web{_made.Count}"));
+        Assert.Equal(_made[0], await _here.FindAsync("acme/web0"));
+    }
+
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+
+    [Fact]
+    public async Task TheNextName_TakesReadsOfTheTenantAndOfOneGroup()
+    {
+        var before = _registers.Came;
+        Assert.Equal(_made[7], await _here.FindAsync("acme/web7"));
+        Assert.Equal(2, _registers.Came - before);
+    }
+
+    [Fact]
+    public async Task ANameThatWentToAnotherGroup_MeansThatOneAtOnce()
+    {
+        await RenameAsync(7, "old");
+        await RenameAsync(8, "web7");
+        Assert.Equal(_made[8], await _here.FindAsync("acme/web7"));
+        Assert.Equal(_made[7], await _here.FindAsync("acme/old"));
+        Assert.Null(await _here.FindAsync("acme/web8"));
+    }
+
+    [Fact]
+    public async Task ANewGroupOfTheSameName_MakesItAmbiguousAtOnce()
+    {
+        await CreateAsync("web7");
+        await Assert.ThrowsAsync<AmbiguousNameException>(() => _here.FindAsync("acme/web7"));
+    }
+
+    [Fact]
+    public async Task AGroupRenamedToTheSameName_MakesItAmbiguousWithinASecond()
+    {
+        await RenameAsync(8, "web7");
+        _time.Advance(TimeSpan.FromSeconds(1));
+        await Assert.ThrowsAsync<AmbiguousNameException>(() => _here.FindAsync("acme/web7"));
+    }
+
+    private static GroupConfiguration Configuration(string name) => new(name, 0, 0, 10, DeletionOrder.OldestFirst, []);
+
+    private async Task<string> CreateAsync(string name) => (await _there.CreateAsync("acme", key: null, Configuration(name), "{}"u8.ToArray(), [])).Group;
+
+    private Task<GroupAnswer> RenameAsync(int group, string name) =>
+        _there.DecideAsync(_made[group], key: null, stamp => new GroupCommand.Configure(stamp, Configuration(name)));
+}
