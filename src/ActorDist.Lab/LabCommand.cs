@@ -6,6 +6,7 @@ using ActorDist.Bench.Judges;
 using ActorDist.Bench.Quorum;
 using ActorDist.Bench.Recipes;
 using ActorDist.Bench.Registers;
+using ActorDist.Bench.Starts;
 using ActorDist.Bench.Takeover;
 using ActorDist.Bench.Telemetry;
 using ActorDist.Bench.Transactions;
@@ -45,6 +46,7 @@ public static class LabCommand
             BenchAutoscaleCommand.Create(),
             BenchTransactionsCommand.Create(),
             BenchCurvesCommand.Create(),
+            BenchStartCommand.Create(),
             BenchJudgeCommand.Create(),
             BenchTelemetryCommand.Create(),
             HoldLockCommand.Create(),

@@ -54,6 +54,16 @@ public sealed class BenchScriptSpec : IDisposable
     }
 
     [Fact]
+    public async Task Should_measure_a_start()
+    {
+        var result = await RunAsync("start --rounds 1 --seconds 1 --warm-up 0 --json");
+
+        Assert.True(result.ExitCode == 0, $"{result}");
+        var start = JsonNode.Parse(result.Output)!["start"]!;
+        Assert.All([start["readyCpuMs"], start["young"]!["opsPerSecond"], start["warm"]!["opsPerSecond"]], figure => Assert.True((double)figure! > 0));
+    }
+
+    [Fact]
     public async Task Should_refuse_a_picture_that_cannot_be_written_before_it_measures()
     {
         var result = await RunAsync("curves --svg", Path.Combine(_home, "nowhere", "curves.svg"));

@@ -14,16 +14,19 @@ internal sealed record Curve(string Name, string Operation, IReadOnlyList<int> S
     private const int Few = 1000;
     private static readonly int[] Counts = [Few, 10_000, 100_000, 1_000_000];
 
-    /// <summary>All of them. Sets and values end where a node refuses larger ones.</summary>
+    /// <summary>All of them. Sets, tenants and values end where a node refuses larger ones.</summary>
     public static IReadOnlyList<Curve> All { get; } =
     [
         new("registers", "put", Counts, count => new Population(count, ItemOperations.PutRegister(BenchKeys.ValueBytes))),
         new("objects", "put into the quorum store", Counts, count => new Population(count, ItemOperations.PutObject(BenchKeys.ValueBytes))),
         new("groups", "scale by one", Counts, count => new Population(count, ItemOperations.ScaleGroupAsync) { Make = ItemOperations.CreateGroupAsync }),
+        new("names", "read a tenant's group by name", [10, 100, Few], count =>
+            new Population(count, ItemOperations.FindGroupOfOneTenantAsync) { Make = ItemOperations.CreateGroupOfOneTenantAsync }),
         new("locks", "open, acquire, close", Counts, count => new Population(count, ItemOperations.HoldLockAsync)),
         new("elements", "add to one set again", [Few, 20_000, 50_000, 100_000], count => new Population(count, ItemOperations.AddElementAsync)),
         new("nodes", "put", [3, 5, 7, 9], nodes => new Population(Few, ItemOperations.PutRegister(BenchKeys.ValueBytes)) { Nodes = nodes }),
         new("bytes", "put", [16, 256, 4096, RegisterState.MaxContentBytes], bytes => new Population(Few, ItemOperations.PutRegister(bytes))),
+        new("object-bytes", "put into the quorum store", [16, 4096, 65_536, 1_000_000], bytes => new Population(Few, ItemOperations.PutObject(bytes))),
     ];
 }
 

@@ -21,46 +21,31 @@ internal sealed class CurveRun(LoadOptions load, int rounds, BenchTimeline timel
 
     private async Task<IReadOnlyList<CurvePoint>> GrowAsync(Curve curve, IGrouping<int, int> sizes, IProgress<string> progress, CancellationToken cancellation)
     {
-        await using var system = new NodeSystem("production", []) { Nodes = sizes.Key };
+        await using var system = new NodeSystem("production", ["actordist.quorum.value-limit=1MiB"]) { Nodes = sizes.Key };
         await system.StartAsync(progress, cancellation);
-        NodeConnection[] nodes = [.. system.Members.Select(member => new NodeConnection(member.Address))];
-        try
+        using var clients = new ItemClients(system.Members);
+        List<CurvePoint> points = [];
+        var made = 0;
+        foreach (var size in sizes)
         {
-            List<CurvePoint> points = [];
-            var made = 0;
-            foreach (var size in sizes)
-            {
-                var (population, before) = (curve.At(size), MemberCpu.Of(system.Members));
-                var more = population.Items - made;
-                progress.Report($"making {more:N0} more");
-                await KeyLoader.LoadAsync(made, more, _ => item => population.Make(nodes[item % nodes.Length], item, cancellation), cancellation);
-                double? making = made > 0 && more > 0 ? (MemberCpu.Of(system.Members) - before).TotalMicroseconds / more : null;
-                progress.Report($"measuring at {size:N0}");
-                // Each node compiles for itself, on the same cores.
-                var warmUp = made == 0 ? load.WarmUp * nodes.Length / NodeSystem.Size : TimeSpan.Zero;
-                var use = await MeasureAsync(system, nodes, population, warmUp, cancellation);
-                points.Add(new CurvePoint(curve.Name, curve.Operation, size, use, making, system.Members.Max(member => MemberMemory.Of(member).AnonymousBytes)));
-                timeline.Say($"{size:N0} {curve.Name}: {Cells.Count(use.OpsPerSecond)} /s, {Cells.Count(use.ServerCpuMicrosPerOp)} us each"
-                    + (use.IsClean ? "" : $"  NOT CLEAN: {use.FirstError}"));
-                made = population.Items;
-            }
-
-            return points;
+            var (population, before) = (curve.At(size), MemberCpu.Of(system.Members));
+            var more = population.Items - made;
+            progress.Report($"making {more:N0} more");
+            await clients.MakeAsync(population, made, cancellation);
+            double? making = made > 0 && more > 0 ? (MemberCpu.Of(system.Members) - before).TotalMicroseconds / more : null;
+            progress.Report($"measuring at {size:N0}");
+            // Each node compiles for itself, on the same cores.
+            var warmUp = made == 0 ? load.WarmUp * system.Nodes / NodeSystem.Size : TimeSpan.Zero;
+            List<Measurement> windows = [];
+            while (windows.Count < rounds)
+                windows.Add(await clients.MeasureAsync(population, windows.Count == 0 ? warmUp : TimeSpan.Zero, load.Window, cancellation));
+            var use = Measurement.MedianOf(windows);
+            points.Add(new CurvePoint(curve.Name, curve.Operation, size, use, making, system.Members.Max(member => MemberMemory.Of(member).AnonymousBytes)));
+            timeline.Say($"{size:N0} {curve.Name}: {Cells.Count(use.OpsPerSecond)} /s, {Cells.Count(use.ServerCpuMicrosPerOp)} us each"
+                + (use.IsClean ? "" : $"  NOT CLEAN: {use.FirstError}"));
+            made = population.Items;
         }
-        finally
-        {
-            foreach (var node in nodes)
-                node.Dispose();
-        }
-    }
 
-    private async Task<Measurement> MeasureAsync(NodeSystem system, NodeConnection[] nodes, Population population, TimeSpan warmUp, CancellationToken cancellation)
-    {
-        var clients = new MeteredClients(system.Members, BenchWorkload.MostClients);
-        var work = MeteredClients.OneAfterAnother((number, _, bound) => population.Use(nodes[number % nodes.Length], Random.Shared.Next(population.Items), bound));
-        List<Measurement> windows = [];
-        while (windows.Count < rounds)
-            windows.Add(Measurement.Of(await clients.RunAsync(windows.Count == 0 ? warmUp : TimeSpan.Zero, load.Window, work, cancellation), load.Window));
-        return Measurement.MedianOf(windows);
+        return points;
     }
 }

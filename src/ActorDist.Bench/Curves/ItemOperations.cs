@@ -20,8 +20,13 @@ internal static class ItemOperations
     public static Task<DoorReply> AddElementAsync(NodeConnection node, int item, CancellationToken cancellation) =>
         PostAsync(node, "v1/crdts/aw-set/bench?w=local", new CrdtAct("add", BenchKeys.Name(item)), cancellation);
 
-    public static Task<DoorReply> CreateGroupAsync(NodeConnection node, int item, CancellationToken cancellation) =>
-        PostAsync(node, GroupsOf(item), GroupClient.Definition(BenchKeys.Name(item), MostServers, changes: []), cancellation);
+    public static Task<DoorReply> CreateGroupAsync(NodeConnection node, int item, CancellationToken cancellation) => CreateAsync(node, GroupsOf(item), item, cancellation);
+
+    public static Task<DoorReply> CreateGroupOfOneTenantAsync(NodeConnection node, int item, CancellationToken cancellation) => CreateAsync(node, GroupsOf(0), item, cancellation);
+
+    /// <summary>Sent as a change: to a read, "not found" would be an answer.</summary>
+    public static Task<DoorReply> FindGroupOfOneTenantAsync(NodeConnection node, int item, CancellationToken cancellation) =>
+        node.ChangeAsync(node.Request(HttpMethod.Get, $"{GroupsOf(0)}/{BenchKeys.Name(item)}/state"), seen: null, cancellation);
 
     public static Task<DoorReply> ScaleGroupAsync(NodeConnection node, int item, CancellationToken cancellation) =>
         PostAsync(node, $"{GroupsOf(item)}/{BenchKeys.Name(item)}/scale", new { Change = 1 }, cancellation);
@@ -37,6 +42,9 @@ internal static class ItemOperations
         var closed = await node.ChangeAsync(node.Request(HttpMethod.Delete, $"v1/recipes/sessions/{session}"), seen: null, cancellation);
         return held.Error is null ? closed : held;
     }
+
+    private static Task<DoorReply> CreateAsync(NodeConnection node, string groups, int item, CancellationToken cancellation) =>
+        PostAsync(node, groups, GroupClient.Definition(BenchKeys.Name(item), MostServers, changes: []), cancellation);
 
     private static string GroupsOf(int item) => $"v1.0/{BenchKeys.Name(item / GroupsOfTenant)}/groups";
 

@@ -1,0 +1,50 @@
+using System.CommandLine;
+using System.Text.Json;
+using ActorDist.Bench.Commands;
+using ActorDist.Bench.Registers.Loads;
+using ActorDist.Bench.Registers.Output;
+
+namespace ActorDist.Bench.Starts;
+
+/// <summary><c>lab bench-start</c>.</summary>
+internal static class BenchStartCommand
+{
+    private const int Keys = 1000;
+
+    /// <summary>The command.</summary>
+    public static Command Create()
+    {
+        var rounds = BoundedOption.Number("--rounds", "How many clusters are started; medians are shown.", 5, 1, 99);
+        var seconds = BoundedOption.Number("--seconds", "How long young nodes are measured, and warm ones.", 10, 1, 600);
+        var warmUp = BoundedOption.Number("--warm-up", "Seconds of puts between the two.", 20, 0, 600);
+        var json = new Option<bool>("--json") { Description = "One JSON object instead of a sentence." };
+        return new Command(
+            "bench-start",
+            "The processor time of a node until it is ready, and the puts of 64 clients in its first seconds beside those when it is warm. "
+            + "Exit code 0: every put was done, 3: some were not. Example: bench.sh start --rounds 3")
+        {
+            rounds, seconds, warmUp, json,
+        }.WithAction(async (parsed, cancellation) =>
+        {
+            var (timeline, machine) = (new BenchTimeline(), BenchMachine.Here());
+            var load = new LoadOptions(Keys, TimeSpan.FromSeconds(parsed.GetValue(warmUp)), TimeSpan.FromSeconds(parsed.GetValue(seconds)));
+            List<StartRun> runs = [];
+            while (runs.Count < parsed.GetValue(rounds))
+            {
+                runs.Add(await timeline.ShowAsync("three nodes", progress => StartRun.MeasureAsync(load, progress, cancellation)));
+                timeline.Say($"round {runs.Count}: {Sentence(runs[^1])}");
+            }
+
+            var median = StartRun.MedianOf(runs);
+            Console.WriteLine(parsed.GetValue(json)
+                ? JsonSerializer.Serialize(new { Machine = machine, Start = median }, JsonSerializerOptions.Web)
+                : $"{machine}; driver and members share it{Environment.NewLine}{Sentence(median)}");
+            return median.Young.IsClean && median.Warm.IsClean ? CommandAction.Done : CommandAction.NotClean;
+        });
+    }
+
+    private static string Sentence(StartRun run) =>
+        $"ready after {Cells.Count(run.ReadyCpuMs)} ms of processor time a node; {Cells.Count(run.Young.OpsPerSecond)} puts/s young, "
+        + $"{Cells.Count(run.Warm.OpsPerSecond)} warm: {Cells.Ratio(run.Young.OpsPerSecond / run.Warm.OpsPerSecond)}"
+        + ((run.Young.FirstError ?? run.Warm.FirstError) is { } error ? $"  NOT CLEAN: {error}" : "");
+}

@@ -1,0 +1,30 @@
+using ActorDist.Bench.Curves;
+using ActorDist.Bench.Registers.Loads;
+using ActorDist.Bench.Registers.Nodes;
+
+namespace ActorDist.Bench.Starts;
+
+/// <summary>One start of a fresh durable cluster.</summary>
+/// <param name="ReadyCpuMs">A node's processor time until all were ready and had taken a write.</param>
+/// <param name="Young">Puts from then on.</param>
+/// <param name="Warm">Puts after the warm-up.</param>
+internal sealed record StartRun(double ReadyCpuMs, Measurement Young, Measurement Warm)
+{
+    public static async Task<StartRun> MeasureAsync(LoadOptions load, IProgress<string> progress, CancellationToken cancellation)
+    {
+        await using var system = new NodeSystem("production", []);
+        await system.StartAsync(progress, cancellation);
+        var ready = MemberCpu.Of(system.Members) / system.Nodes;
+        using var clients = new ItemClients(system.Members);
+        var registers = new Population(load.Keys, ItemOperations.PutRegister(BenchKeys.ValueBytes));
+        progress.Report("puts of young nodes");
+        var young = await clients.MeasureAsync(registers, TimeSpan.Zero, load.Window, cancellation);
+        progress.Report("warming up, then puts of warm nodes");
+        return new StartRun(ready.TotalMilliseconds, young, await clients.MeasureAsync(registers, load.WarmUp, load.Window, cancellation));
+    }
+
+    public static StartRun MedianOf(IReadOnlyList<StartRun> runs) => new(
+        Measurement.Median(runs.Select(run => run.ReadyCpuMs)),
+        Measurement.MedianOf([.. runs.Select(run => run.Young)]),
+        Measurement.MedianOf([.. runs.Select(run => run.Warm)]));
+}
