@@ -14,6 +14,7 @@ internal sealed class QuorumStore : IQuorumStore
     private const string ObjectFamily = "quorum";
     private const string HintFamily = "quorum-hints";
     private const string ReplicaFamily = "quorum-replica";
+    private const long RecentBytes = 8 * 1024 * 1024;
     private static readonly byte[] MetaKey = "meta"u8.ToArray();
 
     private readonly INodeStorage _storage;
@@ -22,6 +23,7 @@ internal sealed class QuorumStore : IQuorumStore
     private readonly IColumnFamily _replica;
     private readonly Dictionary<ReplicaId, long> _hintCounts = [];
     private readonly Dictionary<Place, QuorumRecord?> _unsynced = [];
+    private readonly RecentRecords<Place> _recent = new(RecentBytes);
     private bool _isMetaUnsynced;
 
     /// <param name="storage">The node's storage.</param>
@@ -70,13 +72,17 @@ internal sealed class QuorumStore : IQuorumStore
     public void Sync()
     {
         var batch = new StorageBatch();
-        foreach (var ((hintFor, key), record) in _unsynced)
+        foreach (var (place, record) in _unsynced)
         {
-            var (family, encoded) = (FamilyOf(hintFor), QuorumKeys.Encode(hintFor, key));
-            if (record is null)
-                batch.Delete(family, encoded);
+            var (family, key) = (FamilyOf(place.HintFor), QuorumKeys.Encode(place.HintFor, place.Key));
+            var encoded = record is null ? null : QuorumRecordEncoding.Encode(record);
+
+            // Where the commit fails the node ends: what is kept then is never read.
+            _recent.Keep(place, encoded);
+            if (encoded is null)
+                batch.Delete(family, key);
             else
-                batch.Put(family, encoded, QuorumRecordEncoding.Encode(record));
+                batch.Put(family, key, encoded);
         }
 
         if (_isMetaUnsynced)
@@ -90,7 +96,8 @@ internal sealed class QuorumStore : IQuorumStore
     /// <inheritdoc/>
     public QuorumRecord? Load(ReplicaId? hintFor, QuorumKey key, out long commit)
     {
-        if (_unsynced.TryGetValue(new Place(hintFor, key), out var record))
+        var place = new Place(hintFor, key);
+        if (_unsynced.TryGetValue(place, out var record))
         {
             commit = OpenCommit;
             return record;
@@ -98,10 +105,15 @@ internal sealed class QuorumStore : IQuorumStore
 
         commit = 0;
         // Most nodes keep no hints at all: that is known without a look at the disk.
-        return (hintFor is not { } target || _hintCounts.ContainsKey(target))
-            && FamilyOf(hintFor).Get(QuorumKeys.Encode(hintFor, key)) is { } encoded
-                ? Decode(key, encoded)
-                : null;
+        if (hintFor is { } target && !_hintCounts.ContainsKey(target))
+            return null;
+        if (!_recent.TryGet(place, out var encoded))
+        {
+            encoded = FamilyOf(hintFor).Get(QuorumKeys.Encode(hintFor, key));
+            _recent.Keep(place, encoded);
+        }
+
+        return encoded is null ? null : Decode(key, encoded);
     }
 
     /// <inheritdoc/>

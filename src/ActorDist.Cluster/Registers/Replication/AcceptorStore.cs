@@ -24,7 +24,7 @@ internal sealed class AcceptorStore : IAcceptorStore
     private readonly IColumnFamily _registers;
     private readonly IColumnFamily _replica;
     private readonly Dictionary<RegisterKey, RegisterRecord?> _unsynced = [];
-    private readonly RecentRecords _recent;
+    private readonly RecentRecords<RegisterKey> _recent;
     private bool _isCleared;
     private bool _isMetaUnsynced;
 
@@ -34,7 +34,7 @@ internal sealed class AcceptorStore : IAcceptorStore
     /// <exception cref="DataDirectoryException">What the storage holds of the replica cannot be read, or was lost.</exception>
     public AcceptorStore(INodeStorage storage, DataDirectory directory, long recentBytes)
     {
-        _recent = new RecentRecords(recentBytes);
+        _recent = new RecentRecords<RegisterKey>(recentBytes);
         _directory = directory;
         _storage = storage;
         _registers = storage.OpenColumnFamily(RegisterFamily);

@@ -1,29 +1,30 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
-using ActorDist.Core.Consensus;
 
-namespace ActorDist.Cluster.Registers.Replication;
+namespace ActorDist.Cluster.Storage;
 
 /// <summary>
-/// The records that were written or read lately, as they are on disk, so that a register in use is not read back at every step. What was used since it
+/// The records that were written or read lately, as they are on disk, so that one in use is not read back at every step. What was used since it
 /// was last looked at is kept once more (the clock algorithm). For one thread.
 /// </summary>
 /// <param name="capacity">Bytes of records; 0 keeps none.</param>
-internal sealed class RecentRecords(long capacity)
+/// <typeparam name="TKey">The keys.</typeparam>
+internal sealed class RecentRecords<TKey>(long capacity)
+    where TKey : notnull
 {
     /// <summary>What an entry takes beside its record: its key, its place in the dictionary and in the order.</summary>
     private const int Overhead = 160;
 
-    private readonly Dictionary<RegisterKey, Entry> _entries = [];
-    private readonly Queue<RegisterKey> _order = new();
+    private readonly Dictionary<TKey, Entry> _entries = [];
+    private readonly Queue<TKey> _order = new();
 
     /// <summary>Bytes that are kept.</summary>
     public long Bytes { get; private set; }
 
     /// <summary>Whether it is known what is on disk under a key.</summary>
-    /// <param name="key">The register.</param>
+    /// <param name="key">The key.</param>
     /// <param name="encoded">The record; null where there is none.</param>
-    public bool TryGet(RegisterKey key, out byte[]? encoded)
+    public bool TryGet(TKey key, out byte[]? encoded)
     {
         ref var entry = ref CollectionsMarshal.GetValueRefOrNullRef(_entries, key);
         if (Unsafe.IsNullRef(ref entry))
@@ -38,9 +39,9 @@ internal sealed class RecentRecords(long capacity)
     }
 
     /// <summary>Notes what is on disk under a key from now on.</summary>
-    /// <param name="key">The register.</param>
+    /// <param name="key">The key.</param>
     /// <param name="encoded">The record, which must not change afterwards; null for none.</param>
-    public void Keep(RegisterKey key, byte[]? encoded)
+    public void Keep(TKey key, byte[]? encoded)
     {
         ref var entry = ref CollectionsMarshal.GetValueRefOrAddDefault(_entries, key, out var isKnown);
         if (isKnown)
@@ -61,7 +62,7 @@ internal sealed class RecentRecords(long capacity)
         Bytes = 0;
     }
 
-    private void Drop(RegisterKey key)
+    private void Drop(TKey key)
     {
         ref var entry = ref CollectionsMarshal.GetValueRefOrNullRef(_entries, key);
         if (entry.IsUsed)

@@ -1,8 +1,8 @@
-using ActorDist.Cluster.Registers.Replication;
+using ActorDist.Cluster.Storage;
 using ActorDist.Core.Consensus;
 using Xunit;
 
-namespace ActorDist.Cluster.Tests.Registers;
+namespace ActorDist.Cluster.Tests.Storage;
 
 public sealed class RecentRecordsTests
 {
@@ -10,7 +10,7 @@ public sealed class RecentRecordsTests
     public void WhatIsKnown_IsWhatWasKeptLast_WithinTheCapacity()
     {
         const long Capacity = 4000;
-        var (random, recent, disk) = (new Random(1), new RecentRecords(Capacity), new Dictionary<RegisterKey, byte[]?>());
+        var (random, recent, disk) = (new Random(1), new RecentRecords<RegisterKey>(Capacity), new Dictionary<RegisterKey, byte[]?>());
         var hits = 0;
         for (var i = 0; i < 20_000; i++)
         {
@@ -35,7 +35,7 @@ public sealed class RecentRecordsTests
     [Fact]
     public void WhatIsUsed_StaysLongerThanWhatIsNot()
     {
-        var recent = new RecentRecords(2000);
+        var recent = new RecentRecords<RegisterKey>(2000);
         recent.Keep(Key(0), new byte[10]);
         for (var i = 1; i < 100; i++)
         {
