@@ -21,7 +21,9 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
     /// <summary>Sessions that are seen to at once: one after another, over slow links, a dead client's lock would stay taken for long after its lease.</summary>
     private const int AtOnce = 64;
 
-    private readonly Dictionary<SessionId, Seen> _seen = [];
+    /// <summary>By group, then by the session's number.</summary>
+    private readonly Dictionary<string, Dictionary<long, Seen>> _seen = new(StringComparer.Ordinal);
+
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly IConsensus _consensus;
@@ -55,8 +57,8 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
         try
         {
             var groups = await GroupsAsync();
-            foreach (var id in _seen.Keys.Where(id => !groups.Contains(id.Group)).ToArray())
-                _seen.Remove(id);
+            foreach (var group in _seen.Keys.Where(group => !groups.Contains(group)).ToArray())
+                _seen.Remove(group);
             await Task.WhenAll(groups.Select(SweepAsync));
         }
         catch (QuorumUnavailableException e)
@@ -92,8 +94,7 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
         if (await _end.ReadAsync(group) is not { } state)
             return;
         var now = Environment.TickCount64;
-        foreach (var id in _seen.Keys.Where(id => string.Equals(id.Group, group, StringComparison.Ordinal) && state.Find(id.Number) is null).ToArray())
-            _seen.Remove(id);
+        _seen[group] = _seen.GetValueOrDefault(group, []).IntersectBy(state.Sessions.Select(session => session.Number), seen => seen.Key).ToDictionary();
         // Those that have not ended come first: others may wait for what they hold.
         foreach (var some in state.Sessions.OrderBy(session => session.HasEnded).Chunk(AtOnce))
             await Task.WhenAll(some.Select(session => LookAsync(new SessionId(group, session.Number), session, now)));
@@ -101,9 +102,9 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
 
     private async Task LookAsync(SessionId id, Session session, long now)
     {
-        if (!_seen.TryGetValue(id, out var seen) || seen.Renewed != session.Renewed || seen.HasEnded != session.HasEnded)
+        if (!_seen[id.Group].TryGetValue(id.Number, out var seen) || seen.Renewed != session.Renewed || seen.HasEnded != session.HasEnded)
         {
-            _seen[id] = seen = new Seen(session.Renewed, session.HasEnded, now);
+            _seen[id.Group][id.Number] = new Seen(session.Renewed, session.HasEnded, now);
             if (session.HasEnded)
                 await _end.EvictAsync(id, session);
             return;
