@@ -8,6 +8,7 @@ using ActorDist.Cluster.Telemetry;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes;
 using ActorDist.Core.Recipes.Sessions;
+using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
 using Akka.Actor;
 
@@ -228,7 +229,7 @@ internal sealed class RecipeClient(
             var left = patience - Stopwatch.GetElapsedTime(began);
             if (left <= TimeSpan.Zero)
                 return standing.IsOk ? standing with { Reply = new RecipeReply(RecipeStatus.Waiting) } : standing;
-            if (await watch.NextAsync(key, seen, Read, session.Shorten(left), cancellation) is not { } now)
+            if (await watch.NextAsync(key, seen, Read, Matters, session.Shorten(left), cancellation) is not { } now)
             {
                 if (await session.FaultAsync() is { } fault)
                     return fault;
@@ -253,6 +254,8 @@ internal sealed class RecipeClient(
                 return again;
             (standing, seen) = (again, Math.Max(seen, again.Version));
         }
+
+        bool Matters(Snapshot state) => RecipeWait.Look(kind, command, since, state) is { Reply: not null } or { IsWorthTrying: true };
     }
 
     private RecipeResult Recorded(string kind, string name, RecipeCommand command, RecipeResult result)

@@ -107,7 +107,7 @@ public static class RegisterHosting
             var directory = services.GetService<NodeDirectory>()!;
             var disk = services.GetService<NodeDisk>()!;
             var feed = services.GetService<ChosenFeed>()!;
-            feed.DeliverTo(system.ActorOf(WatchKeeper.Props(feed, directory, services.GetService<IConsensus>()!), WatchKeeper.Name));
+            feed.DeliverTo(system.ActorOf(WatchKeeper.Props(options.Self, feed, directory, services.GetService<IConsensus>()!), WatchKeeper.Name));
             var receipts = services.GetService<ReceiptOffers>()!;
             receipts.DeliverTo(
                 system.ActorOf(ReceiptKeeper.Props(services.GetService<ReceiptBook>()!, engine, store, options), ReceiptKeeper.Name));

@@ -8,7 +8,6 @@ using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Cluster.Serialization;
 using ActorDist.Core.Consensus;
-using ActorDist.Core.StateMachines;
 using Akka.Actor;
 using Google.Protobuf;
 
@@ -59,8 +58,8 @@ public sealed class RegistersSerializer : ProtobufSerializer
             "dc", Schema.DiskMark.Parser, (ReturnProtocol.Compare m) => Encode(m.Disk, m.Mark),
             m => new ReturnProtocol.Compare(ReplicaWire.Decode(m.Disk), MarkOf(m)));
         Bind("dr", Schema.Compared.Parser, Encode, Decode);
-        Bind("ws", Schema.Subscribe.Parser, Encode, m => new WatchProtocol.Subscribe([.. m.Keys.Select(key => new RegisterKey(key))]));
-        Bind("wn", Schema.Changed.Parser, Encode, Decode);
+        Bind("ws", Schema.Subscribe.Parser, WatchWire.Encode, WatchWire.Decode);
+        Bind("wn", Schema.Changed.Parser, WatchWire.Encode, WatchWire.Decode);
     }
 
     /// <inheritdoc />
@@ -194,24 +193,6 @@ public sealed class RegistersSerializer : ProtobufSerializer
         schema.Name,
         schema.HasLacks ? schema.Lacks : null,
         [.. schema.Others.Select(other => KeyValuePair.Create(ReplicaWire.Decode(other.Disk), MarkOf(other)))]);
-
-    private static Schema.Subscribe Encode(WatchProtocol.Subscribe subscribe)
-    {
-        var schema = new Schema.Subscribe();
-        schema.Keys.AddRange(subscribe.Keys.Select(key => key.Text));
-        return schema;
-    }
-
-    private static Schema.Changed Encode(WatchProtocol.Changed changed) => new()
-    {
-        Key = changed.Key.Text,
-        Version = changed.State.Version,
-        Exists = changed.State.Exists,
-        Content = ByteString.CopyFrom(changed.State.Content.Span),
-    };
-
-    private static WatchProtocol.Changed Decode(Schema.Changed schema) =>
-        new(new RegisterKey(schema.Key), new Snapshot(schema.Version, schema.Exists, schema.Content.Memory));
 
     private static Schema.Keys Encode(ReplicaProtocol.Keys keys)
     {

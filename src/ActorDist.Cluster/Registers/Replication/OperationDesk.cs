@@ -22,6 +22,7 @@ internal sealed class OperationDesk(
     private const int PatienceWithHeard = 3;
 
     private readonly OperationIds _ids = new(options.Session);
+    private readonly Action<ReplicaId, Schema.Changed> _sendChange = frames.Add;
     private readonly Affinity _affinity = new(options.Settings.SpreadsProposers);
     private readonly HashSet<Operation> _underWay = [];
     private readonly Dictionary<long, Operation> _forwarded = [];
@@ -134,7 +135,7 @@ internal sealed class OperationDesk(
     public void Complete(in Completion completion, Replica replica, long now, Outbox outbox)
     {
         if (completion is { Outcome: { Kind: OutcomeKind.Done, State: { } state }, Request.Purpose: RequestPurpose.Command })
-            feed.Publish(completion.Request.Key, state);
+            feed.Publish(completion.Request.Key, state, _sendChange);
         if (completion is { Outcome.State: { } chosen, Request.Command.IsKeyed: true })
             receipts.Chosen(completion.Request.Key, chosen);
         switch (completion.Request.Tag)

@@ -52,6 +52,13 @@ internal sealed class OutgoingFrames(ReplicaId self, IReplicaChannel channel)
         Grow(to, ref gathering, reply.Reply.Length);
     }
 
+    public void Add(ReplicaId to, Schema.Changed changed)
+    {
+        ref var gathering = ref At(to);
+        Open(to, ref gathering, mayWait: false).Changes.Add(changed);
+        Grow(to, ref gathering, changed.Content.Length);
+    }
+
     /// <summary>Sends everything gathered, but for frames in which everything may wait and has not for long.</summary>
     public void Flush(long now)
     {

@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Engines;
 using ActorDist.Cluster.Registers.Channel;
+using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
 
@@ -12,13 +13,15 @@ namespace ActorDist.Cluster.Registers.Replication;
 /// <param name="Messages">What the sender's replica says to this one.</param>
 /// <param name="Forwards">Operations handed to this node.</param>
 /// <param name="Replies">Answers to operations that this node handed over.</param>
+/// <param name="Changes">Chosen states of registers that this node watches.</param>
 internal sealed record ReceivedFrame(
     ReplicaId From,
     string Cluster,
     ReplicaId To,
     Envelope[] Messages,
     IReadOnlyList<Schema.Forward> Forwards,
-    IReadOnlyList<Schema.ForwardReply> Replies) : IEngineInput<ReplicaEngine>
+    IReadOnlyList<Schema.ForwardReply> Replies,
+    WatchProtocol.Changed[] Changes) : IEngineInput<ReplicaEngine>
 {
     /// <summary>Takes a frame apart.</summary>
     /// <exception cref="FormatException">A part of it is malformed.</exception>
@@ -29,7 +32,7 @@ internal sealed record ReceivedFrame(
         var messages = frame.Messages.Count == 0 ? [] : new Envelope[frame.Messages.Count];
         for (var i = 0; i < messages.Length; i++)
             messages[i] = new Envelope(from, to, frame.Cluster, frame.Epoch, FrameCodec.Decode(frame.Messages[i]));
-        return new ReceivedFrame(from, frame.Cluster, to, messages, frame.Forwards, frame.Replies);
+        return new ReceivedFrame(from, frame.Cluster, to, messages, frame.Forwards, frame.Replies, frame.Changes.Count == 0 ? [] : [.. frame.Changes.Select(WatchWire.Decode)]);
     }
 
     /// <inheritdoc/>

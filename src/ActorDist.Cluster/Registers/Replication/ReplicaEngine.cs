@@ -18,6 +18,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
     private readonly AcceptorStore _store;
     private readonly OutgoingFrames _frames;
     private readonly OperationDesk _desk;
+    private readonly ChosenFeed _feed;
     private readonly Outbox _outbox = new();
     private string? _waitingFor = "the registers are being founded";
 
@@ -28,6 +29,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
     {
         _options = options;
         _store = store;
+        _feed = feed;
         _frames = new OutgoingFrames(options.Self, channel);
         _desk = new OperationDesk(options, _frames, events, feed, receipts);
     }
@@ -111,6 +113,8 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
                 _desk.Refuse(frame.From, forward, shortage);
         }
 
+        foreach (var changed in frame.Changes)
+            _feed.Deliver(changed);
         foreach (var reply in frame.Replies)
             _desk.TakeReply(reply, Replica, now, _outbox);
     }

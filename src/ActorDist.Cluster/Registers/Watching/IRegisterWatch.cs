@@ -20,4 +20,9 @@ public interface IRegisterWatch
     /// <exception cref="OperationCanceledException">It was cancelled, or the node stops.</exception>
     Task<Snapshot?> NextAsync(
         RegisterKey key, long after, ReadOnlyMemory<byte> read, TimeSpan patience, CancellationToken cancellation);
+
+    /// <summary>The same, for one of many who wait: it need not be woken for a state that does not matter to it, which must be quick to tell.</summary>
+    Task<Snapshot?> NextAsync(
+        RegisterKey key, long after, ReadOnlyMemory<byte> read, Func<Snapshot, bool> matters, TimeSpan patience, CancellationToken cancellation) =>
+        NextAsync(key, after, read, patience, cancellation);
 }

@@ -10,15 +10,19 @@ internal sealed class RegisterWatch(IConsensus consensus, ActorSystem system) : 
     private readonly ActorSelection _keeper = system.ActorSelection($"/user/{WatchKeeper.Name}");
 
     /// <inheritdoc/>
+    public Task<Snapshot?> NextAsync(RegisterKey key, long after, ReadOnlyMemory<byte> read, TimeSpan patience, CancellationToken cancellation) =>
+        NextAsync(key, after, read, static _ => true, patience, cancellation);
+
+    /// <inheritdoc/>
     public async Task<Snapshot?> NextAsync(
-        RegisterKey key, long after, ReadOnlyMemory<byte> read, TimeSpan patience, CancellationToken cancellation)
+        RegisterKey key, long after, ReadOnlyMemory<byte> read, Func<Snapshot, bool> matters, TimeSpan patience, CancellationToken cancellation)
     {
-        if ((after < 0 || patience <= TimeSpan.Zero) && await ReadAsync(key, read) is { } now && now.Version > after)
+        if ((after < 0 || patience <= TimeSpan.Zero) && await ReadAsync(key, read) is { } now && now.Version > after && matters(now))
             return now;
         if (patience <= TimeSpan.Zero)
             return null;
         var waiter = new TaskCompletionSource<Snapshot>(TaskCreationOptions.RunContinuationsAsynchronously);
-        _keeper.Tell(new WatchProtocol.Wait(key, after, read, waiter));
+        _keeper.Tell(new WatchProtocol.Wait(key, after, read, matters, waiter));
         try
         {
             return await waiter.Task.WaitAsync(patience, cancellation);
@@ -29,7 +33,8 @@ internal sealed class RegisterWatch(IConsensus consensus, ActorSystem system) : 
         }
         finally
         {
-            _keeper.Tell(new WatchProtocol.Forget(key, waiter));
+            if (!waiter.Task.IsCompleted)
+                _keeper.Tell(new WatchProtocol.Forget(key, waiter));
         }
     }
 

@@ -37,8 +37,9 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
     private static readonly TimeSpan ReadInterval = TimeSpan.FromSeconds(1);
 
     private readonly Dictionary<RegisterKey, Watched> _watched = [];
-    private readonly Dictionary<RegisterKey, Dictionary<IActorRef, long>> _subscribed = [];
+    private readonly Dictionary<RegisterKey, Dictionary<IActorRef, (long Until, ReplicaId? Replica)>> _subscribed = [];
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
+    private readonly ReplicaId _self;
     private readonly ChosenFeed _feed;
     private readonly NodeDirectory _directory;
     private readonly IConsensus _consensus;
@@ -46,9 +47,9 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
     private long _directoryVersion = -1;
 
     /// <summary>Made by <see cref="Props"/>.</summary>
-    public WatchKeeper(ChosenFeed feed, NodeDirectory directory, IConsensus consensus)
+    public WatchKeeper(ReplicaId self, ChosenFeed feed, NodeDirectory directory, IConsensus consensus)
     {
-        (_feed, _directory, _consensus) = (feed, directory, consensus);
+        (_self, _feed, _directory, _consensus) = (self, feed, directory, consensus);
         Receive<Wait>(Add);
         Receive<Forget>(Remove);
         Receive<Changed>(Deliver);
@@ -62,8 +63,8 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
     public ITimerScheduler Timers { get; set; } = null!;
 
     /// <summary>The actor's props.</summary>
-    public static Props Props(ChosenFeed feed, NodeDirectory directory, IConsensus consensus) =>
-        Akka.Actor.Props.Create(() => new WatchKeeper(feed, directory, consensus));
+    public static Props Props(ReplicaId self, ChosenFeed feed, NodeDirectory directory, IConsensus consensus) =>
+        Akka.Actor.Props.Create(() => new WatchKeeper(self, feed, directory, consensus));
 
     /// <inheritdoc />
     protected override void PreStart() => Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, Interval);
@@ -75,19 +76,30 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
             wait.Waiter.TrySetCanceled();
     }
 
+    private static bool TryEnd(Wait wait, Snapshot state)
+    {
+        try
+        {
+            return state.Version > wait.After && wait.Matters(state) && wait.Waiter.TrySetResult(state);
+        }
+        catch (Exception fault)
+        {
+            // The fault of one who waits must not end the waits of the others.
+            return wait.Waiter.TrySetException(fault);
+        }
+    }
+
     private void Add(Wait wait)
     {
         if (!_watched.TryGetValue(wait.Key, out var watched))
         {
             _watched.Add(wait.Key, watched = new Watched(wait.Read));
-            _feed.Watch(wait.Key);
+            UpdateFeed(wait.Key);
             Tell([wait.Key]);
             Timers.StartSingleTimer(wait.Key, new ReadDue(wait.Key), FirstRead);
         }
 
-        if (watched.Latest is { } latest && latest.Version > wait.After)
-            wait.Waiter.TrySetResult(latest);
-        else
+        if (watched.Latest is not { } latest || !TryEnd(wait, latest))
             watched.Waits.Add(wait);
         watched.UsedAt = Environment.TickCount64;
     }
@@ -104,14 +116,17 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
         {
             watched.Latest = changed.State;
             watched.HeardAt = Environment.TickCount64;
-            watched.Waits.RemoveAll(wait => changed.State.Version > wait.After && wait.Waiter.TrySetResult(changed.State));
+            watched.Waits.RemoveAll(wait => TryEnd(wait, changed.State));
         }
 
         // What came from another node it has sent to all that want it.
         if (Sender.Path.Address.HasGlobalScope || !_subscribed.TryGetValue(changed.Key, out var subscribers))
             return;
-        foreach (var subscriber in subscribers.Keys)
-            subscriber.Tell(changed);
+        foreach (var (subscriber, (_, replica)) in subscribers)
+        {
+            if (replica is null)
+                subscriber.Tell(changed);
+        }
     }
 
     private void Subscribed(Subscribe subscribe)
@@ -124,10 +139,10 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
                 if (_subscribed.Count >= MaxSubscribed)
                     return;
                 _subscribed.Add(key, subscribers = []);
-                _feed.Watch(key);
             }
 
-            subscribers[Sender] = until;
+            subscribers[Sender] = (until, subscribe.Replica);
+            UpdateFeed(key);
         }
     }
 
@@ -140,23 +155,22 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
                 continue;
             _watched.Remove(key);
             Timers.Cancel(key);
-            Release(key);
+            UpdateFeed(key);
         }
 
         foreach (var keys in _watched.Keys.Chunk(KeysPerMessage))
             Tell(keys);
         foreach (var (key, subscribers) in _subscribed.ToArray())
         {
-            foreach (var (subscriber, until) in subscribers.ToArray())
+            foreach (var (subscriber, (until, _)) in subscribers.ToArray())
             {
                 if (until < now)
                     subscribers.Remove(subscriber);
             }
 
-            if (subscribers.Count > 0)
-                continue;
-            _subscribed.Remove(key);
-            Release(key);
+            if (subscribers.Count == 0)
+                _subscribed.Remove(key);
+            UpdateFeed(key);
         }
     }
 
@@ -175,9 +189,13 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
                 : Unread.Instance);
     }
 
-    private void Release(RegisterKey key)
+    private void UpdateFeed(RegisterKey key)
     {
-        if (!_watched.ContainsKey(key) && !_subscribed.ContainsKey(key))
+        if (_subscribed.TryGetValue(key, out var subscribers))
+            _feed.Watch(key, [.. subscribers.Values.Select(subscriber => subscriber.Replica).OfType<ReplicaId>()]);
+        else if (_watched.ContainsKey(key))
+            _feed.Watch(key, []);
+        else
             _feed.Unwatch(key);
     }
 
@@ -192,7 +210,7 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
                 .Select(address => Context.ActorSelection($"{address}/user/{Name}"))];
         }
 
-        var message = new Subscribe(keys);
+        var message = new Subscribe(keys, _self);
         foreach (var peer in _peers)
             peer.Tell(message);
     }

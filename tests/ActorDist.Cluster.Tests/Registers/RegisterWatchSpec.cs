@@ -1,0 +1,61 @@
+using System.Diagnostics;
+using ActorDist.Cluster.Registers.Watching;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines;
+using ActorDist.Core.StateMachines.Registers;
+using Akka.Actor;
+using Xunit;
+
+namespace ActorDist.Cluster.Tests.Registers;
+
+/// <summary>How those who wait for a register hear of its changes.</summary>
+public sealed class RegisterWatchSpec
+{
+    private static readonly RegisterKey Key = new("register/hits");
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Every_node_is_told_sooner_than_it_would_read()
+    {
+        const int Changes = 40;
+        await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
+        var began = Stopwatch.GetTimestamp();
+        for (var version = 0; version < Changes; version++)
+        {
+            var told = Task.WhenAll(nodes.Running.Select(node => NextAsync(node, version, _ => true)));
+            await nodes["n1"].Registers.IncrementAsync("hits");
+            Assert.All(await told, state => Assert.Equal(version + 1, state?.Version));
+        }
+
+        // Who hears nothing reads once a second.
+        Assert.InRange(Stopwatch.GetElapsedTime(began).TotalSeconds, 0, Changes / 2);
+    }
+
+    [Fact]
+    public async Task One_who_waits_is_woken_by_what_matters_to_it_whatever_becomes_of_others()
+    {
+        await using var nodes = await RegisterNodes.StartAsync(1, Cancel);
+        var third = NextAsync(nodes["n1"], 0, state => state.Version == 3);
+        var faulty = NextAsync(nodes["n1"], 0, _ => throw new FormatException("not a lock"));
+        await nodes["n1"].Registers.IncrementAsync("hits");
+        await Assert.ThrowsAsync<FormatException>(() => faulty);
+        await nodes["n1"].Registers.IncrementAsync("hits");
+        await nodes["n1"].Registers.IncrementAsync("hits");
+        Assert.Equal(3, (await third)?.Version);
+    }
+
+    [Fact]
+    public async Task An_older_node_that_names_no_replica_is_sent_a_message()
+    {
+        await using var nodes = await RegisterNodes.StartAsync(1, Cancel);
+        var told = nodes["n1"].Part<ActorSystem>().ActorSelection($"/user/{WatchKeeper.Name}").Ask<WatchProtocol.Changed>(
+            WatchWire.Decode(WatchWire.Encode(new WatchProtocol.Subscribe([Key]))), Patience, Cancel);
+        await Eventually.HoldsAsync(async () => (await nodes["n1"].Registers.IncrementAsync("hits")).IsOk && told.IsCompleted, "it is told");
+        Assert.Equal(Key, (await told).Key);
+    }
+
+    private static Task<Snapshot?> NextAsync(RegisterNode node, long after, Func<Snapshot, bool> matters) =>
+        node.Part<IRegisterWatch>().NextAsync(Key, after, RegisterCommand.Get(), matters, Patience, Cancel);
+}
