@@ -4,7 +4,7 @@
 #   test.sh --fast                      what needs no process and no actor system: under 90 seconds where it is built
 #   test.sh Cluster                     one library's tests: Architecture, Autoscale, Cluster, Core, Lab, Node, Pbm, Testbed, Verification; System starts nodes
 #   test.sh Cluster Core --filter Lock  of two, those whose name has "Lock" in it: namespace, class or method
-# The last line is "N passed, N failed, N skipped", the names of the failed tests stand right before it, and the slowest ones before those; the
+# The last line is "N passed, N failed, N skipped", the failed tests stand right before it, with why, and the slowest ones before those; the
 # exit code is 0 only if something was tested and nothing failed.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -189,6 +189,8 @@ step "done"
 # Where the time went: tests of more than ten seconds, <test ... name="..." ... time="12.3456789" ...>.
 grep -oh '<test [^>]*>' "$results"/*.xml 2>/dev/null | sed -nE 's/.* name="([^"]*)".* time="([0-9]{2,})\..*/\2 s \1/p' | sort -rn | head -n 10 || true
 if [[ ${#names[@]} -gt 0 ]]; then
+  # Whoever sees only the end of a long log sees why.
+  grep -h -m 5 -A 5 '^failed ' "$results"/*.log | cut -c 1-400 || true
   printf 'failed: %s\n' "${names[@]}"
 fi
 if [[ $((passed + failed + skipped)) -eq 0 ]]; then

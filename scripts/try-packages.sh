@@ -39,8 +39,8 @@ fi
 
 step "pack"
 machine=$(dotnet --info | sed -nE 's/^ *RID: *//p' | head -1)
-# From within: settings of whatever folder this was called in have no part in it.
-pack() { (cd "$sources" && dotnet pack "$1" -c Release -v quiet -nologo -o "$feed" -p:PackageRuntimes="$machine"); }
+# From within: settings of whatever folder this was called in have no part in it. Analysers change nothing in a package.
+pack() { (cd "$sources" && dotnet pack "$1" -c Release -v quiet -nologo -o "$feed" -p:PackageRuntimes="$machine" -p:RunAnalyzers=false); }
 for tool in "${tools[@]}"; do
   pack "src/ActorDist.$tool"
 done
