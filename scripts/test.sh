@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Restores exactly the locked packages, builds in Release, and runs tests:
 #   test.sh                             every test, after a look at the format
-#   test.sh --fast                      what needs no process and no actor system: under 90 seconds where it is built
+#   test.sh --fast                      what needs no process and no actor system: under two minutes where it is built
 #   test.sh Cluster                     one library's tests: Architecture, Autoscale, Cluster, Core, Lab, Node, Pbm, Testbed, Verification; System starts nodes
 #   test.sh Cluster Core --filter Lock  of two, those whose name has "Lock" in it: namespace, class or method
 # The last line is "N passed, N failed, N skipped", the failed tests stand right before it, with why, and the slowest ones before those; the
