@@ -4,7 +4,19 @@ using ActorDist.Bench.Commands;
 using ActorDist.Lab;
 
 DirectLoopback.Install();
+var command = LabCommand.Create();
+ParseResult parsed;
+try
+{
+    parsed = command.Parse(args);
+}
+catch (InvalidOperationException wrong)
+{
+    // Where a validator asks for a value that is not of its type, System.CommandLine throws what it would else report.
+    await Console.Error.WriteLineAsync($"error: {wrong.Message} See --help.");
+    return CommandAction.BadUsage;
+}
+
 // Ctrl+C: a command ends the processes that it started before it returns.
-var parsed = LabCommand.Create().Parse(args);
 var exitCode = await parsed.InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = TimeSpan.FromSeconds(60) });
 return parsed.Errors.Count > 0 ? CommandAction.BadUsage : exitCode;

@@ -72,5 +72,16 @@ public sealed class BenchScriptSpec : IDisposable
         Assert.Contains("error: --svg wants a file that can be written", result.Error, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("transactions", "--seconds", "1.5")]
+    [InlineData("takeover", "--nodes", "five")]
+    public async Task Should_name_the_option_whose_value_is_no_whole_number(string benchmark, string option, string value)
+    {
+        var result = await RunAsync(benchmark, option, value);
+
+        Assert.Equal(2, result.ExitCode);
+        Assert.Contains($"'{value}' for option '{option}'", result.Error, StringComparison.Ordinal);
+    }
+
     private Task<Script.Result> RunAsync(string words, params string[] more) => Script.RunAsync("scripts/bench.sh", _home, [.. words.Split(' '), .. more]);
 }
