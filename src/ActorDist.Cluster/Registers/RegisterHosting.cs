@@ -6,6 +6,7 @@ using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers.Channel;
 using ActorDist.Cluster.Registers.Collection;
 using ActorDist.Cluster.Registers.Founding;
+using ActorDist.Cluster.Registers.GivingWay;
 using ActorDist.Cluster.Registers.HandingOver;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Rejoining;
@@ -65,6 +66,7 @@ public static class RegisterHosting
             : new AkkaReplicaChannel(provider.GetRequiredService<ActorSystem>(), provider.GetRequiredService<NodeDirectory>()));
         services.AddSingleton<ChosenFeed>();
         services.AddSingleton<ReceiptOffers>();
+        services.AddSingleton<RightOfWay>();
         services.AddSingleton<ReplicaEngine>();
         if (settings.StreamEndPoint is { } stream)
             services.AddReplicaStreams().AddSingleton(provider => Listen(stream, provider));
@@ -111,6 +113,8 @@ public static class RegisterHosting
             var receipts = services.GetService<ReceiptOffers>()!;
             receipts.DeliverTo(
                 system.ActorOf(ReceiptKeeper.Props(services.GetService<ReceiptBook>()!, engine, store, options), ReceiptKeeper.Name));
+            var way = services.GetService<RightOfWay>()!;
+            way.DeliverTo(system.ActorOf(ClaimKeeper.Props(way, directory), ClaimKeeper.Name));
             engine.Start();
             system.ActorOf(ReplicaChannelActor.Props(engine), ReplicaChannelActor.Name);
             system.ActorOf(ReplicaReporter.Props(engine, store, options.Node), ReplicaReporter.Name);

@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Registers.Channel;
 using ActorDist.Cluster.Registers.Founding;
+using ActorDist.Cluster.Registers.GivingWay;
 using ActorDist.Cluster.Registers.HandingOver;
 using ActorDist.Cluster.Registers.Rejoining;
 using ActorDist.Cluster.Registers.Reports;
@@ -60,6 +61,9 @@ public sealed class RegistersSerializer : ProtobufSerializer
         Bind("dr", Schema.Compared.Parser, Encode, Decode);
         Bind("ws", Schema.Subscribe.Parser, WatchWire.Encode, WatchWire.Decode);
         Bind("wn", Schema.Changed.Parser, WatchWire.Encode, WatchWire.Decode);
+        Bind(
+            "cl", Schema.Claim.Parser, (Claim m) => new Schema.Claim { Id = m.Id, Keys = { m.Keys.Select(key => key.Text) } },
+            m => new Claim(m.Id, [.. m.Keys.Select(key => new RegisterKey(key))]));
     }
 
     /// <inheritdoc />

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Registers.GivingWay;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Transactions;
 
@@ -28,8 +29,8 @@ internal sealed class GroupCommit(TransactionReads reads, TransactionVotes votes
     /// <summary>Carries a transaction out with those that want the same; null where it must go alone, and nothing was done.</summary>
     /// <param name="request">The transaction.</param>
     /// <param name="keys">Its registers.</param>
-    /// <param name="deadline">When to give up.</param>
-    public async Task<TransactionAnswer?> ExecuteAsync(TransactionRequest request, TransactionKeys keys, long deadline)
+    /// <param name="contender">Who tries, and for how long.</param>
+    public async Task<TransactionAnswer?> ExecuteAsync(TransactionRequest request, TransactionKeys keys, Contender contender)
     {
         var (name, seat) = ($"{request.Isolation}\n{string.Join('\n', keys.All)}", 0);
         Group? group;
@@ -42,11 +43,11 @@ internal sealed class GroupCommit(TransactionReads reads, TransactionVotes votes
         }
 
         if (seat == 0)
-            group.Answers.SetResult(LeadAsync(name, group, keys, deadline));
+            group.Answers.SetResult(LeadAsync(name, group, keys, contender));
         return (await await group.Answers.Task)[seat];
     }
 
-    private async Task<IReadOnlyList<TransactionAnswer?>> LeadAsync(string name, Group group, TransactionKeys keys, long deadline)
+    private async Task<IReadOnlyList<TransactionAnswer?>> LeadAsync(string name, Group group, TransactionKeys keys, Contender contender)
     {
         using var turn = turns.Of(keys.All.Select(key => key.Text));
         await turn.TakeAsync();
@@ -58,11 +59,11 @@ internal sealed class GroupCommit(TransactionReads reads, TransactionVotes votes
             requests = [.. group.Requests];
         }
 
-        return await turn.RepeatAsync(deadline, () => TryAsync(requests, keys, turn, deadline)) ?? All(requests, TransactionClient.Late);
+        return await turn.RepeatAsync(contender, () => TryAsync(requests, keys, turn, contender)) ?? All(requests, TransactionClient.Late);
     }
 
     /// <summary>One attempt; null where another was first and nothing was done.</summary>
-    private async Task<IReadOnlyList<TransactionAnswer?>?> TryAsync(TransactionRequest[] requests, TransactionKeys keys, KeyTurn turn, long deadline)
+    private async Task<IReadOnlyList<TransactionAnswer?>?> TryAsync(TransactionRequest[] requests, TransactionKeys keys, KeyTurn turn, Contender contender)
     {
         // What this node knows is nearly always how things stand, and whoever votes compares: that saves the round in which the registers are read.
         if (!turn.IsContended && directory.AllSpeak(NodeDescription.WireOfFirstVotes) && await reads.KnownAsync(keys.All) is { } known
@@ -72,7 +73,7 @@ internal sealed class GroupCommit(TransactionReads reads, TransactionVotes votes
             return answers;
         }
 
-        var (read, _, error) = await reads.ReadAsync(keys.All, deadline);
+        var (read, _, error) = await reads.ReadAsync(keys.All, contender);
         return read is null ? All(requests, TransactionAnswer.Failed($"{error}; nothing was done")) : await CommitAsync(requests, GroupPlan.Of(requests, read), turn);
     }
 

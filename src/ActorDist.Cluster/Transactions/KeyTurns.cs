@@ -1,3 +1,5 @@
+using ActorDist.Cluster.Registers.GivingWay;
+
 namespace ActorDist.Cluster.Transactions;
 
 /// <summary>Turns at registers for the transactions of one node. Many registers share a turn: who waits without need waits for milliseconds.</summary>
@@ -63,15 +65,16 @@ internal sealed class KeyTurn(Func<TurnPlace[]> find) : IDisposable
     }
 
     /// <summary>Tries until there is an answer, with a pause wherever somebody else was first; null where it is too late by then.</summary>
-    /// <param name="deadline">When to give up.</param>
+    /// <param name="contender">Who tries, and for how long.</param>
     /// <param name="attempt">Tries once; null where somebody else was first.</param>
-    public async Task<T?> RepeatAsync<T>(long deadline, Func<Task<T?>> attempt)
+    public async Task<T?> RepeatAsync<T>(Contender contender, Func<Task<T?>> attempt)
         where T : class
     {
-        for (var pause = 1; Environment.TickCount64 < deadline; pause = Math.Min(2 * pause, LongestPause))
+        for (var pause = 1; !contender.IsLate; pause = Math.Min(2 * pause, LongestPause))
         {
             if (await attempt() is { } answer)
                 return answer;
+            contender.Lost();
             foreach (var place in Places)
                 place.ContendedUntil = Environment.TickCount64 + ContentionLasts;
             await Task.Delay(Random.Shared.Next(pause, 2 * pause + 1));

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.GivingWay;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Transactions;
@@ -12,8 +13,9 @@ namespace ActorDist.Cluster.Transactions;
 /// </summary>
 /// <param name="operations">Carries operations out.</param>
 /// <param name="locks">Ends transactions that nobody else does.</param>
+/// <param name="way">Has changes wait for who has claimed their register.</param>
 /// <param name="settings">How long an operation may take.</param>
-internal sealed class PatientConsensus(NamedOperations operations, TransactionLocks locks, RegisterSettings settings) : IConsensus
+internal sealed class PatientConsensus(NamedOperations operations, TransactionLocks locks, RightOfWay way, RegisterSettings settings) : IConsensus
 {
     /// <inheritdoc/>
     public Task<IReadOnlyList<RegisterKey>> ListAsync(string kind, string after, int limit) => operations.ListAsync(kind, after, limit);
@@ -21,6 +23,8 @@ internal sealed class PatientConsensus(NamedOperations operations, TransactionLo
     /// <inheritdoc/>
     public async Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options)
     {
+        if (options.Read is null)
+            await way.GiveAsync(key);
         var answer = await operations.ExecuteAsync(key, body, options);
         return IsHeld(answer.Outcome, options.Read) ? await WaitAsync(key, body, options, answer) : answer;
     }
@@ -30,10 +34,10 @@ internal sealed class PatientConsensus(NamedOperations operations, TransactionLo
 
     private async Task<ConsensusAnswer> WaitAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, ConsensusAnswer answer)
     {
-        var deadline = Environment.TickCount64 + (long)settings.OperationTimeout.TotalMilliseconds;
-        for (var wait = new LockWait(locks); IsHeld(answer.Outcome, options.Read); answer = await operations.ExecuteAsync(key, body, options))
+        using var contender = new Contender(way, [key], settings.OperationTimeout);
+        for (var wait = new LockWait(locks, contender); IsHeld(answer.Outcome, options.Read); answer = await operations.ExecuteAsync(key, body, options))
         {
-            if (Environment.TickCount64 >= deadline)
+            if (contender.IsLate)
                 return answer with { Outcome = new Outcome(OutcomeKind.Failed, null, default, $"a transaction holds '{key}'; nothing was done") };
             await wait.ForAsync(answer.Outcome.Name == NameVerdict.Locked ? Vote.Decode(answer.Outcome.Reply).Holder : answer.Outcome.State!.Locks!.Writer);
         }

@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.GivingWay;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
@@ -19,6 +20,7 @@ internal sealed class TransactionClient(
     PlainSteps plain,
     GroupCommit groups,
     KeyTurns turns,
+    RightOfWay way,
     ReceiptBook book,
     NodeDirectory directory,
     RegisterSettings settings) : ITransactions
@@ -30,11 +32,11 @@ internal sealed class TransactionClient(
     public static readonly TransactionAnswer Unknown = new(
         OutcomeKind.Unknown, false, [], "a majority of the replicas did not say how it ended; it may have been done");
 
-    /// <summary>One that only reads and has lost so often to those that write makes them wait.</summary>
-    private const int MostLost = 2;
-
     /// <summary>What all requests with a memo ask for, so that only their names tell them apart.</summary>
     private static readonly byte[] ToldByName = [0];
+
+    /// <summary>Takes the claims of transactions that are several requests.</summary>
+    public RightOfWay Way => way;
 
     /// <inheritdoc/>
     public async Task<TransactionAnswer> ExecuteAsync(TransactionRequest request)
@@ -48,14 +50,16 @@ internal sealed class TransactionClient(
 
         if (request.Timestamp?.ClockBound is { } bound && (bound < TimeSpan.Zero || bound > CommitTimestamp.MostBound))
             throw new FormatException($"the bound of the clocks is 0 to {CommitTimestamp.MostBound.TotalMilliseconds:0} ms; it is {bound.TotalMilliseconds:0.###} ms");
-        if (request.Isolation == Isolation.None || PlainSteps.IsOneChange(request))
+        if (request.Isolation == Isolation.None || PlainSteps.IsOneChange(request) && !request.IsUnderWay)
             return await plain.ExecuteAsync(request);
         if (directory.Nodes.FirstOrDefault(node => node.RegisterFormat < RegisterState.NewestFormat) is { } old)
             return TransactionAnswer.Failed($"{old.Name} runs a version that knows no transactions; upgrade it first. Nothing was done");
         if (request.Name is not null && book.Refusal is { } full)
             return TransactionAnswer.Failed(full);
-        var deadline = Environment.TickCount64 + (long)settings.OperationTimeout.TotalMilliseconds;
-        if (groups.MayJoin(request, keys) && await groups.ExecuteAsync(request, keys, deadline) is { } together)
+        using var contender = new Contender(way, keys.All, settings.OperationTimeout);
+        if (keys.Changed.Count > 0 && !request.IsUnderWay)
+            await way.GiveAsync(keys.All);
+        if (groups.MayJoin(request, keys) && await groups.ExecuteAsync(request, keys, contender) is { } together)
             return together;
 
         // Those of this node that want the same registers go one after another, so that few are left to get in each other's way.
@@ -63,15 +67,15 @@ internal sealed class TransactionClient(
         using var turn = turns.Of((request.Isolation.ReadsOneMoment() ? keys.All : keys.Changed).Select(key => key.Text));
         if (keys.Changed.Count > 0)
             await turn.TakeAsync();
-        var attempts = 0;
-        return await turn.RepeatAsync(deadline, () => TryAsync(request, keys, turn, deadline, isLosing: attempts++ >= MostLost)) ?? Late;
+        return await turn.RepeatAsync(contender, () => TryAsync(request, keys, turn, contender)) ?? Late;
     }
 
     /// <inheritdoc/>
     public async Task<TransactionAnswer?> FindAsync(string name)
     {
         var key = TransactionResultStateMachine.KeyOf(name);
-        var (read, _, error) = await reads.ReadAsync([key], Environment.TickCount64 + (long)settings.OperationTimeout.TotalMilliseconds);
+        using var contender = new Contender(way, [key], settings.OperationTimeout);
+        var (read, _, error) = await reads.ReadAsync([key], contender);
         return read is null ? TransactionAnswer.Failed($"whether '{name}' was done is not known: {error}")
             : read[key.Text] is { Exists: true } standing ? TransactionAnswerEncoding.DecodeAnswer(TransactionResult.Decode(standing.Content).Answer)
             : null;
@@ -81,14 +85,12 @@ internal sealed class TransactionClient(
     public Task ChangedAsync(IReadOnlyCollection<TransactionRead> known, CancellationToken cancellation) => watch.ChangedAsync(known, cancellation);
 
     /// <summary>One attempt; null where another was first and nothing was done.</summary>
-    private async Task<TransactionAnswer?> TryAsync(TransactionRequest request, TransactionKeys keys, KeyTurn turn, long deadline, bool isLosing)
+    private async Task<TransactionAnswer?> TryAsync(TransactionRequest request, TransactionKeys keys, KeyTurn turn, Contender contender)
     {
         var mayBePast = request.Isolation.MayReadThePast() && keys.Changed.Count == 0 && request.Reads.Count == 0;
         if (mayBePast && reads.Past(keys.All) is { } past)
             return TransactionPlan.Execute(request, new TransactionDraft(past));
-        var (read, isOfOneMoment, error) = isLosing && keys.Changed.Count == 0 && request.Isolation.ReadsOneMoment()
-            ? await reads.ReadHeldAsync(keys.All, deadline)
-            : await reads.ReadAsync(keys.All, deadline, key => request.Isolation.SeesPlans() && !keys.Changed.Contains(key));
+        var (read, isOfOneMoment, error) = await reads.ReadAsync(keys.All, contender, key => request.Isolation.SeesPlans() && !keys.Changed.Contains(key));
         if (read is null)
             return TransactionAnswer.Failed($"{error}; nothing was done");
         var hash = request.Name is null ? 0 : KeyedRequest.Of(request.Memo is null ? TransactionAnswerEncoding.Encode(request) : ToldByName);
@@ -128,7 +130,7 @@ internal sealed class TransactionClient(
         var participants = draft.Writes.Count == 0 ? [] : draft.Participants;
 
         // Whoever votes is still as it was read. Of the others only another look tells.
-        if (request.Isolation.ReadsOneMoment() && !isOfOneMoment && !await reads.AreUnchangedAsync(read, participants.Select(one => one.Key).ToHashSet(StringComparer.Ordinal), deadline))
+        if (request.Isolation.ReadsOneMoment() && !isOfOneMoment && !await reads.AreUnchangedAsync(read, participants.Select(one => one.Key).ToHashSet(StringComparer.Ordinal), contender))
             return null;
         if (participants.Count > 0)
             return await CommitAsync(request, participants, draft, turn, answer);

@@ -1,5 +1,4 @@
 using ActorDist.Cluster.Registers;
-using ActorDist.Cluster.Registers.Receipts;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorDist.Cluster.Transactions;
@@ -13,10 +12,7 @@ public static class TransactionHosting
         services.AddSingleton<SpentMarks>();
         services.AddSingleton<Settlements>();
         services.AddSingleton<TransactionLocks>();
-        services.AddSingleton<IConsensus>(provider => new PatientConsensus(
-            provider.GetRequiredService<NamedOperations>(),
-            provider.GetRequiredService<TransactionLocks>(),
-            provider.GetRequiredService<RegisterSettings>()));
+        services.AddSingleton<IConsensus, PatientConsensus>();
         services.AddSingleton<TransactionReads>();
         services.AddSingleton<TransactionVotes>();
         services.AddSingleton<KeyTurns>();

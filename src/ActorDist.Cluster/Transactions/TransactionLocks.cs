@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.GivingWay;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
@@ -64,10 +65,9 @@ internal sealed class TransactionLocks(ConsensusClient registers, Settlements se
             Volatile.Write(ref _usualRound, _usualRound + ((Stopwatch.GetElapsedTime(began).TotalMilliseconds - _usualRound) / Remembered));
         Vote?[] votes = [.. answers.Select(Settlements.VoteIn)];
 
-        // Reads wait for writers only, so the lock of a reader whose node has died is met by nothing but votes. A reader that lives keeps one register until it has got
-        // all others, which takes many rounds: it has the longest patience.
+        // Reads wait for writers only, so the lock of a reader whose node has died is met by nothing but votes.
         if (kind == StepKind.Lock && Array.Exists(votes, vote => vote?.Kind == VoteKind.Busy))
-            await Task.WhenAll(votes.Select(vote => vote?.Holder).OfType<TransactionLock>().Select(holder => MeetAsync(holder, LongestPatience)));
+            await Task.WhenAll(votes.Select(vote => vote?.Holder).OfType<TransactionLock>().Select(MeetAsync));
         return votes;
     }
 
@@ -83,18 +83,18 @@ internal sealed class TransactionLocks(ConsensusClient registers, Settlements se
 
     /// <summary>A register that no transaction is about to change, as a quorum knows it; or why it is not known.</summary>
     /// <param name="key">The register.</param>
-    /// <param name="deadline">When to give up.</param>
+    /// <param name="contender">Who tries, and for how long.</param>
     /// <param name="isPlanSeen">It may be about to be changed: the caller takes the plan for done.</param>
-    public async Task<(RegisterState? State, string? Error)> ReadAsync(RegisterKey key, long deadline, bool isPlanSeen = false)
+    public async Task<(RegisterState? State, string? Error)> ReadAsync(RegisterKey key, Contender contender, bool isPlanSeen = false)
     {
-        for (var wait = new LockWait(this); ;)
+        for (var wait = new LockWait(this, contender); ;)
         {
             var outcome = (await registers.ExecuteAsync(key, GetOf(key), new OperationOptions(ReadMode.Linearizable))).Outcome;
             if (outcome.Kind != OutcomeKind.Done || outcome.State is not { } state)
                 return (null, outcome.Reason ?? "the register could not be read");
             if (isPlanSeen || state.Locks?.Writer is not { } writer)
                 return (state, null);
-            if (Environment.TickCount64 >= deadline)
+            if (contender.IsLate)
                 return (null, $"a transaction holds '{key}'");
             await wait.ForAsync(writer);
         }
@@ -117,7 +117,7 @@ internal sealed class TransactionLocks(ConsensusClient registers, Settlements se
     }
 
     /// <summary>A transaction is in somebody's way. When it is met again it is settled, where all have voted for it; past the patience it is ended.</summary>
-    private Task MeetAsync(TransactionLock holder, long patience) => _holders.Meet(holder.Transaction, Environment.TickCount64, patience) switch
+    private Task MeetAsync(TransactionLock holder) => _holders.Meet(holder.Transaction, Environment.TickCount64, Patience) switch
     {
         Meeting.Overdue => EndAsync(holder),
         Meeting.Lingering when holder.Participants.All(participant => participant.IsWritten) => SettleIfCommittedAsync(holder),
@@ -136,7 +136,7 @@ internal sealed class TransactionLocks(ConsensusClient registers, Settlements se
     public static byte[] GetOf(RegisterKey key) => key.Kind.SequenceEqual(RegisterStateMachine.KindName) ? Get : GetResult;
 
     /// <summary>Somebody who waits for a register.</summary>
-    internal sealed class LockWait(TransactionLocks locks)
+    internal sealed class LockWait(TransactionLocks locks, Contender contender)
     {
         private const int ShortestPause = 1;
         private const int LongestPause = 16;
@@ -145,8 +145,9 @@ internal sealed class TransactionLocks(ConsensusClient registers, Settlements se
         /// <summary>Waits for a moment; ends the transaction where it has stood in the way for long.</summary>
         public async Task ForAsync(TransactionLock? holder)
         {
+            contender.Lost();
             if (holder is not null)
-                await locks.MeetAsync(holder, locks.Patience);
+                await locks.MeetAsync(holder);
             await Task.Delay(Random.Shared.Next(_pause, 2 * _pause + 1));
             _pause = Math.Min(2 * _pause, LongestPause);
         }

@@ -1,15 +1,14 @@
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.GivingWay;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
-using ActorDist.Core.Transactions;
 
 namespace ActorDist.Cluster.Transactions;
 
 /// <summary>What a transaction reads: several registers, as they stood at one moment where that is wanted.</summary>
 /// <param name="registers">The registers.</param>
 /// <param name="locks">Reads one register, and waits for who is about to change it.</param>
-/// <param name="settlements">Lets go of registers that were held.</param>
-internal sealed class TransactionReads(ConsensusClient registers, TransactionLocks locks, Settlements settlements)
+internal sealed class TransactionReads(ConsensusClient registers, TransactionLocks locks)
 {
     /// <summary>How old an answer may be to a transaction that only reads, where its level allows that.</summary>
     private const long OldestMilliseconds = 1000;
@@ -20,9 +19,9 @@ internal sealed class TransactionReads(ConsensusClient registers, TransactionLoc
 
     /// <summary>Reads registers, each at a moment of its own; or why they could not be read.</summary>
     /// <param name="keys">The registers.</param>
-    /// <param name="deadline">When to give up.</param>
+    /// <param name="contender">Who tries, and for how long.</param>
     /// <param name="isPlanSeen">Of which registers what another transaction is about to write counts as there.</param>
-    public async Task<TransactionSight> ReadAsync(IReadOnlyCollection<RegisterKey> keys, long deadline, Predicate<RegisterKey>? isPlanSeen = null)
+    public async Task<TransactionSight> ReadAsync(IReadOnlyCollection<RegisterKey> keys, Contender contender, Predicate<RegisterKey>? isPlanSeen = null)
     {
         var found = new Dictionary<string, RegisterState>(keys.Count, StringComparer.Ordinal);
         var isOfOneMoment = true;
@@ -36,32 +35,13 @@ internal sealed class TransactionReads(ConsensusClient registers, TransactionLoc
             }
 
             isOfOneMoment = false;
-            var (waited, error) = await locks.ReadAsync(key, deadline, isPlanSeen?.Invoke(key) ?? false);
+            var (waited, error) = await locks.ReadAsync(key, contender, isPlanSeen?.Invoke(key) ?? false);
             if (waited is null)
                 return new TransactionSight(null, false, error);
             found.Add(key.Text, waited);
         }
 
         return new TransactionSight(found, isOfOneMoment || found.Count == 1, null);
-    }
-
-    /// <summary>
-    /// Reads registers that others keep changing: each is held from its read on until all of them are, and whoever wants to change one waits for so long.
-    /// </summary>
-    /// <param name="keys">The registers.</param>
-    /// <param name="deadline">When to give up.</param>
-    public async Task<TransactionSight> ReadHeldAsync(IReadOnlyCollection<RegisterKey> keys, long deadline)
-    {
-        var held = await Task.WhenAll(keys.Select(key => HoldAsync(key, deadline)));
-
-        // Those that are still held now stood as they were read when the last one was.
-        var settled = await Task.WhenAll(held.Select(one => one.Reader is null ? Task.FromResult<Vote?[]>([]) : settlements.SettleAsync(one.Reader)));
-        return held.FirstOrDefault(one => one.Error is not null) is { Error: { } error }
-            ? new TransactionSight(null, false, error)
-            : new TransactionSight(
-                keys.Zip(held).ToDictionary(one => one.First.Text, one => one.Second.State!, StringComparer.Ordinal),
-                Array.TrueForAll(settled, votes => votes is [{ Kind: VoteKind.Settled }]),
-                null);
     }
 
     /// <summary>
@@ -81,12 +61,12 @@ internal sealed class TransactionReads(ConsensusClient registers, TransactionLoc
     /// </summary>
     /// <param name="read">What was read.</param>
     /// <param name="without">Registers that need no second look.</param>
-    /// <param name="deadline">When to give up.</param>
-    public async Task<bool> AreUnchangedAsync(Dictionary<string, RegisterState> read, IReadOnlySet<string> without, long deadline)
+    /// <param name="contender">Who tries, and for how long.</param>
+    public async Task<bool> AreUnchangedAsync(Dictionary<string, RegisterState> read, IReadOnlySet<string> without, Contender contender)
     {
         RegisterKey[] loose = read.Count == 1 ? [] : [.. read.Keys.Where(key => !without.Contains(key)).Select(key => new RegisterKey(key))];
         return loose.Length == 0
-            || (await ReadAsync(loose, deadline)).Read is { } again && again.All(one => one.Value.Version == read[one.Key].Version);
+            || (await ReadAsync(loose, contender)).Read is { } again && again.All(one => one.Value.Version == read[one.Key].Version);
     }
 
     /// <summary>These registers as they stood at one moment, not long ago; null where this node has not read them together since.</summary>
@@ -123,27 +103,6 @@ internal sealed class TransactionReads(ConsensusClient registers, TransactionLoc
             foreach (var stale in _past.Where(past => keys.Any(past.Value.Read.ContainsKey)).Select(past => past.Key).ToArray())
                 _past.Remove(stale);
         }
-    }
-
-    /// <summary>Reads a register and has it vote for a transaction of its own, which changes nothing: a lock of readers.</summary>
-    private async Task<(RegisterState? State, TransactionLock? Reader, string? Error)> HoldAsync(RegisterKey key, long deadline)
-    {
-        while (Environment.TickCount64 < deadline)
-        {
-            var (state, error) = await locks.ReadAsync(key, deadline);
-            if (state is null)
-                return (null, null, error);
-            var reader = TransactionLocks.Create([new Participant(key.Text, TransactionDraft.StampOf(state), IsWritten: false)]);
-            var vote = (await locks.StepAllAsync(StepKind.Lock, reader))[0];
-            if (vote?.Kind == VoteKind.Voted)
-                return (state, reader, null);
-
-            // One that has not said never may vote for a late copy yet.
-            if (vote?.Kind != VoteKind.Never)
-                await locks.EndAsync(reader);
-        }
-
-        return (null, null, $"others changed '{key}' all the time");
     }
 
     private static string Together(IReadOnlyCollection<RegisterKey> keys) => string.Join('\n', keys.Select(key => key.Text));

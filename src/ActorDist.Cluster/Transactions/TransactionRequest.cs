@@ -32,6 +32,9 @@ public sealed record TransactionRequest(
     /// (<see cref="TransactionRefusal.Changed"/>): a transaction of several requests without a session.
     /// </summary>
     public IReadOnlyList<TransactionRead> Reads { get; init; } = [];
+
+    /// <summary>Whether it is a further try of a transaction that has lost, and gives way to no claim: that may be its own.</summary>
+    internal bool IsUnderWay { get; init; }
 }
 
 /// <summary>A timestamp that follows real time: who begins when a transaction has been answered gets a later one.</summary>

@@ -1,5 +1,6 @@
 using System.Text;
 using ActorDist.Cluster.Backups.Parts;
+using ActorDist.Cluster.Registers.GivingWay;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
@@ -20,8 +21,7 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
         var (name, dead) = ($"d{Guid.NewGuid():N}", nodes.All["n1"]);
         var (key, locks) = (TransactionPlan.Key(name), dead.Part<TransactionLocks>());
         await dead.Registers.PutAsync(name, "5"u8.ToArray());
-        var (state, _) = await locks.ReadAsync(key, long.MaxValue);
-        var reader = TransactionLocks.Create([new Participant(key.Text, TransactionDraft.StampOf(state!), IsWritten: false)]);
+        var reader = TransactionLocks.Create([new Participant(key.Text, await StampAsync(key), IsWritten: false)]);
         Assert.Equal(VoteKind.Voted, Assert.Single(await locks.StepAllAsync(StepKind.Lock, reader))?.Kind);
 
         var answer = await nodes.All["n2"].Transactions.ExecuteAsync(
@@ -86,12 +86,27 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
         Assert.True(answer.Outcome == OutcomeKind.Done, answer.Error);
     }
 
+    [Fact]
+    public async Task Its_claim_holds_changes_back_at_other_nodes_and_lapses()
+    {
+        var (key, way) = (TransactionPlan.Key($"c{Guid.NewGuid():N}"), nodes.All["n2"].Part<RightOfWay>());
+
+        nodes.All["n1"].Part<RightOfWay>().Announce(new Claim(1, [key]));
+
+        await Eventually.HoldsAsync(() => !way.GiveAsync(key).IsCompleted);
+        Assert.True(way.GiveAsync(TransactionPlan.Key("another")).IsCompleted);
+        await Eventually.HoldsAsync(() => way.GiveAsync(key).IsCompleted);
+    }
+
+    private async Task<Stamp> StampAsync(RegisterKey key) =>
+        TransactionDraft.StampOf((await nodes.All["n1"].Part<TransactionLocks>().ReadAllAsync([key], isPlanSeen: null))[0]!.Value.Now);
+
     /// <summary>A transaction that writes "new" to registers, of which the first ones have voted.</summary>
     private async Task<TransactionLock> VoteAsync(string[] names, int voted)
     {
         var locks = nodes.All["n1"].Part<TransactionLocks>();
         var transaction = TransactionLocks.Create(await Task.WhenAll(names.Select(TransactionPlan.Key).Select(async key =>
-            new Participant(key.Text, TransactionDraft.StampOf((await locks.ReadAsync(key, long.MaxValue)).State!), IsWritten: true))));
+            new Participant(key.Text, await StampAsync(key), IsWritten: true))));
         var writes = transaction.Participants.ToDictionary(one => one.Key, _ => new PlannedWrite(Exists: true, "new"u8.ToArray()), StringComparer.Ordinal);
         var votes = await locks.StepAllAsync(StepKind.Lock, transaction, [.. transaction.Participants.Take(voted)], writes);
         Assert.All(votes, vote => Assert.Equal(VoteKind.Voted, vote?.Kind));

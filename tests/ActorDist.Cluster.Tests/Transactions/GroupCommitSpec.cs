@@ -58,40 +58,11 @@ public sealed class GroupCommitSpec(TransactSpec.Nodes nodes) : IClassFixture<Tr
         Assert.Equal("20", Encoding.UTF8.GetString((await nodes.All["n2"].Registers.GetAsync(A)).Value.Span));
     }
 
-    [Fact]
-    public async Task Who_only_reads_is_answered_though_others_never_stop_changing_all_of_it()
-    {
-        const int Pairs = 4;
-        using var enough = new CancellationTokenSource();
-        var writers = Enumerable.Range(0, 2 * Pairs).Select(async i =>
-        {
-            while (!enough.IsCancellationRequested)
-                await On(i / Pairs).ExecuteAsync(new TransactionRequest([], [Add($"{A}-{i % Pairs}"), Add($"{B}-{i % Pairs}")], []));
-        }).ToArray();
-        var reads = new TransactionRequest([], [.. Enumerable.Range(0, Pairs).SelectMany(i => new[] { Get($"{A}-{i}"), Get($"{B}-{i}") })], []);
-        try
-        {
-            for (var i = 0; i < 5; i++)
-            {
-                var read = await On(i).ExecuteAsync(reads);
-                Assert.Equal((OutcomeKind.Done, null), (read.Outcome, read.Error));
-                Assert.All(read.Responses.Chunk(2), pair => Assert.Equal(pair[0].Value.Span, pair[1].Value.Span));
-            }
-        }
-        finally
-        {
-            await enough.CancelAsync();
-            await Task.WhenAll(writers);
-        }
-    }
-
     private ITransactions One => nodes.All["n1"].Transactions;
 
     private ITransactions On(int i) => nodes.All[i % 2 == 0 ? "n1" : "n2"].Transactions;
 
     private static TransactionOperation Add(string key) => new(TransactionOperationKind.Increment, key, Delta: 1);
-
-    private static TransactionOperation Get(string key) => new(TransactionOperationKind.Get, key);
 
     private static TransactionOperation Put(string key, string value) => new(TransactionOperationKind.Put, key, Encoding.UTF8.GetBytes(value));
 

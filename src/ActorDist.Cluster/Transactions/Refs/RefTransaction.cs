@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Registers.GivingWay;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Transactions;
 
@@ -9,7 +10,8 @@ namespace ActorDist.Cluster.Transactions.Refs;
 /// </summary>
 /// <param name="transactions">Where it is done.</param>
 /// <param name="isolation">What it may see of others.</param>
-internal sealed class RefTransaction(ITransactions transactions, Isolation isolation) : ITransaction, IDisposable
+/// <param name="contender">The same for all runs.</param>
+internal sealed class RefTransaction(ITransactions transactions, Isolation isolation, Contender contender) : ITransaction, IDisposable
 {
     private readonly SortedDictionary<string, RefCell> _cells = new(StringComparer.Ordinal);
     private readonly SemaphoreSlim _turn = new(1, 1);
@@ -83,7 +85,7 @@ internal sealed class RefTransaction(ITransactions transactions, Isolation isola
             ];
             if (writes.Length == 0 && name is null)
                 return new TransactionAnswer(OutcomeKind.Done, Succeeded: true, []);
-            var answer = await transactions.ExecuteAsync(new TransactionRequest([], writes, [])
+            var answer = await ExecuteAsync(new TransactionRequest([], writes, [])
             {
                 Name = name,
                 Memo = result,
@@ -92,7 +94,7 @@ internal sealed class RefTransaction(ITransactions transactions, Isolation isola
             });
             if (answer.Outcome == OutcomeKind.Done)
                 return answer;
-            if (answer.Refusal == TransactionRefusal.Changed && newest.Any(found => string.Equals(found.Key, answer.ChangedKey, StringComparison.Ordinal)))
+            if (answer.Refusal == TransactionRefusal.Changed && !contender.IsLate && newest.Any(found => string.Equals(found.Key, answer.ChangedKey, StringComparison.Ordinal)))
                 continue;
 
             // Presented again, one that has a name finds itself.
@@ -130,11 +132,19 @@ internal sealed class RefTransaction(ITransactions transactions, Isolation isola
 
     private async Task<IReadOnlyList<TransactionResponse>?> AskAsync(TransactionRequest request)
     {
-        var answer = await transactions.ExecuteAsync(request);
+        var answer = await ExecuteAsync(request);
         if (answer.Outcome == OutcomeKind.Done)
             return answer.Responses;
         Off = answer.Error;
         return null;
+    }
+
+    private async Task<TransactionAnswer> ExecuteAsync(TransactionRequest request)
+    {
+        var answer = await transactions.ExecuteAsync(request with { IsUnderWay = contender.HasLost });
+        if (answer.Refusal == TransactionRefusal.Changed)
+            contender.Lost(TransactionKeys.Of(request).All);
+        return answer;
     }
 
     private RefCell Cell(string name)

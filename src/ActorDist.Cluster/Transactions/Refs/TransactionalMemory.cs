@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
+using ActorDist.Cluster.Registers.GivingWay;
 using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Transactions.Refs;
@@ -43,7 +44,9 @@ public static class TransactionalMemory
         ArgumentNullException.ThrowIfNull(transactions);
         ArgumentNullException.ThrowIfNull(body);
         options ??= new TransactOptions();
-        var deadline = Environment.TickCount64 + (long)options.Timeout.TotalMilliseconds;
+
+        // Through an ITransactions of somebody else's, claims reach nobody.
+        using var contender = new Contender((transactions as TransactionClient)?.Way ?? new RightOfWay(), [], options.Timeout);
         IReadOnlyCollection<string> contended = [];
         for (var pause = 1; ; pause = Math.Min(2 * pause, LongestPause))
         {
@@ -55,17 +58,16 @@ public static class TransactionalMemory
             var before = options.Name is { } name ? await transactions.FindAsync(name) : null;
             if (before?.Outcome == OutcomeKind.Done)
                 return Result<T>(before, options.Name!);
-            using var run = new RefTransaction(transactions, options.Isolation);
+            using var run = new RefTransaction(transactions, options.Isolation, contender);
             if (before is null && await RunAsync(run, body, options.Name, cancellation) is (true, var result))
                 return result;
             if (run.IsWaiting)
             {
                 turn.Dispose();
-                var began = Environment.TickCount64;
-                await transactions.ChangedAsync(run.Reads, cancellation);
-                deadline += Environment.TickCount64 - began;
+                await contender.StandAsideAsync(transactions.ChangedAsync(run.Reads, cancellation));
+                contended = [];
             }
-            else if (Environment.TickCount64 >= deadline)
+            else if (contender.IsLate)
             {
                 throw new TransactException(
                     OutcomeKind.Failed, options.Name, $"not done within {options.Timeout.TotalSeconds:0.#} s: {before?.Error ?? run.Off}");

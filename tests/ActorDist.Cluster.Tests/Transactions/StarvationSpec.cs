@@ -1,0 +1,91 @@
+using System.Globalization;
+using ActorDist.Cluster.Transactions;
+using ActorDist.Cluster.Transactions.Refs;
+using ActorDist.Core.Consensus;
+using Xunit;
+
+namespace ActorDist.Cluster.Tests.Transactions;
+
+/// <summary>Whoever wants registers that others never stop changing, on nodes of this process.</summary>
+public sealed class StarvationSpec(TransactSpec.Nodes nodes) : IClassFixture<TransactSpec.Nodes>
+{
+    private const int Pairs = 4;
+    private const int Times = 4;
+    private const long Much = 1_000_000;
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
+    private readonly string _name = $"s{Guid.NewGuid():N}";
+
+    private string[] Keys => [.. Enumerable.Range(0, 2 * Pairs).Select(i => $"{_name}-{i}")];
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public Task A_transaction_reads_all_at_one_moment(bool othersArePlain) => AmongOthersAsync(othersArePlain, added: 0, async node =>
+    {
+        var read = await RunAsync(node, Keys.Select(key => $"get {key}"));
+        Assert.Equal((OutcomeKind.Done, null), (read.Outcome, read.Error));
+        if (!othersArePlain)
+            Assert.All(read.Responses.Chunk(2), pair => Assert.Equal(pair[0].Value.Span, pair[1].Value.Span));
+    });
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public Task A_transaction_changes_all(bool othersArePlain) => AmongOthersAsync(othersArePlain, Times, async node =>
+        Assert.Null((await RunAsync(node, Keys.Select(key => $"incr {key} {Much}"))).Error));
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public Task A_body_changes_all(bool commutes) => AmongOthersAsync(arePlain: true, Times, node => nodes.All[node].Transactions.TransactAsync(
+        async tx =>
+        {
+            foreach (var account in Keys.Select(key => nodes.All[node].Transactions.Ref<long>(key)))
+            {
+                if (commutes)
+                    tx.Commute(account, value => value + Much);
+                else
+                    await tx.AlterAsync(account, value => value + Much);
+            }
+        },
+        new TransactOptions { Timeout = Patience },
+        TestContext.Current.CancellationToken));
+
+    [Fact]
+    public Task Plain_operations_get_between_transactions() => AmongOthersAsync(arePlain: false, Times, node => Task.WhenAll(Keys.Select(async key =>
+    {
+        Assert.Equal(OutcomeKind.Done, (await nodes.All[node].Registers.GetAsync(key)).Outcome);
+        Assert.Equal(OutcomeKind.Done, (await nodes.All[node].Registers.IncrementAsync(key, Much)).Outcome);
+    })));
+
+    /// <summary>Does something at each node in turn while both add 1 to all registers without a pause, and counts how often it has added much to each.</summary>
+    private async Task AmongOthersAsync(bool arePlain, int added, Func<string, Task> act)
+    {
+        using var enough = new CancellationTokenSource();
+        Task[] others = [.. from keys in Keys.Chunk(arePlain ? 1 : 2) from i in Enumerable.Range(0, 4) select KeepAddingAsync(Node(i), keys, enough.Token)];
+        try
+        {
+            for (var i = 0; i < Times; i++)
+                await act(Node(i)).WaitAsync(2 * Patience, TestContext.Current.CancellationToken);
+        }
+        finally
+        {
+            await enough.CancelAsync();
+            await Task.WhenAll(others);
+        }
+
+        var read = await RunAsync("n1", Keys.Select(key => $"get {key}"));
+        Assert.Equal(Keys.Select(_ => (long)added), read.Responses.Select(one => long.Parse(one.Value.Span, CultureInfo.InvariantCulture) / Much));
+    }
+
+    private async Task KeepAddingAsync(string node, string[] keys, CancellationToken enough)
+    {
+        while (!enough.IsCancellationRequested)
+            await RunAsync(node, keys.Select(key => $"incr {key} 1"));
+    }
+
+    private Task<TransactionAnswer> RunAsync(string node, IEnumerable<string> steps) =>
+        nodes.All[node].Transactions.ExecuteAsync(new TransactionRequest([], TransactionText.Steps(string.Join(';', steps)), []));
+
+    private static string Node(int i) => i % 2 == 0 ? "n1" : "n2";
+}
