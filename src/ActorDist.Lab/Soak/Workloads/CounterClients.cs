@@ -43,15 +43,17 @@ internal sealed class CounterClients(WorkloadPlace place, string type) : ISoakWo
     public async Task FinishAsync(CancellationToken cancellation)
     {
         var acknowledged = History.Answered;
+        long[] sums = [];
         await Polling.UntilAsync(
             async token =>
             {
-                _sums = await SumsAsync(token);
-                return _sums.Distinct().Count() == 1 && _sums[0] >= acknowledged;
+                sums = await SumsAsync(token);
+                return sums.Distinct().Count() == 1 && sums[0] >= acknowledged;
             },
             WorkloadPlace.Convergence,
             Interval,
             cancellation);
+        _sums = sums;
         for (var node = 0; node < _doors.Length; node++)
         {
             var door = _doors[node];

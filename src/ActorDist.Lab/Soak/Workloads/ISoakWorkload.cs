@@ -33,7 +33,7 @@ internal interface ISoakWorkload
     /// <summary>Works until told to stop; what is under way then is waited for.</summary>
     Task RunAsync(CancellationToken stop);
 
-    /// <summary>Reads what is left at the end, when every node is up and every link whole.</summary>
+    /// <summary>Reads what is left at the end, when every node is up and every link whole. What it waits for in vain counts only if it is not cut short.</summary>
     /// <exception cref="HttpRequestException">It could not be read.</exception>
     Task FinishAsync(CancellationToken cancellation) => Task.CompletedTask;
 

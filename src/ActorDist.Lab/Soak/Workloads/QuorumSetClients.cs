@@ -21,7 +21,7 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
     private readonly QuorumHttpClient[] _doors = [.. place.Nodes.Select(node => new QuorumHttpClient(node.Spec.Http))];
     private readonly long[] _added = new long[place.Nodes.Count];
-    private int _torn = Keys;
+    private int? _torn;
 
     /// <inheritdoc/>
     public ClientHistory History { get; } = place.History(place.Nodes.Count);
@@ -38,13 +38,14 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
     /// <inheritdoc/>
     public async Task FinishAsync(CancellationToken cancellation)
     {
+        int? torn = null;
         await Polling.UntilAsync(
             async token =>
             {
                 try
                 {
                     var placements = await Task.WhenAll(Enumerable.Range(0, Keys).Select(key => _doors[0].PlacementAsync(Key(key), token)));
-                    _torn = placements.Count(placement => !placement.IsWhole);
+                    torn = placements.Count(placement => !placement.IsWhole);
                 }
                 catch (HttpRequestException)
                 {
@@ -52,11 +53,12 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
                     return false;
                 }
 
-                return _torn == 0;
+                return torn == 0;
             },
             WorkloadPlace.Convergence,
             Interval,
             cancellation);
+        _torn = torn;
         for (var client = 0; client < History.Clients; client++)
         {
             var door = _doors[client];
@@ -81,11 +83,14 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
     {
         yield return StoreJudging.Judge(Judged, History.Events());
         var size = new HistorySize(Keys, 0);
-        yield return _torn == 0
-            ? Judgement.Held("convergence", $"All primaries of {Keys} objects hold the same at the end.", size)
-            : Judgement.Violated(
+        yield return _torn switch
+        {
+            null => Judgement.Undecided("convergence", UnknownReason.NothingTested, "Undecided: the primaries were not compared at the end.", size),
+            0 => Judgement.Held("convergence", $"All primaries of {Keys} objects hold the same at the end.", size),
+            _ => Judgement.Violated(
                 "convergence", "diverged",
-                $"The primaries of {_torn} of {Keys} objects differ {WorkloadPlace.Convergence.TotalSeconds:0} s after every fault has ended.", [], size);
+                $"The primaries of {_torn} of {Keys} objects differ {WorkloadPlace.Convergence.TotalSeconds:0} s after every fault has ended.", [], size),
+        };
     }
 
     private string Key(int key) => $"{place.Prefix}/{key}";

@@ -40,6 +40,7 @@ internal sealed class StreamClients : ISoakWorkload
     private readonly List<long> _set = [];
     private readonly List<long> _added = [];
     private IReadOnlyList<StreamPlace> _ends = [];
+    private bool _hasEnded;
     private long _number;
 
     /// <summary>Watchers of a round.</summary>
@@ -85,11 +86,19 @@ internal sealed class StreamClients : ISoakWorkload
             cancellation);
         await end.CancelAsync();
         await following;
+        _hasEnded = true;
     }
 
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge()
     {
+        if (!_hasEnded)
+        {
+            yield return Judgement.Undecided(
+                "streams", UnknownReason.NotJudgeable, "Undecided: the watchers were not given the time to come to the end.", new HistorySize(0, 0));
+            yield break;
+        }
+
         WatchedStream[] streams = [.. _events.Select(each => each.Stream)];
         yield return new EventStreamJudge().Judge(Happened(streams), streams);
         yield return new StateStreamJudge().Judge(_set, [.. _ofObject.Select(each => each.States.States)]) with { Property = "newest-object" };
