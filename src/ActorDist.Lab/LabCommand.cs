@@ -60,6 +60,7 @@ public static class LabCommand
         };
         foreach (var command in ExperimentCommand.Create().Concat(RunFolderCommands.Create()).Concat(BenchCrdtCommand.Create()))
             root.Add(command);
+        LongChoices.MoveToDescriptions(root);
         return root;
     }
 }

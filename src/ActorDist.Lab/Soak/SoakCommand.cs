@@ -31,7 +31,7 @@ internal static class SoakCommand
         var seed = BoundedOption.Number(
             "--seed", "Seed of the first round: its workloads, its faults and what clients do; each gives the next.", 1, 0, int.MaxValue - 1);
         var nodes = BoundedOption.Number("--nodes", "How many nodes.", 5, 3, 9);
-        var workloads = Of("--workload", $"Only these workloads; may be repeated. All: {string.Join(", ", SoakWorkloads.Names)}.", SoakWorkloads.Names, all: true);
+        var workloads = Of("--workload", "Only these workloads; may be repeated.", SoakWorkloads.Names, all: true);
         var nemeses = Of("--nemesis", $"Only these nemeses; may be repeated. All that can be made here where none is named: lab.sh nemeses.", KnownNemeses.Names, all: false);
         var world = new Option<string>("--world")
         {

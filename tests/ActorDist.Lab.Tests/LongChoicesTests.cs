@@ -1,0 +1,20 @@
+using System.CommandLine;
+using Xunit;
+
+namespace ActorDist.Lab.Tests;
+
+public sealed class LongChoicesTests
+{
+    [Theory]
+    [InlineData("--help", "Run a simulated cloud")]
+    [InlineData("run --help", "write-skew")]
+    [InlineData("soak --help", "power-loss")]
+    [InlineData("killmatrix --help", "blind-swap")]
+    public void Help_leaves_room_for_what_things_mean(string line, string said)
+    {
+        using var help = new StringWriter();
+        Assert.Equal(0, LabCommand.Create().Parse(line).Invoke(new InvocationConfiguration { Output = help }));
+        Assert.Contains(said, help.ToString(), StringComparison.Ordinal);
+        Assert.DoesNotContain(new string(' ', 60), help.ToString(), StringComparison.Ordinal);
+    }
+}
