@@ -4,6 +4,7 @@ using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
+using ActorDist.Core.StateMachines.Receipts;
 using Google.Protobuf;
 
 namespace ActorDist.Cluster.Backups.Parts;
@@ -22,7 +23,9 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     /// <inheritdoc/>
     public async IAsyncEnumerable<Schema.Entry> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
     {
-        foreach (var kind in options.Machines.Kinds.Where(kind => !IsOwnToCluster(kind)).Order(StringComparer.Ordinal))
+        // Receipts last: a register forgets a key once its receipt is written, so the one or the other has it.
+        var kinds = options.Machines.Kinds.OrderBy(kind => kind is ReceiptStateMachine.KindName).ThenBy(kind => kind, StringComparer.Ordinal);
+        foreach (var kind in kinds.Where(kind => !IsOwnToCluster(kind)))
         {
             for (var after = ""; await ListAsync(kind, after) is { Count: > 0 } keys; after = keys[^1].Text[(kind.Length + 1)..])
             {

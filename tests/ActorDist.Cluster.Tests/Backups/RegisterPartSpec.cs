@@ -1,0 +1,40 @@
+using ActorDist.Cluster.Backups.Parts;
+using ActorDist.Cluster.Registers.Replication;
+using ActorDist.Cluster.Tests.Registers;
+using ActorDist.Core.Consensus;
+using Xunit;
+
+namespace ActorDist.Cluster.Tests.Backups;
+
+public sealed class RegisterPartSpec
+{
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_key_that_its_register_forgets_during_the_backup_is_in_it()
+    {
+        await using var lost = await RegisterNodes.StartAsync(1, Cancellation);
+        var registers = lost["n1"].Registers;
+
+        // More than are read at once, so that the last register is read later than the first.
+        await Task.WhenAll(Enumerable.Range(0, 100).Select(i => registers.PutAsync($"a{i}", "a"u8.ToArray())));
+        await registers.IncrementAsync("sold", idempotencyKey: "order-1");
+        List<ActorDist.Cluster.Backups.Schema.Entry> backup = [];
+        await foreach (var entry in PartOf(lost["n1"]).ReadAsync(Cancellation))
+        {
+            backup.Add(entry);
+            if (entry.Register.Key is not "register/a0")
+                continue;
+            for (var other = 0; other < 300; other++)
+                await registers.IncrementAsync("sold", idempotencyKey: $"{other}");
+        }
+
+        await using var found = await RegisterNodes.StartAsync(1, Cancellation);
+        await Task.WhenAll(backup.Select(entry => PartOf(found["n1"]).RestoreAsync(entry, isOfThisCluster: false, Cancellation)));
+        var again = await found["n1"].Registers.IncrementAsync("sold", idempotencyKey: "order-1");
+        Assert.Equal((OutcomeKind.Done, 1), (again.Outcome, again.Number));
+        Assert.Equal("301"u8.ToArray(), (await found["n1"].Registers.GetAsync("sold")).Value.ToArray());
+    }
+
+    private static RegisterPart PartOf(RegisterNode node) => new(node.Consensus, node.Part<ReplicaEngine>(), node.Part<EngineOptions>());
+}
