@@ -37,9 +37,11 @@ internal sealed class PlainSteps(IConsensus consensus)
         }
 
         var steps = succeeded ? request.Success : request.Failure;
-        var responses = new List<TransactionResponse>();
+        var (responses, told) = (new List<TransactionResponse>(), 0);
         foreach (var step in steps)
         {
+            if (told > TransactionPlan.MaxAnswerBytes)
+                return Stopped(steps, responses.Count, OutcomeKind.Failed, TransactionPlan.AnswerTooLarge);
             var isRead = step.Kind == TransactionOperationKind.Get;
             var outcome = (await consensus.ExecuteAsync(
                 TransactionPlan.Key(step.Key), TransactionPlan.Command(step), new OperationOptions(isRead ? ReadMode.Linearizable : null))).Outcome;
@@ -57,6 +59,7 @@ internal sealed class PlainSteps(IConsensus consensus)
                 _ => default,
             };
             responses.Add(new TransactionResponse(step.Key, exists, value) { Version = exists ? outcome.Version ?? 0 : 0 });
+            told += value.Length;
         }
 
         return new TransactionAnswer(OutcomeKind.Done, succeeded, responses);

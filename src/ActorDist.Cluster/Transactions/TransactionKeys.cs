@@ -28,13 +28,17 @@ internal sealed record TransactionKeys(
         var expected = request.Reads.Count == 0 ? [] : ExpectedOf(request);
         foreach (var read in expected)
             all.Add(TransactionPlan.Key(read.Key));
+        if (all.Count == 0 && request.Name is null)
+            throw new FormatException("a transaction needs a condition or a step");
         if (request.Name is { } name)
         {
+            if (name.Length == 0)
+                throw new FormatException("the name of a transaction must not be empty; leave it out for none");
             all.Add(TransactionResultStateMachine.KeyOf(name));
             changed.Add(TransactionResultStateMachine.KeyOf(name));
         }
 
-        return all.Count is > 0 and <= TransactionRequest.MaxRegisters
+        return all.Count <= TransactionRequest.MaxRegisters
             ? new TransactionKeys(all.ToArray(), changed, expected)
             : throw new FormatException($"a transaction has 1 to {TransactionRequest.MaxRegisters} registers, its name among them; this one has {all.Count}");
     }

@@ -11,11 +11,17 @@ internal static class TransactionPlan
     /// <summary>What all registers of a transaction may hold together, in bytes.</summary>
     public const int MaxBytes = 1024 * 1024;
 
+    /// <summary>What the values in an answer may have together, in bytes: every register twice at its largest. Steps may name one again and again.</summary>
+    public const int MaxAnswerBytes = 2 * TransactionRequest.MaxRegisters * RegisterState.MaxContentBytes;
+
+    /// <summary>Why a transaction does not go on whose answer has passed that.</summary>
+    public static readonly string AnswerTooLarge = $"the values that its steps tell have more than {MaxAnswerBytes} bytes together, the limit";
+
     /// <summary>What the answer is if the registers are still as they were read when it commits.</summary>
     public static TransactionAnswer Execute(TransactionRequest request, TransactionDraft draft)
     {
         var succeeded = request.Compare.All(condition => Holds(condition, draft[Key(condition.Key).Text]));
-        var responses = new List<TransactionResponse>();
+        var (responses, told) = (new List<TransactionResponse>(), 0);
         foreach (var operation in succeeded ? request.Success : request.Failure)
         {
             var key = Key(operation.Key).Text;
@@ -23,6 +29,8 @@ internal static class TransactionPlan
                 return refusal;
             var after = draft[key];
             responses.Add(new TransactionResponse(operation.Key, after.Exists, IsTold(operation) && after.Exists ? after.Content : default));
+            if ((told += responses[^1].Value.Length) > MaxAnswerBytes)
+                return TransactionAnswer.Failed($"{AnswerTooLarge}; nothing was done", TransactionRefusal.TooLarge);
         }
 
         return new TransactionAnswer(

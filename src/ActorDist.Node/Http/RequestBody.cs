@@ -39,12 +39,26 @@ internal static class RequestBody
         try
         {
             return await JsonBody.ReadAsync(request, limit) is { } body
-                ? body.Deserialize(type) ?? throw new JsonException("It is null.")
+                ? WithoutGaps(body).Deserialize(type) ?? throw new JsonException("It is null.")
                 : null;
         }
         catch (JsonException e)
         {
             throw RefusedRequestException.BadRequest($"The body must be {example}: {e.Message}");
         }
+    }
+
+    /// <summary>The serializer refuses null for a field that may not be so, and lets it into lists.</summary>
+    private static JsonElement WithoutGaps(JsonElement body)
+    {
+        if (body.ValueKind != JsonValueKind.Object)
+            return body;
+        foreach (var field in body.EnumerateObject())
+        {
+            if (field.Value.ValueKind == JsonValueKind.Array && field.Value.EnumerateArray().Any(static item => item.ValueKind == JsonValueKind.Null))
+                throw new JsonException($"The list '{field.Name}' has null in it.");
+        }
+
+        return body;
     }
 }

@@ -72,7 +72,7 @@ internal static class HelpText
         var width = palette.Commands.Max(c => c.Name.Length);
         foreach (var command in palette.Commands)
             text.Append($"  {command.Name.PadRight(width)}  {command.Description}\n");
-        return text.Append($"\nExample:\n  pbm {palette.Name} {Example(palette.Commands[0])}\n").ToString();
+        return text.Append($"\nExample:\n  pbm {palette.Name} {Example(palette, palette.Commands[0])}\n").ToString();
     }
 
     public static string Of(PbmFrames.Palette palette, PbmFrames.Command command)
@@ -95,7 +95,7 @@ internal static class HelpText
         }
 
         text.Append(command.Streaming ? "\nCtrl+C ends it.\n" : "");
-        return text.Append($"\nExample:\n  pbm {palette.Name} {Example(command)}\n").ToString();
+        return text.Append($"\nExample:\n  pbm {palette.Name} {Example(palette, command)}\n").ToString();
     }
 
     /// <summary>The switches still open, for example <c> -r &lt;region&gt; [--wait]</c>; with a blank before each.</summary>
@@ -113,8 +113,11 @@ internal static class HelpText
         return hint.ToString();
     }
 
-    private static string Example(PbmFrames.Command command)
+    private static string Example(PbmFrames.Palette palette, PbmFrames.Command command)
     {
+        // Where no switch is mandatory and yet one is needed, the description ends with an example.
+        if (!command.Arguments.Any(a => a.Mandatory) && command.Description.Split($": {palette.Name} {command.Name} ") is [_, var switches])
+            return $"{command.Name} {switches}";
         var example = new StringBuilder(command.Name);
         foreach (var argument in command.Arguments.Where(a => a.Mandatory || a.Values.Count > 0))
             example.Append($" {argument.Switches[0]}{(argument.Flag ? "" : $" {Value(argument)}")}");

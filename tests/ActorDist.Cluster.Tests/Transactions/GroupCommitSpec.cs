@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Transactions;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Transactions;
@@ -56,6 +57,16 @@ public sealed class GroupCommitSpec(TransactSpec.Nodes nodes) : IClassFixture<Tr
         })));
         Assert.Equal((10, 20), (answers.Count(answer => answer.Refusal == TransactionRefusal.Step), answers.Count(answer => answer.Outcome == OutcomeKind.Done)));
         Assert.Equal("20", Encoding.UTF8.GetString((await nodes.All["n2"].Registers.GetAsync(A)).Value.Span));
+    }
+
+    [Fact]
+    public async Task One_whose_answer_would_grow_without_bound_is_refused()
+    {
+        await One.ExecuteAsync(new TransactionRequest([], [Put(A, new string('x', 60_000))], []));
+        var request = new TransactionRequest([], [.. Enumerable.Repeat(new TransactionOperation(TransactionOperationKind.Get, A), 100), Put(B, "done")], []);
+        Assert.Equal(TransactionRefusal.TooLarge, (await One.ExecuteAsync(request)).Refusal);
+        Assert.Contains("the limit", (await One.ExecuteAsync(request with { Isolation = Isolation.None })).Error, StringComparison.Ordinal);
+        Assert.True((await nodes.All["n1"].Registers.GetAsync(B)).Value.IsEmpty);
     }
 
     private ITransactions One => nodes.All["n1"].Transactions;

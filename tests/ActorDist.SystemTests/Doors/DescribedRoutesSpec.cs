@@ -72,8 +72,11 @@ public sealed class DescribedRoutesSpec(RealCluster cluster) : SystemSpec(cluste
                     // The groups' bodies follow Otter's schemas, which have specs of their own.
                     if (path.StartsWith("/v1.0/", StringComparison.Ordinal))
                         continue;
-                    var (status, answer) = await SendAsync(http, method, Filled(path), new JsonObject { [name] = new JsonArray(new JsonArray()) }.ToJsonString());
-                    Expect(path, method, name, status, answer, name);
+                    foreach (var nonsense in (string[])["[[]]", "[null]"])
+                    {
+                        var (status, answer) = await SendAsync(http, method, Filled(path), $$"""{"{{name}}":{{nonsense}}}""");
+                        Expect(path, method, name, status, answer, name);
+                    }
                 }
             }
         }
