@@ -27,7 +27,7 @@ internal sealed class LiveSession : IAsyncDisposable
     /// <summary>Opens one; it is renewed from then on, since waiting may take longer than the lease.</summary>
     public static async Task<LiveSession> OpenAsync(NodeRequests nodes, TimeSpan lease, CancellationToken cancellation)
     {
-        var reply = await SendAsync(nodes, "sessions", new JsonObject { ["leaseMs"] = (long)lease.TotalMilliseconds, ["owner"] = Environment.MachineName }, cancellation);
+        var reply = await KeepAsync(nodes, "sessions", new JsonObject { ["leaseMs"] = (long)lease.TotalMilliseconds, ["owner"] = Environment.MachineName }, cancellation);
         return new LiveSession(nodes, reply.Expect().Text("session")!, lease);
     }
 
@@ -64,6 +64,10 @@ internal sealed class LiveSession : IAsyncDisposable
     internal static Task<Reply> SendAsync(NodeRequests nodes, string route, JsonObject body, CancellationToken cancellation) =>
         nodes.SendAsync(HttpMethod.Post, $"v1/recipes/{route}", Encoding.UTF8.GetBytes(body.ToJsonString()), cancellation);
 
+    /// <summary>Opens or renews, which needs no name: a session that was opened and never used expires.</summary>
+    private static Task<Reply> KeepAsync(NodeRequests nodes, string route, JsonObject body, CancellationToken cancellation) =>
+        nodes.SendAsync(HttpMethod.Post, $"v1/recipes/{route}", Encoding.UTF8.GetBytes(body.ToJsonString()), Repetition.Harmless, cancellation);
+
     private async Task RenewAsync()
     {
         var renewedAt = Stopwatch.GetTimestamp();
@@ -78,7 +82,7 @@ internal sealed class LiveSession : IAsyncDisposable
                     break;
                 bound.CancelAfter(left);
                 var sentAt = Stopwatch.GetTimestamp();
-                var reply = await SendAsync(_nodes, "sessions/renew", new JsonObject { ["sessions"] = new JsonArray(Id) }, bound.Token);
+                var reply = await KeepAsync(_nodes, "sessions/renew", new JsonObject { ["sessions"] = new JsonArray(Id) }, bound.Token);
                 if (reply.Expect().Json["lost"] is not JsonArray { Count: 0 })
                     break;
                 // The lease runs from before it was asked for.

@@ -5,6 +5,7 @@ using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Tenants;
 using ActorDist.Autoscale.Webhooks;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 
 namespace ActorDist.Autoscale.Doors;
@@ -16,12 +17,19 @@ namespace ActorDist.Autoscale.Doors;
 /// <param name="consensus">The replicated state machines.</param>
 /// <param name="convergence">Wakes the groups' owners.</param>
 /// <param name="time">Stamps commands.</param>
-public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence, TimeProvider time)
+/// <param name="effects">Remembers whom names meant under a key; null where they are looked up anew for each request.</param>
+public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence, TimeProvider time, NamedEffects? effects)
 {
     private readonly GroupReads _reads = new(consensus);
     private readonly GroupFinder _finder = new(new GroupReads(consensus), time);
     private readonly ConcurrentDictionary<(string Scope, string Key), byte> _deciding = new();
     private GroupNames? _names;
+
+    /// <summary>One that looks names up anew for each request.</summary>
+    public ScalingGroups(IConsensus consensus, IConvergence convergence, TimeProvider time)
+        : this(consensus, convergence, time, effects: null)
+    {
+    }
 
     /// <summary>The groups that requests name.</summary>
     public GroupNames Names => _names ??= new GroupNames(this, time);
@@ -100,6 +108,17 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
     /// <exception cref="FormatException">The tenant's name is not allowed.</exception>
     /// <exception cref="QuorumUnavailableException">No quorum answered.</exception>
     public Task<string?> FindAsync(string group) => _finder.FindAsync(group);
+
+    /// <summary>Whom a change is for. With a key that has come with these names before, those whom they meant then, whatever has become of them.</summary>
+    /// <param name="group">A group, as <see cref="FindAsync"/> takes it.</param>
+    /// <param name="policy">The ID or the name of a policy of it; null for none.</param>
+    /// <param name="webhook">The ID or the name of a webhook of that; null for none.</param>
+    /// <param name="key">The idempotency key of the change; null for none.</param>
+    /// <exception cref="AmbiguousNameException">Several are called so.</exception>
+    /// <exception cref="FormatException">The tenant's name is not allowed.</exception>
+    /// <exception cref="QuorumUnavailableException">No quorum answered, or there is no room for a new key.</exception>
+    public Task<Addressee> AddresseeAsync(string group, string? policy, string? webhook, string? key) =>
+        new AddresseeFinder(_finder, _reads, effects).FindAsync(group, policy, webhook, key);
 
     /// <summary>Groups of all tenants by name, as this node knows them: some may have changed since.</summary>
     /// <param name="limit">At most so many.</param>

@@ -65,18 +65,7 @@ internal static class GroupDecisions
 
     private static GroupDecision Create(GroupCommand.Create create)
     {
-        var group = new GroupState(create.Configuration, create.Launch, create.Secret)
-        {
-            CreatedMs = create.Stamp.NowMs,
-            Desired = create.Configuration.MinEntities,
-            Policies =
-            [
-                .. create.Policies.Select((draft, i) => new ScalingPolicy(DerivedId.Of(create.Stamp.RequestId, i), draft, Version: 1, [])
-                {
-                    OccurrenceMs = create.Stamp.NowMs,
-                }),
-            ],
-        };
+        var group = GroupState.Of(create);
         if (GroupStateEncoding.DefinitionBytes(group) > GroupLimits.MaxDefinitionBytes)
             return new GroupDecision(GroupOutcome.TooLarge, null);
         group = group.Desired > 0 ? group.Dirtied() : group;

@@ -60,6 +60,14 @@ public sealed record GroupState(GroupConfiguration Configuration, ReadOnlyMemory
     /// <summary>Whether somebody should converge it now.</summary>
     public bool NeedsConvergence => IsDirty && !IsPaused;
 
+    /// <summary>A group as a command makes it.</summary>
+    public static GroupState Of(GroupCommand.Create create) => new(create.Configuration, create.Launch, create.Secret)
+    {
+        CreatedMs = create.Stamp.NowMs,
+        Desired = create.Configuration.MinEntities,
+        Policies = ScalingPolicy.Of(create.Policies, create.Stamp),
+    };
+
     /// <summary>The policy of an ID; null where there is none.</summary>
     public ScalingPolicy? Policy(Guid id) => Policies.FirstOrDefault(policy => policy.Id == id);
 

@@ -7,12 +7,7 @@ internal static class PolicyDecisions
     {
         if (group.Policies.Count + add.Policies.Count > GroupLimits.MaxPolicies)
             return GroupDecision.Refused(GroupOutcome.TooManyPolicies, group);
-        var added = add.Policies.Select(
-            (draft, i) => new ScalingPolicy(DerivedId.Of(add.Stamp.RequestId, i), draft, Version: 1, [])
-            {
-                OccurrenceMs = add.Stamp.NowMs,
-            });
-        return GroupDecision.Done(group with { Policies = [.. group.Policies, .. added] });
+        return GroupDecision.Done(group with { Policies = [.. group.Policies, .. ScalingPolicy.Of(add.Policies, add.Stamp)] });
     }
 
     public static GroupDecision Put(GroupState group, GroupCommand.PutPolicy put)
@@ -34,9 +29,7 @@ internal static class PolicyDecisions
             return GroupDecision.Refused(GroupOutcome.NoSuchPolicy, group);
         if (policy.Webhooks.Count + add.Webhooks.Count > GroupLimits.MaxWebhooks)
             return GroupDecision.Refused(GroupOutcome.TooManyWebhooks, group);
-        var added = add.Webhooks.Select(
-            (draft, i) => new Webhook(DerivedId.Of(add.Stamp.RequestId, i), draft.Name, draft.Metadata));
-        return GroupDecision.Done(group.With(policy with { Webhooks = [.. policy.Webhooks, .. added] }));
+        return GroupDecision.Done(group.With(policy with { Webhooks = [.. policy.Webhooks, .. Webhook.Of(add.Webhooks, add.Stamp.RequestId)] }));
     }
 
     public static GroupDecision Put(GroupState group, GroupCommand.PutWebhook put)

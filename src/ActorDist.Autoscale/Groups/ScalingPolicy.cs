@@ -12,6 +12,10 @@ public sealed record ScalingPolicy(Guid Id, PolicyDraft Draft, long Version, IRe
 
     /// <summary>Occurrences of its schedule up to here are over: they fired, or lie before the policy was written. Unix time in milliseconds.</summary>
     public long OccurrenceMs { get; init; }
+
+    /// <summary>The policies that a request makes of drafts.</summary>
+    public static IReadOnlyList<ScalingPolicy> Of(IEnumerable<PolicyDraft> drafts, CommandStamp request) =>
+        [.. drafts.Select((draft, i) => new ScalingPolicy(DerivedId.Of(request.RequestId, i), draft, Version: 1, []) { OccurrenceMs = request.NowMs })];
 }
 
 /// <summary>Who executes a policy besides those who ask for it by name.</summary>
@@ -41,4 +45,9 @@ public sealed record PolicySchedule(long? AtMs, string? Cron);
 /// <param name="Id">Its ID.</param>
 /// <param name="Name">For people.</param>
 /// <param name="Metadata">Words of the tenant's own.</param>
-public sealed record Webhook(Guid Id, string Name, IReadOnlyList<KeyValuePair<string, string>> Metadata);
+public sealed record Webhook(Guid Id, string Name, IReadOnlyList<KeyValuePair<string, string>> Metadata)
+{
+    /// <summary>The webhooks that a request makes of drafts.</summary>
+    public static IReadOnlyList<Webhook> Of(IEnumerable<WebhookDraft> drafts, Guid requestId) =>
+        [.. drafts.Select((draft, i) => new Webhook(DerivedId.Of(requestId, i), draft.Name, draft.Metadata))];
+}

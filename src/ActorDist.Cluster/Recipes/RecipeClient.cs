@@ -229,26 +229,33 @@ internal sealed class RecipeClient(
             var left = patience - Stopwatch.GetElapsedTime(began);
             if (left <= TimeSpan.Zero)
                 return standing.IsOk ? standing with { Reply = new RecipeReply(RecipeStatus.Waiting) } : standing;
-            if (await watch.NextAsync(key, seen, Read, Matters, session.Shorten(left), cancellation) is not { } now)
+
+            // One who came with this key before may have been served by a later attempt, which the queue as it is now does not tell.
+            var mayBeServed = idempotencyKey is not null && standing.Is(RecipeStatus.Empty)
+                && await watch.NextAsync(key, standing.Version, Read, TimeSpan.Zero, cancellation) is not null;
+            if (!mayBeServed)
             {
-                if (await session.FaultAsync() is { } fault)
-                    return fault;
-                continue;
+                if (await watch.NextAsync(key, seen, Read, Matters, session.Shorten(left), cancellation) is not { } now)
+                {
+                    if (await session.FaultAsync() is { } fault)
+                        return fault;
+                    continue;
+                }
+
+                seen = now.Version;
+                if (RecipeWait.Look(kind, command, since, now).Reply is { } reply)
+                {
+                    // A grant to a session that has ended meanwhile is about to be taken back. Who is in no queue though its session lives was
+                    // withdrawn: the same key again gets the same answer.
+                    var isOut = reply.Status == RecipeStatus.Expired;
+                    return await session.FaultAsync(isDoubted: isOut)
+                        ?? new RecipeResult(OutcomeKind.Done, isOut ? new RecipeReply(RecipeStatus.Waiting) : reply, now.Version);
+                }
+
+                if (!Matters(now))
+                    continue;
             }
 
-            seen = now.Version;
-            var step = RecipeWait.Look(kind, command, since, now);
-            if (step.Reply is { } reply)
-            {
-                // A grant to a session that has ended meanwhile is about to be taken back. Who is in no queue though its session lives was
-                // withdrawn: the same key again gets the same answer.
-                var isOut = reply.Status == RecipeStatus.Expired;
-                return await session.FaultAsync(isDoubted: isOut)
-                    ?? new RecipeResult(OutcomeKind.Done, isOut ? new RecipeReply(RecipeStatus.Waiting) : reply, now.Version);
-            }
-
-            if (!step.IsWorthTrying)
-                continue;
             var again = await DoAsync(kind, name, command, idempotencyKey is null ? null : $"{idempotencyKey}#{++attempts}");
             if (!again.Is(RecipeStatus.Empty))
                 return again;

@@ -54,8 +54,6 @@ internal sealed class TransactionClient(
             return await plain.ExecuteAsync(request);
         if (directory.Nodes.FirstOrDefault(node => node.RegisterFormat < RegisterState.NewestFormat) is { } old)
             return TransactionAnswer.Failed($"{old.Name} runs a version that knows no transactions; upgrade it first. Nothing was done");
-        if (request.Name is not null && book.Refusal is { } full)
-            return TransactionAnswer.Failed(full);
         using var contender = new Contender(way, keys.All, settings.OperationTimeout);
         if (keys.Changed.Count > 0 && !request.IsUnderWay)
             await way.GiveAsync(keys.All);
@@ -96,6 +94,8 @@ internal sealed class TransactionClient(
         var hash = request.Name is null ? 0 : KeyedRequest.Of(request.Memo is null ? TransactionAnswerEncoding.Encode(request) : ToldByName);
         if (request.Name is { } name && read[TransactionResultStateMachine.KeyOf(name).Text] is { Exists: true } standing)
             return Repeated(TransactionResult.Decode(standing.Content), hash);
+        if (request.Name is not null && book.Refusal is { } full)
+            return TransactionAnswer.Failed(full);
         if (keys.Expected.FirstOrDefault(one => VersionOf(read[TransactionPlan.Key(one.Key).Text]) != one.Version) is { } changed)
         {
             reads.Forget(read.Keys);

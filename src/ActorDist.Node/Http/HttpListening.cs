@@ -42,6 +42,7 @@ public static class HttpListening
     private static void Listen(KestrelServerOptions kestrel, IPEndPoint http, IPEndPoint http2, Action<ListenOptions>? secure)
     {
         kestrel.AddServerHeader = false;
+        kestrel.RequestHeaderEncodingSelector = RegisterHeaders.EncodingOf;
         kestrel.Limits.Http2.MaxStreamsPerConnection = MaxStreamsPerConnection;
         // A whole body fits, so no upload waits for the window of its stream, and few for the one that all streams share.
         kestrel.Limits.Http2.InitialStreamWindowSize = StreamWindow;

@@ -1,4 +1,6 @@
 using System.Globalization;
+using System.Text;
+using System.Text.Unicode;
 using Microsoft.Extensions.Primitives;
 
 namespace ActorDist.Node.Http;
@@ -12,7 +14,8 @@ internal static class RegisterHeaders
     /// <summary>Answered with 422 where another request came with the same key.</summary>
     public const string KeyReused = "The Idempotency-Key was used for another request; nothing was done. Send a key of its own with each.";
 
-    private const string IdempotencyKeyName = "Idempotency-Key";
+    /// <summary>The header that names a change.</summary>
+    public const string IdempotencyKeyName = "Idempotency-Key";
 
     /// <summary>The version as ETag has it: <c>"5"</c>.</summary>
     public static string Tag(long version) => string.Create(CultureInfo.InvariantCulture, $"\"{version}\"");
@@ -57,10 +60,18 @@ internal static class RegisterHeaders
     /// <exception cref="RefusedRequestException">Empty, too long, or more than one.</exception>
     public static string? IdempotencyKey(HttpRequest request) =>
         !request.Headers.TryGetValue(IdempotencyKeyName, out var values) ? null
-        : values is not [{ } key] ? throw RefusedRequestException.BadRequest($"{IdempotencyKeyName} was sent {values.Count} times; send one.")
-        : key.Length is >= 1 and <= MaxIdempotencyKey ? key
+        : values is not [{ } sent] ? throw RefusedRequestException.BadRequest($"{IdempotencyKeyName} was sent {values.Count} times; send one.")
+        : AsText(sent) is var key && key.Length is >= 1 and <= MaxIdempotencyKey ? key
         : throw RefusedRequestException.BadRequest(
             $"{IdempotencyKeyName} must have 1 to {MaxIdempotencyKey} characters; it has {key.Length}.");
+
+    /// <summary>How the server reads a header; null for UTF-8. A key is taken byte by byte: curl sends UTF-8, Python and browsers Latin-1.</summary>
+    public static Encoding? EncodingOf(string header) => string.Equals(header, IdempotencyKeyName, StringComparison.OrdinalIgnoreCase) ? Encoding.Latin1 : null;
+
+    private static string AsText(string sent) =>
+        !Ascii.IsValid(sent) && !sent.AsSpan().ContainsAnyExceptInRange('\0', '\u00ff') && Encoding.Latin1.GetBytes(sent) is var bytes && Utf8.IsValid(bytes)
+            ? Encoding.UTF8.GetString(bytes)
+            : sent;
 
     private static long Version(StringValues match) =>
         match is [['"', .. var digits, '"']]

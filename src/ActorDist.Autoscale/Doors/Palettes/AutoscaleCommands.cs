@@ -62,10 +62,7 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
             Decide(arguments, stamp => new GroupCommand.AddPolicies(stamp, [draft]));
         });
         Process("execute", (_, arguments) =>
-        {
-            var (policy, key) = (Text(arguments, "policy")!, Text(arguments, "key"));
-            Answer(Text(arguments, "group")!, name => ExecuteAsync(name, policy, key));
-        });
+            Decide(arguments, Text(arguments, "policy"), "executed", (stamp, policy) => new GroupCommand.Execute(stamp, policy, double.NaN)));
         Process("converge", (_, arguments) => Decide(arguments, stamp => new GroupCommand.Converge(stamp)));
         Process("pause", (_, arguments) => Decide(arguments, stamp => new GroupCommand.Pause(stamp)));
         Process("resume", (_, arguments) => Decide(arguments, stamp => new GroupCommand.Resume(stamp)));
@@ -163,22 +160,19 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
         return new CommandResponse(string.Join('\n', names.DefaultIfEmpty("no groups")), data: names);
     }
 
-    private async Task<CommandResponse> ExecuteAsync(string name, string policy, string? key)
-    {
-        if (await _groups.ReadAsync(name) is not { } group)
-        {
-            return NoGroup(name);
-        }
+    private void Decide(CommandArguments arguments, Func<CommandStamp, GroupCommand> command) =>
+        Decide(arguments, policy: null, "decided", (stamp, _) => command(stamp));
 
-        return Called.Find(group.Policies, policy, one => one.Id, one => one.Draft.Name, "policies") is { } found
-            ? Row(await _groups.DecideAsync(name, key, stamp => new GroupCommand.Execute(stamp, found.Id, double.NaN)), "executed")
-            : new ErroredCommandResponse($"Group {name} has no policy '{policy}'; add one with: autoscale policy -g {name} -n {policy} -c 1") { Fault = CommandFault.Absent };
-    }
-
-    private void Decide(CommandArguments arguments, Func<CommandStamp, GroupCommand> command)
+    private void Decide(CommandArguments arguments, string? policy, string what, Func<CommandStamp, Guid, GroupCommand> command)
     {
         var (group, key) = (Text(arguments, "group")!, arguments.Takes("key") ? Text(arguments, "key") : null);
-        Answer(group, async name => Row(await _groups.DecideAsync(name, key, command), "decided"));
+        Answer(async () => await _groups.AddresseeAsync(group, policy, webhook: null, key) switch
+        {
+            { Outcome: GroupOutcome.Done } meant => Row(await _groups.DecideAsync(meant.Group, key, stamp => command(stamp, meant.Policy)), what),
+            { Outcome: GroupOutcome.NoSuchPolicy, Group: var name } =>
+                new ErroredCommandResponse($"Group {name} has no policy '{policy}'; add one with: autoscale policy -g {name} -n {policy} -c 1") { Fault = CommandFault.Absent },
+            _ => NoGroup(group),
+        });
     }
 
     private void Show(CommandArguments arguments, Func<string, GroupState, CommandResponse> show)

@@ -1,6 +1,7 @@
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Registers.Receipts;
 using Akka.Actor;
 
 namespace ActorDist.Autoscale.Doors.Palettes;
@@ -43,7 +44,7 @@ public sealed class AutoscalePalette(
             .WithArgument(b => b.WithName("policy").WithDescription("its name or ID").WithSwitch("-p").WithSwitch("-P").WithSwitch("--policy").IsMandatory(true).WithDefaultValue("up"))
             .WithArgument(Key).Build(),
         new CommandDefinitionBuilder().WithName("submit")
-            .WithDescription("has a request to scale executed once: the same ID again gets the same answer")
+            .WithDescription("has a request to scale executed once: the same ID again gets the same answer, for good")
             .WithArgument(Id)
             .WithArgument(b => b.WithName("group").WithDescription("TENANT/ID, TENANT/NAME or its name; one that does not exist is made for the tenant 'default'")
                 .WithSwitch("-g").WithSwitch("-G").WithSwitch("--group").IsMandatory(true).WithDefaultValue("acme/web"))
@@ -85,5 +86,5 @@ public sealed class AutoscalePalette(
         argument.WithName("group").WithDescription("the group: TENANT/ID, TENANT/NAME or its name").WithSwitch("-g").WithSwitch("-G").WithSwitch("--group").IsMandatory(true).WithDefaultValue("acme/web");
 
     private static void Key(ArgumentDefinitionBuilder argument) =>
-        argument.WithName("key").WithDescription("idempotency key: the same one again is answered the same").WithSwitch("-k").WithSwitch("-K").WithSwitch("--key");
+        argument.WithName("key").WithDescription($"idempotency key: {ReceiptSettings.Promise}").WithSwitch("-k").WithSwitch("-K").WithSwitch("--key");
 }

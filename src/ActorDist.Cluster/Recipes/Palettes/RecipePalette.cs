@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Registers.Receipts;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Recipes.Palettes;
@@ -161,5 +162,5 @@ public sealed class RecipePalette(IRecipes recipes, RecipeSettings settings) : C
         b.WithName("number").WithDescription("the item's id").WithSwitch("-i").WithSwitch("--item").IsMandatory(true).WithDefaultValue("1");
 
     private static void Id(ArgumentDefinitionBuilder b) => b.WithName("id")
-        .WithDescription("names the operation: repeated with the same name, at any node, it is applied once").WithSwitch("-i").WithSwitch("--id");
+        .WithDescription($"a name for it: {ReceiptSettings.Promise}").WithSwitch("-i").WithSwitch("--id");
 }

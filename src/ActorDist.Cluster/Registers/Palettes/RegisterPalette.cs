@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Registers.Receipts;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Registers.Palettes;
@@ -47,6 +48,6 @@ public sealed class RegisterPalette(IRegisters registers, IReplicas replicas) : 
         argument.WithName("version").WithDescription("only at this version; 0 means only if the register is absent").WithSwitch("--if-version");
 
     private static void Id(ArgumentDefinitionBuilder argument) =>
-        argument.WithName("id").WithDescription("names the operation: with the same name again, at any node, it is answered the same and changes nothing, for a day at least")
+        argument.WithName("id").WithDescription($"a name for it: {ReceiptSettings.Promise}")
             .WithSwitch("-i").WithSwitch("-I").WithSwitch("--id");
 }

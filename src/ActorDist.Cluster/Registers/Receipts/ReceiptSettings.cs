@@ -8,6 +8,10 @@ namespace ActorDist.Cluster.Registers.Receipts;
 /// <param name="MaxReceipts">How many receipts there may be before a new name is refused.</param>
 public sealed record ReceiptSettings(TimeSpan Remember, long MaxReceipts)
 {
+    /// <summary>What help and descriptions of routes say of a name.</summary>
+    public const string Promise =
+        "the same one again, at any node, is answered the same and changes nothing, for 24 hours at least (actordist.idempotency.remember)";
+
     /// <summary>The time to remember is counted in so many periods.</summary>
     internal const int Periods = 24;
 

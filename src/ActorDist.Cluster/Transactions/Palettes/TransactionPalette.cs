@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Transactions;
 using Akka.Actor;
 
@@ -14,12 +15,12 @@ public sealed class TransactionPalette(ITransactions transactions, IConsensus co
     public static CommandPalette Definition { get; } = new("txn", "transactions: several registers at once, all or nothing",
     [
         new CommandDefinitionBuilder().WithName("run")
-            .WithDescription("txn run -c \"stock version 7; state = open\" -t \"incr stock -1; put state sold\" -e \"get stock\" -i order-17")
+            .WithDescription("compares, then does steps: txn run -c \"stock version 7; state = open\" -t \"incr stock -1; put state sold\" -e \"get stock\" -i order-17")
             .WithArgument(b => b.WithName("compare").WithDescription("KEY version N; KEY = VALUE; KEY exists; KEY absent").WithSwitch("-c").WithSwitch("-C").WithSwitch("--compare"))
             .WithArgument(b => b.WithName("then").WithDescription("steps where all hold: get KEY; put KEY VALUE; incr KEY N; append KEY VALUE; delete KEY")
                 .WithSwitch("-t").WithSwitch("-T").WithSwitch("--then"))
             .WithArgument(b => b.WithName("else").WithDescription("steps where one does not").WithSwitch("-e").WithSwitch("-E").WithSwitch("--else"))
-            .WithArgument(b => b.WithName("id").WithDescription("names it: with the same name again, at any node, it is answered the same and changes nothing, for a day at least")
+            .WithArgument(b => b.WithName("id").WithDescription($"a name for it: {ReceiptSettings.Promise}")
                 .WithSwitch("-i").WithSwitch("-I").WithSwitch("--id"))
             .WithArgument(b => b.WithName("isolation").WithDescription($"what it may see of others: {string.Join(", ", IsolationLevels.Names)}")
                 .WithSwitch("-l").WithSwitch("-L").WithSwitch("--isolation"))

@@ -154,7 +154,7 @@ internal sealed class ServedRoutes(IEndpointRouteBuilder routes)
         http.Response.Headers["X-Response-Id"] = $"{Guid.CreateVersion7()}";
         try
         {
-            await ResolveAsync(http.Request.RouteValues, groups);
+            await ResolveAsync(http.Request, groups);
             await serve(http, groups);
         }
         catch (AmbiguousNameException ambiguous)
@@ -186,26 +186,25 @@ internal sealed class ServedRoutes(IEndpointRouteBuilder routes)
     }
 
     /// <summary>Puts IDs in the place of the names that a path has.</summary>
-    private static async Task ResolveAsync(RouteValueDictionary path, ScalingGroups groups)
+    private static async Task ResolveAsync(HttpRequest request, ScalingGroups groups)
     {
-        if (path["groupId"] is not string called)
+        var path = request.RouteValues;
+        var (group, policy, webhook) = (Text("groupId"), Text("policyId"), Text("webhookId"));
+        if (IsId(group) && IsId(policy) && IsId(webhook))
             return;
-        var name = await groups.FindAsync($"{TenantStateMachine.Checked((string)path["tenant"]!)}/{Uri.UnescapeDataString(called)}")
-            ?? throw OtterRefusalException.NoSuchGroup();
-        path["groupId"] = name[(name.IndexOf('/', StringComparison.Ordinal) + 1)..];
-        if (IsId("policyId") && IsId("webhookId"))
-            return;
-        var group = await groups.ReadAsync(name) ?? throw OtterRefusalException.NoSuchGroup();
-        var policy = Called.Find(group.Policies, Text("policyId"), one => one.Id, one => one.Draft.Name, "policies") ?? throw OtterRefusalException.NoSuchPolicy();
-        path["policyId"] = $"{policy.Id}";
-        if (!IsId("webhookId"))
-        {
-            path["webhookId"] = $"{(Called.Find(policy.Webhooks, Text("webhookId"), one => one.Id, one => one.Name, "webhooks")
-                ?? throw OtterRefusalException.NoSuchWebhook()).Id}";
-        }
+        var key = TokenGuard.IsRead(request.Method) ? null : RegisterHeaders.IdempotencyKey(request);
+        var meant = await groups.AddresseeAsync($"{TenantStateMachine.Checked((string)path["tenant"]!)}/{group}", policy, webhook, key);
+        if (meant.Group.Length > 0)
+            path["groupId"] = meant.Group[(meant.Group.IndexOf('/', StringComparison.Ordinal) + 1)..];
+        if (meant.Policy != Guid.Empty)
+            path["policyId"] = $"{meant.Policy}";
+        if (meant.Webhook != Guid.Empty)
+            path["webhookId"] = $"{meant.Webhook}";
+        if (meant.Outcome != GroupOutcome.Done)
+            throw OtterRefusalException.Of(meant.Outcome);
 
-        string Text(string part) => Uri.UnescapeDataString((string)path[part]!);
+        string? Text(string part) => path[part] is string called ? Uri.UnescapeDataString(called) : null;
 
-        bool IsId(string part) => !path.ContainsKey(part) || Guid.TryParse(Text(part), out _);
+        static bool IsId(string? called) => called is null || Guid.TryParse(called, out _);
     }
 }

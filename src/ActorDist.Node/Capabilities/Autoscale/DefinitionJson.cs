@@ -21,7 +21,7 @@ internal static class DefinitionJson
         ["links"] = Self(GroupPath(tenant, id)),
         ["groupConfiguration"] = Configuration(group.Configuration),
         ["launchConfiguration"] = Launch(group),
-        ["scalingPolicies"] = new JsonArray([.. group.Policies.Select(policy => Policy(tenant, id, group, policy, withWebhooks))]),
+        ["scalingPolicies"] = new JsonArray([.. group.Policies.Select(policy => Policy(tenant, id, policy, withWebhooks ? group : null))]),
         ["scalingPolicies_links"] = Link($"{GroupPath(tenant, id)}policies/", "policies"),
         ["state"] = State(group),
     };
@@ -59,8 +59,8 @@ internal static class DefinitionJson
     /// <summary>A launch configuration, as it was written.</summary>
     public static JsonNode Launch(GroupState group) => JsonNode.Parse(group.Launch.Span)!;
 
-    /// <summary>A policy.</summary>
-    public static JsonObject Policy(string tenant, Guid groupId, GroupState group, ScalingPolicy policy, bool withWebhooks)
+    /// <summary>A policy; with its webhooks where its group is given, whose secret their URLs are made of.</summary>
+    public static JsonObject Policy(string tenant, Guid groupId, ScalingPolicy policy, GroupState? group = null)
     {
         var path = PolicyPath(tenant, groupId, policy.Id);
         var json = new JsonObject
@@ -79,7 +79,7 @@ internal static class DefinitionJson
                 : new JsonObject { ["cron"] = schedule.Cron };
         }
 
-        if (withWebhooks)
+        if (group is not null)
         {
             json["webhooks"] = new JsonArray([.. policy.Webhooks.Select(webhook => Webhook(path, group, webhook))]);
             json["webhooks_links"] = Link($"{path}webhooks/", "webhooks");

@@ -88,10 +88,11 @@ internal static class GroupRoutes
         var (configuration, launch, policies) = DefinitionReader.Group(
             await DefinitionReader.BodyAsync(http.Request), http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow());
         var answer = await groups.CreateAsync(Tenant(http), RegisterHeaders.IdempotencyKey(http.Request), configuration, launch, policies);
-        // Asked again with the same key, the group is there already.
-        if (answer.Reply?.Outcome != GroupOutcome.GroupExists)
-            _ = Decided(http, answer);
-        var group = await groups.ReadAsync(answer.Group) ?? throw OtterRefusalException.NoSuchGroup();
+
+        // As it was made, whatever has become of it by the time that the same key comes again. One of a version that did not remember keys is only known to exist.
+        var group = answer.Reply?.Outcome == GroupOutcome.GroupExists
+            ? await groups.ReadAsync(answer.Group) ?? throw OtterRefusalException.NoSuchGroup()
+            : GroupState.Of(new GroupCommand.Create(CommandStamp.Of(0, Decided(http, answer).RequestId), default, configuration, launch, policies));
         OtterAnswer.Locate(http, DefinitionJson.GroupPath(Tenant(http), IdOf(answer.Group)));
         await OtterAnswer.WriteAsync(
             http,

@@ -23,7 +23,7 @@ internal static class PolicyRoutes
             var group = await ReadAsync(http, groups);
             await OtterAnswer.WriteAsync(http, StatusCodes.Status200OK, new JsonObject
             {
-                ["policy"] = DefinitionJson.Policy(Tenant(http), Id(http, "groupId"), group, PolicyOf(http, group), WithWebhooks(http)),
+                ["policy"] = DefinitionJson.Policy(Tenant(http), Id(http, "groupId"), PolicyOf(http, group), WithWebhooks(http) ? group : null),
             });
         });
         routes.Map("PUT", Policy, async (http, groups) =>
@@ -58,8 +58,7 @@ internal static class PolicyRoutes
         var (page, links) = Paging.Of(http, group.Policies, policy => $"{policy.Id}");
         await OtterAnswer.WriteAsync(http, StatusCodes.Status200OK, new JsonObject
         {
-            ["policies"] = new JsonArray([.. page.Select(policy =>
-                DefinitionJson.Policy(Tenant(http), Id(http, "groupId"), group, policy, withWebhooks: false))]),
+            ["policies"] = new JsonArray([.. page.Select(policy => DefinitionJson.Policy(Tenant(http), Id(http, "groupId"), policy))]),
             ["policies_links"] = links,
         });
     }
@@ -68,13 +67,11 @@ internal static class PolicyRoutes
     {
         var drafts = DefinitionReader.Policies(await DefinitionReader.BodyAsync(http.Request), Now(http));
         var reply = await DecideAsync(http, groups, stamp => new GroupCommand.AddPolicies(stamp, drafts));
-        var group = await ReadAsync(http, groups);
-        var added = Enumerable.Range(0, drafts.Count).Select(i => group.Policy(DerivedId.Of(reply.RequestId, i))).OfType<ScalingPolicy>();
+        var added = ScalingPolicy.Of(drafts, CommandStamp.Of(0, reply.RequestId));
         OtterAnswer.Locate(http, DefinitionJson.GroupPath(Tenant(http), Id(http, "groupId")) + "policies/");
         await OtterAnswer.WriteAsync(http, StatusCodes.Status201Created, new JsonObject
         {
-            ["policies"] = new JsonArray([.. added.Select(policy =>
-                DefinitionJson.Policy(Tenant(http), Id(http, "groupId"), group, policy, withWebhooks: false))]),
+            ["policies"] = new JsonArray([.. added.Select(policy => DefinitionJson.Policy(Tenant(http), Id(http, "groupId"), policy))]),
         });
     }
 }

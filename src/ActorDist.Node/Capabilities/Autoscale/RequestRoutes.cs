@@ -20,7 +20,7 @@ public static class RequestRoutes
     {
         routes.MapPut(Prefix + "{requestId}", RefusedRequestException.Answered<IScalingRequests>(routes.ServiceProvider, SubmitAsync))
             .WithMetadata(new RouteDescription(
-                "requests", "Has a request to scale executed once: the same ID again gets the same answer.")
+                "requests", "Has a request to scale executed once: the same ID again gets the same answer, for good.")
             {
                 Body = typeof(NodeJson.SubmitBody),
                 Answer = typeof(NodeJson.RequestBody),

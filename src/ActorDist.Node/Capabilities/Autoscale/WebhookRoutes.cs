@@ -16,13 +16,13 @@ internal static class WebhookRoutes
     public const string Execute = "/v1.0/execute";
 
     private const string Webhooks = PolicyRoutes.Policy + "/webhooks";
-    private const string Webhook = Webhooks + "/{webhookId}";
+    private const string OneWebhook = Webhooks + "/{webhookId}";
 
     public static void Map(ServedRoutes routes)
     {
         routes.Map("GET", Webhooks, ListAsync);
         routes.Map("POST", Webhooks, AddAsync);
-        routes.Map("GET", Webhook, async (http, groups) =>
+        routes.Map("GET", OneWebhook, async (http, groups) =>
         {
             DemandToken(http);
             var group = await ReadAsync(http, groups);
@@ -30,13 +30,13 @@ internal static class WebhookRoutes
                 ?? throw OtterRefusalException.NoSuchWebhook();
             await OtterAnswer.WriteAsync(http, StatusCodes.Status200OK, new JsonObject { ["webhook"] = DefinitionJson.Webhook(PathOf(http), group, webhook) });
         });
-        routes.Map("PUT", Webhook, async (http, groups) =>
+        routes.Map("PUT", OneWebhook, async (http, groups) =>
         {
             var draft = DefinitionReader.Webhook(await DefinitionReader.BodyAsync(http.Request), "the body", isNew: false);
             await DecideAsync(http, groups, stamp => new GroupCommand.PutWebhook(stamp, Id(http, "policyId"), Id(http, "webhookId"), draft));
             NoContent(http);
         });
-        routes.Map("DELETE", Webhook, async (http, groups) =>
+        routes.Map("DELETE", OneWebhook, async (http, groups) =>
         {
             await DecideAsync(http, groups, stamp => new GroupCommand.DeleteWebhook(stamp, Id(http, "policyId"), Id(http, "webhookId")));
             NoContent(http);
@@ -64,12 +64,10 @@ internal static class WebhookRoutes
         var reply = Decided(http, await groups.AddWebhooksAsync(
             Tenant(http), Id(http, "groupId"), Id(http, "policyId"), RegisterHeaders.IdempotencyKey(http.Request), drafts));
         var group = await ReadAsync(http, groups);
-        var known = PolicyRoutes.PolicyOf(http, group).Webhooks.ToDictionary(webhook => webhook.Id);
         OtterAnswer.Locate(http, PathOf(http) + "webhooks/");
         await OtterAnswer.WriteAsync(http, StatusCodes.Status201Created, new JsonObject
         {
-            ["webhooks"] = new JsonArray([.. Enumerable.Range(0, drafts.Count).Select(i => DerivedId.Of(reply.RequestId, i)).Where(known.ContainsKey)
-                .Select(id => DefinitionJson.Webhook(PathOf(http), group, known[id]))]),
+            ["webhooks"] = new JsonArray([.. Webhook.Of(drafts, reply.RequestId).Select(webhook => DefinitionJson.Webhook(PathOf(http), group, webhook))]),
         });
     }
 

@@ -30,7 +30,7 @@ public static class DocumentRoutes
             Refusals = [404, 409],
         });
         routes.MapPost(Route + "/edits", Serve(EditAsync)).WithMetadata(new RouteDescription(
-                "documents", "Changes the text of the last revision.")
+                "documents", "Changes the text of the last revision.", RouteInput.IdempotencyKey)
         {
             Body = typeof(DocumentJson.EditBody),
             Answer = typeof(DocumentJson.EditedBody),

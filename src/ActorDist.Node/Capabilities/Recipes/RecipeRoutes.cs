@@ -2,6 +2,8 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json.Nodes;
 using ActorDist.Cluster.Recipes;
+using ActorDist.Cluster.Recipes.Sessions;
+using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes;
 using ActorDist.Core.Recipes.Gathering;
@@ -44,7 +46,7 @@ public static class RecipeRoutes
     public static void MapRecipeRoutes(this IEndpointRouteBuilder routes)
     {
         routes.MapPost(Prefix + "sessions", Serve(OpenAsync)).WithMetadata(new RouteDescription(
-                "recipes", "Opens a session, which must be renewed within its lease.")
+                "recipes", "Opens a session, which must be renewed within its lease.", RouteInput.IdempotencyKey)
         {
             Body = typeof(RecipeJson.OpenBody),
             Answer = typeof(RecipeJson.SessionBody),
@@ -85,7 +87,9 @@ public static class RecipeRoutes
         var lease = body?.LeaseMs is { } milliseconds
             ? TimeSpan.FromMilliseconds(Math.Clamp(milliseconds, 0, int.MaxValue))
             : http.RequestServices.GetRequiredService<RecipeSettings>().DefaultLease;
-        var (session, result) = await recipes.OpenAsync(lease, body?.Owner ?? "");
+        var (session, result) = RegisterHeaders.IdempotencyKey(http.Request) is { } key
+            ? await recipes.OpenOnceAsync(lease, body?.Owner ?? "", key, http.RequestServices.GetRequiredService<NamedEffects>())
+            : await recipes.OpenAsync(lease, body?.Owner ?? "");
         if (session is { } id)
             await NodeJson.WriteAsync(http, StatusCodes.Status201Created, new RecipeJson.SessionBody($"{id}", (long)lease.TotalMilliseconds));
         else

@@ -1,3 +1,5 @@
+using ActorDist.Cluster.Registers.Receipts;
+
 namespace ActorDist.Node.Http.Description;
 
 /// <summary>What a request may carry beside its path: a part of the query, or a header.</summary>
@@ -8,8 +10,7 @@ namespace ActorDist.Node.Http.Description;
 public sealed record RouteInput(string Name, string Description, bool IsHeader = false, string Type = "string")
 {
     /// <summary>Names a change across retries.</summary>
-    public static RouteInput IdempotencyKey { get; } =
-        Header("Idempotency-Key", "Names the change: presented again, at any node, it is applied once and answered the same.");
+    public static RouteInput IdempotencyKey { get; } = Header(RegisterHeaders.IdempotencyKeyName, $"A name for the change: {ReceiptSettings.Promise}.");
 
     /// <summary>The values that it takes; empty for any.</summary>
     public IReadOnlyList<string> Values { get; private init; } = [];

@@ -1,0 +1,50 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using ActorDist.Testbed.Processes;
+using Xunit;
+
+namespace ActorDist.SystemTests.Doors;
+
+/// <summary>Sends each request to the next node, and keeps those with a key, to send them again.</summary>
+internal sealed class KeyedDoor(IReadOnlyList<NodeProcess> nodes) : IDisposable
+{
+    private readonly HttpClient _http = new(new SocketsHttpHandler { RequestHeaderEncodingSelector = static (_, _) => Encoding.Latin1 }) { Timeout = RealCluster.Deadline };
+    private readonly List<(Func<Task<Answer>> Send, Answer First)> _sent = [];
+    private int _turn;
+
+    public void Dispose() => _http.Dispose();
+
+    /// <summary>Sends a request; each character of the key is a byte.</summary>
+    public async Task<Answer> SendAsync(string method, string route, string? body = null, string? key = null)
+    {
+        using var request = new HttpRequestMessage(new HttpMethod(method), new Uri(nodes[Interlocked.Increment(ref _turn) % nodes.Count].Spec.Http, route));
+        request.Content = body is null ? null : new StringContent(body, Encoding.UTF8, "application/json");
+        if (key is not null)
+            request.Headers.TryAddWithoutValidation("Idempotency-Key", key);
+        using var response = await _http.SendAsync(request, TestContext.Current.CancellationToken);
+        return new Answer($"{method} {route}", (int)response.StatusCode, await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken));
+    }
+
+    /// <summary>Has a change done under a key of its own.</summary>
+    public async Task<Answer> OnceAsync(string method, string route, string? body = null)
+    {
+        var key = $"{Guid.NewGuid()}";
+        var first = await SendAsync(method, route, body, key);
+        Assert.True(first.Status < 300, first.ToString());
+        _sent.Add((() => SendAsync(method, route, body, key), first));
+        return first;
+    }
+
+    /// <summary>Sends all of those again.</summary>
+    public async Task AllAreAnsweredTheSameAsync()
+    {
+        foreach (var (send, first) in _sent)
+            Assert.Equal(first, await send());
+    }
+
+    /// <summary>What a request was answered.</summary>
+    public sealed record Answer(string Request, int Status, string Body)
+    {
+        public JsonNode Json() => JsonNode.Parse(Body)!;
+    }
+}

@@ -1,0 +1,101 @@
+using System.Text;
+using ActorDist.Testbed.Processes;
+using Xunit;
+
+namespace ActorDist.SystemTests.Doors;
+
+/// <summary>A key that comes again is answered the same and changes nothing, whatever has become of what it was about.</summary>
+public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
+{
+    private const string Launch = """{"type":"launch_server","args":{"server":{"flavorRef":"1","imageRef":"i"}}}""";
+    private const string Up = """[{"name":"up","cooldown":0,"type":"webhook","change":1}]""";
+    private readonly string _name = $"again-{Guid.NewGuid():N}";
+
+    private string Groups => $"v1.0/{_name}/groups";
+
+    [Fact]
+    public async Task Should_leave_alone_the_group_that_has_the_name_by_then()
+    {
+        using var door = await OpenAsync();
+        await door.OnceAsync("POST", Groups, Group("web"));
+        await door.OnceAsync("POST", $"{Groups}/web/scale", """{"change":2}""");
+        await door.OnceAsync("POST", $"{Groups}/web/policies", Up);
+        await door.OnceAsync("POST", $"{Groups}/web/policies/up/execute");
+        await door.OnceAsync("PUT", $"{Groups}/web/config", """{"name":"old","cooldown":0,"minEntities":0,"maxEntities":9,"metadata":{}}""");
+        await door.AllAreAnsweredTheSameAsync();
+
+        await door.OnceAsync("DELETE", $"{Groups}/old?force=true");
+        foreach (var name in (string[])["web", "old"])
+            await door.OnceAsync("POST", Groups, Group(name));
+        await door.OnceAsync("POST", $"{Groups}/web/policies", Up);
+        await door.AllAreAnsweredTheSameAsync();
+        foreach (var name in (string[])["web", "old"])
+            Assert.Equal(0, await DesiredAsync(door, name));
+    }
+
+    [Fact]
+    public async Task Should_leave_alone_the_policy_and_the_webhook_that_have_the_name_by_then()
+    {
+        using var door = await OpenAsync();
+        await door.OnceAsync("POST", Groups, Group("web"));
+        foreach (var isLast in (bool[])[false, true])
+        {
+            await door.OnceAsync("POST", $"{Groups}/web/policies", Up);
+            await door.OnceAsync("POST", $"{Groups}/web/policies/up/webhooks", """[{"name":"alarm"}]""");
+            Assert.Contains(isLast ? "answered before" : "1 desired", await ExecuteByPbmAsync(), StringComparison.Ordinal);
+            if (isLast)
+                break;
+            await door.OnceAsync("DELETE", $"{Groups}/web/policies/up/webhooks/alarm");
+            await door.OnceAsync("DELETE", $"{Groups}/web/policies/up");
+        }
+
+        await door.AllAreAnsweredTheSameAsync();
+        Assert.Equal(200, (await door.SendAsync("GET", $"{Groups}/web/policies/up/webhooks/alarm")).Status);
+        Assert.Equal(1, await DesiredAsync(door, "web"));
+    }
+
+    [Fact]
+    public async Task Should_open_one_session_and_give_a_taker_that_waited_the_same_item()
+    {
+        using var door = await OpenAsync();
+        await door.OnceAsync("POST", "v1/recipes/sessions", """{"leaseMs":60000}""");
+        Assert.Equal(201, (await door.SendAsync("POST", "v1/recipes/sessions", """{"leaseMs":1000}""", _name)).Status);
+        Assert.Equal(422, (await door.SendAsync("POST", "v1/recipes/sessions", """{"leaseMs":2000}""", _name)).Status);
+
+        // Its first attempt is certain to find the queue empty.
+        var queue = $"v1/recipes/queue/{_name}";
+        Assert.Equal(404, (await door.SendAsync("POST", $"{queue}/take", "{}", "taker")).Status);
+        await door.OnceAsync("POST", $"{queue}/put", """{"value":"milk"}""");
+        var taken = await door.SendAsync("POST", $"{queue}/take", """{"waitMs":5000}""", "taker");
+        Assert.Equal("milk", (string?)taken.Json()["value"]);
+        Assert.Equal(taken, await door.SendAsync("POST", $"{queue}/take", """{"waitMs":5000}""", "taker"));
+        await door.AllAreAnsweredTheSameAsync();
+    }
+
+    [Fact]
+    public async Task Should_take_a_key_in_utf_8_and_in_latin_1_for_the_same()
+    {
+        using var door = await OpenAsync();
+        foreach (var key in (string[])["café", Encoding.Latin1.GetString("café"u8)])
+            Assert.Equal(1, (int?)(await door.SendAsync("POST", $"v1/registers/{_name}/increment", key: key)).Json()["value"]);
+    }
+
+    private static string Group(string name) => $$"""{"groupConfiguration":{"name":"{{name}}","cooldown":0,"minEntities":0},"launchConfiguration":{{Launch}}}""";
+
+    private async Task<KeyedDoor> OpenAsync()
+    {
+        await Cluster.RestoreAsync(Cancellation);
+        return new KeyedDoor(Cluster.Nodes);
+    }
+
+    private async Task<int?> DesiredAsync(KeyedDoor door, string group) =>
+        (int?)(await door.SendAsync("GET", $"{Groups}/{group}/state")).Json()["group"]?["desiredCapacity"];
+
+    private async Task<string> ExecuteByPbmAsync()
+    {
+        var result = await Script.RunAsync(
+            "scripts/pbm", Path.GetTempPath(), $"{NodeSpec.Loopback}:{Cluster.Nodes[0].Spec.PbmPort}", "autoscale", "execute", "-g", $"{_name}/web", "-p", "up", "-k", "alarm 7");
+        Assert.True(result.ExitCode == 0, result.ToString());
+        return result.Output;
+    }
+}
