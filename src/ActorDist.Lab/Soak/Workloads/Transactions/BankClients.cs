@@ -27,7 +27,7 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
     private long? _counted;
 
     /// <inheritdoc/>
-    public ClientHistory History { get; } = place.History(place.Nodes.Count);
+    public ClientHistory History { get; } = place.History(place.Nodes.Count + 1);
 
     /// <inheritdoc/>
     public IReadOnlyList<string> Kinds { get; } = ["transfer", "read"];
@@ -41,8 +41,9 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
     }
 
     /// <inheritdoc/>
-    public Task RunAsync(CancellationToken stop) =>
-        place.EachAsync(History.Clients, Think, (client, random) => random.Next(3) == 0 ? ReadAsync(client, random) : TransferAsync(client, random), stop);
+    /// <remarks>The last client only reads: over slow links all others may be in their transfers for as long as a fault lasts.</remarks>
+    public Task RunAsync(CancellationToken stop) => place.EachAsync(
+        History.Clients, Think, (client, random) => client == place.Nodes.Count || random.Next(3) == 0 ? ReadAsync(client, random) : TransferAsync(client, random), stop);
 
     /// <inheritdoc/>
     public async Task FinishAsync(CancellationToken cancellation)
