@@ -92,7 +92,7 @@ internal static class NamedRequests
             await effects.EndAsync(claim, Keep(response, answer));
         else if (IsFailed(answer))
             await effects.WithdrawAsync(claim);
-        await sent.WriteAsync(answer, http.RequestAborted);
+        await WriteAsync(response, answer);
     }
 
     /// <summary>Whether the answer says that certainly nothing was done.</summary>
@@ -127,9 +127,12 @@ internal static class NamedRequests
         response.StatusCode = kept.Status;
         foreach (var (name, value) in kept.Headers)
             response.Headers[name] = new StringValues(value);
-        if (kept.Body.Length > 0)
-            await response.Body.WriteAsync(kept.Body);
+        await WriteAsync(response, kept.Body);
     }
+
+    /// <summary>Kestrel takes even an empty write to a 204 for a mistake, and closes the connection under the client's next request.</summary>
+    private static ValueTask WriteAsync(HttpResponse response, byte[] body) =>
+        body.Length > 0 ? response.Body.WriteAsync(body, response.HttpContext.RequestAborted) : ValueTask.CompletedTask;
 
     private static Task NotDoneAsync(HttpContext http, string outcome, string error)
     {

@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using System.Text;
 using ActorDist.Testbed.Processes;
 using Xunit;
@@ -78,6 +79,18 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
         using var door = await OpenAsync();
         foreach (var key in (string[])["café", Encoding.Latin1.GetString("café"u8)])
             Assert.Equal(1, (int?)(await door.SendAsync("POST", $"v1/registers/{_name}/increment", key: key)).Json()["value"]);
+    }
+
+    [Fact]
+    public async Task Should_keep_the_connection_after_an_answer_without_a_body()
+    {
+        await Cluster.RestoreAsync(Cancellation);
+        using var socket = new TcpClient();
+        await socket.ConnectAsync(NodeSpec.Loopback, Cluster.Nodes[0].Spec.HttpPort, Cancellation);
+        var put = $"PUT /v1/quorum/again/{_name} HTTP/1.1\r\nHost: localhost\r\nIdempotency-Key: k\r\nContent-Length: 1\r\n";
+        await socket.GetStream().WriteAsync(Encoding.ASCII.GetBytes($"{put}\r\nv{put}Connection: close\r\n\r\nv"), Cancellation);
+        using var answers = new StreamReader(socket.GetStream());
+        Assert.Equal(2, (await answers.ReadToEndAsync(Cancellation).WaitAsync(RealCluster.Deadline, Cancellation)).AsSpan().Count("HTTP/1.1 204"));
     }
 
     private static string Group(string name) => $$"""{"groupConfiguration":{"name":"{{name}}","cooldown":0,"minEntities":0},"launchConfiguration":{{Launch}}}""";
