@@ -1,3 +1,5 @@
+using ActorDist.Autoscale.Convergence.Running;
+using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Crdts;
@@ -45,6 +47,11 @@ internal sealed record Mutant(string Name)
         new("lost-operation-ids") { Replace = parts => parts.Replace<IEffectStore>((own, _) => new ForgottenIds(own)) },
         new("forgotten-names") { Replace = parts => parts.Replace<IConsensus>((own, _) => new NamelessConsensus(own)) },
         new("names-soon-forgotten") { Replace = parts => parts.Replace<IConsensus>((own, _) => new ShortMemory(own)) },
+        new("names-looked-up-anew")
+        {
+            Replace = parts => parts.Replace<ScalingGroups>((_, node) =>
+                new ScalingGroups(node.GetRequiredService<IConsensus>(), node.GetRequiredService<IConvergence>(), TimeProvider.System)),
+        },
         new("sloppy-owner") { Replace = parts => parts.Replace<IEffectStore>((_, _) => new OwnersMemory()) },
         new("ack-without-write") { Replace = parts => parts.Replace<IEffectStore>((own, _) => new UnwrittenEffects(own)) },
         new("quorum-of-one-answer") { Replace = parts => parts.Replace<IQuorum>((own, _) => new AlteredQuorum(own) { Get = asked => asked with { R = QuorumSize.One } }) },

@@ -27,6 +27,7 @@ internal sealed class NodeMutant(string name, params string[] catchers) : IMutan
         new("lost-operation-ids", "rebalance-under-load"),
         new("forgotten-names", "remove-two"),
         new("names-soon-forgotten", "late-retry"),
+        new("names-looked-up-anew", "late-retry"),
         new("sloppy-owner", "double-execution"),
         new("ack-without-write", "rebalance-under-load"),
         new("quorum-of-one-answer", "stale-read"),

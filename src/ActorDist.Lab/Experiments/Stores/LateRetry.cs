@@ -5,7 +5,7 @@ namespace ActorDist.Lab.Experiments.Stores;
 
 /// <summary>
 /// A client that never saw the answer to an increment sends it again under the same name, through every node, when far more than a register remembers by
-/// itself has happened since.
+/// itself has happened since. Another deletes a scaling group by its name, and asks again when a new group is called so.
 /// </summary>
 internal sealed class LateRetry : IClusterExperiment
 {
@@ -20,7 +20,7 @@ internal sealed class LateRetry : IClusterExperiment
     public string Name => "late-retry";
 
     /// <inheritdoc/>
-    public string Claim => $"An increment that is sent again after {Others} others, through any node, is answered the same and changes nothing.";
+    public string Claim => $"An increment that is sent again after {Others} others, through any node, is answered the same and changes nothing; nor does a deletion whose name another group has by then.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
@@ -42,7 +42,25 @@ internal sealed class LateRetry : IClusterExperiment
 
         var sold = await NodeHttp.GetAsync<long>(new Uri(cluster.Nodes[0].Spec.Http, Register), Patience, cancellation);
         (string, long)[] counts = [("others", Others), ("sent again", cluster.Nodes.Count), ("sold", sold)];
-        return sold == Others + 1 ? Finding.Held(counts) : Finding.Violated($"{Others + 1} orders made {sold}", counts);
+        return sold != Others + 1 ? Finding.Violated($"{Others + 1} orders made {sold}", counts)
+            : await IsSuccessorLeftAsync(cluster, cancellation) ? Finding.Held(counts)
+            : Finding.Violated("the deletion of the group 'web' was sent again, and deleted the new group of that name", counts);
+    }
+
+    private static async Task<bool> IsSuccessorLeftAsync(ExperimentCluster cluster, CancellationToken cancellation)
+    {
+        var groups = new GroupClient(cluster.Nodes[0].Spec.Http, "acme");
+        await groups.CreateAsync("web", most: 1, [], "first web", cancellation);
+        await AskAsync(HttpMethod.Delete, cluster.Nodes[0], "web");
+        var successor = await groups.CreateAsync("web", most: 1, [], "second web", cancellation);
+        cluster.Say("sent again", $"the deletion of the first 'web' is answered {await AskAsync(HttpMethod.Delete, cluster.Nodes[^1], "web")}");
+        return await AskAsync(HttpMethod.Get, cluster.Nodes[0], successor.Id) != 404;
+
+        async Task<int> AskAsync(HttpMethod method, NodeProcess node, string group)
+        {
+            var at = new Uri(node.Spec.Http, $"v1.0/acme/groups/{group}");
+            return (await NodeHttp.SendAsync(method, at, body: null, Patience, cancellation, ("Idempotency-Key", "away with web"))).Demand(at, 404).Status;
+        }
     }
 
     private static async Task<long> IncrementAsync(NodeProcess node, string name, CancellationToken cancellation)
