@@ -94,15 +94,13 @@ internal sealed class GroupFlow
     private async Task<ScalingStep> AskAsync(GroupHandle group, ScalingStep step, CancellationToken cancellation)
     {
         SubmitReply[] replies = [];
-        await Polling.UntilAsync(
+        await UntilAsync(
             async token =>
             {
                 replies = await Task.WhenAll(Enumerable.Range(0, Copies).Select(_ =>
                     NextNode().ExecuteAsync(group, step.Change, step.Key, AttemptTimeout, token)));
                 return replies.Any(reply => reply.Outcome is SubmitOutcome.Executed or SubmitOutcome.Refused);
             },
-            Patience,
-            Interval,
             cancellation);
         return step with
         {
@@ -111,7 +109,7 @@ internal sealed class GroupFlow
         };
     }
 
-    private Task<bool> HasAsync(GroupHandle group, int servers, CancellationToken cancellation) => Polling.UntilAsync(
+    private Task<bool> HasAsync(GroupHandle group, int servers, CancellationToken cancellation) => UntilAsync(
         async token =>
         {
             try
@@ -127,9 +125,20 @@ internal sealed class GroupFlow
                 return false;
             }
         },
-        Patience,
-        Interval,
         cancellation);
+
+    /// <summary>The patience runs once the flow is told to finish: before that a fault may be under way, and on a busy machine a blackout outlasts it.</summary>
+    private async Task<bool> UntilAsync(Func<CancellationToken, Task<bool>> condition, CancellationToken cancellation)
+    {
+        while (!_enough.Task.IsCompleted)
+        {
+            if (await condition(cancellation))
+                return true;
+            await Task.Delay(Interval, cancellation);
+        }
+
+        return await Polling.UntilAsync(condition, Patience, Interval, cancellation);
+    }
 
     /// <summary>One that has not ended, where there is one.</summary>
     private GroupClient NextNode()
