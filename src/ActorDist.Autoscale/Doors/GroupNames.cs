@@ -16,7 +16,7 @@ public sealed class GroupNames(ScalingGroups groups, TimeProvider time)
     private const int MaxKnown = 10_000;
     private static readonly TimeSpan KnownFor = TimeSpan.FromSeconds(5);
     private readonly ConcurrentDictionary<string, (string Group, long Since)> _known = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, Lazy<Task<GroupAnswer>>> _making = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<(string Tenant, string Name), Lazy<Task<GroupAnswer>>> _making = new();
 
     /// <summary>The group; made for the usual tenant, without servers, where nobody has one of that name.</summary>
     /// <param name="called">What somebody calls it.</param>
@@ -31,8 +31,10 @@ public sealed class GroupNames(ScalingGroups groups, TimeProvider time)
             return new GroupAnswer(found, OutcomeKind.Done, null, "");
         }
 
-        // Who comes while it is made waits for the same one.
-        var making = _making.GetOrAdd(called, static (name, names) => new Lazy<Task<GroupAnswer>>(() => names.CreateAsync(name)), this);
+        // Who comes while it is made waits for the same one, whether it names the usual tenant or none.
+        var slash = called.IndexOf('/', StringComparison.Ordinal);
+        var meant = slash > 0 ? (called[..slash], called[(slash + 1)..]) : (UsualTenant, called);
+        var making = _making.GetOrAdd(meant, static (group, names) => new Lazy<Task<GroupAnswer>>(() => names.CreateAsync(group.Tenant, group.Name)), this);
         try
         {
             var made = await making.Value;
@@ -42,15 +44,13 @@ public sealed class GroupNames(ScalingGroups groups, TimeProvider time)
         }
         finally
         {
-            _making.TryRemove(new KeyValuePair<string, Lazy<Task<GroupAnswer>>>(called, making));
+            _making.TryRemove(KeyValuePair.Create(meant, making));
         }
     }
 
     /// <summary>Two nodes that do it at once make one group: its name is the key. One that was used for a group that is gone has a new key.</summary>
-    private async Task<GroupAnswer> CreateAsync(string called)
+    private async Task<GroupAnswer> CreateAsync(string tenant, string name)
     {
-        var slash = called.IndexOf('/', StringComparison.Ordinal);
-        var (tenant, name) = slash > 0 ? (called[..slash], called[(slash + 1)..]) : (UsualTenant, called);
         var configuration = new GroupConfiguration(name, 0, 0, GroupLimits.MaxEntities, DeletionOrder.OldestFirst, []);
         for (var key = $"named {name}"; ;)
         {

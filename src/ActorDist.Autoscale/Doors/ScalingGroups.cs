@@ -32,7 +32,7 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
     }
 
     /// <summary>The groups that requests name.</summary>
-    public GroupNames Names => _names ??= new GroupNames(this, time);
+    public GroupNames Names => LazyInitializer.EnsureInitialized(ref _names, () => new GroupNames(this, time));
 
     /// <summary>Creates a group with as many servers desired as its minimum. The same key again names the group that was created with it.</summary>
     /// <param name="tenant">Whose group.</param>

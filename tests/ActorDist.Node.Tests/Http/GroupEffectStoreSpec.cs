@@ -48,6 +48,17 @@ public sealed class GroupEffectStoreSpec
     }
 
     [Fact]
+    public async Task WhoeverComesWhileAGroupIsMade_WaitsForIt_HoweverItIsCalled()
+    {
+        List<Task<EffectWriteStatus>> writes = [];
+        var held = new TaskCompletionSource();
+        _registers.Held = held.Task;
+        writes.AddRange([WriteAsync("order-1", "web", 1), WriteAsync("order-2", "default/web", 1)]);
+        held.SetResult();
+        Assert.All(await Task.WhenAll(writes), status => Assert.Equal(EffectWriteStatus.Written, status));
+    }
+
+    [Fact]
     public async Task WhoeverGoesOnInTheMiddle_ScalesTheSameGroup_AndNoMore()
     {
         var group = await CreateAsync("acme", "web");
