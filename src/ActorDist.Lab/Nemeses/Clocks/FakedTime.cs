@@ -27,6 +27,9 @@ internal sealed class FakedTime(string name) : Fault($"time of {name}", $"{name}
         [
             // The steady clock stays right, or every timer would fire at the wrong time; the file is read at each call, so a jump is seen at once.
             "env", $"LD_PRELOAD={library}", $"FAKETIME_TIMESTAMP_FILE={OffsetFile(node)}", "FAKETIME_NO_CACHE=1", "FAKETIME_DONT_FAKE_MONOTONIC=1",
+
+            // Its workaround for waits on the steady clock ends each of them at once, and the runtime's threads then spin on all cores.
+            "FAKETIME_FORCE_MONOTONIC_FIX=0",
         ]);
         return await SeenAsync(node, cancellation);
     }

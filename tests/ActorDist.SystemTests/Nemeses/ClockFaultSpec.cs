@@ -1,0 +1,46 @@
+using System.Diagnostics;
+using ActorDist.Lab.Demo;
+using ActorDist.Lab.Experiments;
+using ActorDist.Lab.Nemeses;
+using ActorDist.Lab.Nemeses.Clocks;
+using ActorDist.Lab.Runs;
+using ActorDist.Testbed.Links;
+using ActorDist.Testbed.Processes;
+using Xunit;
+
+namespace ActorDist.SystemTests.Nemeses;
+
+/// <summary>One node whose system clock is wrong.</summary>
+public sealed class ClockFaultSpec : IAsyncLifetime
+{
+    private const string Name = "n1";
+    private static readonly TimeSpan Window = TimeSpan.FromSeconds(2);
+    private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-clock-").FullName);
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync() =>
+        await new ClusterControl(_home).StartAllAsync(ClusterSpec.Of(1, "lab", freePorts: true, []), new Progress<string>(), Cancellation);
+
+    public async ValueTask DisposeAsync()
+    {
+        await new ClusterControl(_home).KillAllAsync();
+        Directory.Delete(_home.Folder, recursive: true);
+    }
+
+    [Fact]
+    public async Task Should_be_deceived_about_the_time_and_leave_the_cores_to_the_others()
+    {
+        if (KnownNemeses.Of("faketime").Lacks(Machine.Own, Worlds.Processes) is { } lack)
+            Assert.Skip(lack);
+        var run = new RunRecorder(new DemoTimeline(silent: true));
+        await new FaultyCluster(_home, new FaultSwitchLinks(() => _home.Nodes), run).MakeAsync([new FakedTime(Name)], Window, () => () => true, Cancellation);
+        Assert.Contains(Assert.Single(run.Faults).Evidence, seen => seen.StartsWith("n1 answers at", StringComparison.Ordinal));
+
+        using var node = Process.GetProcessById(_home.Node(Name).Identity!.Value.Pid);
+        var before = node.TotalProcessorTime;
+        await Task.Delay(Window, Cancellation);
+        node.Refresh();
+        Assert.InRange(node.TotalProcessorTime - before, TimeSpan.Zero, Window / 2);
+    }
+}
