@@ -120,6 +120,20 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
     public Task<Addressee> AddresseeAsync(string group, string? policy, string? webhook, string? key) =>
         new AddresseeFinder(_finder, _reads, effects).FindAsync(group, policy, webhook, key);
 
+    /// <summary>Whether a request comes before a moment that it names. With a key, whether it did when it first came.</summary>
+    /// <param name="tenant">Whose request.</param>
+    /// <param name="moment">The moment.</param>
+    /// <param name="key">The idempotency key; null for none.</param>
+    /// <exception cref="QuorumUnavailableException">No quorum answered, or there is no room for a new key.</exception>
+    public async Task<bool> ComesBeforeAsync(string tenant, DateTimeOffset moment, string? key)
+    {
+        var isBefore = time.GetUtcNow() < moment;
+        if (key is null || effects is null)
+            return isBefore;
+        var choice = await effects.ChooseAsync($"arrival at {tenant} before {moment:O}", key, request: default, () => Task.FromResult<byte[]>(isBefore ? [1] : []));
+        return choice.Standing == ClaimStanding.Answered ? !choice.Answer.IsEmpty : throw new QuorumUnavailableException(choice.Reason);
+    }
+
     /// <summary>Groups of all tenants by name, as this node knows them: some may have changed since.</summary>
     /// <param name="limit">At most so many.</param>
     /// <exception cref="QuorumUnavailableException">No quorum answered.</exception>

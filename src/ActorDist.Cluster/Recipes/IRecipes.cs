@@ -64,6 +64,11 @@ public interface IRecipes
     Task<RecipeResult> QueueAsync(string kind, string name, RecipeCommand command, TimeSpan patience, CancellationToken cancellation) =>
         throw new NotSupportedException("these recipes keep no places");
 
+    /// <summary>The same under an idempotency key: it takes a place once, and once its turn has come it is answered that.</summary>
+    /// <exception cref="FormatException">The kind, the name or the command makes no sense; the message says why.</exception>
+    Task<RecipeResult> QueueAsync(string kind, string name, RecipeCommand command, string? idempotencyKey, TimeSpan patience, CancellationToken cancellation) =>
+        QueueAsync(kind, name, command, patience, cancellation);
+
     /// <summary>Waits for a change.</summary>
     /// <param name="kind">A recipe, or <c>register</c>.</param>
     /// <param name="name">The name of the one meant.</param>

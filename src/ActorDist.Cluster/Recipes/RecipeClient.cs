@@ -8,7 +8,6 @@ using ActorDist.Cluster.Telemetry;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes;
 using ActorDist.Core.Recipes.Sessions;
-using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
 using Akka.Actor;
 
@@ -21,17 +20,18 @@ internal sealed class RecipeClient(
     SessionGroups groups,
     KnownSessions known,
     SessionEnd end,
+    WaitEnds ends,
     ActorSystem system,
     NodeEventLog events,
     RegisterSettings registers,
     RecipeSettings settings)
     : IRecipes
 {
+    /// <summary>How often a command that is harmless to repeat is sent while whether it was done is unknown.</summary>
+    public const int Attempts = 3;
+
     private static readonly OperationTimes Times = new("recipe", "kind");
     private static readonly byte[] Read = new RecipeCommand(RecipeOperation.Get).Encode();
-    /// <summary>How often a command that is harmless to repeat is sent while whether it was done is unknown.</summary>
-    private const int Attempts = 3;
-
     private readonly ActorSelection _keeper = system.ActorSelection($"/user/{SessionKeeper.Name}");
     private readonly WaitingPlaces _places = new();
     private int _waits;
@@ -127,11 +127,16 @@ internal sealed class RecipeClient(
         ExecuteAsync(kind, name, command, idempotencyKey, patience, keepsPlace: false, cancellation);
 
     /// <inheritdoc/>
-    public async Task<RecipeResult> QueueAsync(string kind, string name, RecipeCommand command, TimeSpan patience, CancellationToken cancellation)
+    public Task<RecipeResult> QueueAsync(string kind, string name, RecipeCommand command, TimeSpan patience, CancellationToken cancellation) =>
+        QueueAsync(kind, name, command, idempotencyKey: null, patience, cancellation);
+
+    /// <inheritdoc/>
+    public async Task<RecipeResult> QueueAsync(
+        string kind, string name, RecipeCommand command, string? idempotencyKey, TimeSpan patience, CancellationToken cancellation)
     {
         if (command.Operation != RecipeOperation.Acquire || command.Reentrant || command.NoWait)
             throw new FormatException("only an acquisition that may wait and is not re-entrant keeps its place");
-        var result = await ExecuteAsync(kind, name, command, idempotencyKey: null, patience, keepsPlace: true, cancellation);
+        var result = await ExecuteAsync(kind, name, command, idempotencyKey, patience, keepsPlace: true, cancellation);
         return Held(result);
     }
 
@@ -149,7 +154,12 @@ internal sealed class RecipeClient(
         {
             var result = await DoAsync(kind, name, command, idempotencyKey);
             if (result.Outcome == OutcomeKind.Done && RecipeWait.CanEnd(kind, command, result.Reply))
-                result = await WaitInPlaceAsync(new RegisterKey(kind, name), command, idempotencyKey, result, patience, keepsPlace, cancellation);
+            {
+                var key = new RegisterKey(kind, name);
+                var waiter = new RecipeWaiter(key, command, idempotencyKey, WaitingSessionOf(command, key), watch, (next, once) => DoAsync(kind, name, next, once));
+                result = await waiter.WaitInPlaceAsync(result, patience, keepsPlace, _places, ends, cancellation);
+            }
+
             return Recorded(kind, name, command, result);
         }
         finally
@@ -169,100 +179,6 @@ internal sealed class RecipeClient(
             new RegisterKey(kind, name), after, isRegister ? RegisterCommand.Get() : Read, patience, cancellation) is { } now
             ? new RecipeChange(now.Version, now.Exists, now.Content)
             : null;
-    }
-
-    /// <summary>Waits; whoever stops without having been served, and does not keep its place, is withdrawn before anybody learns of it.</summary>
-    private async Task<RecipeResult> WaitInPlaceAsync(
-        RegisterKey key,
-        RecipeCommand command,
-        string? idempotencyKey,
-        RecipeResult standing,
-        TimeSpan patience,
-        bool keepsPlace,
-        CancellationToken cancellation)
-    {
-        _places.Enter(key, command);
-        RecipeResult? result = null;
-        try
-        {
-            result = await WaitAsync(key, command, idempotencyKey, standing, patience, cancellation);
-        }
-        finally
-        {
-            var giveUp = _places.Leave(key, command);
-            if (giveUp is not null && !keepsPlace && result?.Is(RecipeStatus.Waiting) != false)
-                result = await WithdrawAsync(key, giveUp);
-        }
-
-        return result;
-    }
-
-    /// <summary>Gives up the place of one who waited; the answer is that it was not served, or that it was at the last moment.</summary>
-    private async Task<RecipeResult> WithdrawAsync(RegisterKey key, RecipeCommand giveUp)
-    {
-        var body = giveUp.Encode();
-        var gone = await SendAsync(key, body, default);
-        for (var attempt = 1; gone.Outcome != OutcomeKind.Done && attempt < Attempts; attempt++)
-            gone = await SendAsync(key, body, default);
-        return gone switch
-        {
-            { Outcome: not OutcomeKind.Done } => new RecipeResult(
-                OutcomeKind.Unknown, default, gone.Version, $"it was not served in time, and may wait until its session ends: {gone.Error}"),
-            { IsOk: true, Reply.Token: not 0 } when giveUp.Operation == RecipeOperation.Leave => gone,
-            _ => gone with { Reply = new RecipeReply(RecipeStatus.Waiting) },
-        };
-    }
-
-    private async Task<RecipeResult> WaitAsync(
-        RegisterKey key,
-        RecipeCommand command,
-        string? idempotencyKey,
-        RecipeResult standing,
-        TimeSpan patience,
-        CancellationToken cancellation)
-    {
-        var (kind, name) = (key.Kind.ToString(), key.Text[(key.Kind.Length + 1)..]);
-        var (since, seen, began, attempts) = (standing.Version, standing.Version, Stopwatch.GetTimestamp(), 0);
-        var session = WaitingSessionOf(command, key);
-        while (true)
-        {
-            var left = patience - Stopwatch.GetElapsedTime(began);
-            if (left <= TimeSpan.Zero)
-                return standing.IsOk ? standing with { Reply = new RecipeReply(RecipeStatus.Waiting) } : standing;
-
-            // One who came with this key before may have been served by a later attempt, which the queue as it is now does not tell.
-            var mayBeServed = idempotencyKey is not null && standing.Is(RecipeStatus.Empty)
-                && await watch.NextAsync(key, standing.Version, Read, TimeSpan.Zero, cancellation) is not null;
-            if (!mayBeServed)
-            {
-                if (await watch.NextAsync(key, seen, Read, Matters, session.Shorten(left), cancellation) is not { } now)
-                {
-                    if (await session.FaultAsync() is { } fault)
-                        return fault;
-                    continue;
-                }
-
-                seen = now.Version;
-                if (RecipeWait.Look(kind, command, since, now).Reply is { } reply)
-                {
-                    // A grant to a session that has ended meanwhile is about to be taken back. Who is in no queue though its session lives was
-                    // withdrawn: the same key again gets the same answer.
-                    var isOut = reply.Status == RecipeStatus.Expired;
-                    return await session.FaultAsync(isDoubted: isOut)
-                        ?? new RecipeResult(OutcomeKind.Done, isOut ? new RecipeReply(RecipeStatus.Waiting) : reply, now.Version);
-                }
-
-                if (!Matters(now))
-                    continue;
-            }
-
-            var again = await DoAsync(kind, name, command, idempotencyKey is null ? null : $"{idempotencyKey}#{++attempts}");
-            if (!again.Is(RecipeStatus.Empty))
-                return again;
-            (standing, seen) = (again, Math.Max(seen, again.Version));
-        }
-
-        bool Matters(Snapshot state) => RecipeWait.Look(kind, command, since, state) is { Reply: not null } or { IsWorthTrying: true };
     }
 
     private RecipeResult Recorded(string kind, string name, RecipeCommand command, RecipeResult result)

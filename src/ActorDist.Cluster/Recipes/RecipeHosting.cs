@@ -1,10 +1,7 @@
-using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Recipes.Sessions;
 using ActorDist.Cluster.Registers;
-using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Cluster.Storage;
-using Akka.Actor;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -22,16 +19,8 @@ public static class RecipeHosting
         .AddSingleton(new SessionGroups(identity.Name, identity.Incarnation))
         .AddSingleton<KnownSessions>()
         .AddSingleton<SessionEnd>()
-        .AddSingleton<IRecipes>(provider => new RecipeClient(
-            provider.GetRequiredService<IConsensus>(),
-            provider.GetRequiredService<IRegisterWatch>(),
-            provider.GetRequiredService<SessionGroups>(),
-            provider.GetRequiredService<KnownSessions>(),
-            provider.GetRequiredService<SessionEnd>(),
-            provider.GetRequiredService<ActorSystem>(),
-            provider.GetRequiredService<NodeEventLog>(),
-            provider.GetRequiredService<RegisterSettings>(),
-            settings));
+        .AddSingleton<WaitEnds>()
+        .AddSingleton<IRecipes, RecipeClient>();
 
     /// <summary>Starts the sweeper of sessions and the keeper of those of this process.</summary>
     public static AkkaConfigurationBuilder AddRecipes(this AkkaConfigurationBuilder builder) =>

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes;
-using ActorDist.Core.Recipes.Gathering;
 
 namespace ActorDist.Cluster.Recipes;
 
@@ -18,20 +17,13 @@ internal sealed class WaitingPlaces
         _callers.AddOrUpdate((key, command.Session, command.Name), 1, static (_, count) => count + 1);
 
     /// <summary>A caller has stopped waiting.</summary>
-    /// <returns>What gives its place up; null where another caller waits there, or waiting takes no place.</returns>
-    public RecipeCommand? Leave(RegisterKey key, RecipeCommand command)
+    /// <returns>Whether it was the last one there.</returns>
+    public bool Leave(RegisterKey key, RecipeCommand command)
     {
         var place = (key, command.Session, command.Name);
         if (_callers.AddOrUpdate(place, 0, static (_, count) => count - 1) > 0)
-            return null;
+            return false;
         _callers.TryRemove(KeyValuePair.Create(place, 0));
-        return command.Operation switch
-        {
-            RecipeOperation.Acquire when !command.NoWait =>
-                new RecipeCommand(RecipeOperation.Release) { Session = command.Session, Name = command.Name },
-            RecipeOperation.Join when key.Kind.SequenceEqual(DoubleBarrierMachine.KindName) =>
-                new RecipeCommand(RecipeOperation.Leave) { Session = command.Session, Name = command.Name, NoWait = true },
-            _ => null,
-        };
+        return true;
     }
 }

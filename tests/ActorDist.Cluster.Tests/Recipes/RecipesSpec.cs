@@ -80,7 +80,7 @@ public sealed class RecipesSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
         await using var session = await node.Recipes.StartAsync(Lease, "spec");
         var faltering = new RecipeClient(
             new FalteringConsensus(node.Consensus), node.Part<IRegisterWatch>(), node.Part<SessionGroups>(), node.Part<KnownSessions>(), node.Part<SessionEnd>(),
-            node.Part<ActorSystem>(), node.Part<NodeEventLog>(), node.Part<RegisterSettings>(), node.Part<RecipeSettings>());
+            node.Part<WaitEnds>(), node.Part<ActorSystem>(), node.Part<NodeEventLog>(), node.Part<RegisterSettings>(), node.Part<RecipeSettings>());
         var asked = await faltering.ExecuteAsync(LockMachine.KindName, "faltering", new RecipeCommand(RecipeOperation.Acquire) { Session = $"{session.Id}" });
         Assert.Equal((OutcomeKind.Unknown, "no room on the disk"), (asked.Outcome, asked.Error));
         var held = await node.Recipes.WatchAsync(LockMachine.KindName, "faltering", after: -1, TimeSpan.Zero, Cancel);

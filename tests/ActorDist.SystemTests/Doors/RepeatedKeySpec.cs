@@ -73,6 +73,48 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
         await door.AllAreAnsweredTheSameAsync();
     }
 
+    [Theory]
+    [InlineData("false")]
+    [InlineData("true")]
+    public async Task Should_tell_one_who_waited_for_a_lock_of_its_grant_after_the_release(string keepPlace)
+    {
+        using var door = await OpenAsync();
+        var (holder, waiter, name) = (await SessionAsync(door), await SessionAsync(door), $"v1/recipes/lock/{_name}");
+        var held = await door.OnceAsync("POST", $"{name}/acquire", $$"""{"session":"{{holder}}"}""");
+        var waiting = door.OnceAsync("POST", $"{name}/acquire", $$"""{"session":"{{waiter}}","waitMs":20000,"keepPlace":{{keepPlace}}}""");
+        Assert.Contains(waiter, (await door.SendAsync("GET", $"{name}?after={held.Json()["version"]}&waitMs=20000")).Body, StringComparison.Ordinal);
+        await door.OnceAsync("POST", $"{name}/release", $$"""{"session":"{{holder}}"}""");
+        Assert.Equal(200, (await waiting).Status);
+        await door.OnceAsync("POST", $"{name}/release", $$"""{"session":"{{waiter}}"}""");
+        await door.AllAreAnsweredTheSameAsync();
+        Assert.DoesNotContain(waiter, (await door.SendAsync("GET", name)).Body, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Should_leave_alone_the_place_that_one_who_gave_up_has_by_then()
+    {
+        using var door = await OpenAsync();
+        var (holder, waiter, name) = (await SessionAsync(door), await SessionAsync(door), $"v1/recipes/lock/{_name}");
+        await door.OnceAsync("POST", $"{name}/acquire", $$"""{"session":"{{holder}}"}""");
+        Assert.Equal(202, (await door.OnceAsync("POST", $"{name}/acquire", $$"""{"session":"{{waiter}}","waitMs":50}""")).Status);
+        Assert.Equal(202, (await door.SendAsync("POST", $"{name}/acquire", $$"""{"session":"{{waiter}}"}""")).Status);
+        await door.AllAreAnsweredTheSameAsync();
+        Assert.Contains(waiter, (await door.SendAsync("GET", name)).Body, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Should_answer_for_a_schedule_whose_time_has_passed_since()
+    {
+        using var door = await OpenAsync();
+        await door.OnceAsync("POST", Groups, Group("web"));
+        var at = DateTime.UtcNow.AddSeconds(5);
+        var policy = $$"""[{"name":"soon","cooldown":0,"type":"schedule","change":1,"args":{"at":"{{at:O}}"} }]""";
+        await door.OnceAsync("POST", $"{Groups}/web/policies", policy);
+        Assert.True(await Polling.UntilAsync(_ => Task.FromResult(DateTime.UtcNow > at), RealCluster.Deadline, TimeSpan.FromMilliseconds(100), Cancellation));
+        await door.AllAreAnsweredTheSameAsync();
+        Assert.Equal(400, (await door.SendAsync("POST", $"{Groups}/web/policies", policy, "too late")).Status);
+    }
+
     [Fact]
     public async Task Should_take_a_key_in_utf_8_and_in_latin_1_for_the_same()
     {
@@ -94,6 +136,9 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     private static string Group(string name) => $$"""{"groupConfiguration":{"name":"{{name}}","cooldown":0,"minEntities":0},"launchConfiguration":{{Launch}}}""";
+
+    private static async Task<string> SessionAsync(KeyedDoor door) =>
+        (string)(await door.SendAsync("POST", "v1/recipes/sessions", """{"leaseMs":60000}""")).Json()["session"]!;
 
     private async Task<KeyedDoor> OpenAsync()
     {

@@ -33,12 +33,12 @@ internal static class DefinitionReader
     }
 
     /// <summary>The body of a creation.</summary>
-    public static (GroupConfiguration Configuration, byte[] Launch, IReadOnlyList<PolicyDraft> Policies) Group(JsonElement body, DateTimeOffset now)
+    public static (GroupConfiguration Configuration, byte[] Launch, IReadOnlyList<PolicyDraft> Policies) Group(JsonElement body)
     {
         var group = StrictObject.Of(body, "the body");
         var configuration = Configuration(group.Required("groupConfiguration"), isNew: true);
         var launch = Launch(group.Required("launchConfiguration"));
-        var policies = group.Has("scalingPolicies") ? Policies(group.Required("scalingPolicies"), now) : [];
+        var policies = group.Has("scalingPolicies") ? Policies(group.Required("scalingPolicies")) : [];
         _ = group.Optional("scalingPolicies");
         group.End();
         return (configuration, launch, policies);
@@ -114,16 +114,16 @@ internal static class DefinitionReader
     }
 
     /// <summary>A list of policies.</summary>
-    public static IReadOnlyList<PolicyDraft> Policies(JsonElement element, DateTimeOffset now)
+    public static IReadOnlyList<PolicyDraft> Policies(JsonElement element)
     {
         var items = element.ValueKind == JsonValueKind.Array ? element.GetArrayLength() : 0;
         return items <= GroupLimits.MaxPolicies
-            ? [.. StrictObject.Items(element, "scalingPolicies", GroupLimits.MaxPolicies).Select((policy, i) => Policy(policy, $"scalingPolicies[{i}]", now))]
+            ? [.. StrictObject.Items(element, "scalingPolicies", GroupLimits.MaxPolicies).Select((policy, i) => Policy(policy, $"scalingPolicies[{i}]"))]
             : throw OtterRefusalException.Of(GroupOutcome.TooManyPolicies);
     }
 
     /// <summary>A policy.</summary>
-    public static PolicyDraft Policy(JsonElement element, string path, DateTimeOffset now)
+    public static PolicyDraft Policy(JsonElement element, string path)
     {
         var body = StrictObject.Of(element, path);
         var name = body.Text("name", GroupLimits.MaxText);
@@ -136,7 +136,7 @@ internal static class DefinitionReader
             case "webhook":
                 break;
             case "schedule":
-                schedule = Schedule(body.Object("args"), now);
+                schedule = Schedule(body.Object("args"));
                 break;
             case "cloud_monitoring":
                 throw OtterRefusalException.Validation($"{path}.type: cloud_monitoring policy disabled");
@@ -234,11 +234,11 @@ internal static class DefinitionReader
         return steps.Count > 0 ? new Adjustment.Steps(steps) : throw OtterRefusalException.Validation($"{path} must have at least one step.");
     }
 
-    private static PolicySchedule Schedule(StrictObject args, DateTimeOffset now)
+    private static PolicySchedule Schedule(StrictObject args)
     {
         if (args.Has("at") == args.Has("cron"))
             throw OtterRefusalException.Validation("args of a schedule must have exactly one of at and cron.");
-        var schedule = args.Has("cron") ? new PolicySchedule(null, Cron(args)) : new PolicySchedule(At(args, now), null);
+        var schedule = args.Has("cron") ? new PolicySchedule(null, Cron(args)) : new PolicySchedule(At(args), null);
         args.End();
         return schedule;
     }
@@ -251,7 +251,7 @@ internal static class DefinitionReader
             : throw OtterRefusalException.Validation($"args.cron must have five fields, such as '0 3 * * *' (no seconds, no keywords); it is '{cron}'.");
     }
 
-    private static long At(StrictObject args, DateTimeOffset now)
+    private static long At(StrictObject args)
     {
         var text = args.Text("at", GroupLimits.MaxText);
         if (!text.EndsWith('Z') || !text.Contains('T', StringComparison.Ordinal)
@@ -260,7 +260,7 @@ internal static class DefinitionReader
             throw OtterRefusalException.Validation($"args.at must be a time of ISO 8601 in UTC, such as 2030-01-31T03:00:00Z; it is '{text}'.");
         }
 
-        return at > now ? at.ToUnixTimeMilliseconds() : throw OtterRefusalException.Validation($"args.at must be in the future; it is '{text}'.");
+        return at.ToUnixTimeMilliseconds();
     }
 
     private static OtterRefusalException InvalidLaunch(string message) =>

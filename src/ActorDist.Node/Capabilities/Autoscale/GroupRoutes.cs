@@ -85,8 +85,8 @@ internal static class GroupRoutes
 
     private static async Task CreateAsync(HttpContext http, ScalingGroups groups)
     {
-        var (configuration, launch, policies) = DefinitionReader.Group(
-            await DefinitionReader.BodyAsync(http.Request), http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow());
+        var (configuration, launch, policies) = DefinitionReader.Group(await DefinitionReader.BodyAsync(http.Request));
+        await PolicyRoutes.DemandFutureAsync(http, groups, policies);
         var answer = await groups.CreateAsync(Tenant(http), RegisterHeaders.IdempotencyKey(http.Request), configuration, launch, policies);
 
         // As it was made, whatever has become of it by the time that the same key comes again. One of a version that did not remember keys is only known to exist.

@@ -28,7 +28,8 @@ internal static class PolicyRoutes
         });
         routes.Map("PUT", Policy, async (http, groups) =>
         {
-            var draft = DefinitionReader.Policy(await DefinitionReader.BodyAsync(http.Request), "the body", Now(http));
+            var draft = DefinitionReader.Policy(await DefinitionReader.BodyAsync(http.Request), "the body");
+            await DemandFutureAsync(http, groups, [draft]);
             await DecideAsync(http, groups, stamp => new GroupCommand.PutPolicy(stamp, Id(http, "policyId"), draft));
             NoContent(http);
         });
@@ -50,7 +51,16 @@ internal static class PolicyRoutes
     public static ScalingPolicy PolicyOf(HttpContext http, GroupState group) =>
         group.Policy(Id(http, "policyId")) ?? throw OtterRefusalException.NoSuchPolicy();
 
-    private static DateTimeOffset Now(HttpContext http) => http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow();
+    /// <summary>Refuses policies that are scheduled for a time which had passed when the request first came.</summary>
+    /// <exception cref="OtterRefusalException">One is.</exception>
+    public static async Task DemandFutureAsync(HttpContext http, ScalingGroups groups, IReadOnlyList<PolicyDraft> policies)
+    {
+        if (policies.Min(policy => policy.Schedule?.AtMs) is not { } earliest)
+            return;
+        var at = DateTimeOffset.FromUnixTimeMilliseconds(earliest);
+        if (!await groups.ComesBeforeAsync(Tenant(http), at, RegisterHeaders.IdempotencyKey(http.Request)))
+            throw OtterRefusalException.Validation(FormattableString.Invariant($"args.at must be in the future; it is '{at:s}Z'."));
+    }
 
     private static async Task ListAsync(HttpContext http, ScalingGroups groups)
     {
@@ -65,7 +75,8 @@ internal static class PolicyRoutes
 
     private static async Task AddAsync(HttpContext http, ScalingGroups groups)
     {
-        var drafts = DefinitionReader.Policies(await DefinitionReader.BodyAsync(http.Request), Now(http));
+        var drafts = DefinitionReader.Policies(await DefinitionReader.BodyAsync(http.Request));
+        await DemandFutureAsync(http, groups, drafts);
         var reply = await DecideAsync(http, groups, stamp => new GroupCommand.AddPolicies(stamp, drafts));
         var added = ScalingPolicy.Of(drafts, CommandStamp.Of(0, reply.RequestId));
         OtterAnswer.Locate(http, DefinitionJson.GroupPath(Tenant(http), Id(http, "groupId")) + "policies/");

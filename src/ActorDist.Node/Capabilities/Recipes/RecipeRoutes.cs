@@ -150,7 +150,7 @@ public static class RecipeRoutes
         };
         try
         {
-            var result = body.KeepPlace ? await recipes.QueueAsync(kind, name, command, wait, http.RequestAborted)
+            var result = body.KeepPlace ? await recipes.QueueAsync(kind, name, command, id, wait, http.RequestAborted)
                 : wait == TimeSpan.Zero ? await recipes.ExecuteAsync(kind, name, command, id)
                 : await recipes.ExecuteAsync(kind, name, command, id, wait, http.RequestAborted);
             await AnswerAsync(http, kind, name, operation, result, body.Session);

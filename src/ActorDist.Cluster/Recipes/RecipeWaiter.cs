@@ -1,0 +1,130 @@
+using System.Diagnostics;
+using ActorDist.Cluster.Recipes.Sessions;
+using ActorDist.Cluster.Registers.Watching;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.Recipes;
+using ActorDist.Core.Recipes.Gathering;
+using ActorDist.Core.StateMachines;
+
+namespace ActorDist.Cluster.Recipes;
+
+/// <summary>One caller's wait at a recipe, from the answer that it has to wait to the one that it gets.</summary>
+/// <param name="recipe">The recipe's register.</param>
+/// <param name="command">What was asked.</param>
+/// <param name="key">Its idempotency key; null for none.</param>
+/// <param name="session">The caller's session.</param>
+/// <param name="watch">Tells of the recipe's changes.</param>
+/// <param name="send">Sends a command to the recipe, with a key or without.</param>
+internal sealed class RecipeWaiter(
+    RegisterKey recipe, RecipeCommand command, string? key, WaitingSession session, IRegisterWatch watch, Func<RecipeCommand, string?, Task<RecipeResult>> send)
+{
+    private static readonly byte[] Read = new RecipeCommand(RecipeOperation.Get).Encode();
+    private static readonly RecipeReply NotServed = new(RecipeStatus.Waiting);
+
+    /// <summary>What gives the caller's place up; null where waiting takes none.</summary>
+    private RecipeCommand? GiveUp => command.Operation switch
+    {
+        RecipeOperation.Acquire when !command.NoWait => new RecipeCommand(RecipeOperation.Release) { Session = command.Session, Name = command.Name },
+        RecipeOperation.Join when recipe.Kind.SequenceEqual(DoubleBarrierMachine.KindName) =>
+            new RecipeCommand(RecipeOperation.Leave) { Session = command.Session, Name = command.Name, NoWait = true },
+        _ => null,
+    };
+
+    /// <summary>Waits; whoever stops without having been served, and does not keep its place, is withdrawn before anybody learns of it.</summary>
+    /// <param name="standing">What the command was answered.</param>
+    /// <param name="patience">For how long.</param>
+    /// <param name="keepsPlace">Whether it stays in the queue after that.</param>
+    /// <param name="places">Who else waits at this node.</param>
+    /// <param name="ends">How waits with a key ended.</param>
+    /// <param name="cancellation">The caller has gone.</param>
+    public async Task<RecipeResult> WaitInPlaceAsync(
+        RecipeResult standing, TimeSpan patience, bool keepsPlace, WaitingPlaces places, WaitEnds ends, CancellationToken cancellation)
+    {
+        // A taker is served by an attempt of its own, which the queue remembers.
+        var endsUnder = standing.Is(RecipeStatus.Waiting) ? key : null;
+        var giveUp = keepsPlace ? null : GiveUp;
+        if (endsUnder is not null && await ends.FindAsync(recipe, endsUnder) is { } before)
+            return await session.FaultAsync() ?? await WithdrawAsync(before, giveUp, isOnce: true);
+
+        places.Enter(recipe, command);
+        var result = standing with { Reply = NotServed };
+        try
+        {
+            result = await WaitAsync(standing, patience, cancellation);
+        }
+        finally
+        {
+            giveUp = places.Leave(recipe, command) ? giveUp : null;
+            var isOver = result.IsOk || (giveUp is not null && result.Is(RecipeStatus.Waiting));
+            var ended = isOver && endsUnder is not null ? await ends.SettleAsync(recipe, endsUnder, result) : null;
+            result = await WithdrawAsync(ended ?? result, giveUp, isOnce: ended is not null);
+        }
+
+        return result;
+    }
+
+    /// <summary>Gives up the place of one who was not served; the answer is that, or that it was at the last moment.</summary>
+    /// <param name="end">How its wait ended.</param>
+    /// <param name="giveUp">What gives the place up; null where it stays.</param>
+    /// <param name="isOnce">Whether it is done under the key: the session may have another place by the time that the key comes again.</param>
+    private async Task<RecipeResult> WithdrawAsync(RecipeResult end, RecipeCommand? giveUp, bool isOnce)
+    {
+        if (giveUp is null || !end.Is(RecipeStatus.Waiting))
+            return end;
+        var once = isOnce ? $"{key}#out" : null;
+        var gone = await send(giveUp, once);
+        for (var attempt = 1; gone.Outcome != OutcomeKind.Done && attempt < RecipeClient.Attempts; attempt++)
+            gone = await send(giveUp, once);
+        return gone switch
+        {
+            { Outcome: not OutcomeKind.Done } => new RecipeResult(
+                OutcomeKind.Unknown, default, gone.Version, $"it was not served in time, and may wait until its session ends: {gone.Error}"),
+            { IsOk: true, Reply.Token: not 0 } when giveUp.Operation == RecipeOperation.Leave => gone,
+            _ => gone with { Reply = NotServed },
+        };
+    }
+
+    private async Task<RecipeResult> WaitAsync(RecipeResult standing, TimeSpan patience, CancellationToken cancellation)
+    {
+        var kind = recipe.Kind.ToString();
+        var (since, seen, began, attempts) = (standing.Version, standing.Version, Stopwatch.GetTimestamp(), 0);
+        while (patience - Stopwatch.GetElapsedTime(began) is var left && left > TimeSpan.Zero)
+        {
+            if (!await MayHaveBeenServedAsync(standing, cancellation))
+            {
+                if (await watch.NextAsync(recipe, seen, Read, Matters, session.Shorten(left), cancellation) is not { } now)
+                {
+                    if (await session.FaultAsync() is { } fault)
+                        return fault;
+                    continue;
+                }
+
+                seen = now.Version;
+                if (RecipeWait.Look(kind, command, since, now).Reply is { } reply)
+                    return await EndAsync(reply, now.Version);
+                if (!Matters(now))
+                    continue;
+            }
+
+            var again = await send(command, key is null ? null : $"{key}#{++attempts}");
+            if (!again.Is(RecipeStatus.Empty))
+                return again;
+            (standing, seen) = (again, Math.Max(seen, again.Version));
+        }
+
+        return standing.IsOk ? standing with { Reply = NotServed } : standing;
+
+        bool Matters(Snapshot state) => RecipeWait.Look(kind, command, since, state) is { Reply: not null } or { IsWorthTrying: true };
+    }
+
+    /// <summary>A taker that came with this key before may have been served by a later attempt, which the queue as it is now does not tell.</summary>
+    private async Task<bool> MayHaveBeenServedAsync(RecipeResult standing, CancellationToken cancellation) =>
+        key is not null && standing.Is(RecipeStatus.Empty) && await watch.NextAsync(recipe, standing.Version, Read, TimeSpan.Zero, cancellation) is not null;
+
+    /// <summary>A grant to a session that has ended meanwhile is about to be taken back. Who is in no queue though its session lives was withdrawn.</summary>
+    private async Task<RecipeResult> EndAsync(RecipeReply reply, long version)
+    {
+        var isOut = reply.Status == RecipeStatus.Expired;
+        return await session.FaultAsync(isDoubted: isOut) ?? new RecipeResult(OutcomeKind.Done, isOut ? NotServed : reply, version);
+    }
+}
