@@ -1,4 +1,6 @@
 using ActorDist.Cluster.Backups.Parts;
+using ActorDist.Cluster.Crdts;
+using ActorDist.Cluster.Crdts.CatchUp;
 using ActorDist.Cluster.Registers.Replication;
 using Google.Protobuf;
 
@@ -7,9 +9,12 @@ namespace ActorDist.Cluster.Backups;
 /// <summary>Backups by this node, which asks the others for what it lacks.</summary>
 /// <param name="engine">Knows the cluster.</param>
 /// <param name="objects">The quorum store's part.</param>
+/// <param name="floor">What is left of deleted registers.</param>
+/// <param name="crdts">Brings this node's replicated objects up to date.</param>
 /// <param name="parts">All parts, in the order in which they are written and restored.</param>
 /// <param name="time">Says of which time a backup is.</param>
-internal sealed class BackupClient(ReplicaEngine engine, ObjectPart objects, IReadOnlyList<IBackupPart> parts, TimeProvider time) : IBackups
+internal sealed class BackupClient(
+    ReplicaEngine engine, ObjectPart objects, VersionFloor floor, CrdtCatchUp crdts, IReadOnlyList<IBackupPart> parts, TimeProvider time) : IBackups
 {
     private const long TellEvery = 1000;
 
@@ -17,7 +22,8 @@ internal sealed class BackupClient(ReplicaEngine engine, ObjectPart objects, IRe
     public async Task<BackupReport> SaveAsync(Stream to, IProgress<BackupProgress>? progress, CancellationToken cancellation)
     {
         RequireReady();
-        var (began, missing, count) = (time.GetUtcNow(), objects.Missing, new Count(progress));
+        var (began, count) = (time.GetUtcNow(), new Count(progress));
+        string[] missing = [.. (await CatchUpAsync(cancellation)).Union(objects.Missing, StringComparer.Ordinal)];
         await using var file = BackupFile.Write(to);
         new Schema.Entry
         {
@@ -35,21 +41,31 @@ internal sealed class BackupClient(ReplicaEngine engine, ObjectPart objects, IRe
         var ended = time.GetUtcNow();
         new Schema.Entry
         {
-            Footer = new Schema.Footer { Ended = ended.ToUnixTimeMilliseconds(), Registers = count.Registers, Objects = count.Objects, Replicated = count.Replicated },
+            Footer = new Schema.Footer
+            {
+                Ended = ended.ToUnixTimeMilliseconds(),
+                Registers = count.Registers,
+                Objects = count.Objects,
+                Replicated = count.Replicated,
+                Floor = await floor.ReadAsync(),
+            },
         }.WriteDelimitedTo(file);
         return new BackupReport(engine.Cluster!, began, ended, count.Registers, count.Objects, count.Replicated, missing);
     }
 
     /// <inheritdoc/>
-    public Task<BackupReport> CheckAsync(Stream from, IProgress<BackupProgress>? progress, CancellationToken cancellation) =>
-        ReadAsync(from, progress, static (_, _, _) => Task.CompletedTask, cancellation);
+    public async Task<BackupReport> CheckAsync(Stream from, IProgress<BackupProgress>? progress, CancellationToken cancellation) =>
+        (await ReadAsync(from, progress, static (_, _, _) => Task.CompletedTask, cancellation)).Report;
 
     /// <inheritdoc/>
     public async Task<RestoreReport> RestoreAsync(Stream from, IProgress<BackupProgress>? progress, CancellationToken cancellation)
     {
         RequireReady();
+
+        // An object that this node has not heard of yet would be made a second time.
+        await CatchUpAsync(cancellation);
         var (restored, kept) = (0L, 0L);
-        var backup = await ReadAsync(
+        var (backup, itsFloor) = await ReadAsync(
             from,
             progress,
             async (part, entry, header) =>
@@ -61,10 +77,14 @@ internal sealed class BackupClient(ReplicaEngine engine, ObjectPart objects, IRe
             },
             cancellation);
         await objects.SettleAsync(0, cancellation);
+
+        // Last, so that registers come back with their own versions.
+        if (!string.Equals(backup.Cluster, engine.Cluster, StringComparison.Ordinal))
+            await floor.RaiseAsync(itsFloor, cancellation);
         return new RestoreReport(backup, restored, kept);
     }
 
-    private async Task<BackupReport> ReadAsync(
+    private async Task<(BackupReport Report, long Floor)> ReadAsync(
         Stream from, IProgress<BackupProgress>? progress, Func<IBackupPart, Schema.Entry, Schema.Header, Task> doAsync, CancellationToken cancellation)
     {
         var count = new Count(progress);
@@ -90,7 +110,7 @@ internal sealed class BackupClient(ReplicaEngine engine, ObjectPart objects, IRe
             {
                 if ((footer.Registers, footer.Objects, footer.Replicated) != (count.Registers, count.Objects, count.Replicated))
                     throw new BackupException("The backup is damaged: it does not hold as much as it says.");
-                return new BackupReport(
+                var report = new BackupReport(
                     header!.Cluster,
                     DateTimeOffset.FromUnixTimeMilliseconds(header.Began),
                     DateTimeOffset.FromUnixTimeMilliseconds(footer.Ended),
@@ -98,10 +118,23 @@ internal sealed class BackupClient(ReplicaEngine engine, ObjectPart objects, IRe
                     count.Objects,
                     count.Replicated,
                     [.. header.Missing]);
+                return (report, footer.Floor);
             }
         }
 
         throw new BackupException("The backup ends too early.");
+    }
+
+    private async Task<IReadOnlyList<string>> CatchUpAsync(CancellationToken cancellation)
+    {
+        try
+        {
+            return await crdts.WithAllAsync(cancellation);
+        }
+        catch (CrdtUnansweredException e)
+        {
+            throw new BackupException($"Nothing was done: {e.Message}.", e);
+        }
     }
 
     private void RequireReady()

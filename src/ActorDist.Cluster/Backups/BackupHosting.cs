@@ -1,8 +1,10 @@
 using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Crdts;
+using ActorDist.Cluster.Crdts.CatchUp;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Quorum.Replication;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
 using Akka.Actor;
 using Microsoft.Extensions.DependencyInjection;
@@ -17,14 +19,17 @@ public static class BackupHosting
     {
         var (system, engine) = (provider.GetRequiredService<ActorSystem>(), provider.GetRequiredService<ReplicaEngine>());
         var objects = new ObjectPart(system, provider.GetRequiredService<QuorumEngine>(), provider.GetRequiredService<NodeDirectory>());
+        var options = provider.GetRequiredService<EngineOptions>();
         return new BackupClient(
             engine,
             objects,
+            new VersionFloor(engine, options.Settings.OperationTimeout),
+            provider.GetRequiredService<CrdtCatchUp>(),
             [
-                new RegisterPart(provider.GetRequiredService<IConsensus>(), engine, provider.GetRequiredService<EngineOptions>()),
+                new RegisterPart(provider.GetRequiredService<IConsensus>(), engine, options),
                 objects,
                 new ReplicatedPart(system, provider.GetRequiredService<CrdtSettings>()),
-                new OperationPart(provider.GetRequiredService<ICrdts>()),
+                new OperationPart(provider.GetRequiredService<ICrdts>(), provider.GetRequiredService<NamedEffects>(), engine),
             ],
             provider.GetRequiredService<TimeProvider>());
     });

@@ -25,6 +25,7 @@ public static class CrdtHosting
     public static IServiceCollection AddCrdts(this IServiceCollection services, CrdtSettings settings) => services
         .AddSingleton(settings)
         .AddSingleton<CrdtCatalogue>()
+        .AddSingleton<CrdtCatchUp>()
         .AddSingleton<IReplicatedStore, ObjectHandOver>()
         .AddSingleton<IReplicatedStore, OperationHandOver>()
         .AddSingleton<ICrdts, CrdtClient>();

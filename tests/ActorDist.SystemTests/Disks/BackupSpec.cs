@@ -1,5 +1,6 @@
 using System.Text.Json;
 using ActorDist.Lab.Experiments.Quorum;
+using ActorDist.SystemTests.Doors;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
@@ -85,13 +86,91 @@ public sealed class BackupSpec : IAsyncLifetime
         Assert.Contains("ends too early", refused.Output + refused.Error, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Should_hold_the_objects_that_its_node_has_missed_and_restore_them_once()
+    {
+        const int Objects = 100;
+        var file = Path.Combine(_folder, "late.backup");
+        var lost = await StartAsync("lost", 3);
+        await lost[2].KillAsync(Cancellation);
+        var crdts = new CrdtHttpClient(lost[0].Spec.Http);
+        foreach (var type in (string[])["pncounter", "op-counter"])
+        {
+            for (var i = 0; i < Objects; i++)
+                Assert.Equal(OperationOutcome.Ok, await crdts.ChangeAsync(type, $"{type}-{i}", new CrdtAct("inc", By: 5), "local", Cancellation));
+        }
+
+        await new ClusterControl(_clusters[0]).StartAsync("n3", new Progress<string>(), Cancellation);
+        Assert.Equal(OperationOutcome.Ok, await crdts.ChangeAsync("pncounter", "last", new CrdtAct("inc", By: 5), "local", Cancellation));
+        Assert.Equal((2 * Objects) + 1, (await PbmAsync(lost[2], "create", file)).GetProperty("replicated").GetInt64());
+
+        await new ClusterControl(_clusters[0]).StartAsync("n4", new Progress<string>(), Cancellation);
+        var refused = await Script.RunAsync("scripts/pbm", _folder, At(_clusters[0].Node("n4")), "backup", "create", "-f", "partial");
+        Assert.Contains("this node is no replica", refused.Error, StringComparison.Ordinal);
+
+        await new ClusterControl(_clusters[0]).KillAllAsync();
+        var found = await StartAsync("found", 1);
+        await PbmAsync(found[0], "restore", file);
+        await PbmAsync(found[0], "restore", file);
+        Assert.Equal(5, await new CrdtHttpClient(found[0].Spec.Http).CountAsync("op-counter", "op-counter-7", "local", Cancellation));
+    }
+
+    [Fact]
+    public async Task Should_end_an_object_that_an_interrupted_restore_has_begun()
+    {
+        const int Elements = 1000;
+        var file = Path.Combine(_folder, "long.backup");
+        var lost = await StartAsync("lost", 1);
+        var crdts = new CrdtHttpClient(lost[0].Spec.Http);
+        await Parallel.ForAsync(0, Elements, Cancellation, async (i, stop) => await crdts.ChangeAsync("op-set", "tags", new CrdtAct("add", $"{i}"), "local", stop));
+        await PbmAsync(lost[0], "create", file);
+
+        var found = await StartAsync("found", 1);
+        var restore = Script.RunAsync("scripts/pbm", _folder, At(found[0]), "backup", "restore", "-f", file);
+        var restored = new CrdtHttpClient(found[0].Spec.Http);
+
+        // With the second element the first is on the disk.
+        await Polling.UntilAsync(
+            async stop => (await restored.ElementsAsync("op-set", "tags", stop)).Count > 1, RealCluster.Deadline, TimeSpan.FromMilliseconds(1), Cancellation);
+        await found[0].KillAsync(Cancellation);
+        await restore;
+        await new ClusterControl(_clusters[1]).StartAsync("n1", new Progress<string>(), Cancellation);
+        await PbmAsync(found[0], "restore", file);
+        Assert.Equal(Elements, (await restored.ElementsAsync("op-set", "tags", Cancellation)).Count);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Should_know_the_keys_and_the_versions_of_what_was_deleted(bool isCollected)
+    {
+        var file = Path.Combine(_folder, "deleted.backup");
+        var lost = await StartAsync("lost", 1, isCollected ? ["actordist.registers.collect-after=4s", "actordist.registers.operation-timeout=2s"] : []);
+        using var before = new KeyedDoor(lost);
+        await before.SendAsync("POST", "v1/recipes/queue/orders/put", """{"value":"milk"}""", "order 1");
+        var taken = (long)(await before.SendAsync("POST", "v1/recipes/queue/orders/take", "{}")).Json()["version"]!;
+        if (isCollected)
+            await Eventually.HoldsAsync(async () => await NextVersionAsync(before, $"{Guid.NewGuid()}") > taken);
+        await PbmAsync(lost[0], "create", file);
+
+        var found = await StartAsync("found", 3);
+        await PbmAsync(found[0], "restore", file);
+        using var after = new KeyedDoor(found);
+        Assert.Equal(200, (await after.SendAsync("POST", "v1/recipes/queue/orders/put", """{"value":"milk"}""", "order 1")).Status);
+        Assert.Equal(404, (await after.SendAsync("POST", "v1/recipes/queue/orders/take", "{}")).Status);
+        Assert.True(await NextVersionAsync(after, "orders") > taken);
+
+        static async Task<long> NextVersionAsync(KeyedDoor door, string queue) =>
+            (long)(await door.SendAsync("POST", $"v1/recipes/queue/{queue}/put", """{"value":"tea"}""")).Json()["version"]!;
+    }
+
     private static string At(NodeProcess node) => $"{NodeSpec.Loopback}:{node.Spec.PbmPort}";
 
-    private async Task<IReadOnlyList<NodeProcess>> StartAsync(string name, int nodes)
+    private async Task<IReadOnlyList<NodeProcess>> StartAsync(string name, int nodes, params string[] settings)
     {
         var home = new ClusterHome(Path.Combine(_folder, name));
         _clusters.Add(home);
-        await new ClusterControl(home).StartAllAsync(ClusterSpec.Of(nodes, "lab", freePorts: true, []), new Progress<string>(), Cancellation);
+        await new ClusterControl(home).StartAllAsync(ClusterSpec.Of(nodes, "lab", freePorts: true, settings), new Progress<string>(), Cancellation);
         return home.Nodes;
     }
 

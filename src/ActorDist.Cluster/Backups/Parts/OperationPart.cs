@@ -3,21 +3,23 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.Types;
+using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Backups.Parts;
 
 /// <summary>
 /// Replicated objects by operations, as what they show: the operations that led there are of replicas that a restored cluster does not have. Each is
-/// made anew where it is not there.
+/// made anew where it is not there, or where a restore has left it half made.
 /// </summary>
 /// <param name="crdts">The objects.</param>
-internal sealed class OperationPart(ICrdts crdts) : IBackupPart
+/// <param name="effects">Remembers which objects a restore has begun and ended.</param>
+/// <param name="engine">Knows the cluster: what another one's restore did is in its backups.</param>
+internal sealed class OperationPart(ICrdts crdts, NamedEffects effects, ReplicaEngine engine) : IBackupPart
 {
     /// <summary>Of a text that is put in at once, in UTF-16 units.</summary>
     private const int Piece = 1000;
-
-    private HashSet<CrdtName>? _known;
 
     /// <inheritdoc/>
     public async IAsyncEnumerable<Schema.Entry> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
@@ -45,22 +47,47 @@ internal sealed class OperationPart(ICrdts crdts) : IBackupPart
     /// <inheritdoc/>
     public async Task<bool> RestoreAsync(Schema.Entry entry, bool isOfThisCluster, CancellationToken cancellation)
     {
-        var (name, changes) = Decode(entry.Operations);
-        _known ??= [.. await crdts.ListAsync(cancellation)];
-        if (_known.Contains(name))
-            return false;
+        var name = Decode(entry.Operations).Name;
         try
         {
-            await DoneAsync(name, crdts.CreateAsync(name, CrdtLevel.Majority, cancellation));
-            foreach (var change in changes)
+            var shown = await ShownAsync(name, cancellation);
+            var isBegun = await NotedAsync("beginning", name, isNow: shown is null);
+            if (shown is not null && (!isBegun || await NotedAsync("end", name, isNow: false)))
+                return false;
+            foreach (var change in Decode(entry.Operations, shown).Changes)
                 await DoneAsync(name, crdts.ChangeAsync(name, change, CrdtLevel.Majority, cancellation));
-            return true;
+            await DoneAsync(name, crdts.CreateAsync(name, CrdtLevel.Majority, cancellation));
+            return await NotedAsync("end", name, isNow: true);
         }
-        catch (CrdtRefusedException)
+        catch (CrdtRefusedException e) when (e.Reason == CrdtRefusal.Conflict)
         {
             // It was deleted, which is for good.
             return false;
         }
+        catch (Exception e) when (e is CrdtRefusedException or CrdtUnansweredException)
+        {
+            throw new BackupException($"{name} cannot be written: {e.Message}.", e);
+        }
+    }
+
+    /// <summary>What an object shows here; null where it is not there.</summary>
+    private async Task<JsonNode?> ShownAsync(CrdtName name, CancellationToken cancellation)
+    {
+        try
+        {
+            return (await crdts.GetAsync(name, CrdtLevel.Local, cancellation)).Value;
+        }
+        catch (CrdtRefusedException e) when (e.Reason == CrdtRefusal.NotFound)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Whether a step of restoring an object is noted, now or from before.</summary>
+    private async Task<bool> NotedAsync(string step, CrdtName name, bool isNow)
+    {
+        var noted = await effects.ChooseAsync($"{step} of a restore in {engine.Cluster}", name.ToString(), request: default, () => Task.FromResult<byte[]>(isNow ? [1] : []));
+        return noted.Standing == ClaimStanding.Answered ? !noted.Answer.IsEmpty : throw new BackupException($"{name} cannot be written: {noted.Reason}.");
     }
 
     private static async Task DoneAsync(CrdtName name, Task<CrdtOutcome> change)
@@ -69,14 +96,14 @@ internal sealed class OperationPart(ICrdts crdts) : IBackupPart
             throw new BackupException($"{name} cannot be written: {outcome.Error}.");
     }
 
-    private static (CrdtName Name, IReadOnlyList<CrdtChange> Changes) Decode(Schema.Operations entry)
+    private static (CrdtName Name, IReadOnlyList<CrdtChange> Changes) Decode(Schema.Operations entry, JsonNode? shown = null)
     {
         if (CrdtTypes.Find(entry.Type) is not OperationType type)
             throw new FormatException($"the type '{entry.Type}' of '{entry.Name}' is not known to this version");
         try
         {
             var value = JsonNode.Parse(entry.Value);
-            return (new CrdtName(type, CrdtName.Checked(entry.Name)), [.. ChangesTo(type.Name, value)]);
+            return (new CrdtName(type, CrdtName.Checked(entry.Name)), [.. ChangesTo(type.Name, value, shown)]);
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException or CrdtRefusedException)
         {
@@ -84,17 +111,22 @@ internal sealed class OperationPart(ICrdts crdts) : IBackupPart
         }
     }
 
-    private static IEnumerable<CrdtChange> ChangesTo(string type, JsonNode? value) => (type, value) switch
+    /// <summary>What leads to a value, from nothing or from what a part of the same changes has led to.</summary>
+    private static IEnumerable<CrdtChange> ChangesTo(string type, JsonNode? value, JsonNode? shown) => (type, value) switch
     {
         (_, null) => [],
-        ("op-counter", _) => [new CrdtChange("inc") { By = value.GetValue<long>() }],
+        ("op-counter", _) => shown is not null ? [] : [new CrdtChange("inc") { By = value.GetValue<long>() }],
         ("op-set", JsonArray elements) => elements.Select(element => new CrdtChange("add") { Element = element!.GetValue<string>() }),
         // Of values that were written at once, the last one stays.
         ("op-register", JsonArray values) => values.Select(one => new CrdtChange("set") { Value = one!.GetValue<string>() }),
         // From the end, so that each piece goes to the beginning.
-        ("op-text", _) => Pieces(value.GetValue<string>()).Reverse().Select(piece => new CrdtChange("edit") { Index = 0, Insert = piece }),
+        ("op-text", _) => Pieces(Before(value.GetValue<string>(), shown?.GetValue<string>() ?? ""))
+            .Reverse().Select(piece => new CrdtChange("edit") { Index = 0, Insert = piece }),
         _ => throw new FormatException($"an object of type {type} shows {value.GetValueKind()}"),
     };
+
+    /// <summary>A text without its end; nothing where it ends otherwise, since somebody has written since.</summary>
+    private static string Before(string text, string end) => text.EndsWith(end, StringComparison.Ordinal) ? text[..^end.Length] : "";
 
     private static IEnumerable<string> Pieces(string text)
     {

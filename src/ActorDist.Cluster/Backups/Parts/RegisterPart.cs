@@ -19,6 +19,7 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     private const int AtOnce = 64;
     private const int Attempts = 5;
     private static readonly string ClusterKind = new ConfigurationStateMachine().Kind;
+    private readonly RegisterStates _states = new(engine, options.Settings.OperationTimeout);
 
     /// <inheritdoc/>
     public async IAsyncEnumerable<Schema.Entry> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
@@ -33,7 +34,9 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
                 {
                     cancellation.ThrowIfCancellationRequested();
                     var states = await Task.WhenAll(some.Select(ReadSettledAsync));
-                    foreach (var (key, state) in some.Zip(states).Where(pair => pair.Second is { Exists: true }))
+
+                    // A deleted one has its last version and its idempotency keys.
+                    foreach (var (key, state) in some.Zip(states).Where(pair => pair.Second is { Version: > 0 } or { Operations.IsEmpty: false }))
                         yield return new Schema.Entry { Register = new Schema.Register { Key = key.Text, State = UnsafeByteOperations.UnsafeWrap(state!.Encode()) } };
                 }
             }
@@ -57,8 +60,8 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
         var (key, state) = Decode(entry);
         if (IsOwnToCluster(key.Kind))
             return false;
-        var chosen = await AskAsync(key, state, isOfThisCluster);
-        return chosen is not null && chosen.Exists && chosen.Content.Span.SequenceEqual(state.Content.Span);
+        var chosen = await _states.RestoreAsync(key, state, isOfThisCluster);
+        return chosen is not null && chosen.Exists == state.Exists && chosen.Content.Span.SequenceEqual(state.Content.Span);
     }
 
     /// <summary>The set of replicas belongs to the cluster and not to what it keeps.</summary>
@@ -86,33 +89,16 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     /// </summary>
     private async Task<RegisterState?> ReadSettledAsync(RegisterKey key)
     {
-        var state = await AskAsync(key, restored: null, isOfThisCluster: true);
+        var state = await _states.ReadAsync(key);
         var writer = state?.Locks?.Writer?.Transaction;
         for (var attempt = 0; writer is not null && state?.Locks?.Writer?.Transaction == writer; attempt++)
         {
             if (attempt == Attempts)
                 throw new BackupException($"Register {key} is held by a transaction that could not be ended. Try again when a majority of the replicas answers.");
             await consensus.ExecuteAsync(key, TransactionLocks.GetOf(key), new OperationOptions(ReadMode.Linearizable));
-            state = await AskAsync(key, restored: null, isOfThisCluster: true);
+            state = await _states.ReadAsync(key);
         }
 
         return state;
-    }
-
-    /// <summary>Reads a state, or brings one back: either may be asked for again.</summary>
-    private async Task<RegisterState?> AskAsync(RegisterKey key, RegisterState? restored, bool isOfThisCluster)
-    {
-        var timeout = options.Settings.OperationTimeout;
-        for (var attempt = 1; ; attempt++)
-        {
-            var request = new StateRequest(key, restored, isOfThisCluster, timeout);
-            var outcome = engine.Post(request)
-                ? await request.Task.WaitAsync(timeout + timeout)
-                : new Outcome(OutcomeKind.Failed, null, default, "this node stops");
-            if (outcome.Kind == OutcomeKind.Done)
-                return outcome.State;
-            if (attempt == Attempts)
-                throw new BackupException($"Register {key} cannot be {(restored is null ? "read" : "written")}: {outcome.Reason}. Try again when a majority of the replicas answers.");
-        }
     }
 }

@@ -30,6 +30,7 @@ internal sealed class CatchUpActor : ReceiveActor, IWithTimers
     /// <summary>Members to compare with. The first is being compared.</summary>
     private readonly List<Address> _members = [];
 
+    private readonly List<IActorRef> _waiting = [];
     private readonly Queue<string> _differing = [];
     private readonly HashSet<string> _reading = new(StringComparer.Ordinal);
     private readonly IActorRef _replicator;
@@ -46,6 +47,14 @@ internal sealed class CatchUpActor : ReceiveActor, IWithTimers
         Receive<ClusterEvent.UnreachableMember>(gone => Remove(gone.Member.Address));
         Receive<ClusterEvent.MemberRemoved>(gone => Remove(gone.Member.Address));
         Receive<HandOver>(order => Sender.Tell(OnHandOver(order)));
+        Receive<CompareWithAll>(_ =>
+        {
+            _waiting.Add(Sender);
+            foreach (var member in _cluster.State.Members.Select(member => member.Address).Where(IsReachable))
+                AddAgain(member);
+            if (_members.Count == 0)
+                AskNow();
+        });
         Receive<AskPage>(ask => Sender.Tell(_states.PageAfter(ask.After)));
         Receive<Page>(Compare);
         Receive<GetSuccess>(read => Read(read.Key));
@@ -121,7 +130,12 @@ internal sealed class CatchUpActor : ReceiveActor, IWithTimers
         _reading.Clear();
         Timers.Cancel(nameof(Ask));
         if (_members.Count == 0)
+        {
+            _waiting.ForEach(waiting => waiting.Tell(Akka.Done.Instance));
+            _waiting.Clear();
             return;
+        }
+
         Context.ActorSelection(new RootActorPath(_members[0]) / "user" / Name).Tell(new AskPage(_after));
         AskAfter(_timeout);
     }

@@ -18,6 +18,9 @@ internal static class CatchUpProtocol
     /// </summary>
     public sealed record HandOver(long Epoch, long Round, IReadOnlyList<Address> Leaving) : INoSerializationVerificationNeeded;
 
+    /// <summary>Within a node: compares with every member that can be reached once more; answered by <see cref="Akka.Done"/> when none is left.</summary>
+    public sealed record CompareWithAll : INoSerializationVerificationNeeded;
+
     /// <summary>The answer: some keys in their order, and whether they are the last.</summary>
     public sealed record Page(string After, ImmutableArray<StoredState> States, bool IsLast) : ICatchUpMessage;
 

@@ -68,7 +68,9 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         Receive<Follow>(follow => Get(follow.Name).Follow(follow.Views));
         Receive<Unfollow>(unfollow => Get(unfollow.Name).Unfollow(unfollow.Views));
         Receive<HandOver>(order => Sender.Tell(OnHandOver(order)));
+        Receive<OperationFrame>(frame => frame.Items.IsEmpty, _ => Sender.Tell(Delivered()));
         Receive<OperationFrame>(Take);
+        Receive<FindLack>(find => Sender.Tell(new Lack(Lacked(find.Has), _view.Epoch == 0 || _view.Members.Contains(parts.Disk))));
         Receive<Committed>(OnCommitted);
         Receive<Tick>(_ => OnTick());
     }
@@ -156,6 +158,19 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
 
         return new StoreReport(_view.Epoch, order.Round, Owed: null);
     }
+
+    private OperationFrame Delivered() => new(
+        _parts.Disk,
+        [
+            .. _objects.Values.Where(crdt => crdt.Broadcast.IsMember)
+                .Select(crdt => new OperationFrame.Item(crdt.Name.Type.Name, crdt.Name.Name, new BroadcastMessage.Have(_view.Epoch, crdt.Broadcast.Delivered))),
+        ]);
+
+    private string? Lacked(OperationFrame has) => has.Items
+        .Where(item => item.Message is BroadcastMessage.Have have
+            && !(_objects.GetValueOrDefault(new CrdtName(CrdtTypes.Named(item.Type), item.Name))?.Broadcast.Delivered ?? default).Descends(have.Delivered))
+        .Select(item => $"{item.Type}/{item.Name}")
+        .FirstOrDefault();
 
     private void OnCommitted(Committed committed)
     {

@@ -9,6 +9,9 @@ namespace ActorDist.Cluster.Crdts.Operations;
 /// <param name="Items">About each object, in order.</param>
 internal sealed record OperationFrame(ReplicaId From, ImmutableArray<OperationFrame.Item> Items)
 {
+    /// <summary>A frame about nothing asks what a node has delivered of each object. A version that does not know that passes it over.</summary>
+    public static OperationFrame Question { get; } = new(default, []);
+
     /// <summary>About one object.</summary>
     /// <param name="Type">The type's name.</param>
     /// <param name="Name">The object's name.</param>

@@ -32,6 +32,12 @@ internal static class OperationProtocol
     /// </summary>
     internal sealed record HandOver(long Epoch, long Round) : INoSerializationVerificationNeeded;
 
+    /// <summary>Compares with another node's answer to <see cref="OperationFrame.Question"/>; answered by <see cref="Lack"/>.</summary>
+    internal sealed record FindLack(OperationFrame Has) : INoSerializationVerificationNeeded;
+
+    /// <summary>An object of which this node lacks operations, null for none; and whether they will come, which they do to replicas alone.</summary>
+    internal sealed record Lack(string? Object, bool IsReplica) : INoSerializationVerificationNeeded;
+
     /// <summary>Hands on no more.</summary>
     internal sealed record Unfollow(CrdtName Name, ChannelWriter<CrdtView> Views) : INoSerializationVerificationNeeded;
 }

@@ -1,0 +1,48 @@
+using ActorDist.Cluster.Registers.Replication;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines;
+using ActorDist.Core.StateMachines.Receipts;
+
+namespace ActorDist.Cluster.Backups.Parts;
+
+/// <summary>
+/// What is left of deleted registers once their marks are collected: the version above which a register begins anew. A cluster without it would hand out their
+/// fencing tokens again, and would not look for the receipts of their idempotency keys.
+/// </summary>
+/// <param name="engine">The node's engine.</param>
+/// <param name="timeout">How long a collection may take.</param>
+internal sealed class VersionFloor(ReplicaEngine engine, TimeSpan timeout)
+{
+    private const int Attempts = 3;
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(20);
+
+    // No idempotency key has such a hash.
+    private static readonly RegisterKey NeverWritten = ReceiptStateMachine.KeyOf(new OpId(0, 0));
+    private static readonly RegisterKey Carrier = ReceiptStateMachine.KeyOf(new OpId(0, 1));
+    private readonly RegisterStates _states = new(engine, timeout);
+
+    /// <summary>The floor as a majority has it.</summary>
+    public async Task<long> ReadAsync() => (await _states.ReadAsync(NeverWritten))?.Version ?? 0;
+
+    /// <summary>Raises it to a version, and above 0 in any case, by collecting a mark of that version.</summary>
+    /// <exception cref="BackupException">A replica does not take part.</exception>
+    public async Task RaiseAsync(long version, CancellationToken cancellation)
+    {
+        version = Math.Max(version, 1);
+        using var timer = new PeriodicTimer(Interval);
+        for (var attempt = 0; await ReadAsync() < version; attempt++)
+        {
+            if (attempt == Attempts)
+            {
+                throw new BackupException(
+                    "The values are back, but what deleted registers leave behind (their last fencing tokens and idempotency keys) needs every replica. "
+                    + "Start the one that is down, or replace it, and restore again.");
+            }
+
+            await _states.RestoreAsync(Carrier, RegisterState.Absent(version), isOfThisCluster: true);
+            await engine.CallAsync((own, now) => own.Replica!.Collect(now, [Carrier], now + (long)timeout.TotalMilliseconds, own.Outbox));
+            while (await engine.CallAsync((own, _) => own.Replica!.CollectionStatus.Phase) is CollectionPhase.Confirming or CollectionPhase.RaisingFloor)
+                await timer.WaitForNextTickAsync(cancellation);
+        }
+    }
+}

@@ -1,0 +1,63 @@
+using System.Diagnostics;
+using ActorDist.Cluster.Crdts.Operations;
+using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Replicas;
+using Akka.Actor;
+
+namespace ActorDist.Cluster.Crdts.CatchUp;
+
+/// <summary>Has this node hold all replicated objects as far as the others have got. It lags by a moment at any time, and by much after it was away.</summary>
+/// <param name="system">The actor system.</param>
+/// <param name="directory">The other nodes.</param>
+/// <param name="settings">How long one of them may take to answer.</param>
+internal sealed class CrdtCatchUp(ActorSystem system, NodeDirectory directory, CrdtSettings settings)
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
+
+    /// <summary>Ends when this node has what each node that can be reached had at the call.</summary>
+    /// <returns>The names of those that did not say what they have.</returns>
+    /// <exception cref="CrdtUnansweredException">It does not get there.</exception>
+    public async Task<IReadOnlyList<string>> WithAllAsync(CancellationToken cancellation)
+    {
+        try
+        {
+            await system.ActorSelection($"/user/{CatchUpActor.Name}").Ask<Akka.Done>(new CatchUpProtocol.CompareWithAll(), Patience, cancellation);
+            var (survey, silent) = (new NodeSurvey(system, OperationActor.Name), new List<string>());
+            var reachable = new ReachableNodes(Akka.Cluster.Cluster.Get(system), directory);
+            foreach (var node in reachable.ByDisk().Values)
+            {
+                if (await survey.AskAsync<OperationFrame>(node, OperationFrame.Question, settings.Timeout) is not { } has
+                    || !await DeliveredAsync(has, node, reachable, cancellation))
+                {
+                    silent.Add(node.Name);
+                }
+            }
+
+            return silent;
+        }
+        catch (AskTimeoutException)
+        {
+            throw new CrdtUnansweredException("this node did not compare its replicated objects with those of the others in time");
+        }
+    }
+
+    /// <summary>Waits until the operations that a node has are delivered here; false where it can no longer be reached before that.</summary>
+    private async Task<bool> DeliveredAsync(OperationFrame has, NodeDescription node, ReachableNodes reachable, CancellationToken cancellation)
+    {
+        var (own, began) = (system.ActorSelection($"/user/{OperationActor.Name}"), Stopwatch.GetTimestamp());
+        using var timer = new PeriodicTimer(Interval);
+        while (await own.Ask<OperationProtocol.Lack>(new OperationProtocol.FindLack(has), settings.Timeout, cancellation) is { Object: { } lacked } lack)
+        {
+            if (!lack.IsReplica)
+                throw new CrdtUnansweredException($"this node is no replica, and only those have objects by operations such as {lacked}; ask {node.Name}");
+            if (Stopwatch.GetElapsedTime(began) > Patience)
+                throw new CrdtUnansweredException($"this node has not got {lacked} as {node.Name} has it in time; ask that one");
+            if (!reachable.IsReachable(Address.Parse(node.Address)))
+                return false;
+            await timer.WaitForNextTickAsync(cancellation);
+        }
+
+        return true;
+    }
+}
