@@ -31,7 +31,7 @@ public sealed class CommandParser
         if (words.Count == 0)
             error = $"no palette given; known palettes: {Names(_palettes.Keys)}";
         else if (!_palettes.TryGetValue(words[0], out palette))
-            error = $"unknown palette '{words[0]}'; known palettes: {Names(_palettes.Keys)}";
+            error = $"unknown palette '{words[0]}'; {CommandsNamed(words[0])}known palettes: {Names(_palettes.Keys)}";
         else if (words.Count == 1)
             error = $"no command given for palette '{words[0]}'; its commands: {Names(palette.Commands.Select(c => c.Name))}";
         else if (palette.Find(words, out var arguments) is not { } definition)
@@ -40,6 +40,13 @@ public sealed class CommandParser
             error = ParseArguments(palette, definition, words, arguments, out command);
         return error is null;
     }
+
+    /// <summary>For who types a command without its palette; empty where no palette has it.</summary>
+    private string CommandsNamed(string word) =>
+        _palettes.Where(palette => palette.Value.Commands.Any(command => string.Equals(command.Name, word, StringComparison.Ordinal)))
+            .Select(palette => $"'{palette.Key} {word}'").ToList() is { Count: > 0 } commands
+            ? $"there is {Names(commands)}; "
+            : "";
 
     private static string? ParseArguments(
         CommandPalette palette, CommandDefinition definition, IReadOnlyList<string> words, int first, out Command? command)

@@ -43,6 +43,7 @@ public sealed class CommandParserSpec
     [InlineData("", "no palette given")]
     [InlineData("nope", "unknown palette 'nope'; known palettes: request")]
     [InlineData("request", "no command given for palette 'request'; its commands: submit")]
+    [InlineData("submit -i a", "unknown palette 'submit'; there is 'request submit'; known palettes: request")]
     [InlineData("request show", "unknown command 'request show'; commands of 'request': submit")]
     [InlineData("request submit", "'request submit' needs -i")]
     [InlineData("request submit -x", "unknown switch '-x' for 'request submit'; it takes -i, -I, -c, -t, --wait")]
