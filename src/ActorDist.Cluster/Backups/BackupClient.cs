@@ -10,11 +10,13 @@ namespace ActorDist.Cluster.Backups;
 /// <param name="engine">Knows the cluster.</param>
 /// <param name="objects">The quorum store's part.</param>
 /// <param name="floor">What is left of deleted registers.</param>
+/// <param name="done">Which backups were restored here.</param>
 /// <param name="crdts">Brings this node's replicated objects up to date.</param>
 /// <param name="parts">All parts, in the order in which they are written and restored.</param>
 /// <param name="time">Says of which time a backup is.</param>
 internal sealed class BackupClient(
-    ReplicaEngine engine, ObjectPart objects, VersionFloor floor, CrdtCatchUp crdts, IReadOnlyList<IBackupPart> parts, TimeProvider time) : IBackups
+    ReplicaEngine engine, ObjectPart objects, VersionFloor floor, RestoredBackups done, CrdtCatchUp crdts, IReadOnlyList<IBackupPart> parts, TimeProvider time)
+    : IBackups
 {
     private const long TellEvery = 1000;
 
@@ -65,12 +67,14 @@ internal sealed class BackupClient(
         // An object that this node has not heard of yet would be made a second time.
         await CatchUpAsync(cancellation);
         var (restored, kept) = (0L, 0L);
+        bool? isRepeated = null;
         var (backup, itsFloor) = await ReadAsync(
             from,
             progress,
             async (part, entry, header) =>
             {
-                if (await part.RestoreAsync(entry, string.Equals(header.Cluster, engine.Cluster, StringComparison.Ordinal), cancellation))
+                isRepeated ??= await done.HasAsync(header.Cluster, header.Began);
+                if (!(isRepeated.Value && part is RegisterPart) && await part.RestoreAsync(entry, IsThis(header.Cluster), cancellation))
                     restored++;
                 else
                     kept++;
@@ -79,10 +83,16 @@ internal sealed class BackupClient(
         await objects.SettleAsync(0, cancellation);
 
         // Last, so that registers come back with their own versions.
-        if (!string.Equals(backup.Cluster, engine.Cluster, StringComparison.Ordinal))
+        if (!IsThis(backup.Cluster))
+        {
             await floor.RaiseAsync(itsFloor, cancellation);
+            await done.AddAsync(backup.Cluster, backup.Began.ToUnixTimeMilliseconds());
+        }
+
         return new RestoreReport(backup, restored, kept);
     }
+
+    private bool IsThis(string cluster) => string.Equals(cluster, engine.Cluster, StringComparison.Ordinal);
 
     private async Task<(BackupReport Report, long Floor)> ReadAsync(
         Stream from, IProgress<BackupProgress>? progress, Func<IBackupPart, Schema.Entry, Schema.Header, Task> doAsync, CancellationToken cancellation)

@@ -19,14 +19,15 @@ public static class BackupHosting
     {
         var (system, engine) = (provider.GetRequiredService<ActorSystem>(), provider.GetRequiredService<ReplicaEngine>());
         var objects = new ObjectPart(system, provider.GetRequiredService<QuorumEngine>(), provider.GetRequiredService<NodeDirectory>());
-        var options = provider.GetRequiredService<EngineOptions>();
+        var (consensus, options) = (provider.GetRequiredService<IConsensus>(), provider.GetRequiredService<EngineOptions>());
         return new BackupClient(
             engine,
             objects,
             new VersionFloor(engine, options.Settings.OperationTimeout),
+            new RestoredBackups(consensus, engine),
             provider.GetRequiredService<CrdtCatchUp>(),
             [
-                new RegisterPart(provider.GetRequiredService<IConsensus>(), engine, options),
+                new RegisterPart(consensus, engine, options, provider.GetRequiredService<ReceiptBook>()),
                 objects,
                 new ReplicatedPart(system, provider.GetRequiredService<CrdtSettings>()),
                 new OperationPart(provider.GetRequiredService<ICrdts>(), provider.GetRequiredService<NamedEffects>(), engine),

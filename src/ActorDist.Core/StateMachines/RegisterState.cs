@@ -82,6 +82,9 @@ public sealed class RegisterState
     /// </summary>
     public static RegisterState Absent(long floor) => new(floor, floor == 0 ? -1 : floor, exists: false, default, []);
 
+    /// <summary>The same with another content.</summary>
+    public RegisterState With(ReadOnlyMemory<byte> content) => new(Version, Forgotten, Exists, content, Operations.ToArray(), Locks);
+
     /// <summary>The binary form; computed once.</summary>
     public ReadOnlyMemory<byte> Encode()
     {

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Backups.Parts;
+using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Tests.Registers;
 using ActorDist.Core.Consensus;
@@ -36,5 +37,30 @@ public sealed class RegisterPartSpec
         Assert.Equal("301"u8.ToArray(), (await found["n1"].Registers.GetAsync("sold")).Value.ToArray());
     }
 
-    private static RegisterPart PartOf(RegisterNode node) => new(node.Consensus, node.Part<ReplicaEngine>(), node.Part<EngineOptions>());
+    [Theory]
+    [InlineData(0, 30)]
+    [InlineData(30, 0)]
+    public async Task A_receipt_is_new_in_another_cluster_whichever_is_the_older(int lostPeriods, int foundPeriods)
+    {
+        await using var lost = await RegisterNodes.StartAsync(1, Cancellation);
+        await using var found = await RegisterNodes.StartAsync(1, Cancellation);
+        await PassAsync(lost["n1"], lostPeriods);
+        await PassAsync(found["n1"], foundPeriods);
+        await lost["n1"].Part<NamedEffects>().ClaimAsync("shop", "order-1", request: default);
+
+        await foreach (var entry in PartOf(lost["n1"]).ReadAsync(Cancellation))
+            await PartOf(found["n1"]).RestoreAsync(entry, isOfThisCluster: false, Cancellation);
+
+        var book = found["n1"].Part<ReceiptBook>();
+        Assert.Equal(foundPeriods, await book.LearnAsync());
+        Assert.Equal(foundPeriods, (await book.FindAsync(NamedOperations.Identity("shop", "order-1"))).Receipt?.Period);
+
+        static async Task PassAsync(RegisterNode node, int periods)
+        {
+            for (var period = 0; period < periods; period++)
+                await node.Part<ReceiptBook>().AdvanceAsync(period, count: 0);
+        }
+    }
+
+    private static RegisterPart PartOf(RegisterNode node) => new(node.Consensus, node.Part<ReplicaEngine>(), node.Part<EngineOptions>(), node.Part<ReceiptBook>());
 }

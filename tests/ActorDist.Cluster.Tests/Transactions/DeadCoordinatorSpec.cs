@@ -1,6 +1,7 @@
 using System.Text;
 using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Registers.GivingWay;
+using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
@@ -52,7 +53,7 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
         await node.Registers.PutAsync(changed, "old"u8.ToArray());
         var transaction = await VoteAsync([changed, made], voted: 2);
 
-        var saved = await new RegisterPart(node.Consensus, node.Part<ReplicaEngine>(), node.Part<EngineOptions>())
+        var saved = await new RegisterPart(node.Consensus, node.Part<ReplicaEngine>(), node.Part<EngineOptions>(), node.Part<ReceiptBook>())
             .ReadAsync(TestContext.Current.CancellationToken).ToListAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal(

@@ -11,6 +11,8 @@ namespace ActorDist.SystemTests.Disks;
 /// <summary>A backup brings back what was lost, to a cluster that has nothing and to one that knows better.</summary>
 public sealed class BackupSpec : IAsyncLifetime
 {
+    private static readonly string[] CollectSoon = ["actordist.registers.collect-after=4s", "actordist.registers.operation-timeout=2s"];
+
     private readonly string _folder = Directory.CreateTempSubdirectory("actordist-backup-").FullName;
     private readonly HttpClient _http = new() { Timeout = RealCluster.Deadline };
     private readonly List<ClusterHome> _clusters = [];
@@ -145,7 +147,7 @@ public sealed class BackupSpec : IAsyncLifetime
     public async Task Should_know_the_keys_and_the_versions_of_what_was_deleted(bool isCollected)
     {
         var file = Path.Combine(_folder, "deleted.backup");
-        var lost = await StartAsync("lost", 1, isCollected ? ["actordist.registers.collect-after=4s", "actordist.registers.operation-timeout=2s"] : []);
+        var lost = await StartAsync("lost", 1, isCollected ? CollectSoon : []);
         using var before = new KeyedDoor(lost);
         await before.SendAsync("POST", "v1/recipes/queue/orders/put", """{"value":"milk"}""", "order 1");
         var taken = (long)(await before.SendAsync("POST", "v1/recipes/queue/orders/take", "{}")).Json()["version"]!;
@@ -159,10 +161,28 @@ public sealed class BackupSpec : IAsyncLifetime
         Assert.Equal(200, (await after.SendAsync("POST", "v1/recipes/queue/orders/put", """{"value":"milk"}""", "order 1")).Status);
         Assert.Equal(404, (await after.SendAsync("POST", "v1/recipes/queue/orders/take", "{}")).Status);
         Assert.True(await NextVersionAsync(after, "orders") > taken);
-
-        static async Task<long> NextVersionAsync(KeyedDoor door, string queue) =>
-            (long)(await door.SendAsync("POST", $"v1/recipes/queue/{queue}/put", """{"value":"tea"}""")).Json()["version"]!;
     }
+
+    [Fact]
+    public async Task Should_not_bring_back_by_a_second_restore_what_was_deleted_after_the_first()
+    {
+        var file = Path.Combine(_folder, "twice.backup");
+        var lost = await StartAsync("lost", 1);
+        using var before = new KeyedDoor(lost);
+        await NextVersionAsync(before, "orders");
+        await PbmAsync(lost[0], "create", file);
+
+        var found = await StartAsync("found", 1, CollectSoon);
+        await PbmAsync(found[0], "restore", file);
+        using var after = new KeyedDoor(found);
+        var taken = (long)(await after.SendAsync("POST", "v1/recipes/queue/orders/take", "{}")).Json()["version"]!;
+        await Eventually.HoldsAsync(async () => await NextVersionAsync(after, $"{Guid.NewGuid()}") > taken);
+        await PbmAsync(found[0], "restore", file);
+        Assert.Equal(404, (await after.SendAsync("POST", "v1/recipes/queue/orders/take", "{}")).Status);
+    }
+
+    private static async Task<long> NextVersionAsync(KeyedDoor door, string queue) =>
+        (long)(await door.SendAsync("POST", $"v1/recipes/queue/{queue}/put", """{"value":"tea"}""")).Json()["version"]!;
 
     private static string At(NodeProcess node) => $"{NodeSpec.Loopback}:{node.Spec.PbmPort}";
 

@@ -1,10 +1,12 @@
 using System.Runtime.CompilerServices;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.Transactions;
 using Google.Protobuf;
 
 namespace ActorDist.Cluster.Backups.Parts;
@@ -13,7 +15,8 @@ namespace ActorDist.Cluster.Backups.Parts;
 /// <param name="consensus">Lists them, and waits for transactions.</param>
 /// <param name="engine">The node's engine.</param>
 /// <param name="options">Knows the kinds.</param>
-internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, EngineOptions options) : IBackupPart
+/// <param name="book">Knows how time goes for receipts, and counts them.</param>
+internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, EngineOptions options, ReceiptBook book) : IBackupPart
 {
     private const int Page = 1000;
     private const int AtOnce = 64;
@@ -60,16 +63,30 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
         var (key, state) = Decode(entry);
         if (IsOwnToCluster(key.Kind))
             return false;
+        if (!isOfThisCluster && state.Exists && key.Kind is ReceiptStateMachine.KindName or TransactionResultStateMachine.KindName)
+            state = await WrittenNowAsync(key, state);
         var chosen = await _states.RestoreAsync(key, state, isOfThisCluster);
         return chosen is not null && chosen.Exists == state.Exists && chosen.Content.Span.SequenceEqual(state.Content.Span);
     }
 
-    /// <summary>The set of replicas belongs to the cluster and not to what it keeps.</summary>
-    private static bool IsOwnToCluster(ReadOnlySpan<char> kind) => kind.SequenceEqual(ClusterKind);
+    /// <summary>The set of replicas and the count of periods belong to the cluster and not to what it keeps.</summary>
+    private static bool IsOwnToCluster(ReadOnlySpan<char> kind) => kind.SequenceEqual(ClusterKind) || kind is ReceiptLedgerStateMachine.KindName;
 
     private static (RegisterKey Key, RegisterState State) Decode(Schema.Entry entry) => RegisterKey.TryParse(entry.Register.Key, out var key, out var error)
         ? (key, RegisterState.Decode(entry.Register.State.Memory))
         : throw new FormatException(error);
+
+    /// <summary>Each cluster counts periods from its own beginning: by another's, a receipt could be taken for old and be removed at once.</summary>
+    private async Task<RegisterState> WrittenNowAsync(RegisterKey key, RegisterState state)
+    {
+        var period = await book.PeriodAsync();
+        if (period < 0)
+            throw new BackupException($"Register {key} cannot be written. Try again when a majority of the replicas answers.");
+        book.Wrote(1);
+        return state.With(key.Kind is ReceiptStateMachine.KindName
+            ? (Receipt.Decode(state.Content) with { Period = period }).Encode()
+            : (TransactionResult.Decode(state.Content) with { Period = period }).Encode());
+    }
 
     private async Task<IReadOnlyList<RegisterKey>> ListAsync(string kind, string after)
     {
