@@ -47,6 +47,14 @@ public sealed class ScalingGroupStateMachine : IStateMachine
             : Transition.Unchanged(ReplyOf(GroupOutcome.TooLarge, group, command.Stamp).Encode());
     }
 
+    /// <inheritdoc/>
+    /// <remarks>The cloud obeys no epoch below the last that it was told. No group is claimed once a millisecond, so the time is above all of those.</remarks>
+    public ReadOnlyMemory<byte> InAnotherCluster(ReadOnlyMemory<byte> content, long nowMs)
+    {
+        var group = GroupStateEncoding.Decode(content);
+        return GroupStateEncoding.Encode(group with { Fence = Math.Max(group.Fence, nowMs) });
+    }
+
     /// <summary>What was decided before registers remembered such requests themselves.</summary>
     private static GroupReply? Recall(GroupState group, in CommandStamp stamp)
     {

@@ -10,12 +10,12 @@ namespace ActorDist.Cluster.Backups;
 /// <param name="engine">Knows the cluster.</param>
 /// <param name="objects">The quorum store's part.</param>
 /// <param name="floor">What is left of deleted registers.</param>
-/// <param name="done">Which backups were restored here.</param>
+/// <param name="notes">Which backups were restored here.</param>
 /// <param name="crdts">Brings this node's replicated objects up to date.</param>
 /// <param name="parts">All parts, in the order in which they are written and restored.</param>
 /// <param name="time">Says of which time a backup is.</param>
 internal sealed class BackupClient(
-    ReplicaEngine engine, ObjectPart objects, VersionFloor floor, RestoredBackups done, CrdtCatchUp crdts, IReadOnlyList<IBackupPart> parts, TimeProvider time)
+    ReplicaEngine engine, ObjectPart objects, VersionFloor floor, RestoreNotes notes, CrdtCatchUp crdts, IReadOnlyList<IBackupPart> parts, TimeProvider time)
     : IBackups
 {
     private const long TellEvery = 1000;
@@ -67,14 +67,14 @@ internal sealed class BackupClient(
         // An object that this node has not heard of yet would be made a second time.
         await CatchUpAsync(cancellation);
         var (restored, kept) = (0L, 0L);
-        bool? isRepeated = null;
+        BackupOrigin? origin = null;
         var (backup, itsFloor) = await ReadAsync(
             from,
             progress,
             async (part, entry, header) =>
             {
-                isRepeated ??= await done.HasAsync(header.Cluster, header.Began);
-                if (!(isRepeated.Value && part is RegisterPart) && await part.RestoreAsync(entry, IsThis(header.Cluster), cancellation))
+                origin ??= await OriginAsync(header);
+                if (await part.RestoreAsync(entry, origin.Value, cancellation))
                     restored++;
                 else
                     kept++;
@@ -86,13 +86,18 @@ internal sealed class BackupClient(
         if (!IsThis(backup.Cluster))
         {
             await floor.RaiseAsync(itsFloor, cancellation);
-            await done.AddAsync(backup.Cluster, backup.Began.ToUnixTimeMilliseconds());
+            await notes.AddAsync(notes.Restored(backup.Cluster, backup.Began.ToUnixTimeMilliseconds()));
         }
 
         return new RestoreReport(backup, restored, kept);
     }
 
     private bool IsThis(string cluster) => string.Equals(cluster, engine.Cluster, StringComparison.Ordinal);
+
+    private async Task<BackupOrigin> OriginAsync(Schema.Header header) =>
+        IsThis(header.Cluster) ? BackupOrigin.ThisCluster
+        : await notes.HasAsync(notes.Restored(header.Cluster, header.Began)) ? BackupOrigin.RestoredBefore
+        : BackupOrigin.OtherCluster;
 
     private async Task<(BackupReport Report, long Floor)> ReadAsync(
         Stream from, IProgress<BackupProgress>? progress, Func<IBackupPart, Schema.Entry, Schema.Header, Task> doAsync, CancellationToken cancellation)

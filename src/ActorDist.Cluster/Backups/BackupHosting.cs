@@ -20,18 +20,19 @@ public static class BackupHosting
         var (system, engine) = (provider.GetRequiredService<ActorSystem>(), provider.GetRequiredService<ReplicaEngine>());
         var objects = new ObjectPart(system, provider.GetRequiredService<QuorumEngine>(), provider.GetRequiredService<NodeDirectory>());
         var (consensus, options) = (provider.GetRequiredService<IConsensus>(), provider.GetRequiredService<EngineOptions>());
+        var (notes, time) = (new RestoreNotes(consensus, engine), provider.GetRequiredService<TimeProvider>());
         return new BackupClient(
             engine,
             objects,
             new VersionFloor(engine, options.Settings.OperationTimeout),
-            new RestoredBackups(consensus, engine),
+            notes,
             provider.GetRequiredService<CrdtCatchUp>(),
             [
-                new RegisterPart(consensus, engine, options, provider.GetRequiredService<ReceiptBook>()),
+                new RegisterPart(consensus, engine, options, provider.GetRequiredService<ReceiptBook>(), time),
                 objects,
                 new ReplicatedPart(system, provider.GetRequiredService<CrdtSettings>()),
-                new OperationPart(provider.GetRequiredService<ICrdts>(), provider.GetRequiredService<NamedEffects>(), engine),
+                new OperationPart(provider.GetRequiredService<ICrdts>(), notes),
             ],
-            provider.GetRequiredService<TimeProvider>());
+            time);
     });
 }

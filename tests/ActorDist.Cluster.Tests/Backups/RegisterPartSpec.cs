@@ -31,7 +31,7 @@ public sealed class RegisterPartSpec
         }
 
         await using var found = await RegisterNodes.StartAsync(1, Cancellation);
-        await Task.WhenAll(backup.Select(entry => PartOf(found["n1"]).RestoreAsync(entry, isOfThisCluster: false, Cancellation)));
+        await Task.WhenAll(backup.Select(entry => PartOf(found["n1"]).RestoreAsync(entry, BackupOrigin.OtherCluster, Cancellation)));
         var again = await found["n1"].Registers.IncrementAsync("sold", idempotencyKey: "order-1");
         Assert.Equal((OutcomeKind.Done, 1), (again.Outcome, again.Number));
         Assert.Equal("301"u8.ToArray(), (await found["n1"].Registers.GetAsync("sold")).Value.ToArray());
@@ -49,7 +49,7 @@ public sealed class RegisterPartSpec
         await lost["n1"].Part<NamedEffects>().ClaimAsync("shop", "order-1", request: default);
 
         await foreach (var entry in PartOf(lost["n1"]).ReadAsync(Cancellation))
-            await PartOf(found["n1"]).RestoreAsync(entry, isOfThisCluster: false, Cancellation);
+            await PartOf(found["n1"]).RestoreAsync(entry, BackupOrigin.OtherCluster, Cancellation);
 
         var book = found["n1"].Part<ReceiptBook>();
         Assert.Equal(foundPeriods, await book.LearnAsync());
@@ -62,5 +62,6 @@ public sealed class RegisterPartSpec
         }
     }
 
-    private static RegisterPart PartOf(RegisterNode node) => new(node.Consensus, node.Part<ReplicaEngine>(), node.Part<EngineOptions>(), node.Part<ReceiptBook>());
+    private static RegisterPart PartOf(RegisterNode node) =>
+        new(node.Consensus, node.Part<ReplicaEngine>(), node.Part<EngineOptions>(), node.Part<ReceiptBook>(), TimeProvider.System);
 }

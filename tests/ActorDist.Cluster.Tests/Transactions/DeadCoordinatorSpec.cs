@@ -53,7 +53,7 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
         await node.Registers.PutAsync(changed, "old"u8.ToArray());
         var transaction = await VoteAsync([changed, made], voted: 2);
 
-        var saved = await new RegisterPart(node.Consensus, node.Part<ReplicaEngine>(), node.Part<EngineOptions>(), node.Part<ReceiptBook>())
+        var saved = await new RegisterPart(node.Consensus, node.Part<ReplicaEngine>(), node.Part<EngineOptions>(), node.Part<ReceiptBook>(), TimeProvider.System)
             .ReadAsync(TestContext.Current.CancellationToken).ToListAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal(

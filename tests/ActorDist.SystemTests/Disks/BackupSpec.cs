@@ -137,6 +137,7 @@ public sealed class BackupSpec : IAsyncLifetime
         await found[0].KillAsync(Cancellation);
         await restore;
         await new ClusterControl(_clusters[1]).StartAsync("n1", new Progress<string>(), Cancellation);
+        Assert.SkipWhen((await restored.ElementsAsync("op-set", "tags", Cancellation)).Count == Elements, "The restore had ended before its node was killed.");
         await PbmAsync(found[0], "restore", file);
         Assert.Equal(Elements, (await restored.ElementsAsync("op-set", "tags", Cancellation)).Count);
     }

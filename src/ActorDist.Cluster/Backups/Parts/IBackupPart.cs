@@ -16,9 +16,9 @@ internal interface IBackupPart
 
     /// <summary>Brings an entry back, unless the cluster knows better.</summary>
     /// <param name="entry">The entry.</param>
-    /// <param name="isOfThisCluster">Whether the backup is one of this very cluster.</param>
+    /// <param name="origin">Whose backup it is.</param>
     /// <param name="cancellation">Ends it.</param>
     /// <returns>Whether it was taken over.</returns>
     /// <exception cref="BackupException">It could not be written.</exception>
-    Task<bool> RestoreAsync(Schema.Entry entry, bool isOfThisCluster, CancellationToken cancellation);
+    Task<bool> RestoreAsync(Schema.Entry entry, BackupOrigin origin, CancellationToken cancellation);
 }

@@ -68,7 +68,7 @@ internal sealed class ObjectPart(ActorSystem system, QuorumEngine engine, NodeDi
     public void Check(Schema.Entry entry) => Decode(entry);
 
     /// <inheritdoc/>
-    public async Task<bool> RestoreAsync(Schema.Entry entry, bool isOfThisCluster, CancellationToken cancellation)
+    public async Task<bool> RestoreAsync(Schema.Entry entry, BackupOrigin origin, CancellationToken cancellation)
     {
         var (key, value) = Decode(entry);
         var (fault, waiting) = await engine.CallAsync((on, _) => (on.Restore(key, value), on.Hints.Values.Sum()));

@@ -3,8 +3,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.Types;
-using ActorDist.Cluster.Registers.Receipts;
-using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Backups.Parts;
@@ -14,9 +12,8 @@ namespace ActorDist.Cluster.Backups.Parts;
 /// made anew where it is not there, or where a restore has left it half made.
 /// </summary>
 /// <param name="crdts">The objects.</param>
-/// <param name="effects">Remembers which objects a restore has begun and ended.</param>
-/// <param name="engine">Knows the cluster: what another one's restore did is in its backups.</param>
-internal sealed class OperationPart(ICrdts crdts, NamedEffects effects, ReplicaEngine engine) : IBackupPart
+/// <param name="notes">Which objects a restore has begun and ended.</param>
+internal sealed class OperationPart(ICrdts crdts, RestoreNotes notes) : IBackupPart
 {
     /// <summary>Of a text that is put in at once, in UTF-16 units.</summary>
     private const int Piece = 1000;
@@ -45,19 +42,22 @@ internal sealed class OperationPart(ICrdts crdts, NamedEffects effects, ReplicaE
     public void Check(Schema.Entry entry) => Decode(entry.Operations);
 
     /// <inheritdoc/>
-    public async Task<bool> RestoreAsync(Schema.Entry entry, bool isOfThisCluster, CancellationToken cancellation)
+    public async Task<bool> RestoreAsync(Schema.Entry entry, BackupOrigin origin, CancellationToken cancellation)
     {
         var name = Decode(entry.Operations).Name;
         try
         {
             var shown = await ShownAsync(name, cancellation);
-            var isBegun = await NotedAsync("beginning", name, isNow: shown is null);
-            if (shown is not null && (!isBegun || await NotedAsync("end", name, isNow: false)))
+            var (begun, ended) = (notes.Begun($"{name}"), notes.Ended($"{name}"));
+            if (shown is null)
+                await notes.AddAsync(begun);
+            else if (!await notes.HasAsync(begun) || await notes.HasAsync(ended))
                 return false;
             foreach (var change in Decode(entry.Operations, shown).Changes)
                 await DoneAsync(name, crdts.ChangeAsync(name, change, CrdtLevel.Majority, cancellation));
             await DoneAsync(name, crdts.CreateAsync(name, CrdtLevel.Majority, cancellation));
-            return await NotedAsync("end", name, isNow: true);
+            await notes.AddAsync(ended);
+            return true;
         }
         catch (CrdtRefusedException e) when (e.Reason == CrdtRefusal.Conflict)
         {
@@ -81,13 +81,6 @@ internal sealed class OperationPart(ICrdts crdts, NamedEffects effects, ReplicaE
         {
             return null;
         }
-    }
-
-    /// <summary>Whether a step of restoring an object is noted, now or from before.</summary>
-    private async Task<bool> NotedAsync(string step, CrdtName name, bool isNow)
-    {
-        var noted = await effects.ChooseAsync($"{step} of a restore in {engine.Cluster}", name.ToString(), request: default, () => Task.FromResult<byte[]>(isNow ? [1] : []));
-        return noted.Standing == ClaimStanding.Answered ? !noted.Answer.IsEmpty : throw new BackupException($"{name} cannot be written: {noted.Reason}.");
     }
 
     private static async Task DoneAsync(CrdtName name, Task<CrdtOutcome> change)

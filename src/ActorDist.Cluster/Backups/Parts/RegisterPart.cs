@@ -16,7 +16,8 @@ namespace ActorDist.Cluster.Backups.Parts;
 /// <param name="engine">The node's engine.</param>
 /// <param name="options">Knows the kinds.</param>
 /// <param name="book">Knows how time goes for receipts, and counts them.</param>
-internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, EngineOptions options, ReceiptBook book) : IBackupPart
+/// <param name="time">Says when something is restored.</param>
+internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, EngineOptions options, ReceiptBook book, TimeProvider time) : IBackupPart
 {
     private const int Page = 1000;
     private const int AtOnce = 64;
@@ -52,20 +53,27 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     /// <inheritdoc/>
     public void Check(Schema.Entry entry)
     {
-        var (key, _) = Decode(entry);
-        if (!options.Machines.TryGet(key.Kind, out _))
-            throw new FormatException($"registers of kind '{key.Kind}' are not known to this version");
+        var (key, state) = Decode(entry);
+        var machine = MachineOf(key);
+        if (state.Exists)
+            machine.InAnotherCluster(state.Content, nowMs: 0);
     }
 
     /// <inheritdoc/>
-    public async Task<bool> RestoreAsync(Schema.Entry entry, bool isOfThisCluster, CancellationToken cancellation)
+    public async Task<bool> RestoreAsync(Schema.Entry entry, BackupOrigin origin, CancellationToken cancellation)
     {
         var (key, state) = Decode(entry);
-        if (IsOwnToCluster(key.Kind))
+
+        // Another cluster's versions do not compare with this one's: a register that was deleted here since could not be told from one that was never restored.
+        if (origin is BackupOrigin.RestoredBefore || IsOwnToCluster(key.Kind))
             return false;
-        if (!isOfThisCluster && state.Exists && key.Kind is ReceiptStateMachine.KindName or TransactionResultStateMachine.KindName)
-            state = await WrittenNowAsync(key, state);
-        var chosen = await _states.RestoreAsync(key, state, isOfThisCluster);
+        if (origin is BackupOrigin.OtherCluster && state.Exists)
+        {
+            state = key.Kind is ReceiptStateMachine.KindName or TransactionResultStateMachine.KindName ? await WrittenNowAsync(key, state)
+                : state.With(MachineOf(key).InAnotherCluster(state.Content, time.GetUtcNow().ToUnixTimeMilliseconds()));
+        }
+
+        var chosen = await _states.RestoreAsync(key, state, origin is BackupOrigin.ThisCluster);
         return chosen is not null && chosen.Exists == state.Exists && chosen.Content.Span.SequenceEqual(state.Content.Span);
     }
 
@@ -75,6 +83,9 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     private static (RegisterKey Key, RegisterState State) Decode(Schema.Entry entry) => RegisterKey.TryParse(entry.Register.Key, out var key, out var error)
         ? (key, RegisterState.Decode(entry.Register.State.Memory))
         : throw new FormatException(error);
+
+    private IStateMachine MachineOf(RegisterKey key) =>
+        options.Machines.TryGet(key.Kind, out var machine) ? machine : throw new FormatException($"registers of kind '{key.Kind}' are not known to this version");
 
     /// <summary>Each cluster counts periods from its own beginning: by another's, a receipt could be taken for old and be removed at once.</summary>
     private async Task<RegisterState> WrittenNowAsync(RegisterKey key, RegisterState state)

@@ -58,7 +58,7 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings) 
     public void Check(Schema.Entry entry) => Decode(entry.Replicated);
 
     /// <inheritdoc/>
-    public async Task<bool> RestoreAsync(Schema.Entry entry, bool isOfThisCluster, CancellationToken cancellation)
+    public async Task<bool> RestoreAsync(Schema.Entry entry, BackupOrigin origin, CancellationToken cancellation)
     {
         var (key, restored) = (entry.Replicated.Key, Decode(entry.Replicated));
         var isKept = false;
