@@ -32,6 +32,8 @@ public sealed class TabsSpec(RealCluster cluster) : SystemSpec(cluster)
         foreach (var tab in (IReadOnlyList<IPage>)[.. pages, .. documents])
             Assert.Equal("here", await tab.EvaluateAsync<string>("() => [...window.states, document.getElementById('connection').dataset.state].filter((state, i, all) => all.indexOf(state) === i).join()"));
 
+        // For one of them the other nodes are far away.
+        await pages[0].EvaluateAsync("() => { const near = fetch; window.fetch = async (...asked) => { await new Promise(done => setTimeout(done, 1500)); return near(...asked); }; }");
         await own.KillAsync(Cancellation);
         foreach (var tab in (IReadOnlyList<IPage>)[.. pages, .. documents])
             await Browser.ShowsAsync(tab, "the tab goes on with another node", "() => document.getElementById('connection').dataset.state === 'elsewhere'");

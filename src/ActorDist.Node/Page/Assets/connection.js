@@ -6,7 +6,8 @@ import { Stream } from './stream.js';
 const pollInterval = 1000;
 // Every node reports about every other: of many nodes only what is not as usual is asked for.
 const many = 40;
-const probeTimeout = 1000;
+// A dead node is not waited for long; where none answers in time, the way or the browser may be slow.
+const [firstProbeTimeout, lastProbeTimeout] = [1000, 8000];
 // A stream that ends as soon as it begins is not asked for without a pause.
 const retryPause = 500;
 const loopback = /^(localhost|127\..*|\[::1\])$/;
@@ -90,10 +91,10 @@ export class Connection {
     const lost = this.node || 'the node';
     this.#tell('lost', `${lost} does not answer. Looking for another node …`);
     if (performance.now() - this.#openedAt < retryPause) await new Promise(done => setTimeout(done, retryPause));
-    for (;;) {
+    for (let timeout = firstProbeTimeout; ; timeout = Math.min(2 * timeout, lastProbeTimeout)) {
       const others = [...(this.#model.doors ?? new Map())].filter(([name]) => name !== this.node).map(([, http]) => `${location.protocol}//${http}`);
       for (const base of [this.base, ...others, '']) {
-        if (!await answers(base)) continue;
+        if (!await answers(base, timeout)) continue;
         this.base = isOwn(base) ? '' : base;
         this.reopen();
         this.#failing = false;
@@ -118,9 +119,9 @@ function isOwn(base) {
   return own.origin === other.origin || own.port === other.port && [own, other].every(({ hostname }) => loopback.test(hostname));
 }
 
-async function answers(base) {
+async function answers(base, timeout) {
   try {
-    return (await fetch(`${base}/alive`, { signal: AbortSignal.timeout(probeTimeout), cache: 'no-store' })).ok;
+    return (await fetch(`${base}/alive`, { signal: AbortSignal.timeout(timeout), cache: 'no-store' })).ok;
   } catch {
     return false;
   }
