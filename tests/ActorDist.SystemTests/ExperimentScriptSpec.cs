@@ -11,6 +11,13 @@ public sealed class ExperimentScriptSpec : IDisposable
     public void Dispose() => Directory.Delete(_home, recursive: true);
 
     [Fact]
+    public async Task Should_end_a_node_that_is_left_alone_while_it_joins()
+    {
+        var result = await Script.RunAsync("scripts/lab.sh", _home, "run", "left-while-joining", "--report", Path.Combine(_home, "run"), "--json");
+        Assert.True(result.ExitCode == 0, result.ToString());
+    }
+
+    [Fact]
     public async Task Should_lose_updates_without_compare_and_swap_only()
     {
         var run = Path.Combine(_home, "run");

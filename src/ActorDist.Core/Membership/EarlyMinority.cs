@@ -18,6 +18,9 @@ namespace ActorDist.Core.Membership;
 /// </param>
 public sealed class EarlyMinority(TimeSpan after, TimeSpan longestGap)
 {
+    /// <summary>A node that joins has no shards to give up, and is at its slowest.</summary>
+    private static readonly TimeSpan JoiningGrace = TimeSpan.FromSeconds(5);
+
     private TimeSpan? _since;
     private TimeSpan _lastLook;
 
@@ -25,9 +28,17 @@ public sealed class EarlyMinority(TimeSpan after, TimeSpan longestGap)
     public TimeSpan? Since => _since;
 
     /// <summary>Looks; true where this member must end now.</summary>
-    /// <param name="members">All members that are Up or Leaving, in the order of their addresses, each with whether it is heard; this one is, if among them.</param>
+    /// <param name="members">All members that are Up or Leaving, in the order of their addresses, each with whether it is heard; this one is.</param>
     /// <param name="now">The time on a clock that does not go backwards.</param>
-    public bool Look(IReadOnlyList<Hearing> members, TimeSpan now)
+    public bool Look(IReadOnlyList<Hearing> members, TimeSpan now) => HasLasted(members, now, after);
+
+    /// <summary>
+    /// The same for a node that is none of the members yet. Akka's resolver does nothing there, so it would stay for ever in a membership that has removed it,
+    /// and nodes that come back would try to join that one.
+    /// </summary>
+    public bool LookWhileJoining(IReadOnlyList<Hearing> members, TimeSpan now) => HasLasted(members, now, after + JoiningGrace);
+
+    private bool HasLasted(IReadOnlyList<Hearing> members, TimeSpan now, TimeSpan wait)
     {
         var isGap = now - _lastLook > longestGap;
         _lastLook = now;
@@ -38,7 +49,7 @@ public sealed class EarlyMinority(TimeSpan after, TimeSpan longestGap)
         }
 
         _since ??= now;
-        return now - _since >= after;
+        return now - _since >= wait;
     }
 
     private static bool IsMinority(IReadOnlyList<Hearing> members)

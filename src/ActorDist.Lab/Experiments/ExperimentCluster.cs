@@ -87,6 +87,16 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
         Say("started", $"{name}, by itself");
     }
 
+    /// <summary>Starts the process of a node that the cluster does not have yet, with one to join through; does not wait for it.</summary>
+    public NodeProcess StartThrough(string name, NodeProcess seed)
+    {
+        new ClusterControl(home).Place(name);
+        var node = home.Node(name);
+        node.Start(home.Spec, [seed.Spec]);
+        Say("started", $"{name}, through {seed.Name}");
+        return node;
+    }
+
     /// <summary>Lets a node leave the cluster by SIGTERM, and waits until its process has ended.</summary>
     /// <exception cref="ClusterException">It did not.</exception>
     public async Task LeaveAsync(string name, CancellationToken cancellation)

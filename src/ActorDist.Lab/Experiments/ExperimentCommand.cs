@@ -60,6 +60,7 @@ internal static class ExperimentCommand
         new Cut(first: 3, oneWay: true),
         new Flapping(),
         new SecondCluster(),
+        new LeftWhileJoining(),
         new SlowIsDead(),
         new BusyMachine(),
         new RebalanceUnderLoad(),

@@ -29,6 +29,14 @@ public sealed class EarlyMinorityTests
     public void Should_end_only_after_the_whole_wait() =>
         Assert.Equal(After, EndsAt([.. Enumerable.Repeat("11000", 40)]) - Step);
 
+    [Theory]
+    [InlineData("0", true)]
+    [InlineData("100", true)]
+    [InlineData("110", false)]
+    [InlineData("", false)] // it has not been let in yet
+    public void Should_end_a_node_that_joins_five_seconds_later(string heard, bool ends) =>
+        Assert.Equal(ends ? After + TimeSpan.FromSeconds(5) : null, EndsAt([.. Enumerable.Repeat(heard, 40)], isJoining: true) - Step);
+
     [Fact]
     public void Should_begin_anew_when_the_majority_is_heard_for_a_moment()
     {
@@ -59,14 +67,14 @@ public sealed class EarlyMinorityTests
             Assert.True(isWhole || one != other, Text(side));
         });
 
-    private static TimeSpan? EndsAt(string[] looks)
+    private static TimeSpan? EndsAt(string[] looks, bool isJoining = false)
     {
         var rule = new EarlyMinority(After, LongestGap);
         var now = TimeSpan.Zero;
         foreach (var look in looks)
         {
             now += Step;
-            if (rule.Look(Members(look), now))
+            if (isJoining ? rule.LookWhileJoining(Members(look), now) : rule.Look(Members(look), now))
                 return now;
         }
 

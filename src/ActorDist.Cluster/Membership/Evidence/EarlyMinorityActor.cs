@@ -8,8 +8,7 @@ namespace ActorDist.Cluster.Membership.Evidence;
 
 /// <summary>
 /// Looks at an interval whether this node hears no more than a minority, and then ends it. On a tick, because the cluster's state lags
-/// the event that announces it. The same ends a node that is still joining: Akka's resolver does nothing there, so it would stay for ever in a
-/// membership that has removed it, and nodes that come back would try to join that one.
+/// the event that announces it.
 /// </summary>
 internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
 {
@@ -20,19 +19,14 @@ internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan LongestGap = 4 * Interval;
 
-    /// <summary>A node that joins has no shards to give up, and is at its slowest.</summary>
-    private static readonly TimeSpan JoiningGrace = TimeSpan.FromSeconds(5);
-
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly long _startedAt = Stopwatch.GetTimestamp();
     private readonly EarlyMinority _rule;
-    private readonly EarlyMinority _whileJoining;
     private bool _isEnding;
 
     /// <summary>Made by <see cref="Props"/>.</summary>
-    public EarlyMinorityActor(TimeSpan after) =>
-        (_rule, _whileJoining) = (new EarlyMinority(after, LongestGap), new EarlyMinority(after + JoiningGrace, LongestGap));
+    public EarlyMinorityActor(TimeSpan after) => _rule = new EarlyMinority(after, LongestGap);
 
     /// <inheritdoc />
     public ITimerScheduler Timers { get; set; } = null!;
@@ -67,14 +61,13 @@ internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
             .. _cluster.State.Members.Where(member => member.Status is MemberStatus.Up or MemberStatus.Leaving)
                 .OrderBy(member => member.Address, Akka.Cluster.Member.AddressOrdering),
         ];
-        var rule = members.Any(IsSelf) ? _rule
-            : _cluster.SelfMember.Status is MemberStatus.Joining or MemberStatus.WeaklyUp ? _whileJoining
-            : null;
-        if (rule is null)
+        var isMember = members.Any(IsSelf);
+        if (!isMember && _cluster.SelfMember.Status is not (MemberStatus.Joining or MemberStatus.WeaklyUp))
             return;
         Hearing[] hearings = [.. members.Select(member =>
             new Hearing(EvidenceActor.KeyOf(member.UniqueAddress), IsSelf(member) || _cluster.FailureDetector.IsAvailable(member.Address)))];
-        if (!rule.Look(hearings, Stopwatch.GetElapsedTime(_startedAt)))
+        var now = Stopwatch.GetElapsedTime(_startedAt);
+        if (!(isMember ? _rule.Look(hearings, now) : _rule.LookWhileJoining(hearings, now)))
             return;
         _isEnding = true;
         _log.Warning(

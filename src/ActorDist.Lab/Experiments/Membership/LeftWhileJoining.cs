@@ -1,0 +1,51 @@
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.Lab.Experiments.Membership;
+
+/// <summary>The leader moves nobody up, so a node stays joining; then the only member stands still. Akka's resolver does nothing for such a node.</summary>
+internal sealed class LeftWhileJoining : IClusterExperiment
+{
+    private const int Downed = 255;
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
+
+    /// <inheritdoc/>
+    public string Name => "left-while-joining";
+
+    /// <inheritdoc/>
+    public string Claim => "A node that is left alone while it joins ends, and keeps no membership alive that others could join.";
+
+    /// <inheritdoc/>
+    public ClusterSpec Cluster => ClusterSpec.Of(1, "lab", freePorts: true, ["akka.cluster.leader-actions-interval=1h"]);
+
+    /// <inheritdoc/>
+    public bool NeedsSharedNetwork => true;
+
+    /// <inheritdoc/>
+    public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
+    {
+        var member = cluster.Node("n1");
+        var joining = cluster.StartThrough("n2", member);
+        await ExperimentCluster.UntilAsync(token => IsJoiningAsync(joining, token), $"{joining.Name} joins", cancellation);
+        await member.PauseAsync(cancellation);
+        cluster.Say("paused", $"{member.Name} by SIGSTOP");
+
+        if (!await Polling.UntilAsync(_ => Task.FromResult(joining.State == NodeState.Ended), ExperimentCluster.Patience, Interval, cancellation))
+            return Finding.Violated($"{joining.Name} hears nobody, and runs still after {ExperimentCluster.Patience.TotalSeconds:0} s");
+        cluster.Say("ended", joining.Name);
+        return joining.ExitCode == Downed
+            ? Finding.Held(("nodes that ended", 1))
+            : Finding.Unknown($"{joining.Name} ended with exit code {joining.ExitCode}, not as one that is downed");
+    }
+
+    private static async Task<bool> IsJoiningAsync(NodeProcess node, CancellationToken cancellation)
+    {
+        try
+        {
+            return (await node.Client.MembersAsync(cancellation)).Members is { Count: 2 } both && both.Any(one => !one.IsUp);
+        }
+        catch (HttpRequestException)
+        {
+            return false;
+        }
+    }
+}
