@@ -12,8 +12,13 @@ public sealed class KillSpec(RealCluster cluster) : SystemSpec(cluster)
     {
         await Cluster.RestoreAsync(Cancellation);
         var oldest = await Cluster.OldestAsync(Cancellation);
+        var victim = Cluster.Others(oldest)[^1];
 
-        await KillAsync(Cluster.Others(oldest)[^1]);
+        await KillAsync(victim);
+
+        // Its page, in a tab that slept meanwhile, may go on at the others; a stranger's may not.
+        Assert.True(await MayReadAsync(victim.Spec.Http, oldest));
+        Assert.False(await MayReadAsync(new Uri("http://127.0.0.1:1"), oldest));
     }
 
     [Fact]
@@ -33,6 +38,13 @@ public sealed class KillSpec(RealCluster cluster) : SystemSpec(cluster)
         var oldest = await Cluster.OldestAsync(Cancellation);
 
         await KillAsync([.. Cluster.Others(oldest).TakeLast(2)]);
+    }
+
+    private static async Task<bool> MayReadAsync(Uri page, NodeProcess node)
+    {
+        using var http = new HttpClient { Timeout = RealCluster.Deadline, DefaultRequestHeaders = { { "Origin", page.GetLeftPart(UriPartial.Authority) } } };
+        using var answer = await http.GetAsync(new Uri(node.Spec.Http, "alive"), Cancellation);
+        return answer.Headers.Contains("Access-Control-Allow-Origin");
     }
 
     private async Task KillAsync(params NodeProcess[] victims)

@@ -10,10 +10,12 @@ namespace ActorDist.Cluster.Membership;
 public sealed class NodeDirectory : INodeNames
 {
     private const string RolePrefix = "name-";
+    private const int MostFormer = 100;
 
     private ImmutableSortedDictionary<string, NodeDescription> _byAddress =
         ImmutableSortedDictionary.Create<string, NodeDescription>(StringComparer.Ordinal);
 
+    private NodeDescription[] _former = [];
     private long _version;
 
     /// <summary>Crosses nodes; bound to <see cref="MembershipSerializer"/>.</summary>
@@ -21,6 +23,9 @@ public sealed class NodeDirectory : INodeNames
 
     /// <summary>The known members, by address.</summary>
     public IEnumerable<NodeDescription> Nodes => Volatile.Read(ref _byAddress).Values;
+
+    /// <summary>The last hundred members that were known and are gone.</summary>
+    public IReadOnlyList<NodeDescription> Former => Volatile.Read(ref _former);
 
     /// <summary>Changes with every change of <see cref="Nodes"/>.</summary>
     public long Version => Volatile.Read(ref _version);
@@ -58,7 +63,12 @@ public sealed class NodeDirectory : INodeNames
             Replace(_byAddress.SetItem(node.Address, node));
     }
 
-    private void Remove(string address) => Replace(_byAddress.Remove(address));
+    private void Remove(string address)
+    {
+        if (_byAddress.TryGetValue(address, out var gone))
+            Volatile.Write(ref _former, [.. _former.TakeLast(MostFormer - 1), gone]);
+        Replace(_byAddress.Remove(address));
+    }
 
     private void Replace(ImmutableSortedDictionary<string, NodeDescription> nodes)
     {
