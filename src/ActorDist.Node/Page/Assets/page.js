@@ -21,6 +21,7 @@ import { Tour } from './tour.js';
 
 // Events may come by the hundred; what is seen changes a few times a second.
 const drawInterval = 250;
+const lookInterval = 50;
 
 const model = new Model();
 const connection = new Connection(model, new EventFeed(model), (state, sentence) => {
@@ -49,7 +50,10 @@ connection.start();
 
 let drawnVersion = -1;
 let drawnAt = -Infinity;
-requestAnimationFrame(function frame(now) {
+// Not by animation frames: asking for one keeps the browser drawing, also where nothing changes.
+setInterval(() => {
+  if (document.hidden) return;
+  const now = performance.now();
   if (now - drawnAt >= drawInterval && model.version !== drawnVersion) {
     [drawnAt, drawnVersion] = [now, model.version];
     drawTotals();
@@ -62,8 +66,7 @@ requestAnimationFrame(function frame(now) {
     spaceTime.draw();
   }
   stores.draw();
-  requestAnimationFrame(frame);
-});
+}, lookInterval);
 
 let isDirected = false;
 

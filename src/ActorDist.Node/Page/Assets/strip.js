@@ -13,6 +13,7 @@ export class Strip {
   #operations = [];
   #counts = { ok: 0, refused: 0, unknown: 0, missed: 0 };
   #drawnAt = 0;
+  #drawnEmpty = null;
 
   constructor(canvas, count, model) { [this.#canvas, this.#count, this.#model] = [canvas, count, model]; }
 
@@ -32,11 +33,14 @@ export class Strip {
     const canvas = this.#canvas;
     const [width, height] = [canvas.clientWidth || 400, nodes.length * lane + 4];
     const scale = devicePixelRatio || 1;
+    const style = getComputedStyle(canvas);
+    const empty = this.#operations.length === 0 ? JSON.stringify([nodes, width, scale, style.color, this.#counts]) : null;
+    if (empty !== null && empty === this.#drawnEmpty) return;
+    this.#drawnEmpty = empty;
     if (canvas.width !== Math.round(width * scale) || canvas.height !== Math.round(height * scale)) {
       [canvas.width, canvas.height, canvas.style.height] = [Math.round(width * scale), Math.round(height * scale), `${height}px`];
     }
     const paint = canvas.getContext('2d');
-    const style = getComputedStyle(canvas);
     const of = name => style.getPropertyValue(name);
     paint.setTransform(scale, 0, 0, scale, 0, 0);
     paint.clearRect(0, 0, width, height);
