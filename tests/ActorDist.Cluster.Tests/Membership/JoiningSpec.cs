@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using ActorDist.Cluster.Membership.Joining;
 using Akka.Actor;
 using Akka.Hosting;
+using Akka.Remote;
 using Akka.Remote.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -12,6 +13,8 @@ namespace ActorDist.Cluster.Tests.Membership;
 
 public sealed class JoiningSpec
 {
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
@@ -30,6 +33,31 @@ public sealed class JoiningSpec
     }
 
     [Fact]
+    public async Task A_node_that_is_quarantined_before_it_is_welcomed_starts_again()
+    {
+        var (self, seed) = (FreePort(), FreePort());
+        var fatal = new TaskCompletionSource<Exception>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var (silent, waiting) = (await StartAsync(seed, FreePort()), await StartAsync(self, seed, reason => fatal.TrySetResult(reason)));
+        var (other, own) = (silent.Services.GetRequiredService<ActorSystem>(), waiting.Services.GetRequiredService<ActorSystem>());
+        await other.ActorSelection(new RootActorPath(AddressOf(self)) / "user").ResolveOne(Patience, Cancel);
+
+        ((IRemoteActorRefProvider)((ExtendedActorSystem)other).Provider).Quarantine(AddressOf(self), AddressUidExtension.Uid(own));
+
+        Assert.Contains($"127.0.0.1:{seed}", Assert.IsType<StartAgainException>(await fatal.Task.WaitAsync(Patience, Cancel)).Message, StringComparison.Ordinal);
+        await Task.WhenAll(waiting.StopAsync(Cancel), silent.StopAsync(Cancel));
+    }
+
+    [Fact]
+    public async Task A_member_is_left_to_the_resolver()
+    {
+        var port = FreePort();
+        var member = await StartAsync(port, port);
+        var watcher = member.Services.GetRequiredService<ActorSystem>().ActorSelection($"/user/{QuarantineActor.Name}");
+        await Eventually.HoldsAsync(async () => (await watcher.Ask<ActorIdentity>(new Identify(messageId: null), Patience, Cancel)).Subject is null);
+        await member.StopAsync(Cancel);
+    }
+
+    [Fact]
     public void The_pause_grows_to_a_limit()
     {
         var (pause, waited, attempts) = (TimeSpan.FromMilliseconds(500), TimeSpan.Zero, 0);
@@ -39,7 +67,7 @@ public sealed class JoiningSpec
         Assert.InRange(attempts, 200, 260);
     }
 
-    private static async Task<IHost> StartAsync(int port, int seed)
+    private static async Task<IHost> StartAsync(int port, int seed, Action<Exception>? onFatal = null)
     {
         var host = new HostBuilder().ConfigureServices(services => services.AddAkka("joining", akka => akka
             .AddHocon(
@@ -50,6 +78,7 @@ public sealed class JoiningSpec
                 """,
                 HoconAddMode.Prepend)
             .WithRemoting("127.0.0.1", port)
+            .AddStartAfterQuarantine(onFatal ?? (_ => { }))
             .AddJoining(AddressOf(port), [AddressOf(seed)], TimeSpan.FromMilliseconds(100), "some"))).Build();
         await host.StartAsync(Cancel);
         return host;

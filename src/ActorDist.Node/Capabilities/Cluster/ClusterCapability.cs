@@ -30,8 +30,9 @@ internal sealed class ClusterCapability(Config config) : Capability
     /// <inheritdoc/>
     public override void AddActors(AkkaConfigurationBuilder akka, IServiceProvider services)
     {
-        var directory = services.GetRequiredService<NodeDirectory>();
-        AddMembership(akka, services.GetRequiredService<NodeFoundation>().Settings, services)
+        var (node, directory) = (services.GetRequiredService<NodeFoundation>(), services.GetRequiredService<NodeDirectory>());
+        AddMembership(akka, node.Settings, services)
+            .AddStartAfterQuarantine(node.OnFatal)
             .AddNodeDirectory(directory)
             .AddTakeover(directory, _takeover, services.GetRequiredService<ILinkFaults>().IsConnectable);
     }
