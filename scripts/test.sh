@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Restores exactly the locked packages, builds in Release, and runs tests:
 #   test.sh                             every test, after a look at the format
-#   test.sh --fast                      what needs no process and no actor system: under two minutes where it is built
+#   test.sh --fast                      without processes, actor systems and long searches: under 90 s where it is built
 #   test.sh Cluster                     one library's tests: Architecture, Autoscale, Cluster, Core, Lab, Node, Pbm, Testbed, Verification; System starts nodes
 #   test.sh Cluster Core --filter Lock  of two, those whose name has "Lock" in it: namespace, class or method
 # The last line is "N passed, N failed, N skipped", the failed tests stand right before it, with why, and the slowest ones before those; the
@@ -136,7 +136,8 @@ trap 'rm -rf "$results"' EXIT
 run() {
   local status=0 choice=()
   [[ -z $filter ]] || choice+=(--filter-method "*$filter*")
-  # The libraries' classes named "Spec" start actor systems; the others' start nothing that takes long.
+  [[ -z $fast ]] || choice+=(--filter-not-trait speed=slow)
+  # In these libraries, classes named "Spec" start actor systems.
   if [[ -n $fast && $1 =~ (Autoscale|Cluster|Node) ]]; then
     choice+=(--filter-not-class '*Spec')
   fi

@@ -7,6 +7,7 @@ using Xunit;
 
 namespace ActorDist.Pbm.Tests;
 
+[Slow]
 public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<AgainstANode.Host>
 {
     public sealed class Host : IAsyncLifetime

@@ -7,6 +7,7 @@ using Xunit;
 namespace ActorDist.Pbm.Tests;
 
 /// <summary>pbm as a process among others in a shell.</summary>
+[Slow]
 public sealed class PipeSpec
 {
     private static readonly string Pbm = Path.Combine(AppContext.BaseDirectory, "pbm");

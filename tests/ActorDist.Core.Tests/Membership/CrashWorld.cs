@@ -95,6 +95,8 @@ internal sealed class CrashWorld
         process.State = ProcessState.Running;
         while (process.Waiting.TryDequeue(out var input))
             Step(process, input);
+        while (process.Unread.TryDequeue(out var deliver))
+            deliver();
     }
 
     /// <summary>The member's connection to another ends, whether that one lives or not.</summary>
@@ -204,7 +206,7 @@ internal sealed class CrashWorld
             After(Delay(), () =>
             {
                 if (to.State == ProcessState.Paused)
-                    After(LongestDelay, () => Send(from, to, receive));
+                    to.Unread.Enqueue(() => Send(from, to, receive));
                 else if (to.State == ProcessState.Running)
                     receive(to);
             });
@@ -234,5 +236,8 @@ internal sealed class CrashWorld
         public TimeSpan? TickAt { get; set; }
 
         public Queue<Input> Waiting { get; } = new();
+
+        /// <summary>Messages that came while it stood still; they are read in any order when it goes on.</summary>
+        public Queue<Action> Unread { get; } = new();
     }
 }

@@ -4,6 +4,7 @@ using Xunit;
 
 namespace ActorDist.Lab.Tests.Processes;
 
+[Slow]
 public sealed class ProcessIdentitySpec
 {
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(10);

@@ -8,6 +8,7 @@ using Xunit;
 
 namespace ActorDist.Lab.Tests.RegisterBench;
 
+[Slow]
 public sealed class EtcdSystemSpec
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

@@ -9,6 +9,7 @@ namespace ActorDist.Core.Tests.Consensus.Search;
 public sealed class ExhaustiveSearchTests(ITestOutputHelper output)
 {
     [Fact]
+    [Slow]
     public void Agreement_HoldsInEveryReachableState()
     {
         var clock = Stopwatch.StartNew();
