@@ -76,6 +76,7 @@ internal sealed record Mutant(string Name)
         new("late-is-dead") { Replace = parts => parts.AddHostedService(node => new HastyRemoval(node.GetRequiredService<ActorSystem>(), HastyRemoval.IsLate)) },
         new("founds-another-cluster") { Replace = parts => parts.AddHostedService<OwnFounder>() },
         new("resolver-only") { Settings = ["actordist.takeover.early-minority.enabled=off"] },
+        new("quarantine-ignored") { Replace = parts => parts.AddHostedService<IgnoredQuarantine>() },
         new("silent-stays-member")
         {
             Settings = ["akka.cluster.downing-provider-class=\"\"", "actordist.takeover.evidence=off", "actordist.takeover.early-minority.enabled=off"],

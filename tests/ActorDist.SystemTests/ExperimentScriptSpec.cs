@@ -10,10 +10,12 @@ public sealed class ExperimentScriptSpec : IDisposable
 
     public void Dispose() => Directory.Delete(_home, recursive: true);
 
-    [Fact]
-    public async Task Should_end_a_node_that_is_left_alone_while_it_joins()
+    [Theory]
+    [InlineData("left-while-joining")]
+    [InlineData("welcome-lost")]
+    public async Task Should_leave_no_node_waiting_whose_joining_went_wrong(string experiment)
     {
-        var result = await Script.RunAsync("scripts/lab.sh", _home, "run", "left-while-joining", "--report", Path.Combine(_home, "run"), "--json");
+        var result = await Script.RunAsync("scripts/lab.sh", _home, "run", experiment, "--report", Path.Combine(_home, "run"), "--json");
         Assert.True(result.ExitCode == 0, result.ToString());
     }
 

@@ -61,6 +61,7 @@ internal static class ExperimentCommand
         new Flapping(),
         new SecondCluster(),
         new LeftWhileJoining(),
+        new WelcomeLost(),
         new SlowIsDead(),
         new BusyMachine(),
         new RebalanceUnderLoad(),

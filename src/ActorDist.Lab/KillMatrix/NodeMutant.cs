@@ -53,6 +53,7 @@ internal sealed class NodeMutant(string name, params string[] catchers) : IMutan
         new("cut-off-is-dead", "cut-3-2", "cut-2-2", "cut-one-way", "cut-flapping"),
         new("founds-another-cluster", "second-cluster"),
         new("resolver-only", "left-while-joining"),
+        new("quarantine-ignored", "welcome-lost"),
         new("silent-stays-member", "slow-is-dead"),
         new("late-is-dead", "busy-machine"),
     ];

@@ -2,12 +2,12 @@ namespace ActorDist.Testbed.Clients;
 
 /// <summary>The cluster as one node sees it: GET /cluster/members.</summary>
 /// <param name="SelfNode">The node's own address.</param>
-/// <param name="Leader">The leader's address, where there is one.</param>
-/// <param name="Oldest">The oldest member's address, where there is one: the shard coordinator's node.</param>
 /// <param name="Members">The members.</param>
 /// <param name="Unreachable">Those that somebody's failure detector suspects.</param>
+/// <param name="Leader">The leader's address, where there is one.</param>
+/// <param name="Oldest">The oldest member's address, where there is one: the shard coordinator's node.</param>
 internal sealed record MembersView(
-    string SelfNode, string? Leader, string? Oldest, IReadOnlyList<MemberView> Members, IReadOnlyList<UnreachableView> Unreachable)
+    string SelfNode, IReadOnlyList<MemberView> Members, IReadOnlyList<UnreachableView> Unreachable, string? Leader = null, string? Oldest = null)
 {
     /// <summary>The member of a name, or null where it is none.</summary>
     public MemberView? Member(string name) => Members.FirstOrDefault(m => string.Equals(m.Name, name, StringComparison.Ordinal));

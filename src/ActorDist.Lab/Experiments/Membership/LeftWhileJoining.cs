@@ -37,15 +37,6 @@ internal sealed class LeftWhileJoining : IClusterExperiment
             : Finding.Unknown($"{joining.Name} ended with exit code {joining.ExitCode}, not as one that is downed");
     }
 
-    private static async Task<bool> IsJoiningAsync(NodeProcess node, CancellationToken cancellation)
-    {
-        try
-        {
-            return (await node.Client.MembersAsync(cancellation)).Members is { Count: 2 } both && both.Any(one => !one.IsUp);
-        }
-        catch (HttpRequestException)
-        {
-            return false;
-        }
-    }
+    private static async Task<bool> IsJoiningAsync(NodeProcess node, CancellationToken cancellation) =>
+        await node.SeenMembersAsync(cancellation) is { Count: 2 } both && both.Any(one => !one.IsUp);
 }

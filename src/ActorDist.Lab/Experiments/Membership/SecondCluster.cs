@@ -25,7 +25,7 @@ internal sealed class SecondCluster : IClusterExperiment
             await cluster.KillAsync(node.Name, cancellation);
         cluster.StartByItself(First);
         var first = cluster.Node(First);
-        if (await Polling.UntilAsync(async token => await MembersAsync(first, token) > 0, Alone, Interval, cancellation))
+        if (await Polling.UntilAsync(async token => await UpAsync(first, token) > 0, Alone, Interval, cancellation))
             return Finding.Violated($"{First}, whose disk belongs to a cluster of {cluster.Nodes.Count}, founded one by itself");
         var reasons = await first.Client.ReasonsAsync(cancellation);
         cluster.Say("waits", $"{First}: {string.Join(" ", reasons)}");
@@ -35,20 +35,10 @@ internal sealed class SecondCluster : IClusterExperiment
         foreach (var node in cluster.Nodes.Where(node => node != first))
             await cluster.StartAsync(node.Name, cancellation);
         await ExperimentCluster.UntilAsync(
-            async token => await MembersAsync(first, token) == cluster.Nodes.Count, $"{First} is in one cluster with all others", cancellation);
+            async token => await UpAsync(first, token) == cluster.Nodes.Count, $"{First} is in one cluster with all others", cancellation);
         return Finding.Held(("nodes", cluster.Nodes.Count));
     }
 
-    /// <summary>How many members are Up in the cluster that a node is in; 0 where it is in none, or does not answer.</summary>
-    private static async Task<int> MembersAsync(NodeProcess node, CancellationToken cancellation)
-    {
-        try
-        {
-            return (await node.Client.MembersAsync(cancellation)).Members.Count(member => member.IsUp);
-        }
-        catch (HttpRequestException)
-        {
-            return 0;
-        }
-    }
+    private static async Task<int> UpAsync(NodeProcess node, CancellationToken cancellation) =>
+        (await node.SeenMembersAsync(cancellation)).Count(member => member.IsUp);
 }

@@ -1,0 +1,60 @@
+using ActorDist.Testbed.Links;
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.Lab.Experiments.Membership;
+
+/// <summary>
+/// A member takes a node in, and its link is cut while the welcome is under way. It removes the node as unreachable and quarantines it; the node
+/// has never heard of a membership, so no resolver ends it.
+/// </summary>
+internal sealed class WelcomeLost : IClusterExperiment
+{
+    /// <summary>For so long the welcome is under way.</summary>
+    private const string Delay = "2s";
+
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
+
+    /// <inheritdoc/>
+    public string Name => "welcome-lost";
+
+    /// <inheritdoc/>
+    public string Claim => "A node that is removed before its welcome reached it becomes a member all the same, with nobody's help.";
+
+    /// <inheritdoc/>
+    public ClusterSpec Cluster => ClusterSpec.Of(1, "lab", freePorts: true, []);
+
+    /// <inheritdoc/>
+    public bool NeedsSharedNetwork => true;
+
+    /// <inheritdoc/>
+    public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
+    {
+        // The fault switch breaks links by names, and learns a node's name when it is a member.
+        var member = cluster.Node("n1");
+        var joining = cluster.StartThrough("n2", member);
+        await ExperimentCluster.UntilAsync(token => AreUpAsync(joining, token), $"{joining.Name} is up", cancellation);
+        await cluster.LeaveAsync(joining.Name, cancellation);
+        await UntilMembersAsync(member, 1, $"{joining.Name} has left", cancellation);
+        joining.WipeDisk();
+
+        await cluster.BreakAsync(new LinkFault.Slow(Delay), $"what {member.Name} sends takes {Delay}", cancellation);
+        cluster.Faults.Launch(joining.Name);
+        await UntilMembersAsync(member, 2, $"{member.Name} takes {joining.Name} in", cancellation);
+        await cluster.BreakAsync(new LinkFault.OneWay(member.Name, joining.Name), $"what {member.Name} sends is lost", cancellation);
+        await UntilMembersAsync(member, 1, $"{member.Name} removes {joining.Name}", cancellation);
+        cluster.Say("removed", $"{joining.Name}, by {member.Name}");
+        if (joining.State != NodeState.Running || (await joining.Client.MembersAsync(cancellation)).Members.Count > 0)
+            return Finding.Unknown($"the welcome reached {joining.Name} before the link was cut");
+
+        await cluster.HealAsync(cancellation);
+        return await Polling.UntilAsync(token => AreUpAsync(joining, token), ExperimentCluster.Patience, Interval, cancellation)
+            ? Finding.Held(("members", 2))
+            : Finding.Violated($"every link is whole, and {joining.Name} is no member after {ExperimentCluster.Patience.TotalSeconds:0} s");
+    }
+
+    private static async Task<bool> AreUpAsync(NodeProcess node, CancellationToken cancellation) =>
+        await node.SeenMembersAsync(cancellation) is [{ IsUp: true }, { IsUp: true }];
+
+    private static Task UntilMembersAsync(NodeProcess node, int count, string what, CancellationToken cancellation) =>
+        ExperimentCluster.UntilAsync(async token => (await node.SeenMembersAsync(token)).Count == count, what, cancellation);
+}
