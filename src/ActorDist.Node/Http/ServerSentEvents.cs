@@ -14,6 +14,9 @@ internal static class ServerSentEvents
     /// <summary>A comment goes to a reader that has nothing to read: both sides notice when the other is gone, and no proxy takes the stream for dead.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
+    /// <summary>The readers of all streams write one at a time: many with much to tell would take every thread of the pool, on which heartbeats are answered too.</summary>
+    private static readonly SemaphoreSlim Turn = new(1);
+
     private const int MostAtOnce = 64;
 
     /// <summary>The ID of the last event that a reader has seen, in the header or, where it cannot set one, in the query; empty for none.</summary>
@@ -53,10 +56,10 @@ internal static class ServerSentEvents
                 if (!await next)
                     return;
 
-                // What is there already goes out together.
-                for (var i = 0; i < MostAtOnce && next.IsCompletedSuccessfully && await next; i++)
+                // What is there already goes out together, unless others wait for their turn.
+                for (var i = 0; i < MostAtOnce && next.IsCompletedSuccessfully && await next && (i == 0 || Turn.CurrentCount > 0); i++)
                 {
-                    write(output, all.Current);
+                    await WriteInTurnAsync(output, all.Current, write, ending.Token);
                     next = all.MoveNextAsync().AsTask();
                 }
             }
@@ -69,6 +72,19 @@ internal static class ServerSentEvents
         {
             await ending.CancelAsync();
             await ((Task)next).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private static async ValueTask WriteInTurnAsync<T>(IBufferWriter<byte> output, T thing, Action<IBufferWriter<byte>, T> write, CancellationToken ending)
+    {
+        await Turn.WaitAsync(ending);
+        try
+        {
+            write(output, thing);
+        }
+        finally
+        {
+            Turn.Release();
         }
     }
 

@@ -8,8 +8,11 @@ namespace ActorDist.SystemTests.Page;
 /// <summary>What programs read of a node, and what too many or odd readers do to it: nothing.</summary>
 public sealed class TelemetrySpec(RealCluster cluster) : SystemSpec(cluster)
 {
+    private const string Follow = "GET /events HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n";
+    private const int Requests = 2000;
     private const int Watches = 3;
     private const int IdleReaders = 500;
+    private static readonly TimeSpan Gap = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan Watch = TimeSpan.FromSeconds(6);
 
     [Fact]
@@ -17,14 +20,17 @@ public sealed class TelemetrySpec(RealCluster cluster) : SystemSpec(cluster)
     {
         await Cluster.RestoreAsync(Cancellation);
         var node = Cluster.Nodes[0];
-        await new RequestFlow([node.Client], Cluster.Clock).SendAsync(Cluster.NewRequests(10).ToAsyncEnumerable(), Cancellation);
+        // While somebody reads, the node gathers thousands of events, which every later reader is told first.
+        using var first = await AskAsync(node.Spec.Http, Follow);
+        var requests = RequestFlow.PacedAsync(Cluster.NewRequests(Requests), Gap, Task.Delay(Timeout.Infinite, Cancellation), Cancellation);
+        await new RequestFlow([.. Cluster.Nodes.Select(each => each.Client)], Cluster.Clock).SendAsync(requests, Cancellation);
         // A machine on which nodes suspect each other anyhow cannot tell what readers do.
         Assert.SkipWhen(await SuspicionsAsync() > 0, "The machine is so busy that nodes suspect each other without any reader.");
         var idle = new List<TcpClient>();
         try
         {
             for (var i = 0; i < IdleReaders; i++)
-                idle.Add(await AskAsync(node.Spec.Http, "GET /events HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n"));
+                idle.Add(await AskAsync(node.Spec.Http, Follow));
             idle.Add(await AskAsync(node.Spec.Http, "GET /events HTTP/1.1\r\nHost: 127.0.0.1\r\nLast-Event-ID: \u0001\u0002,;;\r\n\r\n"));
             idle.Add(await AskAsync(node.Spec.Http, $"GET /events?after={new string('9', 30_000)} HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n"));
             idle.Add(await AskAsync(node.Spec.Http, "GET /events HT"));
