@@ -7,7 +7,7 @@ using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 
 namespace ActorDist.Autoscale.Tests.Requests;
 
-public sealed class ScalingRequestSerializerTests(ITestOutputHelper output) : TestKit(Config.Empty, "serializer", output)
+public sealed class ScalingRequestSerializerSpec(ITestOutputHelper output) : TestKit(Config.Empty, "serializer", output)
 {
     private static readonly object[] Samples =
     [
