@@ -126,14 +126,15 @@ internal sealed class ClusterControl(ClusterHome home)
     public Task KillAllAsync() => Task.WhenAll(
         [.. home.Alive.Select(node => node.EndAsync(TimeSpan.Zero, CancellationToken.None)), EndCloudAsync(TimeSpan.Zero, CancellationToken.None)]);
 
-    /// <summary>The name of the oldest member, as the first node that answers sees it; null where none does.</summary>
+    /// <summary>The name of the oldest member, as the first node that knows one sees it; null where none does.</summary>
     private async Task<string?> OldestAsync(CancellationToken cancellation)
     {
         foreach (var node in home.Running)
         {
             try
             {
-                return (await node.Client.MembersAsync(cancellation)).OldestName;
+                if ((await node.Client.MembersAsync(cancellation)).OldestName is { } oldest)
+                    return oldest;
             }
             catch (HttpRequestException)
             {
