@@ -58,13 +58,16 @@ public static class Register
         // Returns the value before the change. A read changes nothing and is decided all the same: what only a few nodes have may be lost yet.
         async Task<JsonNode?> ChangeAsync(JsonObject message, Func<JsonNode?, JsonNode?> change)
         {
+            var copy = CopyOf(message);
             for (var attempt = 0; attempt < Attempts; attempt++)
             {
                 // No two nodes use the same number. Rounds follow the time, or a node that changes much would be ahead of the others for ever; a clock
                 // that is wrong costs its node a few more attempts and nothing else.
                 round = Math.Max(round + 1, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
                 var ballot = (round * node.Everybody.Count) + node.Everybody.Index().First(each => each.Item == node.Name).Index;
-                if (await AskMajorityAsync(Say("prepare", ("key", message["key"]), ("ballot", ballot))) is not { } promises)
+
+                // Where this node knows that somebody is at it, asking would only split the promises, until nobody gets a majority of them.
+                if (copy.IsAwaited || await AskMajorityAsync(Say("prepare", ("key", message["key"]), ("ballot", ballot))) is not { } promises)
                 {
                     await Task.Delay(Random.Shared.Next(5, 40));
                     continue;
