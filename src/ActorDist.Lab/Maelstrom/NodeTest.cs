@@ -106,8 +106,8 @@ internal sealed class NodeTest(NodeTestOptions options, string program, RunRecor
         Judgement.Violated(property, anomaly, sentence, [], size);
 
     /// <summary>
-    /// A node that never does what it is asked is wrong, however careful its answers are. It may be right where it refused each time because of what
-    /// clients had written, or lost a race.
+    /// A node that never does what it is asked is wrong, however careful its answers are. It may be right where it was away each time, or ever got as far as
+    /// to refuse because of what clients had written, or to lose a race.
     /// </summary>
     private static Judgement? NeverDone(string function, IReadOnlyList<HistoryEvent> events, HistorySize size)
     {
@@ -115,7 +115,7 @@ internal sealed class NodeTest(NodeTestOptions options, string program, RunRecor
         if (Array.Exists(ends, each => each.Type == EventType.Ok))
             return null;
         var reasons = ends.Select(each => each.Error?.ToString() ?? "").ToArray();
-        var reason = Array.Find(reasons, each => !MayBeRight(each)) ?? reasons.FirstOrDefault();
+        var reason = Array.Find(reasons, ProtocolError.IsOfState) ?? Array.Find(reasons, each => !MayBeRight(each)) ?? reasons.FirstOrDefault();
         var sentence = reason is null ? $"No {function} was asked for; raise --rate or --time-limit."
             : $"None of {ends.Length} times was {function} done; one ended with: {reason}.";
         return reason is null || MayBeRight(reason)

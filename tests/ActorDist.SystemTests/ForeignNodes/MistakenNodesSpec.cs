@@ -8,7 +8,7 @@ public sealed class MistakenNodesSpec : IDisposable
     /// <summary>Hears a message and says something to whoever sent it; the first is init.</summary>
     private const string Beginning = """
         hear() { read -r line || exit 0; [[ $line =~ \"src\":\"([^\"]*)\" ]]; you=${BASH_REMATCH[1]}; [[ $line =~ \"msg_id\":([0-9]+) ]]; number=${BASH_REMATCH[1]}; }
-        say() { echo "{\"src\":\"n0\",\"dest\":\"${2:-$you}\",\"body\":{\"type\":\"$1\",\"in_reply_to\":$number}}"; }
+        say() { echo "{\"src\":\"n0\",\"dest\":\"${2:-$you}\",\"body\":{\"type\":\"$1\",\"in_reply_to\":$number$more}}"; }
         hear
 
         """;
@@ -27,16 +27,29 @@ public sealed class MistakenNodesSpec : IDisposable
     [InlineData("say init_ok; while hear; do say error; done", "times was echo done", "error without a code")]
     public async Task Should_say_what_a_node_does_wrong(string rest, params string[] sentences)
     {
-        var program = Path.Combine(_home, "node");
-        await File.WriteAllTextAsync(program, Beginning + rest + "\n", TestContext.Current.CancellationToken);
-
-        var found = await NodeTestRun.RunAsync(_home, "-w", "echo", "--bin", "bash", "--node-count", "1", "--time-limit", "1", "--rate", "20", "--", program);
+        var found = await RunAsync(rest);
 
         Assert.Equal(1, found.ExitCode);
         Assert.All(sentences, sentence => Assert.Contains(sentence, found.Verdict, StringComparison.Ordinal));
     }
 
     [Fact]
+    public async Task Should_not_blame_a_node_that_was_too_busy_for_some_and_found_another_value_for_one()
+    {
+        var found = await RunAsync("""say init_ok; more=',"code":22'; while hear; do say error; more=',"code":11'; done""");
+
+        Assert.Equal(3, found.ExitCode);
+        Assert.Contains("precondition-failed", found.Report, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Should_refuse_what_cannot_be_started() =>
         Assert.Equal((2, null), await NodeTestRun.RunAsync(_home, "--bin", "./no-such-node") is var (exit, run, _) ? (exit, run) : default);
+
+    private async Task<NodeTestRun> RunAsync(string rest)
+    {
+        var program = Path.Combine(_home, "node");
+        await File.WriteAllTextAsync(program, Beginning + rest + "\n", TestContext.Current.CancellationToken);
+        return await NodeTestRun.RunAsync(_home, "-w", "echo", "--bin", "bash", "--node-count", "1", "--time-limit", "1", "--rate", "20", "--", program);
+    }
 }
