@@ -14,6 +14,7 @@ internal sealed class PartitionOfASet : IClusterExperiment
     private static readonly string[] Numbers = ["1", "2", "3", "4", "5"];
     private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Again = TimeSpan.FromMilliseconds(500);
 
     /// <summary>What may pass from the end of a lease until a survivor owns the number: a sweep, a decision, a look, and all that on a busy machine.</summary>
     private static readonly TimeSpan LongestGap = TimeSpan.FromSeconds(20);
@@ -36,20 +37,19 @@ internal sealed class PartitionOfASet : IClusterExperiment
         var workers = cluster.Nodes.Select((node, i) => new PartitionWorker(cluster.Run, node, i, new RecipeHttpClient(node.Spec.Http, Patience))).ToList();
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         cluster.Run.Phase("joining");
-        await Task.WhenAll(workers.Select(worker => worker.JoinAsync(Numbers, cancellation)));
-        var working = Task.WhenAll(workers.Select(worker => worker.RunAsync(stop.Token)));
+        var working = Task.WhenAll(workers.Select(worker => WorkAsync(worker, stop.Token)));
         var survivors = workers.Where(worker => !string.Equals(worker.Name, Victim, StringComparison.Ordinal)).ToList();
         IReadOnlyDictionary<string, long> orphans;
         long start, end;
         try
         {
-            await UntilCoveredAsync(workers, cancellation);
+            await UntilDividedAsync(workers, cancellation);
             start = cluster.Run.Now;
             cluster.Run.Phase("all-alive");
             cluster.Say("divided", Division(workers));
             await Task.Delay(Quiet, cancellation);
 
-            orphans = workers.Except(survivors).Single().Owned;
+            orphans = (await UntilDividedAsync(workers, cancellation))[Victim];
             cluster.Run.Phase("one-dead");
             await cluster.KillAsync(Victim, cancellation);
             await UntilCoveredAsync(survivors, cancellation);
@@ -65,7 +65,7 @@ internal sealed class PartitionOfASet : IClusterExperiment
         }
 
         cluster.Run.Phase("judging");
-        var refused = await RefusedAsync(new RecipeHttpClient(cluster.Nodes[0].Spec.Http, Patience), orphans, cancellation);
+        var refused = await RefusedAsync(new RecipeHttpClient(cluster.Nodes[0].Spec.Http), orphans, cancellation);
         cluster.Say("fenced", $"{refused} of {orphans.Count} writes with the dead node's epoch were refused");
         var (judgement, gap) = new PartitionJudge(Numbers, (long)LongestGap.TotalNanoseconds).Judge([.. workers.SelectMany(worker => worker.Holds)], start, end);
         cluster.Say("judged", judgement.Sentence);
@@ -81,6 +81,32 @@ internal sealed class PartitionOfASet : IClusterExperiment
             : Finding.Held(counts);
     }
 
+    /// <summary>On a busy machine a young node may answer too late for a session; its member then comes again.</summary>
+    private static async Task WorkAsync(PartitionWorker worker, CancellationToken stop)
+    {
+        while (!stop.IsCancellationRequested)
+        {
+            await worker.BelongAsync(Numbers, stop);
+            await Task.Delay(Again, CancellationToken.None);
+        }
+    }
+
+    /// <summary>What each member owns, once nobody has two numbers.</summary>
+    private static async Task<Dictionary<string, IReadOnlyDictionary<string, long>>> UntilDividedAsync(
+        IReadOnlyList<PartitionWorker> workers, CancellationToken cancellation)
+    {
+        Dictionary<string, IReadOnlyDictionary<string, long>> owned = [];
+        await ExperimentCluster.UntilAsync(
+            _ =>
+            {
+                owned = workers.ToDictionary(worker => worker.Name, worker => worker.Owned, StringComparer.Ordinal);
+                return Task.FromResult(owned.Values.Count(items => items.Count == 1) == Numbers.Length);
+            },
+            "each number has an owner of its own",
+            cancellation);
+        return owned;
+    }
+
     private static Task UntilCoveredAsync(IReadOnlyList<PartitionWorker> workers, CancellationToken cancellation) => ExperimentCluster.UntilAsync(
         _ => Task.FromResult(Numbers.ToHashSet(StringComparer.Ordinal).SetEquals(workers.SelectMany(worker => worker.Owned.Keys))),
         $"{Names.Of(workers.Select(worker => worker.Name))} own all numbers",
@@ -92,8 +118,15 @@ internal sealed class PartitionOfASet : IClusterExperiment
         var refused = 0;
         foreach (var (number, epoch) in orphans)
         {
-            var write = await recipes.DoAsync(PartitionWorker.Fenced(number), "put", new { Token = epoch, Value = Victim }, cancellation);
-            refused += write.Code == HttpStatusCode.PreconditionFailed ? 1 : 0;
+            await ExperimentCluster.UntilAsync(
+                async token =>
+                {
+                    var write = await recipes.DoAsync(PartitionWorker.Fenced(number), "put", new { Token = epoch, Value = Victim }, token);
+                    refused += write.Code == HttpStatusCode.PreconditionFailed ? 1 : 0;
+                    return write.Code is HttpStatusCode.PreconditionFailed or HttpStatusCode.OK;
+                },
+                $"a write to {number} with its old epoch is taken or refused",
+                cancellation);
         }
 
         return refused;

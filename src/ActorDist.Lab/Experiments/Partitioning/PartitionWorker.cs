@@ -24,6 +24,7 @@ internal sealed class PartitionWorker(RunRecorder run, NodeProcess node, int pro
     private static readonly long LeaseNanoseconds = (long)Lease.TotalNanoseconds;
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
     private readonly Dictionary<string, (long From, long Epoch)> _owned = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _written = new(StringComparer.Ordinal);
     private readonly List<PartHold> _holds = [];
     private readonly string _key = $"partition/{set}";
     private string _session = "";
@@ -39,13 +40,13 @@ internal sealed class PartitionWorker(RunRecorder run, NodeProcess node, int pro
     /// <summary>What it owned from when to when.</summary>
     public IReadOnlyList<PartHold> Holds => _holds;
 
-    /// <summary>What it owns, and the epoch of each, which is its fencing token.</summary>
+    /// <summary>What it owns and has written to, and the epoch of each, which is its fencing token.</summary>
     public IReadOnlyDictionary<string, long> Owned
     {
         get
         {
             lock (_owned)
-                return _owned.ToDictionary(item => item.Key, item => item.Value.Epoch, StringComparer.Ordinal);
+                return _owned.Where(item => _written.Contains(item.Key)).ToDictionary(item => item.Key, item => item.Value.Epoch, StringComparer.Ordinal);
         }
     }
 
@@ -53,20 +54,11 @@ internal sealed class PartitionWorker(RunRecorder run, NodeProcess node, int pro
 
     private bool IsValid => run.Now < ValidUntil;
 
-    /// <summary>Opens a session and joins.</summary>
-    /// <exception cref="ClusterException">It was not let in.</exception>
-    public async Task JoinAsync(IReadOnlyList<string> items, CancellationToken cancellation)
+    /// <summary>Joins under a new session, and follows the partition until that is over or it is told to stop. Ends at once where it is not let in.</summary>
+    public async Task BelongAsync(IReadOnlyList<string> items, CancellationToken stop)
     {
-        _renewedAt = run.Now;
-        _session = await client.OpenAsync(Lease, cancellation);
-        var joined = await client.DoAsync(_key, "join", new { Session = _session, Name, Items = items }, cancellation);
-        if (!joined.IsOk)
-            throw new ClusterException($"{Name} could not join: {joined.Outcome} {joined.Error}");
-    }
-
-    /// <summary>Follows the partition until its session is over or it is told to stop.</summary>
-    public async Task RunAsync(CancellationToken stop)
-    {
+        if (!await JoinAsync(items, stop))
+            return;
         while (IsValid && !stop.IsCancellationRequested)
         {
             try
@@ -89,6 +81,22 @@ internal sealed class PartitionWorker(RunRecorder run, NodeProcess node, int pro
         }
     }
 
+    private async Task<bool> JoinAsync(IReadOnlyList<string> items, CancellationToken stop)
+    {
+        try
+        {
+            _renewedAt = run.Now;
+            _session = await client.OpenAsync(Lease, stop);
+            // Its name may still be in the partition under the session that was lost.
+            return (await client.DoAsync(_key, "join", new { Session = _session, Name, Items = items }, stop)).IsOk;
+        }
+        catch (Exception e) when (e is HttpRequestException or OperationCanceledException)
+        {
+            // Its node is dead, cut off or slow.
+            return false;
+        }
+    }
+
     private async Task RenewAsync()
     {
         var sentAt = run.Now;
@@ -103,7 +111,7 @@ internal sealed class PartitionWorker(RunRecorder run, NodeProcess node, int pro
         var state = await client.ShowAsync(_key, CancellationToken.None);
         Interlocked.Increment(ref _looks);
         var moving = new List<string>();
-        var gained = new List<(string Item, long Epoch)>();
+        var unwritten = new List<(string Item, long Epoch)>();
         lock (_owned)
         {
             foreach (var item in state.GetProperty("items").EnumerateArray())
@@ -115,15 +123,22 @@ internal sealed class PartitionWorker(RunRecorder run, NodeProcess node, int pro
                     moving.Add(name);
                 if (_owned.ContainsKey(name) && (!isMine || isMoving))
                     End(name);
-                else if (isMine && !isMoving && IsValid && _owned.TryAdd(name, (run.Now, epoch)))
-                    gained.Add((name, epoch));
+                else if (isMine && !isMoving && IsValid)
+                    _owned.TryAdd(name, (run.Now, epoch));
+                if (_owned.TryGetValue(name, out var held) && !_written.Contains(name))
+                    unwritten.Add((name, held.Epoch));
             }
         }
 
         if (moving.Count > 0)
             await client.DoAsync(_key, "release", new { Session = _session, Name, Items = moving }, CancellationToken.None);
-        foreach (var (item, epoch) in gained)
-            await client.DoAsync(Fenced(item, set), "put", new { Token = epoch, Value = Name }, CancellationToken.None);
+        foreach (var (item, epoch) in unwritten)
+        {
+            if (!(await client.DoAsync(Fenced(item, set), "put", new { Token = epoch, Value = Name }, CancellationToken.None)).IsOk)
+                continue;
+            lock (_owned)
+                _written.Add(item);
+        }
     }
 
     /// <summary>The resource that an item stands for, which refuses a lower epoch than it has seen.</summary>
@@ -131,6 +146,7 @@ internal sealed class PartitionWorker(RunRecorder run, NodeProcess node, int pro
 
     private void End(string item)
     {
+        _written.Remove(item);
         if (_owned.Remove(item, out var held))
             _holds.Add(new PartHold(item, process, held.From, Math.Min(run.Now, ValidUntil)));
     }

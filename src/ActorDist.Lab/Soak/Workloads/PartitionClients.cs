@@ -1,6 +1,5 @@
 using ActorDist.Lab.Experiments.Partitioning;
 using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Workloads.Partitions;
@@ -53,19 +52,9 @@ internal sealed class PartitionClients(WorkloadPlace place) : ISoakWorkload
     {
         var node = place.Nodes[member];
         var worker = new PartitionWorker(place.Run, node, member, new RecipeHttpClient(node.Spec.Http, Patience), place.Prefix);
-        try
-        {
-            await worker.JoinAsync(Numbers, stop);
-        }
-        catch (Exception e) when (e is ClusterException or HttpRequestException or OperationCanceledException)
-        {
-            // Its node is dead or cut off, or its name is still in the partition under the session that was lost.
-            return;
-        }
-
         lock (_lock)
             _workers.Add(worker);
-        await worker.RunAsync(stop);
+        await worker.BelongAsync(Numbers, stop);
         History.Add(worker.Holds.Select(hold => new ClientOperation(member, Owning, hold.Part, Input: null, hold.From)
         {
             Return = hold.From,
