@@ -21,6 +21,9 @@ internal interface IReplicaPort
     /// <summary>What this replica's own acceptor holds, durable or not.</summary>
     RegisterRecord Peek(RegisterKey key);
 
+    /// <summary>Has this replica's own acceptor promise a ballot at once; nobody is told.</summary>
+    void Promise(RegisterKey key, Ballot ballot);
+
     /// <summary>A ballot became known to be chosen.</summary>
     /// <param name="key">Which register.</param>
     /// <param name="ballot">The ballot.</param>

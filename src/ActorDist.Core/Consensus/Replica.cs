@@ -218,6 +218,8 @@ public sealed class Replica : IReplicaPort
 
     RegisterRecord IReplicaPort.Peek(RegisterKey key) => _acceptor.Peek(key);
 
+    void IReplicaPort.Promise(RegisterKey key, Ballot ballot) => _acceptor.Prepare(new Prepare(key, ballot));
+
     void IReplicaPort.Chosen(RegisterKey key, Ballot ballot, bool isNew)
     {
         _marks.Add(key, ballot, _now);

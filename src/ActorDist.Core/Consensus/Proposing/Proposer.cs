@@ -34,6 +34,9 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
     /// </summary>
     public long Patience => Math.Max(options.ResendAfter, (long)(2 * _usualAnswer));
 
+    /// <summary>The promises of registers that are not in memory.</summary>
+    public KeptPromises Kept { get; } = new(port, options);
+
     public IEnumerable<RoundStatus> Busy => _rounds.Values.Where(round => !round.IsIdle).Select(round => round.Status);
 
     public void Submit(RegisterRequest request, IStateMachine machine, bool isRead, long now)
@@ -94,6 +97,7 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
     public void ConfigurationChanged(long now)
     {
         (_silent, _lastQuorum) = (0, 0);
+        Kept.Void(_counter);
         foreach (var round in _rounds.Values.ToArray())
         {
             round.Restart(now);

@@ -184,6 +184,8 @@ internal sealed class RegisterRound(RegisterKey key, IStateMachine machine, Prop
         RoundBatch.Expire(_waiting, port, now);
         if (_batch.Count == 0)
         {
+            if (Phase is RoundPhase.Accepting or RoundPhase.BackingOff)
+                proposer.Kept.GiveUp(key);
             if (!IsIdle)
                 Forget();
             Start(now);
@@ -232,6 +234,8 @@ internal sealed class RegisterRound(RegisterKey key, IStateMachine machine, Prop
             return;
         }
 
+        if (_preparedState is null && proposer.Kept.Find(key) is { } kept)
+            (_preparedBallot, _preparedState, _chosen) = (kept.Promised, RegisterState.Decode(kept.State), kept.Accepted);
         if (_preparedState is null)
         {
             BeginPrepare(now);

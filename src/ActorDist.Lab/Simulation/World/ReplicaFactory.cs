@@ -26,7 +26,8 @@ internal class ReplicaFactory
             ResendAfter = 40,
             WidenReadAfter = 12,
             NoticeAfter = 10,
-            PreparedRegisters = 2,
+            // Every other node has its promises only in its records.
+            PreparedRegisters = node.Index % 2 * 2,
             ChosenMarks = 8,
             PageRegisters = 2,
         };
