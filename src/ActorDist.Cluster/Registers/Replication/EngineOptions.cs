@@ -18,8 +18,8 @@ internal sealed record EngineOptions(
 
     private const long LongestBackoff = 200;
 
-    /// <summary>What is kept of each costs about a kilobyte beside its state.</summary>
-    private const int PreparedRegisters = 24 * 1024;
+    /// <summary>Few: the promises of the others are found in their records, which costs less than to carry them through garbage collections.</summary>
+    private const int PreparedRegisters = 1024;
 
     /// <summary>A few hundred bytes each.</summary>
     private const int ChosenMarks = 32 * 1024;
