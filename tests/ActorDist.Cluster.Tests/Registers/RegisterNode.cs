@@ -125,6 +125,7 @@ internal sealed class RegisterNode : IAsyncDisposable
             RegisterFormat = RegisterState.NewestFormat,
             Stream = node._host.Services.ReplicaStreamEndPoint()?.ToString() ?? "",
         });
+        await Eventually.HoldsAsync(() => node.Knows(name), $"{name} is in its own directory");
         return node;
     }
 
