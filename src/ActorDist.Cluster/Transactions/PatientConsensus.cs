@@ -1,6 +1,8 @@
+using System.Diagnostics;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.GivingWay;
 using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Transactions;
 using static ActorDist.Cluster.Transactions.TransactionLocks;
@@ -34,11 +36,16 @@ internal sealed class PatientConsensus(NamedOperations operations, TransactionLo
 
     private async Task<ConsensusAnswer> WaitAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, ConsensusAnswer answer)
     {
+        var began = Stopwatch.GetTimestamp();
         using var contender = new Contender(way, [key], settings.OperationTimeout);
         for (var wait = new LockWait(locks, contender); IsHeld(answer.Outcome, options.Read); answer = await operations.ExecuteAsync(key, body, options))
         {
             if (contender.IsLate)
-                return answer with { Outcome = new Outcome(OutcomeKind.Failed, null, default, $"a transaction holds '{key}'; nothing was done") };
+            {
+                var held = new Outcome(OutcomeKind.Failed, null, default, $"a transaction holds '{key}'; nothing was done");
+                return RegisterMetrics.GivenUp(began, answer with { Outcome = held }, options.Read is not null);
+            }
+
             await wait.ForAsync(answer.Outcome.Name == NameVerdict.Locked ? Vote.Decode(answer.Outcome.Reply).Holder : answer.Outcome.State!.Locks!.Writer);
         }
 

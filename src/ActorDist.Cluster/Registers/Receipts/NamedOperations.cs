@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text;
+using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Receipts;
@@ -51,7 +52,7 @@ internal sealed class NamedOperations(ConsensusClient registers, ReceiptBook boo
                     named = named with { Releases = answer.Outcome.Releases };
                     break;
                 case NameVerdict.NoRoom when book.Refusal is { } refusal:
-                    return answer with { Outcome = answer.Outcome with { Reason = refusal } };
+                    return RegisterMetrics.GivenUp(began, answer with { Outcome = answer.Outcome with { Reason = refusal } }, isRead: false);
                 case NameVerdict.NoRoom:
                     await Task.Delay(pause);
                     pause = Math.Min(2 * pause, LongestPause);
@@ -61,7 +62,7 @@ internal sealed class NamedOperations(ConsensusClient registers, ReceiptBook boo
             }
 
             if (Stopwatch.GetElapsedTime(began) >= settings.OperationTimeout)
-                return answer;
+                return RegisterMetrics.GivenUp(began, answer, isRead: false);
         }
     }
 

@@ -267,7 +267,7 @@ internal sealed class OperationDesk(
             return;
         _forwarded.Remove(operation.ForwardNumber);
         _ids.Complete(operation.Id);
-        RegisterMetrics.Answered(operation, outcome.Kind);
+        RegisterMetrics.Answered(operation, outcome);
         if (outcome.Kind == OutcomeKind.Done && operation.Read is null && events.TakesSample(EventKind.RegisterChosen))
         {
             events.Record(

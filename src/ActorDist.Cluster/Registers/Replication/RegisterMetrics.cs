@@ -19,9 +19,27 @@ internal static class RegisterMetrics
         .SelectMany(kind => (bool[])[false, true], (kind, isRead) => (kind, isRead))
         .ToDictionary(key => key, key => new TagList { { OutcomeTag, key.kind.ToString().ToLowerInvariant() }, { ReadTag, key.isRead } });
 
-    public static void Answered(Operation operation, OutcomeKind outcome)
+    /// <summary>An answer that only asks for another try is no end of the operation.</summary>
+    public static void Answered(Operation operation, in Outcome outcome)
+    {
+        if (outcome.Name is not (NameVerdict.LookAgain or NameVerdict.NoRoom or NameVerdict.Locked))
+            Record(operation.TakenAt, outcome.Kind, operation.Read is not null);
+    }
+
+    /// <summary>Counts an operation that is tried no more.</summary>
+    /// <param name="began">Timestamp of its beginning.</param>
+    /// <param name="answer">What it comes to.</param>
+    /// <param name="isRead">Whether it changes nothing.</param>
+    /// <returns>The answer.</returns>
+    public static ConsensusAnswer GivenUp(long began, ConsensusAnswer answer, bool isRead)
+    {
+        Record(began, answer.Outcome.Kind, isRead);
+        return answer;
+    }
+
+    private static void Record(long began, OutcomeKind outcome, bool isRead)
     {
         if (Duration.Enabled)
-            Duration.Record(Stopwatch.GetElapsedTime(operation.TakenAt).TotalSeconds, Tags[(outcome, operation.Read is not null)]);
+            Duration.Record(Stopwatch.GetElapsedTime(began).TotalSeconds, Tags[(outcome, isRead)]);
     }
 }
