@@ -23,7 +23,7 @@
 #   bench.sh judge [options]       how long the judges take, on Porcupine's logs (--corpora FOLDER) and on a made history
 #   bench.sh telemetry [options]   scaling requests a second and processor time a request, with telemetry and without, in turns
 #   bench.sh page                  frames a second and memory of the page in Chromium, fed as by 100 nodes with 1,000 shards and 500 events a second
-#   bench.sh autoscale [options]   policies executed a second, groups converging, a group's owner killed; one of them: --executes, --converge, --gap
+#   bench.sh autoscale [options]   policies executed a second, groups converging, a group's owner killed, a fleet at rest; one of them: --executes, --converge, --gap, --fleet
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 

@@ -10,7 +10,7 @@ internal sealed class AutoscaleCluster : IAsyncDisposable
     /// <summary>How many nodes.</summary>
     public const int Size = 3;
 
-    private const string Tenant = "bench";
+    private const int GroupsOfTenant = 1000;
     private const int AtOnce = 32;
     private const int Attempts = 10;
     private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-bench-").FullName);
@@ -55,8 +55,8 @@ internal sealed class AutoscaleCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>A node's routes of groups.</summary>
-    public static GroupClient Client(NodeProcess node) => new(node.Spec.Http, Tenant);
+    /// <summary>A node's routes of a group.</summary>
+    public static GroupClient Client(NodeProcess node, GroupHandle group) => new(node.Spec.Http, group.Tenant);
 
     /// <summary>Creates groups without servers.</summary>
     /// <param name="count">How many.</param>
@@ -70,7 +70,7 @@ internal sealed class AutoscaleCluster : IAsyncDisposable
         var (groups, done) = (new GroupHandle[count], 0);
         await ForEachAsync(Enumerable.Range(0, count), async (i, token) =>
         {
-            groups[i] = await Client(Nodes[i % Size]).CreateAsync($"bench-{i}", most, changes, $"{Guid.NewGuid():N}", token);
+            groups[i] = await new GroupClient(Nodes[i % Size].Spec.Http, $"bench-{i / GroupsOfTenant}").CreateAsync($"bench-{i}", most, changes, $"{Guid.NewGuid():N}", token);
             progress.Report($"{Interlocked.Increment(ref done)} of {count} groups created");
         }, cancellation);
         return groups;
@@ -86,7 +86,7 @@ internal sealed class AutoscaleCluster : IAsyncDisposable
             SubmitReply? reply = null;
             for (var attempt = 0; attempt < Attempts && reply?.Outcome != SubmitOutcome.Executed; attempt++)
             {
-                reply = await Client(Nodes[(i + attempt) % Size]).ExecuteAsync(group, change, key, TimeSpan.FromSeconds(20), token);
+                reply = await Client(Nodes[(i + attempt) % Size], group).ExecuteAsync(group, change, key, TimeSpan.FromSeconds(20), token);
                 if (reply.Outcome == SubmitOutcome.Refused)
                     break;
             }
@@ -94,6 +94,23 @@ internal sealed class AutoscaleCluster : IAsyncDisposable
             if (reply?.Outcome != SubmitOutcome.Executed)
                 throw new ClusterException($"{group.Name} by {change} was not acknowledged: {reply?.Error}");
         }, cancellation);
+
+    /// <summary>When the cloud created the group's server of a number.</summary>
+    /// <exception cref="ClusterException">It did not in time.</exception>
+    public async Task<DateTimeOffset> CreatedAsync(GroupHandle group, int number, CancellationToken cancellation)
+    {
+        LedgerEntry? entry = null;
+        await Polling.UntilAsync(
+            async token =>
+            {
+                entry = (await Cloud.LedgerAsync(group.Key, token)).Where(done => done.Action is "created").ElementAtOrDefault(number - 1);
+                return entry is not null;
+            },
+            TimeSpan.FromMinutes(2),
+            TimeSpan.FromMilliseconds(20),
+            cancellation);
+        return entry?.At ?? throw new ClusterException($"The cloud was not asked for server {number} of {group.Name} in time.");
+    }
 
     /// <summary>Does something for many, a few at a time.</summary>
     public static Task ForEachAsync<T>(IEnumerable<T> all, Func<T, CancellationToken, ValueTask> work, CancellationToken cancellation) =>

@@ -15,12 +15,14 @@ internal static class BenchAutoscaleCommand
     private static readonly Option<bool> Executes = new("--executes") { Description = "Only executions of policies." };
     private static readonly Option<bool> Converge = new("--converge") { Description = "Only the convergence of many groups." };
     private static readonly Option<bool> Gap = new("--gap") { Description = "Only kills of a group's owner." };
+    private static readonly Option<bool> Fleet = new("--fleet") { Description = "Only many groups that have their servers, and single requests among them." };
     private static readonly Option<int> ExecuteGroups = Number("--execute-groups", "Groups that policies are executed of.", 100, 1, 1000);
     private static readonly Option<int> Clients = Number("--clients", "Clients that execute at once.", 64, 1, 1024);
     private static readonly Option<int> Seconds = Number("--seconds", "How long executions are measured.", 10, 1, 600);
     private static readonly Option<int> WarmUp = Number("--warm-up", "How long they go on before that.", 30, 0, 600);
-    private static readonly Option<int> Groups = Number("--groups", "Groups that converge.", 1000, 1, 1000);
+    private static readonly Option<int> Groups = Number("--groups", "Groups that converge, or of the fleet.", 1000, 1, 100_000);
     private static readonly Option<int> Servers = Number("--servers", "Servers of each of them.", 20, 1, 1000);
+    private static readonly Option<int> Rest = Number("--rest", "Seconds for which the fleet is left alone, and then asked.", 30, 1, 600);
     private static readonly Option<int> Kills = Number("--kills", "Kills of a group's owner.", 10, 1, 1000);
     private static readonly Option<bool> Json = new("--json") { Description = "One JSON object instead of tables." };
 
@@ -39,10 +41,10 @@ internal static class BenchAutoscaleCommand
         return new Command(
             "bench-autoscale",
             "The autoscaler on three fresh durable nodes: executions of policies a second over HTTP/2, each durable before its 202; many groups "
-            + "that converge at a cloud whose servers are built at once; how long a group has no owner after a SIGKILL of its owner. Exit code 3: "
-            + "something was not done. Example: bench.sh autoscale --gap --kills 5")
+            + "that converge at a cloud whose servers are built at once; how long a group has no owner after a SIGKILL of its owner; what a fleet of groups "
+            + "costs that need nothing. Exit code 3: something was not done. Example: bench.sh autoscale --gap --kills 5")
         {
-            Executes, Converge, Gap, ExecuteGroups, Clients, Seconds, WarmUp, Groups, Servers, Kills, Profile, Set, Json,
+            Executes, Converge, Gap, Fleet, ExecuteGroups, Clients, Seconds, WarmUp, Groups, Servers, Rest, Kills, Profile, Set, Json,
         }.WithAction(RunAsync);
     }
 
@@ -51,7 +53,7 @@ internal static class BenchAutoscaleCommand
         var timeline = new BenchTimeline();
         var machine = BenchMachine.Here();
         timeline.Say(machine.ToString());
-        var all = !parsed.GetValue(Executes) && !parsed.GetValue(Converge) && !parsed.GetValue(Gap);
+        var all = !parsed.GetValue(Executes) && !parsed.GetValue(Converge) && !parsed.GetValue(Gap) && !parsed.GetValue(Fleet);
         var executes = all || parsed.GetValue(Executes)
             ? await WithAsync(withCloud: false, "executes", (cluster, progress) => ExecuteRun.MeasureAsync(
                 cluster,
@@ -79,11 +81,15 @@ internal static class BenchAutoscaleCommand
                 return rows;
             })
             : null;
+        var fleet = all || parsed.GetValue(Fleet)
+            ? await WithAsync(withCloud: true, "fleet", (cluster, progress) => FleetRun.MeasureAsync(
+                cluster, parsed.GetValue(Groups), TimeSpan.FromSeconds(parsed.GetValue(Rest)), progress, cancellation))
+            : null;
 
         if (parsed.GetValue(Json))
-            Console.WriteLine(JsonSerializer.Serialize(new { Machine = machine, Executes = executes, Converge = converge, Gaps = gaps }, Format));
+            Console.WriteLine(JsonSerializer.Serialize(new { Machine = machine, Executes = executes, Converge = converge, Gaps = gaps, Fleet = fleet }, Format));
         else
-            Print(machine, executes, converge, gaps);
+            Print(machine, executes, converge, gaps, fleet);
         return executes is null or { Failed: 0 } ? CommandAction.Done : CommandAction.NotClean;
 
         Task<T> WithAsync<T>(bool withCloud, string title, Func<AutoscaleCluster, IProgress<string>, Task<T>> measure) => timeline.ShowAsync(
@@ -97,7 +103,7 @@ internal static class BenchAutoscaleCommand
             });
     }
 
-    private static void Print(BenchMachine machine, ExecuteRow? executes, ConvergeRow? converge, List<GapRow>? gaps)
+    private static void Print(BenchMachine machine, ExecuteRow? executes, ConvergeRow? converge, List<GapRow>? gaps, FleetRow? fleet)
     {
         Console.WriteLine($"{machine}; driver, nodes and cloud share it");
         if (executes is not null)
@@ -135,6 +141,15 @@ internal static class BenchAutoscaleCommand
                 double[] sorted = [.. gaps.Select(of).Order()];
                 table.Add(what, $"{sorted[(sorted.Length - 1) / 2]:0.00}", $"{sorted[^1]:0.00}");
             }
+        }
+
+        if (fleet is not null)
+        {
+            var table = new MarkdownTable("fleet", "cores at rest", "calls of the cloud/s", "MiB of the fullest node", "a new server p50 s", "max s", "after a kill s");
+            table.Add(
+                $"{fleet.Groups:N0} groups", $"{fleet.Cores:0.00}", Cells.Count(fleet.CallsPerSecond), Cells.Count(fleet.NodeMebibytes),
+                $"{fleet.P50Seconds:0.000}", $"{fleet.MaxSeconds:0.00}", $"{fleet.AfterKillSeconds:0.00}");
+            table.Print();
         }
     }
 }

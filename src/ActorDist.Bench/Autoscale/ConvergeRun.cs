@@ -40,7 +40,7 @@ internal static class ConvergeRun
         await AutoscaleCluster.ForEachAsync(handles.Index(), async (next, token) =>
         {
             var (i, group) = next;
-            var client = AutoscaleCluster.Client(cluster.Nodes[i % cluster.Nodes.Count]);
+            var client = AutoscaleCluster.Client(cluster.Nodes[i % cluster.Nodes.Count], group);
             var has = await Polling.UntilAsync(
                 async inner => await client.StateAsync(group, inner) is { } state && state.ActiveCapacity == servers && state.DesiredCapacity == servers,
                 patience,

@@ -1,5 +1,4 @@
 using ActorDist.Testbed.Clients;
-using ActorDist.Testbed.Cloud;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Autoscale;
@@ -25,7 +24,7 @@ internal static class GapRun
         var group = (await cluster.CreateAsync(1, Most, [1], progress, cancellation))[0];
         NodeProcess? owner = null;
         await cluster.ExecuteAsync([group], 1, cancellation);
-        await CreatedAsync(cluster, group, 1, cancellation);
+        await cluster.CreatedAsync(group, 1, cancellation);
         await Polling.UntilAsync(
             async token =>
             {
@@ -42,13 +41,13 @@ internal static class GapRun
         // The same request while the owner lives, to compare with.
         var askedAt = DateTimeOffset.UtcNow;
         await cluster.ExecuteAsync([group], 1, cancellation);
-        var usual = await CreatedAsync(cluster, group, 2, cancellation) - askedAt;
+        var usual = await cluster.CreatedAsync(group, 2, cancellation) - askedAt;
 
         var killedAt = DateTimeOffset.UtcNow;
         await owner.KillAsync(cancellation);
         var survivors = cluster.Nodes.Where(node => node != owner).ToArray();
         var acknowledged = await AcknowledgedAsync(survivors, group, $"{Guid.NewGuid():N}", cancellation) - killedAt;
-        var gap = await CreatedAsync(cluster, group, 3, cancellation) - killedAt;
+        var gap = await cluster.CreatedAsync(group, 3, cancellation) - killedAt;
         await cluster.Control.StartAsync(owner.Name, progress, cancellation);
         return new GapRow(usual.TotalSeconds, acknowledged.TotalSeconds, gap.TotalSeconds);
     }
@@ -62,28 +61,12 @@ internal static class GapRun
     {
         var turn = 0;
         var acknowledged = await Polling.UntilAsync(
-            async token => (await AutoscaleCluster.Client(survivors[turn++ % survivors.Length]).ExecuteAsync(group, 1, key, Attempt, token)).Outcome
+            async token => (await AutoscaleCluster.Client(survivors[turn++ % survivors.Length], group).ExecuteAsync(group, 1, key, Attempt, token)).Outcome
                 == SubmitOutcome.Executed,
             Patience,
             Interval,
             cancellation);
         return acknowledged ? DateTimeOffset.UtcNow : throw new ClusterException($"Nobody acknowledged a request to {group.Name} after the kill.");
-    }
-
-    /// <summary>When the cloud created the group's server of a number.</summary>
-    private static async Task<DateTimeOffset> CreatedAsync(AutoscaleCluster cluster, GroupHandle group, int number, CancellationToken cancellation)
-    {
-        LedgerEntry? entry = null;
-        await Polling.UntilAsync(
-            async token =>
-            {
-                entry = (await cluster.Cloud.LedgerAsync(group.Key, token)).Where(done => done.Action is "created").ElementAtOrDefault(number - 1);
-                return entry is not null;
-            },
-            Patience,
-            Interval,
-            cancellation);
-        return entry?.At ?? throw new ClusterException($"The cloud was not asked for server {number} of {group.Name} in time.");
     }
 }
 

@@ -9,18 +9,20 @@ internal static class MemberCpu
     /// <summary>That of all together since their starts.</summary>
     /// <exception cref="ClusterException">A process has ended.</exception>
     public static TimeSpan Of(IEnumerable<ISystemMember> members) =>
-        members.Aggregate(TimeSpan.Zero, (sum, member) => sum + Of(member));
+        members.Aggregate(TimeSpan.Zero, (sum, member) => sum + Of(member.Name, member.Pid));
 
-    private static TimeSpan Of(ISystemMember member)
+    /// <summary>That of one since its start.</summary>
+    /// <exception cref="ClusterException">It has ended.</exception>
+    public static TimeSpan Of(string name, int pid)
     {
         try
         {
-            using var process = Process.GetProcessById(member.Pid);
+            using var process = Process.GetProcessById(pid);
             return process.TotalProcessorTime;
         }
         catch (Exception e) when (e is ArgumentException or InvalidOperationException)
         {
-            throw new ClusterException($"{member.Name} ended (pid {member.Pid}) while it was measured.", e);
+            throw new ClusterException($"{name} ended (pid {pid}) while it was measured.", e);
         }
     }
 }
