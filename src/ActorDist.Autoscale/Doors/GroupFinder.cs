@@ -29,7 +29,12 @@ internal sealed class GroupFinder(GroupReads reads, TimeProvider time)
             return isId ? $"{tenant}/{id}" : await FindAsync(tenant, called);
 
         // Whoever names no tenant goes on with the same group when another tenant makes one of that name.
-        return (isId ? null : await FindAsync(GroupNames.UsualTenant, called)) ?? await SearchAsync(await ListAllAsync(), called);
+        if (!isId)
+            return await FindAsync(GroupNames.UsualTenant, called) ?? await SearchAsync(await ListAllAsync(), called);
+
+        // An ID is part of its group's key, so the others are read only where it must be a name.
+        var (all, ending) = (await ListAllAsync(), $"/{id}");
+        return await SearchAsync(all.Where(one => one.EndsWith(ending, StringComparison.Ordinal)), called) ?? await SearchAsync(all, called);
     }
 
     private static string[] GroupsOf(string tenant, ReadOnlyMemory<byte> listing) => [.. TenantState.Decode(listing).Groups.Select(group => $"{tenant}/{group.Id}")];

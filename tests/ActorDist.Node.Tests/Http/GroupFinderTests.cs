@@ -33,6 +33,18 @@ public sealed class GroupFinderTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task AnIdWithoutItsTenant_TakesTheReadOfOneGroup_AndMayBeAName()
+    {
+        var before = _registers.Came;
+        Assert.Equal(_made[7], await _here.FindAsync(_made[7]["acme/".Length..].ToUpperInvariant()));
+        Assert.Equal(1, _registers.Came - before);
+
+        var name = $"{Guid.NewGuid()}";
+        await RenameAsync(8, name);
+        Assert.Equal(_made[8], await _here.FindAsync(name));
+    }
+
+    [Fact]
     public async Task ANameThatWentToAnotherGroup_MeansThatOneAtOnce()
     {
         await RenameAsync(7, "old");
