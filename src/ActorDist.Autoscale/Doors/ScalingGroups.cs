@@ -270,6 +270,8 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
             return new GroupAnswer(group, OutcomeKind.Done, new GroupReply(GroupOutcome.KeyReused, 0, 0, command.Stamp.RequestId), "");
         if (outcome.Kind is not OutcomeKind.Done)
         {
+            if (outcome.Kind is OutcomeKind.Unknown)
+                convergence.Wake(group);
             return new GroupAnswer(group, outcome.Kind, null, outcome.Reason ?? "");
         }
 

@@ -46,11 +46,11 @@ public static class ConvergenceRegistration
             services.AddSingleton<ICloud>(provider => provider.GetRequiredService<HttpCloud>());
         }
 
-        return services.AddSingleton<IConvergence>(provider =>
-            new ConvergenceClient(provider.GetRequiredService<IRequiredActor<ConvergerActor>>().ActorRef));
+        return services.AddSingleton<FollowUps>().AddSingleton<IConvergence>(provider =>
+            new ConvergenceClient(provider.GetRequiredService<IRequiredActor<ConvergerActor>>().ActorRef, provider.GetRequiredService<FollowUps>()));
     }
 
-    /// <summary>Starts the shard region of the groups' owners and the sweep, where a cloud is configured.</summary>
+    /// <summary>Starts the shard region of the groups' owners, the sweep and the heal walk, where a cloud is configured.</summary>
     /// <param name="builder">The actor system's builder.</param>
     /// <param name="cloud">Where the cloud is.</param>
     /// <param name="settings">Bounds and delays.</param>
@@ -68,7 +68,10 @@ public static class ConvergenceRegistration
             .WithActors((system, registry, services) =>
             {
                 var parts = new ConvergenceParts(
-                    services.GetService<IGroupRecords>()!, services.GetService<ICloud>()!, settings, services.GetService<TimeProvider>()!);
+                    services.GetService<IGroupRecords>()!, services.GetService<ICloud>()!, settings, services.GetService<TimeProvider>()!)
+                {
+                    FollowUps = services.GetService<FollowUps>() ?? new FollowUps(),
+                };
                 var region = ClusterSharding.Get(system).Start(
                     TypeName,
                     group => ConvergerActor.Props(group, parts),
@@ -78,6 +81,7 @@ public static class ConvergenceRegistration
                     Drain.Instance);
                 registry.Register<ConvergerActor>(region);
                 system.ActorOf(ConvergenceSweep.Props(parts, region), "convergence-sweep");
+                system.ActorOf(HealWalk.Props(parts, region), "heal-walk");
             });
     }
 }

@@ -16,6 +16,9 @@ public sealed record ConvergenceSettings(
 {
     private const string Section = "actordist.autoscale.convergence";
 
+    /// <summary>How many groups a second are compared with the cloud at most; where there are more than fit into <see cref="HealInterval"/>, it takes longer.</summary>
+    public int HealRate { get; init; } = 100;
+
     /// <summary>Reads the settings.</summary>
     /// <exception cref="ConfigurationException">A value is not what its setting takes; the message names both.</exception>
     public static ConvergenceSettings From(Config root)
@@ -38,7 +41,10 @@ public sealed record ConvergenceSettings(
             },
             Time(section, "sweep-interval", TimeSpan.FromMilliseconds(100), TimeSpan.FromHours(1)),
             Time(section, "heal-interval", TimeSpan.FromSeconds(1), TimeSpan.FromHours(24)),
-            Time(section, "misfire-window", TimeSpan.FromSeconds(1), TimeSpan.FromDays(7)));
+            Time(section, "misfire-window", TimeSpan.FromSeconds(1), TimeSpan.FromDays(7)))
+        {
+            HealRate = Number(section, "heal-rate", 1, 10_000),
+        };
     }
 
     private static int Number(Config section, string name, int least, int most)

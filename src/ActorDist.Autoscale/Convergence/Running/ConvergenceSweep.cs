@@ -7,29 +7,46 @@ using static ActorDist.Autoscale.Convergence.Running.ConvergenceProtocol;
 namespace ActorDist.Autoscale.Convergence.Running;
 
 /// <summary>
-/// Finds groups whose owner must be woken: marked dirty and nobody heard of it (a node died between a decision and the message), owned by a
-/// node that is gone, or not compared with the cloud for long. The leader of the cluster does it, at once when a member is gone; two that
-/// take themselves for the leader wake twice, which does no harm.
+/// Wakes the owners of groups that are dirty or have schedules: a wake may get lost, and an owner ends when its shard moves. Every node looks after its own
+/// <see cref="FollowUps"/>, so groups at rest cost nothing. Only when a member is gone, or the leader is new, does the leader search all groups; two that take
+/// themselves for the leader wake twice, which does no harm.
 /// </summary>
 internal sealed class ConvergenceSweep : ReceiveActor, IWithTimers
 {
     private const int Page = 500;
+    private const int ReadsAtOnce = 64;
+    private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(100);
+    private readonly HashSet<string> _scheduled = new(StringComparer.Ordinal);
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly ConvergenceParts _parts;
     private readonly IActorRef _region;
-    private long _healedAt;
-    private bool _wasLeader;
+
+    /// <summary>The last group that the search has seen; null once it has seen all.</summary>
+    private string? _searched = "";
+
+    /// <summary>Before the next sweep. Wakes get lost until the regions know that a member is gone, so it is short then, and doubles.</summary>
+    private TimeSpan _pause;
 
     /// <summary>Made by <see cref="Props"/>.</summary>
     public ConvergenceSweep(ConvergenceParts parts, IActorRef region)
     {
         _parts = parts;
         _region = region;
-        ReceiveAsync<Tick>(_ => SweepAsync(wakesAll: false));
-        // Owners that were there are no more; their groups need others whether they are dirty or not, since a schedule may be theirs.
-        ReceiveAsync<ClusterEvent.MemberRemoved>(_ => SweepAsync(wakesAll: true));
+        _pause = parts.Settings.SweepInterval;
+        ReceiveAsync<Due>(due => due is Due.Sweep ? SweepAsync() : SearchAsync());
+        ReceiveAsync<ClusterEvent.MemberRemoved>(_ =>
+        {
+            (_searched, _pause) = ("", FirstPause);
+            return SweepAsync();
+        });
         Receive<ClusterEvent.CurrentClusterState>(_ => { });
+    }
+
+    private enum Due
+    {
+        Sweep,
+        NextPage,
     }
 
     /// <inheritdoc />
@@ -42,39 +59,45 @@ internal sealed class ConvergenceSweep : ReceiveActor, IWithTimers
     protected override void PreStart()
     {
         _cluster.Subscribe(Self, typeof(ClusterEvent.MemberRemoved));
-        Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, _parts.Settings.SweepInterval);
+        Timers.StartSingleTimer(Due.Sweep, Due.Sweep, _pause);
     }
 
     /// <inheritdoc />
     protected override void PostStop() => _cluster.Unsubscribe(Self);
 
-    private async Task SweepAsync(bool wakesAll)
+    private async Task SweepAsync()
+    {
+        await LookAsync(_parts.FollowUps.TakeAll());
+        await SearchAsync();
+        if (_pause >= _parts.Settings.SweepInterval)
+        {
+            _pause = _parts.Settings.SweepInterval;
+            foreach (var group in _scheduled)
+                _region.Tell(new Wake(group));
+            _scheduled.Clear();
+        }
+
+        Timers.StartSingleTimer(Due.Sweep, Due.Sweep, _pause);
+        _pause *= 2;
+    }
+
+    /// <summary>One page at a time, so that sweeps go on between them.</summary>
+    private async Task SearchAsync()
     {
         if (!_cluster.SelfAddress.Equals(_cluster.State.Leader))
         {
-            _wasLeader = false;
+            _searched = "";
             return;
         }
 
-        var now = _parts.Time.GetTimestamp();
-        var heals = wakesAll || !_wasLeader || _parts.Time.GetElapsedTime(_healedAt, now) >= _parts.Settings.HealInterval;
+        if (_searched is null)
+            return;
         try
         {
-            for (var after = ""; after is not null;)
-            {
-                var groups = await _parts.Records.ListAsync(after, Page);
-                foreach (var group in groups)
-                {
-                    if (heals || await _parts.Records.NeedsAsync(group) is GroupNeeds.Convergence)
-                    {
-                        _region.Tell(new Wake(group));
-                    }
-                }
-
-                after = groups.Count == Page ? groups[^1] : null;
-            }
-
-            (_healedAt, _wasLeader) = (heals ? now : _healedAt, true);
+            var groups = await _parts.Records.ListAsync(_searched, Page);
+            await LookAsync(groups);
+            _searched = groups.Count == Page ? groups[^1] : null;
+            Timers.StartSingleTimer(Due.NextPage, Due.NextPage, TimeSpan.Zero);
         }
         catch (QuorumUnavailableException e)
         {
@@ -82,8 +105,20 @@ internal sealed class ConvergenceSweep : ReceiveActor, IWithTimers
         }
     }
 
-    private sealed record Tick : INoSerializationVerificationNeeded
+    /// <summary>Dirty groups are woken until they are clean. Those with schedules are woken once, so they wait until wakes arrive.</summary>
+    private async Task LookAsync(IEnumerable<string> groups)
     {
-        public static Tick Instance { get; } = new();
+        foreach (var some in groups.Chunk(ReadsAtOnce))
+        {
+            foreach (var (group, needs) in some.Zip(await Task.WhenAll(some.Select(_parts.Records.NeedsAsync))))
+            {
+                if (needs is GroupNeeds.Attention)
+                    _scheduled.Add(group);
+                if (needs is not GroupNeeds.Convergence)
+                    continue;
+                _parts.FollowUps.Add(group);
+                _region.Tell(new Wake(group));
+            }
+        }
     }
 }

@@ -20,6 +20,7 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
     private readonly Converger _converger;
     private readonly string _group;
     private bool _isFiring;
+    private bool _isDrained;
 
     /// <summary>Made by <see cref="Props"/>.</summary>
     public ConvergerActor(string group, ConvergenceParts parts)
@@ -46,6 +47,7 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
                 Do(_converger.Wake());
                 break;
             case Drain:
+                _isDrained = true;
                 Do(_converger.Drain());
                 break;
             case RecordReply reply:
@@ -82,11 +84,15 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
     /// <inheritdoc />
     protected override void PostStop()
     {
+        _parts.FollowUps.Add(_group);
         _stopped.Cancel();
         _stopped.Dispose();
     }
 
     private long NowMs => _parts.Time.GetUtcNow().ToUnixTimeMilliseconds();
+
+    /// <summary>In a large fleet, the owners of such groups come and go all the time, which would fill the log.</summary>
+    private bool IsAtRest => _converger.Goal is { IsDirty: false };
 
     private void Do(IReadOnlyList<ConvergerOutput> outputs)
     {
@@ -111,7 +117,8 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
                     Record(_parts.Records.SettleAsync(_group, settle));
                     break;
                 case ConvergerOutput.Fence fence:
-                    _log.Info("Group {Group}: claimed with epoch {Epoch}", _group, fence.Epoch);
+                    if (!IsAtRest)
+                        _log.Info("Group {Group}: claimed with epoch {Epoch}", _group, fence.Epoch);
                     _ = _parts.Cloud.FenceAsync(_group, fence.Epoch, _stopped.Token)
                         .PipeTo(Self, Self, answer => new Fenced(answer), e => new Fenced(Unknown(e)));
                     break;
@@ -126,7 +133,8 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
                     Timers.StartSingleTimer(nameof(Paused), new Paused(timer.Number), timer.Delay);
                     break;
                 case ConvergerOutput.Stop stop:
-                    _log.Info("Group {Group}: owner with epoch {Epoch} stops: {Reason}", _group, _converger.Epoch, stop.Reason);
+                    if (!IsAtRest || !_isDrained)
+                        _log.Info("Group {Group}: owner with epoch {Epoch} stops: {Reason}", _group, _converger.Epoch, stop.Reason);
                     Context.Stop(Self);
                     break;
             }
@@ -200,4 +208,8 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
 /// <param name="Cloud">The cloud.</param>
 /// <param name="Settings">Bounds and delays.</param>
 /// <param name="Time">The clock.</param>
-public sealed record ConvergenceParts(IGroupRecords Records, ICloud Cloud, ConvergenceSettings Settings, TimeProvider Time);
+public sealed record ConvergenceParts(IGroupRecords Records, ICloud Cloud, ConvergenceSettings Settings, TimeProvider Time)
+{
+    /// <summary>The groups that this node's sweep looks after.</summary>
+    internal FollowUps FollowUps { get; init; } = new();
+}

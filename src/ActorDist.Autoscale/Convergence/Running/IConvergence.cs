@@ -6,18 +6,21 @@ namespace ActorDist.Autoscale.Convergence.Running;
 public interface IConvergence
 {
     /// <summary>
-    /// Has a group's owner look at it now. To be called once a decision is durable; where the message is lost, the sweep finds the group.
+    /// Has a group's owner look at it now. To be called once a decision is durable, or may be; where the message is lost, the sweep finds the group.
     /// </summary>
     /// <param name="group">The group, <c>TENANT/GROUP</c>.</param>
     void Wake(string group);
 }
 
-/// <summary>Tells the shard region.</summary>
-/// <param name="region">The region.</param>
-internal sealed class ConvergenceClient(IActorRef region) : IConvergence
+/// <summary>Tells the shard region, and has this node's sweep look after the group.</summary>
+internal sealed class ConvergenceClient(IActorRef region, FollowUps followUps) : IConvergence
 {
     /// <inheritdoc/>
-    public void Wake(string group) => region.Tell(new ConvergenceProtocol.Wake(group));
+    public void Wake(string group)
+    {
+        followUps.Add(group);
+        region.Tell(new ConvergenceProtocol.Wake(group));
+    }
 }
 
 /// <summary>For nodes that have no cloud: groups are kept, and nobody converges them.</summary>

@@ -25,7 +25,7 @@ public interface IGroupRecords
     /// <summary>Executes a scheduled policy, once an occurrence whoever asks.</summary>
     Task<RecordReply> FireAsync(string group, Occurrence occurrence);
 
-    /// <summary>Whether somebody should look at the group, as far as this node knows.</summary>
+    /// <summary>Whether somebody should look at the group; where no majority answers, somebody should.</summary>
     Task<GroupNeeds> NeedsAsync(string group);
 
     /// <summary>Lists groups by name; every one whose creation was answered before the call is among them.</summary>

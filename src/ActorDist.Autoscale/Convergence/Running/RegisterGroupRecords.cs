@@ -91,15 +91,16 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
     /// <inheritdoc/>
     public async Task<GroupNeeds> NeedsAsync(string group)
     {
-        var answer = await consensus.ExecuteAsync(KeyOf(group), Get, new OperationOptions(ReadMode.Stale));
-        if (answer.Outcome.Kind is not OutcomeKind.Done || answer.Outcome.Reply.IsEmpty)
+        var outcome = (await consensus.ExecuteAsync(KeyOf(group), Get, new OperationOptions(ReadMode.Linearizable))).Outcome;
+        if (outcome.Kind is not OutcomeKind.Done)
         {
             // Not known here: its owner will know.
             return GroupNeeds.Convergence;
         }
 
-        var state = GroupStateEncoding.Decode(answer.Outcome.Reply);
-        return state.NeedsConvergence ? GroupNeeds.Convergence
+        var state = outcome.Reply.IsEmpty ? null : GroupStateEncoding.Decode(outcome.Reply);
+        return state is null ? GroupNeeds.Nothing
+            : state.NeedsConvergence ? GroupNeeds.Convergence
             : state.Policies.Any(policy => policy.Draft.Schedule is not null) ? GroupNeeds.Attention
             : GroupNeeds.Nothing;
     }
