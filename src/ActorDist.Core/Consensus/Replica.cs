@@ -190,7 +190,21 @@ public sealed class Replica : IReplicaPort
     public void Collect(long now, IReadOnlyList<RegisterKey> keys, long deadline, Outbox outbox)
     {
         Begin(now, outbox);
-        _collection.Begin(keys, deadline);
+        _collection.Begin(keys, seen: null, deadline);
+        End();
+    }
+
+    /// <summary>
+    /// As <see cref="Collect"/>, for whoever knows a deletion's age by when he saw it: a register that was used since is left alone, though it be deleted again.
+    /// </summary>
+    /// <param name="now">The time.</param>
+    /// <param name="tombstones">As they were seen.</param>
+    /// <param name="deadline">When it gives up.</param>
+    /// <param name="outbox">What to send.</param>
+    public void CollectUnchanged(long now, IReadOnlyList<Tombstone> tombstones, long deadline, Outbox outbox)
+    {
+        Begin(now, outbox);
+        _collection.Begin([.. tombstones.Select(tombstone => tombstone.Key)], [.. tombstones], deadline);
         End();
     }
 

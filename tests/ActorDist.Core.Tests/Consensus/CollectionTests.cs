@@ -1,4 +1,5 @@
 using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
 using Xunit;
 using static ActorDist.Core.Consensus.RegisterProtocol;
@@ -90,6 +91,40 @@ public sealed class CollectionTests
         Assert.Equal(RegisterStatus.Ok, _cluster.Reply(1, RegisterCommand.Put("new"u8)).Status);
         ReconfigurationTests.Collect(_cluster, 3, [Key]);
         Assert.Equal("new", _cluster.Value(2));
+    }
+
+    [Fact]
+    public void ATombstoneAsItWasSeen_IsRemoved_AndOneThatWasDeletedAgainSince_IsNot()
+    {
+        Delete();
+        var first = Seen();
+        Delete();
+        Assert.False(IsCollected(first));
+        Assert.True(IsCollected(Seen()));
+    }
+
+    [Fact]
+    public void ATombstoneThatHasAnsweredARetrySinceItWasSeen_Stays()
+    {
+        Delete();
+        var first = Seen();
+        var retry = new RegisterRequest(Key, RequestPurpose.Command, new Command(_cluster.NextOperation(), RegisterCommand.Delete()) { IsRetry = true }, _cluster.Now + 2000, Tag: null);
+        _cluster.Step(_cluster[1], outbox => _cluster[1].Replica.Submit(_cluster.Now, retry, outbox));
+        _cluster.RunUntil(() => _cluster[1].Answers.ContainsKey(retry));
+        _cluster.DeliverAll();
+        Assert.Equal(first.Version, Seen().Version);
+        Assert.False(IsCollected(first));
+    }
+
+    private Tombstone Seen() => Assert.NotNull(Tombstone.Of(Key, RegisterState.Decode(_cluster[2].Store.Load(Key, out _)!.State)));
+
+    private bool IsCollected(Tombstone seen)
+    {
+        var node = _cluster[2];
+        _cluster.Step(node, outbox => node.Replica.CollectUnchanged(_cluster.Now, [seen], _cluster.Now + 2000, outbox));
+        _cluster.RunUntil(() => node.Replica.CollectionStatus.Phase is CollectionPhase.Done or CollectionPhase.GaveUp);
+        _cluster.DeliverAll();
+        return _cluster.Nodes.Exists(one => one.Store.Load(Key, out _) is null);
     }
 
     private void Delete()

@@ -8,33 +8,26 @@ using Akka.Event;
 namespace ActorDist.Cluster.Registers.Collection;
 
 /// <summary>
-/// Has the marks of deleted registers collected once they are old enough. Walks over this node's keys a page at a time; works on the
-/// replica that is first in the configuration, and only while every replica's node is up, since all of them must take part.
+/// Has the marks of deleted registers collected once they are old enough. Works on the replica that is first in the configuration, and only while
+/// every replica's node is up, since all of them must take part.
 /// </summary>
 internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
 {
-    private const int Page = 1000;
-    private const int Batch = 256;
-
-    /// <summary>Tombstones watched at once; more wait until these are gone.</summary>
-    private const int MaxWatched = 10_000;
-
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
-    private readonly Dictionary<RegisterKey, (StoredKey Tombstone, long Since)> _watched = [];
+    private static readonly TimeSpan Idle = TimeSpan.FromSeconds(1);
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly ReplicaEngine _engine;
     private readonly AcceptorStore _store;
     private readonly NodeDirectory _directory;
     private readonly EngineOptions _options;
     private readonly ReceiptOffers _receipts;
-    private RegisterKey? _cursor;
+    private TombstoneWatch? _watch;
 
     /// <summary>Made by <see cref="Props"/>.</summary>
     public TombstoneCollector(
         ReplicaEngine engine, AcceptorStore store, NodeDirectory directory, EngineOptions options, ReceiptOffers receipts)
     {
         (_engine, _store, _directory, _options, _receipts) = (engine, store, directory, options, receipts);
-        ReceiveAsync<Tick>(_ => LookAsync());
+        ReceiveAsync<Tick>(async tick => Timers.StartSingleTimer(nameof(Tick), tick, await LookAsync()));
     }
 
     /// <inheritdoc />
@@ -46,53 +39,39 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
         Akka.Actor.Props.Create(() => new TombstoneCollector(engine, store, directory, options, receipts));
 
     /// <inheritdoc />
-    protected override void PreStart() => Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, Interval);
+    protected override void PreStart() => Timers.StartSingleTimer(nameof(Tick), Tick.Instance, Idle);
 
-    private async Task LookAsync()
+    /// <returns>The pause before the next look.</returns>
+    private async Task<TimeSpan> LookAsync()
     {
         var configuration = _engine.Replica?.Configuration ?? Configuration.None;
         if (configuration.IsJoint || configuration.Epoch == 0 || configuration.Members[0].Id != _options.Self)
         {
-            _watched.Clear();
-            return;
+            _watch = null;
+            return Idle;
         }
 
-        Watch();
-        var age = (long)_options.Settings.CollectAfter.TotalMilliseconds;
-        var ripe = _watched.Values.Where(watched => Environment.TickCount64 - watched.Since >= age).Take(Batch).Select(watched => watched.Tombstone)
-            .ToList();
-        if (ripe.Count == 0 || !configuration.Members.All(IsUp))
-            return;
-        foreach (var tombstone in ripe)
-            _watched.Remove(tombstone.Key);
+        if (!configuration.Members.All(IsUp))
+            return Idle;
+        _watch ??= new TombstoneWatch((after, limit) => _store.ListKeys("", after, limit), (long)_options.Settings.CollectAfter.TotalMilliseconds);
 
+        // The next collection would call off the one that is under way.
+        if (_engine.Replica!.CollectionStatus.Phase is not (CollectionPhase.Confirming or CollectionPhase.RaisingFloor))
+            await CollectAsync(_watch.Step(Environment.TickCount64));
+        return TimeSpan.FromMilliseconds(_watch.Pause);
+    }
+
+    private async Task CollectAsync(IReadOnlyList<StoredKey> ripe)
+    {
         // With the tombstone goes what it remembers: named operations have their receipts first, and it is looked at anew.
         foreach (var tombstone in ripe.Where(tombstone => tombstone.Keyed.Count > 0))
             _receipts.Offer(tombstone.Key, tombstone.Keyed);
-        var due = ripe.Where(tombstone => tombstone.Keyed.Count == 0).Select(tombstone => tombstone.Key).ToList();
+        var due = ripe.Where(tombstone => tombstone.Keyed.Count == 0).Select(tombstone => tombstone.Tombstone!.Value).ToList();
         if (due.Count == 0)
             return;
         var timeout = (long)_options.Settings.OperationTimeout.TotalMilliseconds;
-        await _engine.CallAsync((engine, now) =>
-        {
-            engine.Replica!.Collect(now, due, now + timeout, engine.Outbox);
-            return true;
-        });
+        await _engine.CallAsync((engine, now) => engine.Replica!.CollectUnchanged(now, due, now + timeout, engine.Outbox));
         _log.Debug("Asked for the collection of {Count} deleted registers", due.Count);
-    }
-
-    /// <summary>Looks at the next page of keys. A deletion is at least as old as the first sight of it.</summary>
-    private void Watch()
-    {
-        var page = _store.ListKeys("", _cursor, Page);
-        _cursor = page.Count < Page ? null : page[^1].Key;
-        foreach (var key in page)
-        {
-            if (!key.IsTombstone)
-                _watched.Remove(key.Key);
-            else if (!_watched.TryGetValue(key.Key, out var known) ? _watched.Count < MaxWatched : known.Tombstone.Version != key.Version)
-                _watched[key.Key] = (key, Environment.TickCount64);
-        }
     }
 
     private bool IsUp(Core.Consensus.Member member) =>

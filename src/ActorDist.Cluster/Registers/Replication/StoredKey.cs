@@ -5,11 +5,10 @@ namespace ActorDist.Cluster.Registers.Replication;
 
 /// <summary>A register on this node's disk, without its content.</summary>
 /// <param name="Key">Which register.</param>
-/// <param name="Version">Version of the state accepted last.</param>
-/// <param name="IsTombstone">Whether that state is the mark of a deleted register.</param>
+/// <param name="Tombstone">Where the state accepted last is the mark of a deleted register.</param>
 /// <param name="Keyed">Of a tombstone: the operations that clients named and that have no receipt yet.</param>
-internal readonly record struct StoredKey(RegisterKey Key, long Version, bool IsTombstone, IReadOnlyList<OperationRecord> Keyed)
+internal readonly record struct StoredKey(RegisterKey Key, Tombstone? Tombstone, IReadOnlyList<OperationRecord> Keyed)
 {
     public static StoredKey From(RegisterKey key, RegisterState state) =>
-        new(key, state.Version, state.IsTombstone, state.IsTombstone ? [.. state.Keyed] : []);
+        new(key, Core.Consensus.Tombstone.Of(key, state), state.IsTombstone ? [.. state.Keyed] : []);
 }

@@ -12,6 +12,7 @@ internal sealed class TombstoneCollection(IReplicaPort port, Proposer proposer) 
 {
     private readonly HashSet<RegisterKey> _confirming = [];
     private readonly List<ChosenBallot> _confirmed = [];
+    private HashSet<Tombstone>? _seen;
     private Floor _floor;
     private uint _raised;
     private long _epoch;
@@ -23,8 +24,13 @@ internal sealed class TombstoneCollection(IReplicaPort port, Proposer proposer) 
     /// <summary>When <see cref="Wake"/> is due: the deadline.</summary>
     public long NextWake { get; private set; } = long.MaxValue;
 
-    public void Begin(IReadOnlyList<RegisterKey> keys, long deadline)
+    /// <summary>Calls off a collection that is under way.</summary>
+    /// <param name="keys">The registers.</param>
+    /// <param name="seen">The only tombstones that may go; null for any.</param>
+    /// <param name="deadline">When it gives up.</param>
+    public void Begin(IReadOnlyList<RegisterKey> keys, HashSet<Tombstone>? seen, long deadline)
     {
+        _seen = seen;
         _confirming.Clear();
         _confirmed.Clear();
         _confirming.UnionWith(keys);
@@ -59,7 +65,7 @@ internal sealed class TombstoneCollection(IReplicaPort port, Proposer proposer) 
     {
         if (_phase != CollectionPhase.Confirming || !_confirming.Remove(request.Key))
             return;
-        if (outcome is { Kind: OutcomeKind.Done, State: { IsTombstone: true } tombstone })
+        if (outcome is { Kind: OutcomeKind.Done, State: { } state } && Tombstone.Of(request.Key, state) is { } tombstone && _seen?.Contains(tombstone) != false)
         {
             _confirmed.Add(new ChosenBallot(request.Key, outcome.Ballot));
             // Above 0 in any case: a register made anew must know that it may have had a life before.

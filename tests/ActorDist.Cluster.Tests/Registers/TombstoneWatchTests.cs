@@ -1,0 +1,73 @@
+using ActorDist.Cluster.Registers.Collection;
+using ActorDist.Cluster.Registers.Replication;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines;
+using Xunit;
+
+namespace ActorDist.Cluster.Tests.Registers;
+
+/// <summary>A disk of registers that stay, and of jobs that are deleted as they are done, by a clock of the test's own.</summary>
+public sealed class TombstoneWatchTests
+{
+    private const long Age = 10_000;
+    private const int Staying = 5000;
+
+    private static readonly StoredKey End = Live("z");
+
+    private readonly SortedSet<StoredKey> _disk = new(
+        Enumerable.Range(0, Staying).Select(i => Live($"a{i}")), Comparer<StoredKey>.Create((left, right) => left.Key.CompareTo(right.Key)));
+
+    private readonly Dictionary<RegisterKey, long> _deletedAt = [];
+    private long _now;
+    private int _looked;
+
+    [Fact]
+    public void AThousandDeletionsASecond_DoNotPileUp_AndNoneGoesBeforeItsAge()
+    {
+        Run(seconds: 60, perSecond: 1000, keyed: []);
+        Assert.InRange(_disk.Count - Staying, 10_000, 25_000);
+    }
+
+    [Fact]
+    public void FewDeletions_TakeAPageASecond_AndGoAllTheSame()
+    {
+        Run(seconds: 120, perSecond: 1, keyed: []);
+        Assert.InRange(_looked, 120, 121);
+        Assert.InRange(_disk.Count - Staying, 10, 17);
+    }
+
+    [Fact]
+    public void TombstonesThatNeedReceipts_ComeNoFasterThanABatchASecond()
+    {
+        Run(seconds: 30, perSecond: 1000, keyed: [new OperationRecord(new OpId(1, 1), 0, 1, default)]);
+        Assert.InRange(_deletedAt.Count - (_disk.Count - Staying), 256, 256 * 20);
+    }
+
+    private static StoredKey Live(string name) => new(new RegisterKey($"register/{name}"), null, []);
+
+    private void Run(int seconds, int perSecond, OperationRecord[] keyed)
+    {
+        var watch = new TombstoneWatch(List, Age);
+        for (; _now < seconds * 1000L; _now += watch.Pause)
+        {
+            while (_deletedAt.Count < _now * perSecond / 1000)
+            {
+                var key = new RegisterKey($"register/job{_deletedAt.Count:D7}");
+                _deletedAt.Add(key, _now);
+                _disk.Add(new StoredKey(key, new Tombstone(key, 2, OpId.None), keyed));
+            }
+
+            foreach (var ripe in watch.Step(_now))
+            {
+                Assert.InRange(_now - _deletedAt[ripe.Key], Age, long.MaxValue);
+                _disk.Remove(ripe);
+            }
+        }
+    }
+
+    private List<StoredKey> List(RegisterKey? after, int limit)
+    {
+        _looked++;
+        return [.. (after is { } key ? _disk.GetViewBetween(new StoredKey(key, null, []), End) : _disk).Where(stored => stored.Key != after).Take(limit)];
+    }
+}
