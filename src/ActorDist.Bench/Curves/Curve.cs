@@ -14,7 +14,7 @@ internal sealed record Curve(string Name, string Operation, IReadOnlyList<int> S
     private const int Few = 1000;
     private static readonly int[] Counts = [Few, 10_000, 100_000, 1_000_000];
 
-    /// <summary>All of them. Sets, tenants and values end where a node refuses larger ones.</summary>
+    /// <summary>All of them. Sets, counters, tenants and values end where a node refuses larger ones.</summary>
     public static IReadOnlyList<Curve> All { get; } =
     [
         new("registers", "put", Counts, count => new Population(count, ItemOperations.PutRegister(BenchKeys.ValueBytes))),
@@ -24,6 +24,7 @@ internal sealed record Curve(string Name, string Operation, IReadOnlyList<int> S
             new Population(count, ItemOperations.FindGroupOfOneTenantAsync) { Make = ItemOperations.CreateGroupOfOneTenantAsync }),
         new("locks", "open, acquire, close", Counts, count => new Population(count, ItemOperations.HoldLockAsync)),
         new("elements", "add to one set again", [Few, 20_000, 50_000, 100_000], count => new Population(count, ItemOperations.AddElementAsync)),
+        new("counters", "increment a replicated one", Counts[..^1], count => new Population(count, ItemOperations.IncrementCounterAsync)),
         new("nodes", "put", [3, 5, 7, 9], nodes => new Population(Few, ItemOperations.PutRegister(BenchKeys.ValueBytes)) { Nodes = nodes }),
         new("bytes", "put", [16, 256, 4096, RegisterState.MaxContentBytes], bytes => new Population(Few, ItemOperations.PutRegister(bytes))),
         new("object-bytes", "put into the quorum store", [16, 4096, 65_536, 1_000_000], bytes => new Population(Few, ItemOperations.PutObject(bytes))),

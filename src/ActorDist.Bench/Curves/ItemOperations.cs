@@ -20,6 +20,9 @@ internal static class ItemOperations
     public static Task<DoorReply> AddElementAsync(NodeConnection node, int item, CancellationToken cancellation) =>
         PostAsync(node, "v1/crdts/aw-set/bench?w=local", new CrdtAct("add", BenchKeys.Name(item)), cancellation);
 
+    public static Task<DoorReply> IncrementCounterAsync(NodeConnection node, int item, CancellationToken cancellation) =>
+        PostAsync(node, $"v1/crdts/pncounter/{BenchKeys.Name(item)}?w=local", new { Act = "inc" }, cancellation);
+
     public static Task<DoorReply> CreateGroupAsync(NodeConnection node, int item, CancellationToken cancellation) => CreateAsync(node, GroupsOf(item), item, cancellation);
 
     public static Task<DoorReply> CreateGroupOfOneTenantAsync(NodeConnection node, int item, CancellationToken cancellation) => CreateAsync(node, GroupsOf(0), item, cancellation);

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Diagnostics;
 using ActorDist.Cluster.Crdts.Types;
+using ActorDist.Cluster.Storage;
 using Akka.Actor;
 using Akka.DistributedData;
 
@@ -21,7 +22,10 @@ public sealed class CrdtCatalogue(ActorSystem system)
 
     private readonly ConcurrentDictionary<string, ImmutableList<CrdtType>> _types = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<CrdtName, bool> _operations = new();
+    private readonly DurableKeys _keys = DurableKeys.Get(system);
+    private readonly Lock _gate = new();
     private long _lookedAt;
+    private int _seen;
 
     /// <summary>The types of a name.</summary>
     /// <param name="name">The name.</param>
@@ -29,9 +33,11 @@ public sealed class CrdtCatalogue(ActorSystem system)
     /// <param name="cancellation">Ends the wait.</param>
     public async Task<IReadOnlyList<CrdtType>> TypesOfAsync(string name, bool isMade, CancellationToken cancellation)
     {
-        if (_types.TryGetValue(name, out var known))
+        if (_types.TryGetValue(name, out var known) && !known.IsEmpty)
             return known;
-        if (!isMade || Stopwatch.GetElapsedTime(Interlocked.Read(ref _lookedAt)) > Freshness)
+        if (_keys.Count > DurableKeys.Few)
+            TakeNews();
+        else if (!isMade || Stopwatch.GetElapsedTime(Interlocked.Read(ref _lookedAt)) > Freshness)
             await LookAsync(cancellation);
         return _types.TryGetValue(name, out known) ? known : [];
     }
@@ -48,6 +54,36 @@ public sealed class CrdtCatalogue(ActorSystem system)
         foreach (var gone in _types.Keys.Except(names.Select(name => name.Name), StringComparer.Ordinal).ToArray())
             _types.TryRemove(gone, out _);
         return [.. names.OrderBy(name => name.Name, StringComparer.Ordinal).ThenBy(name => name.Type.Name, StringComparer.Ordinal)];
+    }
+
+    /// <summary>Lets through a change of an object by states that is there, and a new one while there are fewer keys than so many.</summary>
+    /// <exception cref="CrdtRefusedException">It is new, and there is no room.</exception>
+    internal async ValueTask RequireRoomAsync(CrdtName name, int maxKeys, CancellationToken cancellation)
+    {
+        if (_keys.Count >= maxKeys && !(await TypesOfAsync(name.Name, isMade: false, cancellation)).Contains(name.Type))
+        {
+            throw new CrdtRefusedException(
+                CrdtRefusal.TooLarge,
+                $"{name} is not made: the objects by states take {_keys.Count} keys, deleted ones too, and the limit is {maxKeys} (actordist.crdts.max-keys)");
+        }
+    }
+
+    /// <summary>Among many keys, a look at all of them would hold up the replicator.</summary>
+    private void TakeNews()
+    {
+        lock (_gate)
+        {
+            foreach (var (key, isDeleted) in _keys.After(_seen))
+            {
+                _seen++;
+                if (CrdtName.OfKey(key) is not { } name)
+                    continue;
+                if (isDeleted)
+                    Remove(name);
+                else
+                    Add(name);
+            }
+        }
     }
 
     private async Task<IEnumerable<string>> KeysAsync(CancellationToken cancellation)

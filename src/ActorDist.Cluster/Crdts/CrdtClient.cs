@@ -160,6 +160,7 @@ internal sealed class CrdtClient(ActorSystem system, CrdtCatalogue catalogue, No
         CrdtLevel level,
         CancellationToken cancellation)
     {
+        await catalogue.RequireRoomAsync(name, settings.MaxKeys, cancellation);
         if (!await MayAskAsync(level, cancellation))
             return NotJoined;
         var answer = await AskAsync(

@@ -13,6 +13,9 @@ public sealed record CrdtSettings(TimeSpan Timeout, int MaxState, DeliveryFault?
     /// <summary>Who was away for longer takes the others' objects; null for as long as DistributedData remembers what it pruned.</summary>
     internal TimeSpan? MarksLast { get; init; }
 
+    /// <summary>Among so many keys of the replicator no new object by states is made.</summary>
+    public int MaxKeys { get; init; } = 100_000;
+
     /// <summary>What the configuration has where nobody changed it.</summary>
     public static CrdtSettings Default { get; } = new(TimeSpan.FromSeconds(5), 128 * 1024);
 
@@ -24,11 +27,14 @@ public sealed record CrdtSettings(TimeSpan Timeout, int MaxState, DeliveryFault?
         var (timeout, size) = (root.Time("actordist.crdts.timeout"), root.Size(MaxStateName));
         if (timeout < TimeSpan.FromMilliseconds(100) || timeout > TimeSpan.FromMinutes(1))
             throw new ConfigurationException($"actordist.crdts.timeout must be from 100ms to 60s; it is {timeout.TotalMilliseconds} ms.");
+        var keys = root.Whole("actordist.crdts.max-keys");
+        if (keys is < 1 or > 1_000_000)
+            throw new ConfigurationException($"actordist.crdts.max-keys must be from 1 to 1000000; it is {keys}.");
         // A message of anti-entropy has so many keys, and none may cross the largest frame.
         var largest = root.GetByteSize("akka.remote.dot-netty.tcp.maximum-frame-size")
             / root.Whole("akka.cluster.distributed-data.max-delta-elements");
         return size >= 1024 && size <= largest
-            ? new CrdtSettings(timeout, (int)size, FaultOf(root))
+            ? new CrdtSettings(timeout, (int)size, FaultOf(root)) { MaxKeys = keys }
             : throw new ConfigurationException(
                 $"{MaxStateName} must be from 1024 to {largest} bytes, since akka.cluster.distributed-data.max-delta-elements of them share a frame; it is {size}.");
     }

@@ -30,6 +30,7 @@ public sealed class DurableDataStore : UntypedActor
     private readonly INodeStorage _storage;
     private readonly DurableStates _states;
     private readonly DurableStateWriter _writer;
+    private readonly DurableKeys _keys = DurableKeys.Get(Context.System);
     private readonly bool _writeBehind;
 
     /// <summary>Created by the replicator.</summary>
@@ -93,8 +94,10 @@ public sealed class DurableDataStore : UntypedActor
     {
         try
         {
+            var changed = new DurableKeyChanged(store.Key, store.Data.Data, IsLoaded: false);
+            _keys.Note(changed);
             Commit(store, _writer.Write(store.Key, store.Data));
-            Context.System.EventStream.Publish(new DurableKeyChanged(store.Key, store.Data.Data, IsLoaded: false));
+            Context.System.EventStream.Publish(changed);
         }
         catch (Exception fault)
         {
@@ -149,6 +152,7 @@ public sealed class DurableDataStore : UntypedActor
             throw new LoadFailedException($"Durable keys cannot be read: {failure.Message}", failure);
         }
         SendChunk();
+        _keys.Loaded();
         Sender.Tell(LoadAllCompleted.Instance);
 
         void SendChunk()
@@ -166,7 +170,9 @@ public sealed class DurableDataStore : UntypedActor
         {
             var data = _states.Fold(_states.Deserialize(WithLaterMarks(whole, away)), deltas);
             _writer.Loaded(key, data, whole.Length, deltas);
-            Context.System.EventStream.Publish(new DurableKeyChanged(key, data.Data, IsLoaded: true));
+            var loaded = new DurableKeyChanged(key, data.Data, IsLoaded: true);
+            _keys.Note(loaded);
+            Context.System.EventStream.Publish(loaded);
             return data;
         }
         catch (Exception fault)

@@ -18,7 +18,9 @@ namespace ActorDist.Cluster.Tests.Crdts;
 /// <summary>One node with replicated objects in this process, over a data directory of its own.</summary>
 internal sealed class CrdtNode : IAsyncDisposable
 {
-    private static readonly CrdtSettings Settings = new(TimeSpan.FromSeconds(5), MaxState: 16 * 1024);
+    public const int MaxKeys = DurableKeys.Few + 100;
+
+    private static readonly CrdtSettings Settings = new(TimeSpan.FromSeconds(5), MaxState: 16 * 1024) { MaxKeys = MaxKeys };
 
     private readonly DataDirectory _directory;
     private readonly NodeStorage _storage;

@@ -11,7 +11,8 @@ namespace ActorDist.Cluster.Crdts.CatchUp;
 /// <summary>
 /// Compares this node's disk with that of each member that comes or comes back, and reads what differs from all that can be reached, a few
 /// keys at a time. Such a read merges at the replicator here. DistributedData's anti-entropy would get there too, but a message of it has
-/// few keys, since each may be large: a node with an empty disk would wait minutes for ten thousand.
+/// few keys, since each may be large: a node with an empty disk would wait minutes for ten thousand. Among many keys its rounds are rare too
+/// (<see cref="WalkPace"/>), so this one compares with a member from time to time.
 /// </summary>
 internal sealed class CatchUpActor : ReceiveActor, IWithTimers
 {
@@ -24,6 +25,10 @@ internal sealed class CatchUpActor : ReceiveActor, IWithTimers
     /// <summary>After something was not read, until it is tried again.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
+    /// <summary>From one comparison to the next, for each key: what is compared in a second is the same at every size.</summary>
+    private static readonly TimeSpan PausePerKey = TimeSpan.FromMilliseconds(1);
+
+    private readonly DurableKeys _keys = DurableKeys.Get(Context.System);
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly StoredStates _states = new(new DurableStates(Context.System));
 
@@ -62,20 +67,32 @@ internal sealed class CatchUpActor : ReceiveActor, IWithTimers
         Receive<NotFound>(read => Read(read.Key));
         Receive<GetFailure>(_ => AskAfter(Pause));
         Receive<Ask>(_ => AskNow());
+        Receive<Routine>(_ =>
+        {
+            if (_keys.Count > DurableKeys.Few && _members.Count == 0 && Peers() is { Length: > 0 } peers)
+                Add(peers[Random.Shared.Next(peers.Length)]);
+            PlanRoutine();
+        });
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
 
     public static Props Props(IActorRef replicator, TimeSpan timeout) => Akka.Actor.Props.Create(() => new CatchUpActor(replicator, timeout));
 
-    protected override void PreStart() => _cluster.Subscribe(
-        Self,
-        ClusterEvent.SubscriptionInitialStateMode.InitialStateAsEvents,
-        typeof(ClusterEvent.MemberUp),
-        typeof(ClusterEvent.MemberRemoved),
-        typeof(ClusterEvent.IReachabilityEvent));
+    protected override void PreStart()
+    {
+        _cluster.Subscribe(
+            Self,
+            ClusterEvent.SubscriptionInitialStateMode.InitialStateAsEvents,
+            typeof(ClusterEvent.MemberUp),
+            typeof(ClusterEvent.MemberRemoved),
+            typeof(ClusterEvent.IReachabilityEvent));
+        PlanRoutine();
+    }
 
     protected override void PostStop() => _cluster.Unsubscribe(Self);
+
+    private void PlanRoutine() => Timers.StartSingleTimer(nameof(Routine), new Routine(), Math.Max(_keys.Count, DurableKeys.Few) * PausePerKey);
 
     private void Add(Address member)
     {
@@ -183,8 +200,16 @@ internal sealed class CatchUpActor : ReceiveActor, IWithTimers
         _cluster.State.Members.Any(member => member.Address.Equals(address)) && !_cluster.State.Unreachable.Any(member => member.Address.Equals(address));
 
     /// <summary>This node and the others that answer; it counts one at least, or the read would be refused and not fail in time.</summary>
-    private int Reachable() => 1 + Math.Max(1, _cluster.State.Members.Count(
-        member => member.Status == MemberStatus.Up && !member.Address.Equals(_cluster.SelfAddress) && !_cluster.State.Unreachable.Contains(member)));
+    private int Reachable() => 1 + Math.Max(1, Peers().Length);
+
+    private Address[] Peers() =>
+    [
+        .. _cluster.State.Members
+            .Where(member => member.Status == MemberStatus.Up && !member.Address.Equals(_cluster.SelfAddress) && !_cluster.State.Unreachable.Contains(member))
+            .Select(member => member.Address),
+    ];
+
+    private sealed record Routine : INoSerializationVerificationNeeded;
 
     private sealed record Ask : INoSerializationVerificationNeeded
     {

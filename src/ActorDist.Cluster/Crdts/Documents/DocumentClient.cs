@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Core.Crdts.Documents;
 using Akka.Actor;
 using Akka.Hosting;
@@ -7,7 +8,9 @@ namespace ActorDist.Cluster.Crdts.Documents;
 /// <summary>Documents through the actors of this node.</summary>
 /// <param name="crdts">Knows the names of objects.</param>
 /// <param name="directory">Has the open documents.</param>
-internal sealed class DocumentClient(ICrdts crdts, IRequiredActor<DocumentDirectory> directory) : IDocuments
+/// <param name="catalogue">Knows whether there is room for a new one.</param>
+/// <param name="settings">Limits.</param>
+internal sealed class DocumentClient(ICrdts crdts, IRequiredActor<DocumentDirectory> directory, CrdtCatalogue catalogue, CrdtSettings settings) : IDocuments
 {
     private const string Type = "text";
     private const int MaxLength = 64;
@@ -35,10 +38,11 @@ internal sealed class DocumentClient(ICrdts crdts, IRequiredActor<DocumentDirect
     }
 
     /// <inheritdoc />
-    public Task<DocumentOutcome> EditAsync(string name, DocumentEdit edit, CancellationToken cancellation)
+    public async Task<DocumentOutcome> EditAsync(string name, DocumentEdit edit, CancellationToken cancellation)
     {
         RequireIndex(edit.Cursor ?? 0, "cursor");
-        return AskAsync<DocumentOutcome>(new DocumentProtocol.Write(name, edit), cancellation);
+        await catalogue.RequireRoomAsync(new CrdtName(CrdtTypes.Named(Type), name), settings.MaxKeys, cancellation);
+        return await AskAsync<DocumentOutcome>(new DocumentProtocol.Write(name, edit), cancellation);
     }
 
     /// <inheritdoc />

@@ -3,25 +3,47 @@ using Akka.Actor;
 using Akka.Configuration;
 using Akka.Dispatch;
 using Akka.Dispatch.MessageQueues;
+using Akka.DistributedData;
 
 namespace ActorDist.Cluster.Crdts.Replication;
 
 /// <summary>
-/// The replicator's mailbox, which leaves out the ticks of anti-entropy that <see cref="GossipPace"/> does not want. A longer <c>gossip-interval</c> would
-/// hold deltas back too. Named by <c>akka.cluster.distributed-data.paced-dispatcher</c>.
+/// The replicator's mailbox, which leaves out what <see cref="GossipPace"/> and <see cref="WalkPace"/> do not want. A longer <c>gossip-interval</c> would
+/// hold back few and small objects too. Named by <c>akka.cluster.distributed-data.paced-dispatcher</c>.
 /// </summary>
 internal sealed class PacedGossipMailbox(Settings settings, Config config) : MailboxType(settings, config), IProducesMessageQueue<PacedGossipMailbox.PacedQueue>
 {
     /// <inheritdoc/>
-    public override IMessageQueue Create(IActorRef owner, ActorSystem system) => new PacedQueue(GossipPace.Get(system));
+    public override IMessageQueue Create(IActorRef owner, ActorSystem system) => new PacedQueue(GossipPace.Get(system), DurableKeys.Get(system));
 
-    internal sealed class PacedQueue(GossipPace pace) : UnboundedDequeMessageQueue, IMessageQueue
+    /// <summary>Akka keeps the types to itself, and its scheduler wraps what it sends.</summary>
+    internal static Walk? WalkOf(object message) => WrappedMessage.Unwrap(message).GetType().Name switch
     {
+        "GossipTick" => Walk.Gossip,
+        "DeltaPropagationTick" => Walk.Deltas,
+        "Status" => Walk.Status,
+        _ => null,
+    };
+
+    internal sealed class PacedQueue(GossipPace pace, DurableKeys keys) : UnboundedDequeMessageQueue, IMessageQueue
+    {
+        private readonly WalkPace _walks = new();
+
         void IMessageQueue.Enqueue(IActorRef receiver, Envelope envelope)
         {
-            // Akka keeps the type to itself, and its scheduler wraps what it sends.
-            if (WrappedMessage.Unwrap(envelope.Message).GetType().Name is not "GossipTick" || pace.Tick())
+            if (WalkOf(envelope.Message) is not { } walk || (walk is not Walk.Gossip || pace.Tick()) && _walks.Admits(walk, keys.Count))
                 Enqueue(receiver, envelope);
+        }
+
+        bool IMessageQueue.TryDequeue(out Envelope envelope)
+        {
+            if (!TryDequeue(out envelope))
+                return false;
+            if (envelope.Message is Update)
+                _walks.Updated();
+            else if (WalkOf(envelope.Message) is { } walk)
+                _walks.Taken(walk);
+            return true;
         }
     }
 }

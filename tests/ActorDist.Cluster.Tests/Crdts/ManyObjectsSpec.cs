@@ -1,0 +1,48 @@
+using ActorDist.Cluster.Crdts;
+using ActorDist.Cluster.Crdts.Documents;
+using ActorDist.Cluster.Crdts.Types;
+using ActorDist.Core.Consensus;
+using Xunit;
+
+namespace ActorDist.Cluster.Tests.Crdts;
+
+/// <summary>Three nodes with more keys than DistributedData may walk over at every tick. Its own gossip never comes here.</summary>
+public sealed class ManyObjectsSpec : IAsyncLifetime
+{
+    private readonly CrdtNodes _nodes = new() { Gossip = "1h" };
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    public ValueTask InitializeAsync() => _nodes.InitializeAsync();
+
+    public ValueTask DisposeAsync() => _nodes.DisposeAsync();
+
+    [Fact]
+    public async Task What_one_node_has_spreads_and_is_found_by_its_name_and_beyond_the_limit_nothing_new_is_made()
+    {
+        foreach (var some in Enumerable.Range(2, CrdtNode.MaxKeys - 2).Chunk(100))
+            await Task.WhenAll(some.Select(number => SetAsync("n1", number, CrdtLevel.All)));
+
+        await SetAsync("n1", 0, CrdtLevel.All);
+        Assert.Equal(Name(0), await _nodes["n2"].FindAsync(Name(0).Name, type: null, Cancel));
+        await _nodes["n1"].DeleteAsync(Name(2), CrdtLevel.All, Cancel);
+        await SetAsync("n1", 1, CrdtLevel.Local);
+        await Eventually.HoldsAsync(async () => (await _nodes["n3"].ListAsync(Cancel)).Contains(Name(1)));
+        Assert.Equal(CrdtRefusal.NotFound, await RefusalAsync(() => _nodes["n2"].FindAsync("none", type: null, Cancel)));
+        Assert.Equal(CrdtRefusal.NotFound, await RefusalAsync(() => _nodes["n2"].FindAsync(Name(2).Name, type: null, Cancel)));
+
+        Assert.Equal(CrdtRefusal.TooLarge, await RefusalAsync(() => SetAsync("n3", -1, CrdtLevel.Local)));
+        Assert.Equal(CrdtRefusal.TooLarge, await RefusalAsync(() => _nodes.DocumentsOf("n3").EditAsync("note", new DocumentEdit(default, 0, 0, "a", "s", null), Cancel)));
+        await SetAsync("n3", 7, CrdtLevel.All);
+    }
+
+    private static CrdtName Name(int number) => new(CrdtTypes.Named("lww-register"), $"r{number}");
+
+    private static async Task<CrdtRefusal> RefusalAsync(Func<Task> act) => (await Assert.ThrowsAsync<CrdtRefusedException>(act)).Reason;
+
+    private async Task SetAsync(string node, int number, CrdtLevel level)
+    {
+        var outcome = await _nodes[node].ChangeAsync(Name(number), new CrdtChange("set") { Value = "v" }, level, Cancel);
+        Assert.True(outcome.Kind == OutcomeKind.Done, outcome.Error);
+    }
+}

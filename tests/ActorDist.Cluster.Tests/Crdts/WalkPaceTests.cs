@@ -1,0 +1,53 @@
+using System.Runtime.CompilerServices;
+using ActorDist.Cluster.Crdts.Replication;
+using Akka.DistributedData;
+using Xunit;
+
+namespace ActorDist.Cluster.Tests.Crdts;
+
+/// <summary>How often the replicator walks over its keys.</summary>
+public sealed class WalkPaceTests
+{
+    private readonly WalkPace _pace = new();
+
+    [Theory]
+    [InlineData(0, 200, 200)]
+    [InlineData(2500, 200, 200)]
+    [InlineData(10_000, 50, 100)]
+    [InlineData(100_000, 5, 10)]
+    public void TheMoreKeys_TheFewerWalks(int keys, int gossips, int deltas)
+    {
+        Assert.Equal(gossips, Taken(Walk.Gossip, keys, ticks: 200, isUpdated: true));
+        Assert.Equal(deltas, Taken(Walk.Deltas, keys, ticks: 200, isUpdated: true));
+    }
+
+    [Fact]
+    public void AmongManyKeys_DeltasAreLookedForOnlyAfterAChange_AndThenAtOnce()
+    {
+        Assert.Equal(0, Taken(Walk.Deltas, keys: 10_000, ticks: 200, isUpdated: false));
+        Assert.Equal(1, Taken(Walk.Deltas, keys: 10_000, ticks: 1, isUpdated: true));
+        Assert.Equal(14, Taken(Walk.Deltas, keys: 10_000, ticks: 200, isUpdated: false));
+    }
+
+    [Fact]
+    public void ForAReplicatorThatIsBusy_WalksDoNotPileUp()
+    {
+        _pace.Updated();
+        Assert.Equal([1, 1, 20], Enum.GetValues<Walk>().Select(walk => Enumerable.Range(0, 200).Count(_ => _pace.Admits(walk, keys: 10_000))));
+    }
+
+    [Fact]
+    public void AkkaHasAMessageForEachWalk() => Assert.Equal(
+        Enum.GetValues<Walk>(),
+        typeof(Update).Assembly.GetTypes().Where(type => type is { IsClass: true, IsAbstract: false, ContainsGenericParameters: false } && !type.IsSubclassOf(typeof(Delegate)))
+            .Select(RuntimeHelpers.GetUninitializedObject).Select(PacedGossipMailbox.WalkOf).OfType<Walk>().Distinct().Order());
+
+    private int Taken(Walk walk, int keys, int ticks, bool isUpdated) => Enumerable.Range(0, ticks).Count(_ =>
+    {
+        if (isUpdated)
+            _pace.Updated();
+        var isAdmitted = _pace.Admits(walk, keys);
+        _pace.Taken(walk);
+        return isAdmitted;
+    });
+}
