@@ -47,11 +47,14 @@ public sealed class CrdtCatalogue(ActorSystem system)
     public async Task<IReadOnlyList<CrdtName>> LookAsync(CancellationToken cancellation)
     {
         Interlocked.Exchange(ref _lookedAt, Stopwatch.GetTimestamp());
+
+        // What is added while the replicator answers may be missing in its answer, and is not gone.
+        var known = _types.Keys;
         var names = (await KeysAsync(cancellation)).Select(CrdtName.OfKey).OfType<CrdtName>().ToHashSet();
         names.UnionWith(_operations.Keys);
         foreach (var name in names)
             Add(name);
-        foreach (var gone in _types.Keys.Except(names.Select(name => name.Name), StringComparer.Ordinal).ToArray())
+        foreach (var gone in known.Except(names.Select(name => name.Name), StringComparer.Ordinal))
             _types.TryRemove(gone, out _);
         return [.. names.OrderBy(name => name.Name, StringComparer.Ordinal).ThenBy(name => name.Type.Name, StringComparer.Ordinal)];
     }

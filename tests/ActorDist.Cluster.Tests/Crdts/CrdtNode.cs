@@ -34,6 +34,8 @@ internal sealed class CrdtNode : IAsyncDisposable
 
     public IDocuments Documents => _host.Services.GetRequiredService<IDocuments>();
 
+    public CrdtCatalogue Catalogue => _host.Services.GetRequiredService<CrdtCatalogue>();
+
     public Address Address => AkkaCluster.Get(System).SelfAddress;
 
     public GossipPace Pace => GossipPace.Get(System);

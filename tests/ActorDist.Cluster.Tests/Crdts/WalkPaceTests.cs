@@ -1,5 +1,8 @@
 using System.Runtime.CompilerServices;
 using ActorDist.Cluster.Crdts.Replication;
+using ActorDist.Cluster.Storage;
+using Akka.Actor;
+using Akka.Dispatch.MessageQueues;
 using Akka.DistributedData;
 using Xunit;
 
@@ -37,10 +40,28 @@ public sealed class WalkPaceTests
     }
 
     [Fact]
-    public void AkkaHasAMessageForEachWalk() => Assert.Equal(
-        Enum.GetValues<Walk>(),
-        typeof(Update).Assembly.GetTypes().Where(type => type is { IsClass: true, IsAbstract: false, ContainsGenericParameters: false } && !type.IsSubclassOf(typeof(Delegate)))
-            .Select(RuntimeHelpers.GetUninitializedObject).Select(PacedGossipMailbox.WalkOf).OfType<Walk>().Distinct().Order());
+    public void AkkaHasAMessageForEachWalk() => Assert.Equal(Enum.GetValues<Walk>(), MessagesOfAkka().Select(PacedGossipMailbox.WalkOf).OfType<Walk>().Distinct().Order());
+
+    [Fact]
+    public void TheMailbox_SeesUpdatesPass_AndTicks()
+    {
+        var keys = new DurableKeys();
+        foreach (var key in Enumerable.Range(0, DurableKeys.Few + 1))
+            keys.Note(new DurableKeyChanged($"{key}", GCounter.Empty, IsLoaded: true));
+        keys.Loaded();
+        IMessageQueue queue = new PacedGossipMailbox.PacedQueue(new GossipPace(), keys);
+        var tick = MessagesOfAkka().First(message => PacedGossipMailbox.WalkOf(message) is Walk.Deltas);
+
+        Assert.Equal([false, true, true, true], ((object[])[tick, new Update(new ReplicatorKey("k"), WriteLocal.Instance, state => state), tick, tick]).Select(message =>
+        {
+            queue.Enqueue(ActorRefs.Nobody, new Envelope(message, ActorRefs.Nobody));
+            return queue.TryDequeue(out _);
+        }));
+    }
+
+    private static IEnumerable<object> MessagesOfAkka() => typeof(Update).Assembly.GetTypes()
+        .Where(type => type is { IsClass: true, IsAbstract: false, ContainsGenericParameters: false } && !type.IsSubclassOf(typeof(Delegate)))
+        .Select(RuntimeHelpers.GetUninitializedObject);
 
     private int Taken(Walk walk, int keys, int ticks, bool isUpdated) => Enumerable.Range(0, ticks).Count(_ =>
     {
