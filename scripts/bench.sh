@@ -12,7 +12,7 @@
 #   bench.sh registers --help      everything else
 #   bench.sh compare OLD [NEW] [options]   the registers of two commits in turns, or of one and the sources as they are; exit code 4: NEW is slower
 #   bench.sh transactions [options]  1, 2 and 5 keys at once, apart and contended, beside Txn of three members of etcd
-#   bench.sh curves [options]      what an operation costs with more registers, objects, groups, locks, elements, nodes and bytes; --svg FILE draws it
+#   bench.sh curves [options]      what an operation costs with more registers, objects, groups, locks, elements, counters, nodes and bytes; --svg FILE draws it
 #   bench.sh start [options]       processor time until a node is ready, and its puts when young beside those when warm
 #   bench.sh takeover [options]    stages of the takeover after SIGKILL: by evidence, by the tuned resolver alone, by Akka's defaults
 #   bench.sh takeover --help       cases, load and other systems
