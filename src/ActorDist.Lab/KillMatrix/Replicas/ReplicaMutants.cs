@@ -15,6 +15,7 @@ internal static class ReplicaMutants
         new("no fsync", () => new Broken { DiskView = disk => new UnsyncedStore(disk) }),
         new("ballot reuse after restart", () => new Broken { ReusesBallots = true }),
         new("read without write-back", () => new Broken { ReadRule = new AnswerHighest() }),
+        new("read of any chosen state", () => new Broken { TakesAnyChosen = true }),
         new("lost operation IDs", () => new Broken { LosesOperationIds = true }),
         new("collection without floor", () => new Broken { DiskView = disk => new FloorlessStore(disk) }),
         new("reconfiguration without copy", () => new Broken { DiskView = disk => new UncopiedStore(disk) }),
@@ -33,6 +34,13 @@ internal static class ReplicaMutants
         public bool ReusesBallots { get; init; }
 
         public bool LosesOperationIds { get; init; }
+
+        public bool TakesAnyChosen { get; init; }
+
+        public override Envelope OnTheWayIn(Envelope envelope) =>
+            TakesAnyChosen && envelope.Message is RegisterProtocol.Read read && read.Enough != Ballot.None
+                ? envelope with { Message = read with { Enough = Ballot.None.Next() } }
+                : envelope;
 
         public override Command OnTheWayIn(Command command) =>
             LosesOperationIds && command.Id != OpId.None ? command with { Id = new OpId(7, ++_operations) } : command;

@@ -37,6 +37,9 @@ internal class ReplicaFactory
     /// <summary>What the client's command becomes on its way in.</summary>
     public virtual Command OnTheWayIn(Command command) => command;
 
+    /// <summary>What another replica's message becomes on its way in.</summary>
+    public virtual Envelope OnTheWayIn(Envelope envelope) => envelope;
+
     /// <summary>Which incarnation a start gets.</summary>
     protected virtual long IncarnationOf(SimulatedNode node) => node.Incarnation;
 

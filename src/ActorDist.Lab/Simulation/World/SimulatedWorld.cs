@@ -149,7 +149,7 @@ internal sealed class SimulatedWorld
                 break;
             case EventKind.Deliver:
                 Trace?.Invoke($"{Now,6} {node.Name} <- {NameOf(next.Envelope.From)} {TraceLines.Describe(next.Envelope.Message)}");
-                node.Replica.Receive(node.Clock(Now), next.Envelope, _outbox);
+                node.Replica.Receive(node.Clock(Now), Factory.OnTheWayIn(next.Envelope), _outbox);
                 After(node);
                 break;
             case EventKind.Submit when next.Life == node.Lives && node.Replica is not null:
