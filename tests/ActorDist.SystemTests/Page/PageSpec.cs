@@ -74,6 +74,30 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         Assert.All(browser.Complaints, complaint => Assert.Matches("net::ERR_|status of 503", complaint));
     }
 
+    [Fact]
+    public async Task Should_show_a_node_that_stands_still_as_unreachable()
+    {
+        await using var browser = await Browser.StartAsync();
+        await Cluster.RestoreAsync(Cancellation);
+        var oldest = await Cluster.OldestAsync(Cancellation);
+        var paused = Cluster.Others(oldest)[^1];
+        var page = await browser.OpenAsync(oldest.Spec.Http);
+        await Browser.ShowsAsync(page, "every node is up", "() => document.querySelectorAll('#nodes tr[data-state=up]').length === 5");
+
+        await paused.PauseAsync(Cancellation);
+        try
+        {
+            await Browser.ShowsAsync(
+                page, $"{paused.Name} is unreachable", $"() => document.querySelector('#nodes tr[data-node={paused.Name}][data-state=unreachable]') !== null");
+        }
+        finally
+        {
+            await paused.KillAsync(Cancellation);
+        }
+
+        await Cluster.MembersBecomeAsync(Cluster.Others(paused), Cluster.Others(paused), Cancellation);
+    }
+
     /// <summary>A shard that nobody asks for stays without a home. With so many requests the chance that one of fifty shards is missed is below one in a million.</summary>
     private const int EveryShard = 1000;
 
