@@ -88,8 +88,7 @@ internal sealed class GroupFinder(GroupReads reads, TimeProvider time)
     private static NamedGroup? Named(string group, GroupState? state) =>
         state is { Status: not GroupStatus.Deleting } ? new NamedGroup(group, state.Configuration.Name) : null;
 
-    /// <summary>A group that this node has not heard of may have been created just now.</summary>
-    private async Task<NamedGroup?> PeekAsync(string group) => Named(group, await reads.ReadStaleAsync(group) ?? await reads.ReadAsync(group));
+    private async Task<NamedGroup?> PeekAsync(string group) => Named(group, await reads.PeekAsync(group));
 
     private async Task<NamedGroup?> ReadAsync(string group) => Named(group, await reads.ReadAsync(group));
 

@@ -19,9 +19,9 @@ internal sealed class GroupReads(IConsensus consensus)
             : outcome.Reply.IsEmpty ? null : GroupStateEncoding.Decode(outcome.Reply);
     }
 
-    /// <summary>A group as this node knows it; null where it has not heard of it.</summary>
-    public async Task<GroupState?> ReadStaleAsync(string group) =>
-        await AskAsync(group, ReadMode.Stale) is { Kind: OutcomeKind.Done, Reply: { IsEmpty: false } known } ? GroupStateEncoding.Decode(known) : null;
+    /// <summary>A group as this node knows it. One that it has not heard of may have been created just now, so a quorum is asked then.</summary>
+    public async Task<GroupState?> PeekAsync(string group) =>
+        await AskAsync(group, ReadMode.Stale) is { Kind: OutcomeKind.Done, Reply: { IsEmpty: false } known } ? GroupStateEncoding.Decode(known) : await ReadAsync(group);
 
     /// <summary>The binary form of a <see cref="TenantState"/> as a quorum knows it.</summary>
     public async Task<ReadOnlyMemory<byte>> ReadTenantAsync(string tenant)

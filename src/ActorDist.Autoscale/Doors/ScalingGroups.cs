@@ -142,7 +142,7 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
         var groups = new List<KeyValuePair<string, GroupState>>();
         foreach (var group in await _reads.ListAsync("", limit))
         {
-            if (await _reads.ReadStaleAsync(group) is { } state)
+            if (await _reads.PeekAsync(group) is { } state)
                 groups.Add(new(group, state));
         }
 

@@ -15,6 +15,8 @@ public sealed class Replica : IReplicaPort
     private readonly Acceptor _acceptor;
     private readonly Proposer _proposer;
     private readonly ChosenMarks _marks;
+    private readonly MarkSaver _saver;
+    private readonly ReadRepair _repair;
     private readonly StateCopy _copy;
     private readonly Reconfiguration _reconfiguration;
     private readonly TombstoneCollection _collection;
@@ -29,6 +31,8 @@ public sealed class Replica : IReplicaPort
         _store = store;
         _marks = new ChosenMarks(options.ChosenMarks);
         _acceptor = new Acceptor(store, _marks);
+        _saver = new MarkSaver(store, _marks, options);
+        _repair = new ReadRepair(this, _acceptor, store, options);
         _proposer = new Proposer(this, options);
         _copy = new StateCopy(this, store, _acceptor, options);
         _reconfiguration = new Reconfiguration(this, options);
@@ -46,7 +50,7 @@ public sealed class Replica : IReplicaPort
 
     /// <summary>When <see cref="Tick"/> is due; <see cref="long.MaxValue"/> when nothing waits for time to pass.</summary>
     public long NextWake => Math.Min(
-        Math.Min(_proposer.NextWake, _notices.Due),
+        Math.Min(_proposer.NextWake, Math.Min(_notices.Due, _saver.NextWake)),
         Math.Min(_copy.NextWake, Math.Min(_reconfiguration.NextWake, _collection.NextWake)));
 
     /// <summary>When a quorum last answered this replica, or one that proposed for it; null when none has since the start.</summary>
@@ -131,6 +135,7 @@ public sealed class Replica : IReplicaPort
         _copy.Wake();
         _reconfiguration.Wake();
         _collection.Wake();
+        _saver.Wake(now);
         if (now >= _notices.Due)
             _notices.Send();
         End();
@@ -236,7 +241,7 @@ public sealed class Replica : IReplicaPort
 
     void IReplicaPort.Chosen(RegisterKey key, Ballot ballot, bool isNew)
     {
-        _marks.Add(key, ballot, _now);
+        Mark(key, ballot);
         if (isNew)
             _notices.Add(key, ballot);
     }
@@ -275,8 +280,16 @@ public sealed class Replica : IReplicaPort
             return;
         }
 
-        var (outcome, commit) = StaleReads.Read(request.Key, request.Command!, machine!, _store, _marks.Find(request.Key));
+        var mark = _marks.Find(request.Key);
+        var (outcome, commit) = StaleReads.Read(request.Key, request.Command!, machine!, _store, mark);
         _outgoing.Complete(new Completion(request, outcome), commit);
+        _repair.After(request.Key, outcome.Ballot, mark);
+    }
+
+    private void Mark(RegisterKey key, Ballot chosen)
+    {
+        if (_marks.Add(key, chosen, _now))
+            _saver.Add(key, chosen, _now);
     }
 
     private void Learn(Configuration configuration)
@@ -361,7 +374,7 @@ public sealed class Replica : IReplicaPort
                 break;
             case ChosenNotice notice:
                 foreach (var (key, ballot) in notice.Registers)
-                    _marks.Add(key, ballot, _now);
+                    Mark(key, ballot);
                 break;
             case Page page when member >= 0:
                 _copy.OnPage(member, page);

@@ -55,6 +55,15 @@ public sealed record ReplicaOptions(ReplicaId Self, long Incarnation, string Clu
     /// <summary>Registers whose currency is remembered for stale reads.</summary>
     public int ChosenMarks { get; init; } = 128 * 1024;
 
+    /// <summary>Milliseconds without a change after which a register's record says that its state is chosen; null leaves that to the next stale read.</summary>
+    public long? SaveChosenAfter { get; init; }
+
+    /// <summary>
+    /// Milliseconds for which a register that was known to be current counts as that; after any other stale read a quorum is asked, for the next one.
+    /// Null for never.
+    /// </summary>
+    public long? RepairAfter { get; init; }
+
     /// <summary>Milliseconds that a notice of a chosen ballot may wait for others to share its message.</summary>
     public long NoticeAfter { get; init; } = 20;
 

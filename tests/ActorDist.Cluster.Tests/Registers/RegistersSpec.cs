@@ -134,6 +134,29 @@ public sealed class RegistersSpec
     }
 
     [Fact]
+    public async Task Stale_reads_of_a_node_that_was_away_catch_up_though_nothing_changes()
+    {
+        await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
+        await nodes.StopAsync("n3");
+        Assert.True((await nodes["n1"].Registers.PutAsync("k", Bytes("missed"))).IsOk);
+        await nodes.StartAsync("n3", Cancel);
+
+        await Eventually.HoldsAsync(
+            async () => await nodes["n3"].Registers.GetAsync("k", ReadMode.Stale) is { IsOk: true } got && Text(got) is "missed", "n3 shows what it has missed");
+    }
+
+    [Fact]
+    public async Task A_node_that_is_no_replica_asks_the_replicas_for_a_stale_read()
+    {
+        await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
+        Assert.True((await nodes["n1"].Registers.PutAsync("k", Bytes("v"))).IsOk);
+        await nodes.StartAsync("n4", Cancel);
+        await Eventually.HoldsAsync(() => nodes["n4"].Replicas.View.WaitingFor is null);
+
+        Assert.Equal("v", Text(await nodes["n4"].Registers.GetAsync("k", ReadMode.Stale)));
+    }
+
+    [Fact]
     public async Task A_disk_that_lost_its_storage_does_not_come_back_as_itself()
     {
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel);

@@ -16,6 +16,8 @@ internal sealed class MemoryStore : IAcceptorStore
     /// <summary>Told of every record saved.</summary>
     public Action<RegisterRecord>? Saved { get; set; }
 
+    public bool IsFull { get; set; }
+
     public bool HasUncommitted { get; private set; }
 
     private long Open => DurableCommit + 1;

@@ -75,7 +75,7 @@ public sealed class GroupFinderTests : IAsyncLifetime
     [Fact]
     public async Task ANodeThatHasNotHeardOfAChange_GoesByItAllTheSame()
     {
-        var behind = new ScalingGroups(new Behind(_registers), _registers, _time);
+        var behind = new ScalingGroups(new Behind(_registers, knows: _registers), _registers, _time);
         Assert.Equal(_made[7], await behind.FindAsync("acme/web7"));
 
         await RenameAsync(7, "old");
@@ -86,6 +86,14 @@ public sealed class GroupFinderTests : IAsyncLifetime
         Assert.Equal(successor, await behind.FindAsync("acme/web7"));
     }
 
+    [Fact]
+    public async Task ANodeThatKnowsNothingOfAGroup_HasItInItsSurvey()
+    {
+        var surveyed = await new ScalingGroups(new Behind(_registers, knows: new InMemoryGroups()), _registers, _time).SurveyAsync(_made.Count);
+
+        Assert.Equal(_made.Order(StringComparer.Ordinal), surveyed.Select(group => group.Key), StringComparer.Ordinal);
+    }
+
     private static GroupConfiguration Configuration(string name) => new(name, 0, 0, 10, DeletionOrder.OldestFirst, []);
 
     private async Task<string> CreateAsync(string name) => (await _there.CreateAsync("acme", key: null, Configuration(name), "{}"u8.ToArray(), [])).Group;
@@ -94,12 +102,12 @@ public sealed class GroupFinderTests : IAsyncLifetime
         _there.DecideAsync(_made[group], key: null, stamp => new GroupCommand.Configure(stamp, Configuration(name)));
 
     /// <summary>Its stale reads stay at what they found first.</summary>
-    private sealed class Behind(IConsensus registers) : IConsensus
+    private sealed class Behind(IConsensus registers, IConsensus knows) : IConsensus
     {
         private readonly ConcurrentDictionary<RegisterKey, Task<ConsensusAnswer>> _known = new();
 
         public Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options) => options.Read == ReadMode.Stale
-            ? _known.GetOrAdd(key, registers.ExecuteAsync(key, body, options))
+            ? _known.GetOrAdd(key, knows.ExecuteAsync(key, body, options))
             : registers.ExecuteAsync(key, body, options);
 
         public Task<IReadOnlyList<RegisterKey>> ListAsync(string kind, string after, int limit) => registers.ListAsync(kind, after, limit);

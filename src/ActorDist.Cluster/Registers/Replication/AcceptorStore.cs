@@ -71,6 +71,9 @@ internal sealed class AcceptorStore : IAcceptorStore
     /// <summary>Why no change is to be taken in now; null where there is room.</summary>
     public string? Shortage => _storage.Shortage;
 
+    /// <inheritdoc/>
+    public bool IsFull => Shortage is not null;
+
     /// <summary>Changes that wait for <see cref="Sync"/>.</summary>
     public int Unsynced => _unsynced.Count + (_isMetaUnsynced || _isCleared ? 1 : 0);
 

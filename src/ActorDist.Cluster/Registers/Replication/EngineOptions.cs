@@ -24,6 +24,12 @@ internal sealed record EngineOptions(
     /// <summary>A few hundred bytes each.</summary>
     private const int ChosenMarks = 32 * 1024;
 
+    /// <summary>Milliseconds: few registers that are in use rest so long, and each that does is written once more.</summary>
+    private const long SaveChosenAfter = 10_000;
+
+    /// <summary>Milliseconds: a page that looks at the same registers every second makes a quorum read them so seldom.</summary>
+    private const long RepairAfter = 30_000;
+
     /// <summary>Identity of the disk.</summary>
     public ReplicaId Self => Node.Id;
 
@@ -45,6 +51,8 @@ internal sealed record EngineOptions(
         MaxWaiting = Settings.MaxWaiting,
         PreparedRegisters = PreparedRegisters,
         ChosenMarks = ChosenMarks,
+        SaveChosenAfter = SaveChosenAfter,
+        RepairAfter = RepairAfter,
         PreparedBytes = Settings.PreparedBytes,
     };
 }

@@ -65,7 +65,10 @@ internal sealed class OperationDesk(
             }
         }
 
-        replica.Submit(now, operation.AsRequest(SettledOf(operation)), outbox);
+        // A node that is no replica has no copy to read, or one that nobody keeps current.
+        var request = operation.AsRequest(SettledOf(operation));
+        var hasNoCopy = operation.Read == ReadMode.Stale && !replica.Configuration.IsInOld(options.Self);
+        replica.Submit(now, hasNoCopy ? request with { Purpose = RequestPurpose.Command } : request, outbox);
     }
 
     public void Heard(ReplicaId replica, long now)

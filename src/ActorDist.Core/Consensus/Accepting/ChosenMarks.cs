@@ -12,12 +12,15 @@ internal sealed class ChosenMarks(int capacity)
     public ChosenMark Find(RegisterKey key) =>
         _young.TryGetValue(key, out var mark) || _old.TryGetValue(key, out mark) ? mark : default;
 
-    public void Add(RegisterKey key, Ballot ballot, long now)
+    /// <summary>Notes that a ballot is chosen; false where that, or a higher one, was known.</summary>
+    public bool Add(RegisterKey key, Ballot ballot, long now)
     {
-        if (Find(key).Ballot > ballot)
-            return;
+        var known = Find(key).Ballot;
+        if (known > ballot)
+            return false;
         if (_young.Count >= capacity / 2 && !_young.ContainsKey(key))
             (_old, _young) = (_young, []);
         _young[key] = new ChosenMark(ballot, now);
+        return known != ballot;
     }
 }

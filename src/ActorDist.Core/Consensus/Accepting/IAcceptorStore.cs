@@ -13,6 +13,9 @@ public interface IAcceptorStore
     /// <summary>What is kept beside the registers, as last saved.</summary>
     ReplicaMeta Meta { get; }
 
+    /// <summary>Whether there is no room: nothing is saved then that nobody waits for.</summary>
+    bool IsFull => false;
+
     /// <summary>Reads a register as last saved.</summary>
     /// <param name="key">Which register.</param>
     /// <param name="commit">The commit that makes it durable, or any number not above <see cref="DurableCommit"/> if it is.</param>

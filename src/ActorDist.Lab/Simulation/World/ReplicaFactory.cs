@@ -29,6 +29,8 @@ internal class ReplicaFactory
             // Every other node has its promises only in its records.
             PreparedRegisters = node.Index % 2 * 2,
             ChosenMarks = 8,
+            SaveChosenAfter = 50,
+            RepairAfter = 50,
             PageRegisters = 2,
         };
         return new Replica(Options(options, world), Store(node.Disk));

@@ -24,7 +24,7 @@ public static class RegisterRoutes
         routes.MapGet(Key, Serve(GetAsync))
             .WithMetadata(new RouteDescription(
                 "registers", "The value as bytes, or as JSON for Accept: application/json; its version is the ETag.",
-                RouteInput.Query("read", "stale asks nobody, and says how old the value may be.", "linearizable", "stale"))
+                RouteInput.Query("read", "stale shows this replica's copy at once, and says how old it may be.", "linearizable", "stale"))
             {
                 Answer = typeof(RegisterJson.ValueBody),
                 Refusals = [404],
