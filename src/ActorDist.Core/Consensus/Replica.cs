@@ -31,7 +31,7 @@ public sealed class Replica : IReplicaPort
         _store = store;
         _marks = new ChosenMarks(options.ChosenMarks);
         _acceptor = new Acceptor(store, _marks);
-        _saver = new MarkSaver(store, _marks, options);
+        _saver = new MarkSaver(store, options);
         _repair = new ReadRepair(this, _acceptor, store, options);
         _proposer = new Proposer(this, options);
         _copy = new StateCopy(this, store, _acceptor, options);

@@ -4,19 +4,24 @@ namespace ActorDist.Core.Consensus;
 /// Saves with a register's record that its state is chosen, once the register has come to rest. The next accept would say so, and a mark says so until
 /// the node ends or has too many; without either, stale reads show the state before. The record gets rid of that one, too.
 /// </summary>
-internal sealed class MarkSaver(IAcceptorStore store, ChosenMarks marks, ReplicaOptions options)
+internal sealed class MarkSaver(IAcceptorStore store, ReplicaOptions options)
 {
-    /// <summary>Where more is chosen than fits while it waits, the oldest goes: a replica under such load saves nothing until that ends.</summary>
+    /// <summary>Where more registers change than fit while they wait, the oldest goes: a replica under such load saves nothing until that ends.</summary>
     private const int MostWaiting = 64 * 1024;
 
     /// <summary>So many share a sync, and so many milliseconds lie between two.</summary>
     private const int AtOnce = 256, Pause = 250;
 
-    private readonly Queue<(RegisterKey Key, ChosenMark Mark)> _waiting = new();
+    /// <summary>The last word about each register that waits.</summary>
+    private readonly Dictionary<RegisterKey, ChosenMark> _waiting = [];
+
+    /// <summary>Each of them once, by when it has rested unless it changed meanwhile.</summary>
+    private readonly PriorityQueue<RegisterKey, long> _due = new();
+
     private long _notBefore = long.MinValue;
 
     /// <summary>When <see cref="Wake"/> is due.</summary>
-    public long NextWake => _waiting.TryPeek(out var first) ? Math.Max(_notBefore, DueOf(first.Mark)) : long.MaxValue;
+    public long NextWake => _due.TryPeek(out _, out var due) ? Math.Max(_notBefore, due) : long.MaxValue;
 
     /// <summary>Saves that a ballot is chosen, if it is the accepted one.</summary>
     /// <returns>The record as it is then, with the commit that makes it durable.</returns>
@@ -34,9 +39,13 @@ internal sealed class MarkSaver(IAcceptorStore store, ChosenMarks marks, Replica
     {
         if (options.SaveChosenAfter is null)
             return;
-        if (_waiting.Count >= MostWaiting)
-            _waiting.Dequeue();
-        _waiting.Enqueue((key, new ChosenMark(ballot, now)));
+        var mark = new ChosenMark(ballot, now);
+        if (_waiting.TryAdd(key, mark))
+            _due.Enqueue(key, DueOf(mark));
+        else if (_waiting[key].Ballot < ballot)
+            _waiting[key] = mark;
+        if (_waiting.Count > MostWaiting)
+            _waiting.Remove(_due.Dequeue());
     }
 
     public void Wake(long now)
@@ -45,12 +54,17 @@ internal sealed class MarkSaver(IAcceptorStore store, ChosenMarks marks, Replica
             return;
         _notBefore = now + Pause;
         var room = store.IsFull ? 0 : AtOnce;
-        while (room > 0 && _waiting.TryPeek(out var first) && DueOf(first.Mark) <= now)
+        while (room > 0 && _due.TryPeek(out var key, out var due) && due <= now)
         {
-            _waiting.Dequeue();
-            if (marks.Find(first.Key).Ballot > first.Mark.Ballot)
+            var mark = _waiting[key];
+            if (DueOf(mark) > now)
+            {
+                _due.DequeueEnqueue(key, DueOf(mark));
                 continue;
-            Save(store, first.Key, first.Mark.Ballot, out _);
+            }
+
+            _waiting.Remove(_due.Dequeue());
+            Save(store, key, mark.Ballot, out _);
             room--;
         }
     }
