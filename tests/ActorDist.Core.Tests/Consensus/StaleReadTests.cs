@@ -55,6 +55,23 @@ public sealed class StaleReadTests
     }
 
     [Fact]
+    public void ABusyReplica_SavesWhatHasRestedOnlyAfterwards()
+    {
+        Increment();
+        for (var end = _cluster.Now + 2 * SaveAfter; _cluster.Now < end; Pass(100))
+        {
+            foreach (var key in Keys(300))
+                _cluster.Reply(1, RegisterCommand.Increment(1), key);
+        }
+
+        Assert.False(IsSavedAsChosen());
+        Rest();
+        Assert.True(IsSavedAsChosen());
+
+        bool IsSavedAsChosen() => _cluster[3].Store.Load(Key, out _) is { } record && record.Chosen == record.Accepted;
+    }
+
+    [Fact]
     public void WhatWasNotSavedBeforeARestart_IsShownByTheNextRead()
     {
         Increment();

@@ -6,10 +6,10 @@ namespace ActorDist.Core.Consensus;
 /// </summary>
 internal sealed class MarkSaver(IAcceptorStore store, ReplicaOptions options)
 {
-    /// <summary>Where more registers change than fit while they wait, the oldest goes: a replica under such load saves nothing until that ends.</summary>
+    /// <summary>Where more wait, the oldest goes.</summary>
     private const int MostWaiting = 64 * 1024;
 
-    /// <summary>So many share a sync, and so many milliseconds lie between two.</summary>
+    /// <summary>So many share a sync, less one for each change since the last: a busy replica saves none. So many milliseconds lie between two.</summary>
     private const int AtOnce = 256, Pause = 250;
 
     /// <summary>The last word about each register that waits.</summary>
@@ -19,6 +19,7 @@ internal sealed class MarkSaver(IAcceptorStore store, ReplicaOptions options)
     private readonly PriorityQueue<RegisterKey, long> _due = new();
 
     private long _notBefore = long.MinValue;
+    private long _changes;
 
     /// <summary>When <see cref="Wake"/> is due.</summary>
     public long NextWake => _due.TryPeek(out _, out var due) ? Math.Max(_notBefore, due) : long.MaxValue;
@@ -39,6 +40,7 @@ internal sealed class MarkSaver(IAcceptorStore store, ReplicaOptions options)
     {
         if (options.SaveChosenAfter is null)
             return;
+        _changes++;
         var mark = new ChosenMark(ballot, now);
         if (_waiting.TryAdd(key, mark))
             _due.Enqueue(key, DueOf(mark));
@@ -52,8 +54,8 @@ internal sealed class MarkSaver(IAcceptorStore store, ReplicaOptions options)
     {
         if (now < NextWake)
             return;
-        _notBefore = now + Pause;
-        var room = store.IsFull ? 0 : AtOnce;
+        var room = store.IsFull ? 0 : AtOnce - _changes;
+        (_notBefore, _changes) = (now + Pause, 0);
         while (room > 0 && _due.TryPeek(out var key, out var due) && due <= now)
         {
             var mark = _waiting[key];
