@@ -169,16 +169,16 @@ public sealed class QuorumReplica : IQuorumPort
     }
 
     /// <summary>
-    /// Takes in an object of a backup. It is kept like a hint for a disk that is gone, so that it reaches those who are its primaries now, and merges
+    /// Takes in an object of a backup. It is kept like a hint for each of those who are its primaries now, and merges
     /// there: what has seen it stays as it is.
     /// </summary>
     /// <returns>Why it is not taken; null where it is.</returns>
     public string? Restore(Moment now, QuorumKey key, VersionedObject value, QuorumOutbox outbox)
     {
         Begin(now, outbox);
-        var fault = _copies.Fault(key, value, now.Wall);
+        var fault = Ring.Members.Count == 0 ? "the replicas are not known yet" : _copies.Fault(key, value, now.Wall);
         if (fault is null)
-            _copies.Absorb(default(ReplicaId), key, value);
+            _builder.Share(key, value);
         _handOff.LookSoon();
         End();
         return fault;

@@ -17,6 +17,9 @@ internal sealed class MemoryQuorumStore : IQuorumStore
 
     public QuorumMeta Meta { get; private set; } = QuorumMeta.New;
 
+    /// <summary>Removed records that scans have come by, each of which takes a disk's time.</summary>
+    public long PassedOver { get; private set; }
+
     public bool HasUncommitted => _changes.Count > 0;
 
     public IReadOnlyDictionary<ReplicaId, long> Hints => _live
@@ -55,12 +58,19 @@ internal sealed class MemoryQuorumStore : IQuorumStore
     {
         var found = _live
             .Where(pair => pair.Key.IsHint == hintFor is not null && pair.Key.HintFor == (hintFor ?? default))
-            .Where(pair => pair.Value.Record is not null && pair.Key.Key.Hash >= firstHash && pair.Key.Key.Hash <= lastHash)
+            .Where(pair => pair.Key.Key.Hash >= firstHash && pair.Key.Key.Hash <= lastHash)
             .Where(pair => after is not { } cursor || pair.Key.Key > cursor)
+            .Where(pair => IsThere(pair.Value.Record))
             .Take(limit)
             .ToArray();
         commit = found.Select(pair => pair.Value.Commit).DefaultIfEmpty().Max();
         return [.. found.Select(pair => KeyValuePair.Create(pair.Key.Key, pair.Value.Record!))];
+
+        bool IsThere(QuorumRecord? record)
+        {
+            PassedOver += record is null ? 1 : 0;
+            return record is not null;
+        }
     }
 
     /// <summary>Closes the commit that takes changes; the next changes are in the next one.</summary>

@@ -138,6 +138,37 @@ public sealed class RepairTests
     }
 
     [Fact]
+    public void HintsForADiskThatIsGone_AreGoneThroughOnce()
+    {
+        const int Hints = 100;
+        var cluster = new QuorumCluster(members: 1, new BucketOptions { N = 1 }, options => options with { BatchObjects = 4 });
+        cluster.Put(1, "a");
+        var store = cluster[1].Store;
+        for (var i = 0; i < Hints; i++)
+            store.Save(QuorumCluster.Id(9), new QuorumKey("test", $"{i}"), store.Load(hintFor: null, QuorumCluster.Key, out _));
+
+        cluster.RunUntil(() => store.Hints.Count == 0);
+
+        Assert.Equal(Hints + 1, store.Own.Count());
+        Assert.InRange(store.PassedOver, 0, Hints);
+    }
+
+    [Fact]
+    public void AnObjectOfABackup_ReachesItsPrimaries_FromANodeThatIsNone()
+    {
+        _cluster.Put(1, "a");
+        var saved = _cluster[1].Store.Load(hintFor: null, QuorumCluster.Key, out _)!.Object;
+        var found = new QuorumCluster(members: 5);
+        var order = found.Order(QuorumCluster.Key);
+        var node = found[order[4]];
+
+        found.Step(node, (now, outbox) => Assert.Null(node.Replica.Restore(now, QuorumCluster.Key, saved, outbox)));
+        found.RunUntil(() => node.Store.Hints.Count == 0);
+
+        Assert.Equal(["a", "a", "a", "", ""], order.Select(one => string.Concat(found.Held(one))), StringComparer.Ordinal);
+    }
+
+    [Fact]
     public void TooManyHints_AreRefused()
     {
         var cluster = new QuorumCluster(members: 5, customize: options => options with { MaxHints = 0 });

@@ -39,8 +39,15 @@ internal sealed class ForestBuilder(IQuorumPort port, QuorumReplicaOptions optio
     /// <summary>Makes hints for the primaries of a key of what is held for none of them; all in one commit.</summary>
     public void Move(ReplicaId? hintFor, QuorumKey key, QuorumRecord record)
     {
-        Share(key, record);
+        Share(key, record.Object);
         copies.Remove(hintFor, key);
+    }
+
+    /// <summary>Merges an object into what is held for each of its primaries, this replica among them.</summary>
+    public void Share(QuorumKey key, VersionedObject value)
+    {
+        foreach (var primary in port.Placement.New.PreferenceList(key).Take(options.Buckets.Of(key).N))
+            copies.Absorb(primary.Id == options.Self ? null : primary.Id, key, value);
     }
 
     private void CountObjects()
@@ -71,7 +78,7 @@ internal sealed class ForestBuilder(IQuorumPort port, QuorumReplicaOptions optio
         var page = store.Scan(leaving, 0, ulong.MaxValue, _cursor, options.BuildPage, out _);
         foreach (var (key, record) in page)
         {
-            Share(key, record);
+            Share(key, record.Object);
             _cursor = key;
         }
 
@@ -79,11 +86,5 @@ internal sealed class ForestBuilder(IQuorumPort port, QuorumReplicaOptions optio
             return;
         _leaving.Dequeue();
         _cursor = null;
-    }
-
-    private void Share(QuorumKey key, QuorumRecord record)
-    {
-        foreach (var primary in port.Placement.New.PreferenceList(key).Take(options.Buckets.Of(key).N))
-            copies.Absorb(primary.Id == options.Self ? null : primary.Id, key, record.Object);
     }
 }

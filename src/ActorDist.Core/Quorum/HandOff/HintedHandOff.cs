@@ -79,12 +79,10 @@ internal sealed class HintedHandOff(
         _underWay.Remove(target);
         if (!store.Hints.ContainsKey(target) || !port.IsReachable(target))
             return;
-        QuorumKey? cursor = _cursors.TryGetValue(target, out var known) ? known : null;
-        var page = store.Scan(target, 0, ulong.MaxValue, cursor, options.BatchObjects, out var after);
+        var page = NextPage(target, out var after);
         if (page.Count == 0)
         {
             // Through; what is left was refused or has grown, and waits for the next look.
-            _cursors.Remove(target);
             _passes[target] = PassesTo(target) + 1;
             return;
         }
@@ -109,8 +107,21 @@ internal sealed class HintedHandOff(
 
     private void Reassign(ReplicaId target)
     {
-        foreach (var (key, record) in store.Scan(target, 0, ulong.MaxValue, after: null, options.BatchObjects, out _))
+        foreach (var (key, record) in NextPage(target, out _))
+        {
             builder.Move(target, key, record);
+            _cursors[target] = key;
+        }
+
         LookSoon();
+    }
+
+    /// <summary>From where the last one ended: a scan from the start would pass all that was removed. After an empty one it begins anew.</summary>
+    private IReadOnlyList<KeyValuePair<QuorumKey, QuorumRecord>> NextPage(ReplicaId target, out long commit)
+    {
+        var page = store.Scan(target, 0, ulong.MaxValue, _cursors.TryGetValue(target, out var cursor) ? cursor : null, options.BatchObjects, out commit);
+        if (page.Count == 0)
+            _cursors.Remove(target);
+        return page;
     }
 }
