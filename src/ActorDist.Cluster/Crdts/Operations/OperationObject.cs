@@ -13,8 +13,8 @@ namespace ActorDist.Cluster.Crdts.Operations;
 /// <summary>One object by operations at this node: its state, its broadcast, who waits for it and who follows it.</summary>
 internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
 {
-    /// <summary>The size of a state is looked at once in so many operations.</summary>
-    private const int SizedEvery = 64;
+    /// <summary>The size of a state is looked at once in so many bytes of operations, of which each counts so many more than it has.</summary>
+    private const int SizedEvery = 8 * 1024, PerOperation = 128;
 
     private readonly OperationType _type;
     private readonly OperationObjects _all;
@@ -25,7 +25,7 @@ internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
     private VectorClock _shown;
     private long _place;
     private long _commit;
-    private int _made;
+    private long _unsized = SizedEvery;
 
     /// <summary>Goes on where the disk stopped.</summary>
     /// <param name="name">The object.</param>
@@ -84,8 +84,18 @@ internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
     {
         _type.Require(change);
         var living = Living;
-        RequireSize();
-        Make(() => _type.Prepare(living, change), level, client, until);
+
+        // What removes or replaces is the way out of an object that is full.
+        if (change is { IsRestored: false } and ({ Act: "add" } or { Insert.Length: > 0 }))
+            RequireSize();
+        Make(Prepare, level, client, until);
+
+        byte[] Prepare()
+        {
+            var payload = _type.Prepare(living, change);
+            _unsized += payload.Length + PerOperation;
+            return payload;
+        }
     }
 
     /// <summary>Deletes it for good.</summary>
@@ -243,14 +253,16 @@ internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
 
     private void RequireSize()
     {
-        if (_made++ % SizedEvery != 0)
+        if (_unsized < SizedEvery)
             return;
         var bytes = _state.Encode().Length;
-        if (bytes <= _all.MaxState)
-            return;
-        _made--;
-        throw new CrdtRefusedException(
-            CrdtRefusal.TooLarge, $"the {_type.Name} has a state of {bytes} bytes, the limit is {_all.MaxState} (actordist.crdts.max-state)");
+        if (bytes > _all.MaxState)
+        {
+            throw new CrdtRefusedException(
+                CrdtRefusal.TooLarge, $"the {_type.Name} has a state of {bytes} bytes, the limit is {_all.MaxState} (actordist.crdts.max-state)");
+        }
+
+        _unsized = 0;
     }
 
     private sealed class Waiter(CrdtLevel level, IActorRef client, long until)

@@ -40,7 +40,8 @@ internal sealed class AkkaType<T>(
     public override IReplicatedData Change(IReplicatedData part, CrdtChange asked, ChangeContext context)
     {
         var next = change((T)part, asked, context);
-        RequireSize(size?.Invoke(next) ?? 0, context.MaxBytes);
+        if (size is not null)
+            RequireSize(size(next), context.MaxBytes, () => size((T)part));
         return next;
     }
 

@@ -39,6 +39,9 @@ public sealed record CrdtChange(string Act)
     /// <summary>The type of a field of a map that is removed: set, register, flag, counter or map.</summary>
     public string? Field { get; init; }
 
+    /// <summary>Whether it brings back what a backup holds: that was acknowledged once, and is taken whatever the object's size.</summary>
+    internal bool IsRestored { get; init; }
+
     /// <summary>How much, where it must not be negative.</summary>
     internal ulong Amount => By is null ? 1 : By >= 0 ? (ulong)By : throw Refused($"'by' must not be negative; it is {By}. There are inc and dec.");
 

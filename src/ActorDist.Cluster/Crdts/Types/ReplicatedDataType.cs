@@ -37,10 +37,10 @@ public abstract class ReplicatedDataType(string name, string description, IReadO
     /// <exception cref="CrdtRefusedException">The change makes no sense, or the state does not allow it.</exception>
     public abstract IReplicatedData Change(IReplicatedData part, CrdtChange change, ChangeContext context);
 
-    /// <summary>Fails where a part would be larger than the limit.</summary>
-    private protected void RequireSize(long bytes, int limit)
+    /// <summary>Fails where a part would be larger than the limit and than it was: one that merges have made too large can be made smaller.</summary>
+    private protected void RequireSize(long bytes, int limit, Func<long> before)
     {
-        if (bytes > limit)
+        if (bytes > limit && bytes > before())
             throw new CrdtRefusedException(
                 CrdtRefusal.TooLarge, $"the {Name} would have a state of {bytes} bytes, the limit is {limit} (actordist.crdts.max-state)");
     }

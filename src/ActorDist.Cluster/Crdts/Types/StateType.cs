@@ -57,7 +57,7 @@ internal sealed class StateType<T>(
         }
 
         if (next.MaxEncodedLength > context.MaxBytes)
-            RequireSize(next.EncodedLength, context.MaxBytes);
+            RequireSize(next.EncodedLength, context.MaxBytes, () => ((Replicated<T>)part).EncodedLength);
         return next;
     }
 
