@@ -24,6 +24,7 @@
 #   bench.sh judge [options]       how long the judges take, on Porcupine's logs (--corpora FOLDER) and on a made history
 #   bench.sh telemetry [options]   scaling requests a second and processor time a request, with telemetry and without, in turns
 #   bench.sh page                  frames a second and memory of the page in Chromium, fed as by 100 nodes with 1,000 shards and 500 events a second
+#   bench.sh backup [N]            N registers and N objects (100,000) are written by clients, saved, and restored to a new cluster
 #   bench.sh autoscale [options]   policies executed a second, groups converging, a group's owner killed, a fleet at rest; one of them: --executes, --converge, --gap, --fleet
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -32,6 +33,11 @@ micro() {
   dotnet build "$root/tests/ActorDist.Benchmarks" -c Release -v quiet --nologo >&2
   exec "$root/artifacts/bin/ActorDist.Benchmarks/release/ActorDist.Benchmarks" \
     --filter "$1" --artifacts "$root/artifacts/benchmarks"
+}
+
+on_processes() {
+  dotnet build "$root/tests/ActorDist.SystemTests" -c Release -v quiet --nologo -p:Precompile=true >&2
+  exec "$root/artifacts/bin/ActorDist.SystemTests/release/ActorDist.SystemTests" "$@" --progress off --no-ansi
 }
 
 case "${1:-}" in
@@ -66,12 +72,19 @@ case "${1:-}" in
     fi
     dotnet "$root/artifacts/bin/ActorDist.Lab/release/lab.dll" bench-registers "${programs[@]}" "$@"
     ;;
+  backup)
+    export ACTORDIST_BACKUP_ENTRIES=${2:-100000}
+    if [[ ! $ACTORDIST_BACKUP_ENTRIES =~ ^[1-9][0-9]{3,6}$ ]]; then
+      echo "bench.sh backup wants a number from 1000 to 9999999, in digits alone, such as: bench.sh backup 1000000" >&2
+      exit 2
+    fi
+    on_processes --filter-method '*BackupSpec.Should_restore_about_as_fast*'
+    ;;
   page)
     if [[ ! -d "$root/tests/ActorDist.SystemTests/Page/node_modules" ]]; then
       npm ci --prefix "$root/tests/ActorDist.SystemTests/Page" --ignore-scripts --no-audit --no-fund --silent
     fi
-    dotnet build "$root/tests/ActorDist.SystemTests" -c Release -v quiet --nologo >&2
-    exec "$root/artifacts/bin/ActorDist.SystemTests/release/ActorDist.SystemTests" --explicit only --filter-class '*PageFigures' --progress off --no-ansi
+    on_processes --explicit only --filter-class '*PageFigures'
     ;;
   *)
     sed -n '2,/^set /{s/^# \{0,1\}//p}' "${BASH_SOURCE[0]}" >&2

@@ -66,20 +66,18 @@ internal sealed class BackupClient(
 
         // An object that this node has not heard of yet would be made a second time.
         await CatchUpAsync(cancellation);
-        var (restored, kept) = (0L, 0L);
-        BackupOrigin? origin = null;
+        RestoreBatch? batch = null;
         var (backup, itsFloor) = await ReadAsync(
             from,
             progress,
             async (part, entry, header) =>
             {
-                origin ??= await OriginAsync(header);
-                if (await part.RestoreAsync(entry, origin.Value, cancellation))
-                    restored++;
-                else
-                    kept++;
+                batch ??= new RestoreBatch(await OriginAsync(header), cancellation);
+                await batch.AddAsync(part, entry);
             },
             cancellation);
+        if (batch is not null)
+            await batch.FlushAsync();
         await objects.SettleAsync(0, cancellation);
 
         // Last, so that registers come back with their own versions.
@@ -89,7 +87,7 @@ internal sealed class BackupClient(
             await notes.AddAsync(notes.Restored(backup.Cluster, backup.Began.ToUnixTimeMilliseconds()));
         }
 
-        return new RestoreReport(backup, restored, kept);
+        return new RestoreReport(backup, batch?.Restored ?? 0, batch?.Kept ?? 0);
     }
 
     private bool IsThis(string cluster) => string.Equals(cluster, engine.Cluster, StringComparison.Ordinal);

@@ -1,4 +1,9 @@
+using System.Diagnostics;
+using System.Globalization;
 using System.Text.Json;
+using ActorDist.Bench.Curves;
+using ActorDist.Bench.Registers.Loads;
+using ActorDist.Bench.Registers.Nodes;
 using ActorDist.Lab.Experiments.Quorum;
 using ActorDist.SystemTests.Doors;
 using ActorDist.Testbed.Clients;
@@ -120,7 +125,7 @@ public sealed class BackupSpec : IAsyncLifetime
     [Fact]
     public async Task Should_end_an_object_that_an_interrupted_restore_has_begun()
     {
-        const int Elements = 1000;
+        const int Elements = 3000;
         var file = Path.Combine(_folder, "long.backup");
         var lost = await StartAsync("lost", 1);
         var crdts = new CrdtHttpClient(lost[0].Spec.Http);
@@ -182,6 +187,69 @@ public sealed class BackupSpec : IAsyncLifetime
         Assert.Equal(404, (await after.SendAsync("POST", "v1/recipes/queue/orders/take", "{}")).Status);
     }
 
+    [Fact]
+    public async Task Should_bring_back_a_set_that_is_full_and_let_it_be_made_smaller()
+    {
+        var file = Path.Combine(_folder, "full.backup");
+        var lost = await StartAsync("lost", 1);
+        var crdts = new CrdtHttpClient(lost[0].Spec.Http);
+
+        // Of 128 KiB: the one that passes the limit is the last.
+        foreach (var letter in "abcd")
+            Assert.Equal(OperationOutcome.Ok, await ChangeAsync("add", letter));
+        await RefusedAsync('e');
+        await PbmAsync(lost[0], "create", file);
+
+        var found = await StartAsync("found", 1, "actordist.crdts.max-state=64KiB");
+        await PbmAsync(found[0], "restore", file);
+        crdts = new CrdtHttpClient(found[0].Spec.Http);
+        await RefusedAsync('e');
+        foreach (var letter in "abc")
+            Assert.Equal(OperationOutcome.Ok, await ChangeAsync("remove", letter));
+        Assert.Equal(OperationOutcome.Ok, await ChangeAsync("add", 'e'));
+        Assert.Equal("de", string.Concat((await crdts.ElementsAsync("op-set", "tags", Cancellation)).Select(element => element[0])));
+
+        Task<OperationOutcome> ChangeAsync(string act, char letter) =>
+            crdts.ChangeAsync("op-set", "tags", new CrdtAct(act, new string(letter, 40_000)), "local", Cancellation);
+
+        async Task RefusedAsync(char letter) =>
+            Assert.Contains("max-state", (await Assert.ThrowsAsync<HttpRequestException>(() => ChangeAsync("add", letter))).Message, StringComparison.Ordinal);
+    }
+
+    /// <summary><c>./scripts/bench.sh backup</c> runs it with more.</summary>
+    [Fact]
+    public async Task Should_restore_about_as_fast_as_clients_have_written()
+    {
+        var each = int.Parse(Environment.GetEnvironmentVariable("ACTORDIST_BACKUP_ENTRIES") ?? "5000", CultureInfo.InvariantCulture);
+        var file = Path.Combine(_folder, "large.backup");
+        var lost = await StartAsync("lost", 3);
+        using var door = new NodeConnection(lost[0].Spec.Http2);
+        var written = await TimeAsync(async () =>
+        {
+            foreach (var put in (ItemOperation[])[ItemOperations.PutRegister(BenchKeys.ValueBytes), ItemOperations.PutObject(BenchKeys.ValueBytes)])
+                await KeyLoader.LoadAsync(0, each, _ => item => put(door, item, Cancellation), Cancellation);
+        });
+        var patience = RealCluster.Deadline + (4 * written);
+        var saved = await TimeAsync(() => PbmAsync(lost[0], "create", file, patience));
+        await new ClusterControl(_clusters[0]).KillAllAsync();
+
+        var found = await StartAsync("found", 3);
+        var restored = await TimeAsync(async () => Assert.Equal(2 * each, (await PbmAsync(found[0], "restore", file, patience)).GetProperty("restored").GetInt64()));
+
+        var text = string.Create(
+            CultureInfo.InvariantCulture,
+            $"{each:N0} registers and as many objects: written in {written.TotalSeconds:0.0} s, saved in {saved.TotalSeconds:0.0} s, restored in {restored.TotalSeconds:0.0} s");
+        await Console.Out.WriteLineAsync(text);
+        Assert.True(restored < (3 * written) + TimeSpan.FromSeconds(5), text);
+
+        static async Task<TimeSpan> TimeAsync(Func<Task> workAsync)
+        {
+            var began = Stopwatch.GetTimestamp();
+            await workAsync();
+            return Stopwatch.GetElapsedTime(began);
+        }
+    }
+
     private static async Task<long> NextVersionAsync(KeyedDoor door, string queue) =>
         (long)(await door.SendAsync("POST", $"v1/recipes/queue/{queue}/put", """{"value":"tea"}""")).Json()["version"]!;
 
@@ -195,9 +263,10 @@ public sealed class BackupSpec : IAsyncLifetime
         return home.Nodes;
     }
 
-    private async Task<JsonElement> PbmAsync(NodeProcess node, string command, string file)
+    private async Task<JsonElement> PbmAsync(NodeProcess node, string command, string file, TimeSpan? within = null)
     {
-        var result = await Script.RunAsync("scripts/pbm", _folder, "--json", At(node), "backup", command, "-f", file);
+        using var pbm = Script.Start("scripts/pbm", _folder, "--json", At(node), "backup", command, "-f", file);
+        var result = await pbm.EndAsync(within);
         Assert.True(result.ExitCode == 0, $"backup {command}: {result}");
         return JsonDocument.Parse(result.LastLine).RootElement;
     }

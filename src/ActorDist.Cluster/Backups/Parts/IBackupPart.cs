@@ -3,6 +3,9 @@ namespace ActorDist.Cluster.Backups.Parts;
 /// <summary>A store's part in backups.</summary>
 internal interface IBackupPart
 {
+    /// <summary>How many entries may be restored at a time.</summary>
+    int RestoresAtOnce { get; }
+
     /// <summary>Everything that the whole cluster has in it.</summary>
     /// <exception cref="BackupException">It cannot be read.</exception>
     IAsyncEnumerable<Schema.Entry> ReadAsync(CancellationToken cancellation);

@@ -37,6 +37,9 @@ internal sealed class ObjectPart(ActorSystem system, QuorumEngine engine, NodeDi
     private ReplicaRing Ring => engine.Replica?.Ring ?? ReplicaRing.Empty;
 
     /// <inheritdoc/>
+    public int RestoresAtOnce => 256;
+
+    /// <inheritdoc/>
     public async IAsyncEnumerable<Schema.Entry> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
     {
         var missing = Missing;

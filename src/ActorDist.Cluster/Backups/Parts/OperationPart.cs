@@ -18,6 +18,12 @@ internal sealed class OperationPart(ICrdts crdts, RestoreNotes notes) : IBackupP
     /// <summary>Of a text that is put in at once, in UTF-16 units.</summary>
     private const int Piece = 1000;
 
+    /// <summary>Of a set, whose elements have no order.</summary>
+    private const int ElementsAtOnce = 64;
+
+    /// <inheritdoc/>
+    public int RestoresAtOnce => 8;
+
     /// <inheritdoc/>
     public async IAsyncEnumerable<Schema.Entry> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
     {
@@ -53,8 +59,8 @@ internal sealed class OperationPart(ICrdts crdts, RestoreNotes notes) : IBackupP
                 await notes.AddAsync(begun);
             else if (!await notes.HasAsync(begun) || await notes.HasAsync(ended))
                 return false;
-            foreach (var change in Decode(entry.Operations, shown).Changes)
-                await DoneAsync(name, crdts.ChangeAsync(name, change, CrdtLevel.Majority, cancellation));
+            foreach (var changes in Decode(entry.Operations, shown).Changes.Chunk(name.Type.Name is "op-set" ? ElementsAtOnce : 1))
+                await Task.WhenAll(changes.Select(change => DoneAsync(name, crdts.ChangeAsync(name, change with { IsRestored = true }, CrdtLevel.Majority, cancellation))));
             await DoneAsync(name, crdts.CreateAsync(name, CrdtLevel.Majority, cancellation));
             await notes.AddAsync(ended);
             return true;

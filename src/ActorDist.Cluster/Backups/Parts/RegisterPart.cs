@@ -26,6 +26,9 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     private readonly RegisterStates _states = new(engine, options.Settings.OperationTimeout);
 
     /// <inheritdoc/>
+    public int RestoresAtOnce => 256;
+
+    /// <inheritdoc/>
     public async IAsyncEnumerable<Schema.Entry> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
     {
         // Receipts last: a register forgets a key once its receipt is written, so the one or the other has it.

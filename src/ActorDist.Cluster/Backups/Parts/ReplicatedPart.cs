@@ -24,6 +24,9 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings) 
     private IActorRef Replicator => DistributedData.Get(system).Replicator;
 
     /// <inheritdoc/>
+    public int RestoresAtOnce => AtOnce;
+
+    /// <inheritdoc/>
     public async IAsyncEnumerable<Schema.Entry> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
     {
         var keys = (await Replicator.Ask<GetKeysIdsResult>(Dsl.GetKeyIds, Patience, cancellation)).Keys
