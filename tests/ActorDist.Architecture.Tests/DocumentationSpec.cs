@@ -111,7 +111,7 @@ public sealed partial class DocumentationSpec
     private static partial Regex FilePath();
 
     // What runs by itself under BenchmarkDotNet, in a browser or beside npm's libraries has no options there.
-    [GeneratedRegex(@"scripts/(?:lab|cluster|demo|bench)\.sh (?!requests|clocks|faults|page|crdt`)[^`\n]+", RegexOptions.None, Bound)]
+    [GeneratedRegex(@"scripts/(?:lab|cluster|demo|bench)\.sh (?!requests|clocks|faults|page|backup|crdt`)[^`\n]+", RegexOptions.None, Bound)]
     private static partial Regex Command();
 
     [GeneratedRegex(@"\b[A-Z]{2,}\b", RegexOptions.None, Bound)]
