@@ -18,7 +18,8 @@ public static class ShopHosting
               cluster {
                 {{(options.GoesOnAlone ? "downing-provider-class = \"Akka.Cluster.AutoDowning, Akka.Cluster\", auto-down-unreachable-after = 1s" : "")}}
                 split-brain-resolver.stable-after = 1s
-                down-removal-margin = 1s
+                # The minority notices a cut by its own timers, on a busy machine seconds later: its cash desk must have ended before the next one opens.
+                down-removal-margin = 5s
                 failure-detector.acceptable-heartbeat-pause = 1s
                 sharding.distributed-data.majority-min-cap = 2
               }
