@@ -85,7 +85,7 @@ internal sealed class ObjectPart(ActorSystem system, QuorumEngine engine, NodeDi
     /// <summary>Waits until no more objects than these are on their way to the replicas that can be reached.</summary>
     public async Task SettleAsync(long most, CancellationToken cancellation)
     {
-        while (await engine.CallAsync((on, _) => on.Hints.Where(hint => hint.Key == default || on.IsReachable(hint.Key)).Sum(hint => hint.Value)) > most)
+        while (await engine.CallAsync((on, _) => on.Hints.Where(hint => on.IsReachable(hint.Key)).Sum(hint => hint.Value)) > most)
             await Task.Delay(Pause, cancellation);
     }
 

@@ -43,7 +43,7 @@ internal sealed class ForestBuilder(IQuorumPort port, QuorumReplicaOptions optio
         copies.Remove(hintFor, key);
     }
 
-    /// <summary>Merges an object into what is held for each of its primaries, this replica among them.</summary>
+    /// <summary>Merges an object into what is held for each of its primaries; where this replica is one, into its own.</summary>
     public void Share(QuorumKey key, VersionedObject value)
     {
         foreach (var primary in port.Placement.New.PreferenceList(key).Take(options.Buckets.Of(key).N))
