@@ -31,7 +31,7 @@ internal sealed class RestoreBatch(BackupOrigin origin, CancellationToken cancel
         _bytes += entry.CalculateSize();
     }
 
-    /// <summary>Restores what was taken in. Nothing is under way afterwards, where one has failed either.</summary>
+    /// <summary>Restores what was taken in. Where one fails, the others are waited for.</summary>
     /// <exception cref="BackupException">One could not be written.</exception>
     public async Task FlushAsync()
     {

@@ -39,7 +39,7 @@ internal sealed class RegisterHttpClient(Uri node, TimeSpan patience)
             : (reply.Known(isRead: command.Function == RegisterFunction.Get), default);
     }
 
-    /// <summary>Reads the node's own copy, for which it asks nobody.</summary>
+    /// <summary>Reads a replica's own copy, for which it waits for nobody; a node that is none asks them.</summary>
     /// <param name="name">The register's name.</param>
     /// <param name="cancellation">Ends the wait.</param>
     /// <returns>The value, null for none, and how old the node says it may be, null where it cannot say; null for no answer.</returns>

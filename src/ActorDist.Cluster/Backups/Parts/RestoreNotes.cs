@@ -31,7 +31,7 @@ internal sealed class RestoreNotes(IConsensus consensus, ReplicaEngine engine)
     /// <exception cref="BackupException">No majority answers.</exception>
     public Task AddAsync(OpId note) => AskAsync(note, ReceiptStateMachine.Write(new Receipt(Request: 0, Version: 0, Reply: default, Period: long.MaxValue)));
 
-    /// <summary>A note that is made twice is one: it is asked for again where the outcome is unknown, as when a replica ends just then.</summary>
+    /// <summary>A note that is made twice is one: it is asked for again where it is not known to be done, as when a replica ends just then.</summary>
     private async Task<ReadOnlyMemory<byte>> AskAsync(OpId note, byte[] command)
     {
         for (var attempt = 1; ; attempt++)

@@ -13,7 +13,7 @@ public sealed class RegisterPalette(IRegisters registers, IReplicas replicas) : 
     public static CommandPalette Definition { get; } = new("register", "linearizable registers: any node serves any name",
     [
         new CommandDefinitionBuilder().WithName("get").WithDescription("the value and its version").WithArgument(Key)
-            .WithArgument(b => b.WithName("stale").WithDescription("what this node knows, without asking a quorum; says how old it may be")
+            .WithArgument(b => b.WithName("stale").WithDescription("this replica's copy, at once; says how old it may be")
                 .WithSwitch("-s").WithSwitch("-S").WithSwitch("--stale").IsFlag())
             .Build(),
         new CommandDefinitionBuilder().WithName("put").WithDescription("replaces the value").WithArgument(Key).WithArgument(Value)
