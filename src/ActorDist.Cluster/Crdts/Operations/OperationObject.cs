@@ -85,7 +85,7 @@ internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
         _type.Require(change);
         var living = Living;
 
-        // What removes or replaces is the way out of an object that is full.
+        // What removes or replaces is taken by an object that is full, too.
         if (change is { IsRestored: false } and ({ Act: "add" } or { Insert.Length: > 0 }))
             RequireSize();
         Make(Prepare, level, client, until);
