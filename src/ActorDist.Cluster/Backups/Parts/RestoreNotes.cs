@@ -1,7 +1,6 @@
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
-using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Receipts;
 
@@ -12,8 +11,6 @@ namespace ActorDist.Cluster.Backups.Parts;
 /// <param name="engine">Knows the cluster: the notes of another one are in its backups.</param>
 internal sealed class RestoreNotes(IConsensus consensus, ReplicaEngine engine)
 {
-    private const int Attempts = 3;
-
     /// <summary>The note that a backup of another cluster was restored to its end.</summary>
     public OpId Restored(string cluster, long began) => NamedOperations.Identity($"restored in {engine.Cluster} from {cluster}", $"{began}");
 
@@ -31,16 +28,7 @@ internal sealed class RestoreNotes(IConsensus consensus, ReplicaEngine engine)
     /// <exception cref="BackupException">No majority answers.</exception>
     public Task AddAsync(OpId note) => AskAsync(note, ReceiptStateMachine.Write(new Receipt(Request: 0, Version: 0, Reply: default, Period: long.MaxValue)));
 
-    /// <summary>A note that is made twice is one: it is asked for again where it is not known to be done, as when a replica ends just then.</summary>
-    private async Task<ReadOnlyMemory<byte>> AskAsync(OpId note, byte[] command)
-    {
-        for (var attempt = 1; ; attempt++)
-        {
-            var outcome = (await consensus.ExecuteAsync(ReceiptStateMachine.KeyOf(note), command, default)).Outcome;
-            if (outcome.Kind == OutcomeKind.Done)
-                return outcome.Reply;
-            if (attempt == Attempts)
-                throw new BackupException($"The restore did not get to its end: {outcome.Reason}. Try again when a majority of the replicas answers.");
-        }
-    }
+    /// <summary>A note that is made twice is one.</summary>
+    private async Task<ReadOnlyMemory<byte>> AskAsync(OpId note, byte[] command) => (await Majority.AskAsync(
+        async () => (await consensus.ExecuteAsync(ReceiptStateMachine.KeyOf(note), command, default)).Outcome, "The restore did not get to its end")).Reply;
 }
