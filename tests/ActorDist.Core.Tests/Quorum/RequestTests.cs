@@ -140,6 +140,21 @@ public sealed class RequestTests
     }
 
     [Fact]
+    public void ACoordinatorThatHasTakenTheWriteIn_DoesNotGiveItToAnother_WhileItsDiskIsSlow()
+    {
+        var own = _cluster[_cluster.Order(Key)[1]];
+        own.HoldDisk = true;
+        var answer = _cluster.Begin(own.Number, new QuorumRequest(Key, QuorumOperation.Put, Tag: null) { Value = "a"u8.ToArray() });
+        _cluster.Pass(700);
+        own.HoldDisk = false;
+        _cluster.RunUntil(() => answer() is not null);
+
+        Assert.Equal(OutcomeKind.Done, answer()!.Kind);
+        _cluster.Pass(700);
+        Assert.Equal(["a"], Texts(_cluster.Get(own.Number, with: request => request with { R = QuorumSize.All })));
+    }
+
+    [Fact]
     public void ALostMessage_IsSentAgain_AndTheSameOneTwice_IsOneWrite()
     {
         var order = _cluster.Order(QuorumCluster.Key);

@@ -6,7 +6,7 @@ namespace ActorDist.Core.Quorum;
 
 /// <summary>
 /// A put or delete: one replica takes the write in and gives it its dot, then all others are given what that one holds. It is this
-/// coordinator's own replica if that is a primary, else the first primary; if it is silent for long the next, at the price that the same
+/// coordinator's own replica if that is a primary, else the first primary; if another is silent for long the next, at the price that the same
 /// write may come in twice, as two siblings.
 /// </summary>
 internal sealed class PutRequest(
@@ -90,6 +90,9 @@ internal sealed class PutRequest(
         }
 
         target.ReplacedAt = long.MaxValue;
+        // This one has certainly taken it in, and only waits for its disk.
+        if (target.Replica.Id == _self)
+            return;
         var next = Targets.All.FirstOrDefault(each => each.IsWaiting && !each.IsAskedToMint)
             ?? Targets.AddFallback(target);
         if (next is not null)
