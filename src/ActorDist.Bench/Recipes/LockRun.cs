@@ -15,7 +15,12 @@ internal sealed class LockRun(string system, IReadOnlyList<Uri> members, Func<Ur
     private int _runs;
 
     /// <inheritdoc/>
-    public Task PrepareAsync(CancellationToken cancellation) => RunAsync(LockWorkload.All[^1], load.WarmUp, TimeSpan.Zero, cancellation);
+    /// <remarks>A lock that is free takes other ways through the code than one that is waited for: both are warmed up, at every member.</remarks>
+    public async Task PrepareAsync(CancellationToken cancellation)
+    {
+        foreach (var workload in members.SelectMany(_ => LockWorkload.All))
+            await RunAsync(workload, load.WarmUp / (members.Count * LockWorkload.All.Count), TimeSpan.Zero, cancellation);
+    }
 
     /// <inheritdoc/>
     /// <exception cref="ClusterException">Two held the lock at a time.</exception>
