@@ -1,10 +1,11 @@
 using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
+using ActorDist.Cluster.Storage.Journaling;
 
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>
-/// <see cref="INodeStorage"/> on RocksDB: one database a node, every commit a synced write of the write-ahead log. A failed write,
+/// <see cref="INodeStorage"/> on RocksDB: one database a node, every commit a synced write of its <see cref="Journal"/> or of RocksDB's log. A failed write,
 /// sync or read fails it for good (see <see cref="StorageFailedException"/>).
 /// </summary>
 public sealed partial class NodeStorage : INodeStorage, IDisposable
@@ -17,17 +18,22 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
     private readonly string _path;
     private readonly RocksDbDatabase _db;
     private readonly SyncedMark _mark;
+    private readonly Journal _journal;
     private readonly GroupCommitter _committer;
     private readonly DiskRoom _room;
     private readonly SyncTimes _times = new();
 
-    private NodeStorage(string path, RocksDbDatabase db, SyncedMark mark, NodeStorageOptions options, Action<StorageFailedException> onFatal)
+    private NodeStorage(string path, RocksDbDatabase db, SyncedMark mark, JournalRemains remains, NodeStorageOptions options, Action<StorageFailedException> onFatal)
     {
         _room = new DiskRoom(path, options.KeepFree);
         _path = path;
         _db = db;
         _mark = mark;
-        _committer = new GroupCommitter(path, options.CommitQueueSize, group => WriteSynced(group.Select(pending => pending.Batch)), onFatal);
+        Journal.Replay(path, remains, db, name => _families.GetOrAdd(name, Family));
+        mark.Raise(db.Sequence);
+        mark.SetJournaled(options.Journal);
+        _committer = new GroupCommitter(path, options.CommitQueueSize, group => WriteSynced(group.SelectMany(pending => pending.Batch.Writes)), onFatal);
+        _journal = new Journal(path, db, options.Journal, fault => _committer.Fail(fault));
     }
 
     /// <inheritdoc/>
@@ -39,7 +45,7 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
     /// <inheritdoc/>
     public StorageHealth? Health => new StorageHealth(_times.Slowest);
 
-    /// <summary>Opens the storage in a directory, creates it if absent, replays its log and verifies checksums.</summary>
+    /// <summary>Opens the storage in a directory, creates it if absent, replays its logs and verifies checksums.</summary>
     /// <param name="path">The directory; it belongs to this storage alone.</param>
     /// <param name="options">Limits.</param>
     /// <param name="onFatal">
@@ -56,12 +62,12 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
             DurableFile.CreateDirectory(path);
             mark = SyncedMark.Open(path + MarkExtension);
             var settings = RocksDbSettings.From(options);
-            StorageCheck.Verify(path, settings, mark, options.AcceptLoss);
+            var remains = new JournalRemains(path);
+            StorageCheck.Verify(path, settings, mark, remains, options.AcceptLoss);
             db = RocksDbDatabase.Open(path, settings);
             if (db.TableFilesSize() <= options.VerifyChecksumsLimit)
                 db.VerifyChecksums();
-            mark.Raise(db.Sequence);
-            return new NodeStorage(path, db, mark, options, onFatal);
+            return new NodeStorage(path, db, mark, remains, options, onFatal);
         }
         catch (Exception fault)
         {
@@ -102,11 +108,11 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
         _committer.ThrowIfFailed();
         try
         {
-            WriteSynced([batch]);
+            WriteSynced(batch.Writes);
         }
-        catch (Exception fault) when (fault is RocksDbException or ObjectDisposedException)
+        catch (Exception fault) when (fault is RocksDbException or ObjectDisposedException or IOException or UnauthorizedAccessException)
         {
-            throw Failed(fault);
+            throw new StorageFailedException(Failed(fault).Message, mayHaveBeenWritten: true, fault);
         }
     }
 
@@ -117,22 +123,28 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
     public void Dispose()
     {
         _committer.Dispose();
-        _db.Dispose();
-        _mark.Dispose();
+        try
+        {
+            if (_journal.Close())
+                _mark.SetJournaled(false);
+        }
+        finally
+        {
+            _db.Dispose();
+            _mark.Dispose();
+        }
     }
 
-    private void WriteSynced(IEnumerable<StorageBatch> group)
-    {
-        _times.Measure(() => _db.WriteSynced(group));
-        _mark.Raise(_db.Sequence);
-    }
+    private RocksDbColumnFamily Family(string name) => new(this, name, _db.OpenColumnFamily(name));
 
-    internal byte[]? Get(nint family, ReadOnlySpan<byte> key)
+    private void WriteSynced(IEnumerable<StorageWrite> writes) => _times.Measure(() => _mark.Raise(_journal.Commit(writes)));
+
+    internal byte[]? Get(RocksDbColumnFamily family, ReadOnlySpan<byte> key)
     {
         _committer.ThrowIfFailed();
         try
         {
-            return _db.Get(family, key);
+            return _journal.Get(family, key);
         }
         catch (Exception fault) when (fault is RocksDbException or ObjectDisposedException)
         {
@@ -140,12 +152,12 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
         }
     }
 
-    internal void Scan(nint family, ReadOnlySpan<byte> from, ScanVisitor visitor)
+    internal void Scan(RocksDbColumnFamily family, ReadOnlySpan<byte> from, ScanVisitor visitor)
     {
         _committer.ThrowIfFailed();
         try
         {
-            _db.Scan(family, from, visitor);
+            _journal.Scan(family, from, visitor);
         }
         catch (Exception fault) when (fault is RocksDbException or ObjectDisposedException)
         {
@@ -158,7 +170,7 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
         _committer.ThrowIfFailed();
         try
         {
-            return new RocksDbColumnFamily(this, name, _db.OpenColumnFamily(name));
+            return Family(name);
         }
         catch (Exception fault) when (fault is RocksDbException or ObjectDisposedException)
         {

@@ -41,6 +41,12 @@ public sealed record NodeStorageOptions
     /// </summary>
     public bool AcceptLoss { get; init; }
 
+    /// <summary>
+    /// Whether small commits go through a journal of the node's own, which costs less than RocksDB's log. A version that knows of none opens the storage only
+    /// after it was closed in order. Default true.
+    /// </summary>
+    public bool Journal { get; init; } = true;
+
     /// <summary>Reads the section; what is absent keeps its default.</summary>
     /// <param name="section">The section <c>actordist.storage</c>.</param>
     /// <exception cref="ConfigurationException">A value is no number, or not positive.</exception>
@@ -56,6 +62,7 @@ public sealed record NodeStorageOptions
             VerifyChecksumsLimit = Size("verify-checksums-limit", defaults.VerifyChecksumsLimit),
             KeepFree = section.HasPath("keep-free") ? NotNegative("keep-free", section.Size("keep-free", Section)) : defaults.KeepFree,
             AcceptLoss = section.HasPath("accept-loss") && section.Switch("accept-loss", Section),
+            Journal = !section.HasPath("journal") || section.Switch("journal", Section),
         };
 
         long Size(string name, long byDefault) => Positive(name, section.HasPath(name) ? section.Size(name, Section) : byDefault);

@@ -7,7 +7,7 @@ internal sealed class RocksDbColumnFamily(NodeStorage storage, string name, nint
 
     public nint Handle => handle;
 
-    public byte[]? Get(ReadOnlySpan<byte> key) => storage.Get(handle, key);
+    public byte[]? Get(ReadOnlySpan<byte> key) => storage.Get(this, key);
 
-    public void Scan(ReadOnlySpan<byte> from, ScanVisitor visitor) => storage.Scan(handle, from, visitor);
+    public void Scan(ReadOnlySpan<byte> from, ScanVisitor visitor) => storage.Scan(this, from, visitor);
 }

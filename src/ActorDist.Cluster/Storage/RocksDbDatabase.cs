@@ -99,44 +99,16 @@ internal sealed class RocksDbDatabase : SafeHandle
         }
     }
 
-    public void Scan(nint family, ReadOnlySpan<byte> from, ScanVisitor visitor)
-    {
-        var held = false;
-        DangerousAddRef(ref held);
-        var iterator = rocksdb_create_iterator_cf(this, _scanOptions, family);
-        try
-        {
-            rocksdb_iter_seek(iterator, in MemoryMarshal.GetReference(from), (nuint)from.Length);
-            while (rocksdb_iter_valid(iterator) != 0)
-            {
-                var key = View(rocksdb_iter_key(iterator, out var keyLength), keyLength);
-                if (!visitor(key, View(rocksdb_iter_value(iterator, out var valueLength), valueLength)))
-                    return;
-                rocksdb_iter_next(iterator);
-            }
-            // An iterator that met damage is just not valid any more; only its status tells that from the end.
-            nint error = 0;
-            rocksdb_iter_get_error(iterator, ref error);
-            Check(error);
-        }
-        finally
-        {
-            rocksdb_iter_destroy(iterator);
-            DangerousRelease();
-        }
-    }
+    public RocksDbIterator Iterate(nint family) => new(this, _scanOptions, family);
 
-    /// <summary>Writes a group as one entry of the write-ahead log and returns when that is synced.</summary>
-    public void WriteSynced(IEnumerable<StorageBatch> group)
+    /// <summary>Writes all as one entry of the write-ahead log and returns when that is synced.</summary>
+    public void WriteSynced(IEnumerable<StorageWrite> writes)
     {
         var batch = rocksdb_writebatch_create();
         try
         {
-            foreach (var part in group)
-            {
-                foreach (var write in part.Writes)
-                    Add(batch, write);
-            }
+            foreach (var write in writes)
+                Add(batch, write);
             nint error = 0;
             rocksdb_write(this, _syncedWrite, batch, ref error);
             Check(error);

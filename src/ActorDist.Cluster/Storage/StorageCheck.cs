@@ -1,3 +1,5 @@
+using ActorDist.Cluster.Storage.Journaling;
+
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>
@@ -12,12 +14,14 @@ internal static class StorageCheck
     /// <param name="path">Its directory.</param>
     /// <param name="settings">RocksDB's option string.</param>
     /// <param name="mark">How far it was synced.</param>
+    /// <param name="journal">What its journal holds.</param>
     /// <param name="acceptsLoss">Whether what is left is all that there is from now on.</param>
     /// <exception cref="DataDirectoryException">It is damaged, or something is missing; the message says what.</exception>
-    public static void Verify(string path, string settings, SyncedMark mark, bool acceptsLoss)
+    public static void Verify(string path, string settings, SyncedMark mark, JournalRemains journal, bool acceptsLoss)
     {
         var isMade = File.Exists(Path.Combine(path, Current));
-        if (!isMade && (mark.Sequence > 0 || Directory.EnumerateFiles(path, "MANIFEST-*").Any()))
+        var synced = Math.Max(mark.Sequence, journal.Last);
+        if (!isMade && (synced > 0 || Directory.EnumerateFiles(path, "MANIFEST-*").Any()))
         {
             throw new DataDirectoryException(
                 $"The storage {path} has lost its file {Current}, without which nothing in it can be read: {DiskAdvice.StartEmpty}.");
@@ -25,10 +29,10 @@ internal static class StorageCheck
 
         // Usually the last change is still in the log. Where it is in a table file, RocksDB itself must say how far it comes.
         var last = LogFileCheck.Verify(path);
-        if (last >= mark.Sequence || !isMade)
+        if (journal.Reach(last) >= synced || !isMade)
             return;
-        last = Math.Max(last, RocksDbDatabase.LastSequence(path, settings));
-        if (last >= mark.Sequence)
+        last = journal.Reach(Math.Max(last, RocksDbDatabase.LastSequence(path, settings)));
+        if (last >= synced)
             return;
         if (acceptsLoss)
         {
@@ -36,8 +40,9 @@ internal static class StorageCheck
             return;
         }
 
+        var cause = journal.Broken ?? "a log file was deleted or cut short (*.log, *.journal), or the files are an older copy";
         throw new DataDirectoryException(
-            $"The storage {path} lacks the last {mark.Sequence - last} changes that were on disk: a log file was deleted or cut short, or the files "
-            + $"are an older copy. Acknowledged writes are among them, so the node does not start: {DiskAdvice.StartEmptyOrAccept}.");
+            $"The storage {path} lacks the last {synced - last} changes that were on disk: {cause}. Acknowledged writes are among them, so the node "
+            + $"does not start: {DiskAdvice.StartEmptyOrAccept}.");
     }
 }

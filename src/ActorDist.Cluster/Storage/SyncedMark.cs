@@ -5,20 +5,25 @@ namespace ActorDist.Cluster.Storage;
 
 /// <summary>
 /// How far a storage was synced when it last said so: a file beside it, which tells a log that was deleted, cut short or put back from a
-/// copy from one that ends where it should. It is written after each sync and never synced itself, so it costs a copy into the page cache: a
+/// copy from one that ends where it should. It is written after each sync and not synced itself, so it costs a copy into the page cache: a
 /// killed process leaves it exact, and what a power loss leaves of it is an earlier state, which is true too.
 /// </summary>
-/// <remarks>Format: a magic number, the version, the sequence number of the last synced change, a checksum of all that; little-endian.</remarks>
+/// <remarks>
+/// Format: a magic number, the version, the sequence number of the last synced change, a checksum of all that; little-endian. The version is 2 while changes
+/// may lie in a journal, so that a node which knows of none does not start without them.
+/// </remarks>
 internal sealed class SyncedMark : IDisposable
 {
     private const uint Magic = 0x4B4D5341;
-    private const uint Version = 1;
+    private const uint Plain = 1;
+    private const uint Journaled = 2;
     private const int Size = 20;
 
     private readonly Lock _gate = new();
     private readonly SafeFileHandle _file;
     private readonly string _path;
     private ulong _sequence;
+    private uint _version = Journaled;
 
     private SyncedMark(string path, SafeFileHandle file, ulong sequence) => (_path, _file, _sequence) = (path, file, sequence);
 
@@ -61,6 +66,17 @@ internal sealed class SyncedMark : IDisposable
             Write(sequence);
     }
 
+    /// <summary>Says whether there may be a journal from now on; on disk when it returns.</summary>
+    public void SetJournaled(bool isJournaled)
+    {
+        lock (_gate)
+        {
+            _version = isJournaled ? Journaled : Plain;
+            Write(_sequence);
+            RandomAccess.FlushToDisk(_file);
+        }
+    }
+
     /// <inheritdoc/>
     public void Dispose() => _file.Dispose();
 
@@ -75,16 +91,16 @@ internal sealed class SyncedMark : IDisposable
         }
 
         var version = BinaryPrimitives.ReadUInt32LittleEndian(bytes[4..]);
-        return version == Version
+        return version is Plain or Journaled
             ? BinaryPrimitives.ReadUInt64LittleEndian(bytes[8..])
-            : throw new DataDirectoryException($"The file {path} has version {version}; this node knows {Version}: start the version that wrote it.");
+            : throw new DataDirectoryException($"The file {path} has version {version}; this node knows {Journaled}: start the version that wrote it.");
     }
 
     private void Write(ulong sequence)
     {
         Span<byte> bytes = stackalloc byte[Size];
         BinaryPrimitives.WriteUInt32LittleEndian(bytes, Magic);
-        BinaryPrimitives.WriteUInt32LittleEndian(bytes[4..], Version);
+        BinaryPrimitives.WriteUInt32LittleEndian(bytes[4..], _version);
         BinaryPrimitives.WriteUInt64LittleEndian(bytes[8..], sequence);
         BinaryPrimitives.WriteUInt32LittleEndian(bytes[16..], Crc32C.Of(bytes[..16]));
         RandomAccess.Write(_file, bytes, fileOffset: 0);

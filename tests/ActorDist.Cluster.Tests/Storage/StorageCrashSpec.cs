@@ -26,6 +26,14 @@ public sealed class StorageCrashSpec : IDisposable
         Assert.True(acknowledged.Count >= 800, $"only {acknowledged.Count} records were acknowledged");
     }
 
+    /// <summary>A file of the journal takes 1,023 commits of one writer; then it is on its way to RocksDB.</summary>
+    [Theory]
+    [InlineData(1024)]
+    [InlineData(2047)]
+    [InlineData(3300)]
+    public async Task Should_hold_every_acknowledged_record_when_the_kill_meets_a_change_of_files(int records) =>
+        AssertHolds(await WriteAndKill(first: 0, writers: 1, atLeast: records));
+
     [Fact]
     public async Task Should_sync_before_it_acknowledges()
     {

@@ -5,7 +5,7 @@ using static ActorDist.Cluster.Tests.Storage.StorageCalls;
 
 namespace ActorDist.Cluster.Tests.Storage;
 
-/// <summary>Damages the files of a real storage and opens it again.</summary>
+/// <summary>Damages RocksDB's files of a real storage, whose log has a record for each commit, and opens it again.</summary>
 public sealed class StorageDamageSpec : IDisposable
 {
     private const int HeaderSize = 7;
@@ -219,7 +219,7 @@ public sealed class StorageDamageSpec : IDisposable
     private async Task Fill(int records, int from = 0)
     {
         var random = new Random(records);
-        using var storage = Open(Path);
+        using var storage = Open(Path, new NodeStorageOptions { Journal = false });
         var family = storage.OpenColumnFamily("ddata");
         foreach (var key in ExpectedKeys(records).Skip(from))
         {

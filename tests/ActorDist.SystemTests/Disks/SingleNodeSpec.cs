@@ -34,7 +34,7 @@ public sealed class SingleNodeSpec : IAsyncLifetime
         await node.KillAsync(Cancellation);
 
         var (storage, away) = (Path.Combine(node.DataFolder, "storage"), Directory.CreateDirectory(Path.Combine(_home.Folder, "away")).FullName);
-        foreach (var log in Directory.GetFiles(storage, "*.log"))
+        foreach (var log in Directory.GetFiles(storage, "*.log").Concat(Directory.GetFiles(storage, "*.journal")))
             File.Move(log, Path.Combine(away, Path.GetFileName(log)));
         var ended = await Assert.ThrowsAsync<ClusterException>(StartAsync);
         Assert.Contains("changes that were on disk: a log file was deleted", ended.Message, StringComparison.Ordinal);

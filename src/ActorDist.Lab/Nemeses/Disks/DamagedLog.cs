@@ -16,15 +16,14 @@ internal sealed class DamagedLog(string name) : Fault(name, $"{name} killed by S
     {
         var node = cluster.Node(On);
         await node.KillAsync(cancellation);
-        var log = StorageLog.Of(node);
-        log.Damage();
+        var file = Damage(node);
         cluster.Launch(On);
         var isDecided = await Polling.UntilAsync(
             async token => node.State == NodeState.Ended || await node.Client.IsReadyAsync(token), ClusterControl.StartTimeout, Interval, cancellation);
         var said = node.LogTail(1).FirstOrDefault() ?? "";
         return !isDecided ? throw new ClusterException($"{On} neither started nor ended; its log: {node.ConsoleLog}")
-            : node.State != NodeState.Ended ? throw new UnsafeNodeException($"{On} started though {log.Name} is damaged, which held what it had acknowledged")
-            : !said.Contains(log.Name, StringComparison.Ordinal) ? throw new UnsafeNodeException($"{On} ended and did not say that {log.Name} is damaged: {said}")
+            : node.State != NodeState.Ended ? throw new UnsafeNodeException($"{On} started though {file} is damaged, which held what it had acknowledged")
+            : !said.Contains(file, StringComparison.Ordinal) ? throw new UnsafeNodeException($"{On} ended and did not say that {file} is damaged: {said}")
             : said;
     }
 
@@ -38,5 +37,19 @@ internal sealed class DamagedLog(string name) : Fault(name, $"{name} killed by S
         await cluster.StartAsync(On, cancellation);
         await cluster.TakeInAsync(On, cancellation);
         return null;
+    }
+
+    /// <returns>The name of the file.</returns>
+    private static string Damage(NodeProcess node)
+    {
+        if (StorageJournal.Of(node) is { } journal)
+        {
+            journal.Damage();
+            return journal.Name;
+        }
+
+        var log = StorageLog.Of(node);
+        log.Damage();
+        return log.Name;
     }
 }

@@ -10,9 +10,10 @@ internal sealed class TornLog(string name) : Fault(name, $"{name} killed by SIGK
         var node = cluster.Node(On);
         await node.KillAsync(cancellation);
         var log = StorageLog.Of(node);
-        return log.Tear() is > 0 and var bytes
+        var torn = log.Tear() is > 0 and var bytes
             ? $"{log.Name} of {On} ends after {bytes} bytes of a record"
             : $"{log.Name} of {On} ends within a record, which the kill itself has torn";
+        return StorageJournal.Of(node) is { } journal ? $"{torn}, and {journal.Name} after {journal.Tear()} bytes of one" : torn;
     }
 
     /// <inheritdoc/>

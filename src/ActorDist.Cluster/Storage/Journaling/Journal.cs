@@ -1,0 +1,210 @@
+using System.Collections.Concurrent;
+using System.Runtime.ExceptionServices;
+
+namespace ActorDist.Cluster.Storage.Journaling;
+
+/// <summary>
+/// Makes small commits durable at less cost than the database does: each is one synced write to a file that does not grow, and is read from memory. Two files
+/// take turns. When one is full, the last write of each key in it goes to the database as one synced batch, beside the commits to the other: it is settled.
+/// </summary>
+/// <remarks>
+/// A commit raises the sequence number by the keys that are new in its segment, and by one at least; settling raises the database's to exactly that. So
+/// the number tells at a start which commits the database has, and a copy of the storage never has a higher one than its original.
+/// </remarks>
+internal sealed class Journal
+{
+    /// <summary>Beside more bytes than these a sync costs little: they are written once, to the database.</summary>
+    private const int LargestRecord = 256 * 1024;
+
+    /// <summary>Held for a whole commit.</summary>
+    private readonly Lock _commitGate = new();
+
+    /// <summary>Held while the segments are read or what they show changes; never while the disk is waited for.</summary>
+    private readonly Lock _readGate = new();
+
+    private readonly ConcurrentQueue<IEnumerable<StorageWrite>> _waiting = new();
+    private readonly string _directory;
+    private readonly RocksDbDatabase _db;
+    private readonly bool _isOn;
+    private readonly Action<Exception> _onFailure;
+    private readonly JournalFile[] _files;
+    private readonly Segment[] _segments = [new(), new()];
+    private int _current;
+    private Task _settling = Task.CompletedTask;
+    private ExceptionDispatchInfo? _failure;
+    private ulong _sequence;
+
+    /// <param name="directory">The storage's, with no journal in it.</param>
+    /// <param name="db">The database, which nobody else writes to.</param>
+    /// <param name="isOn">Else every commit goes to the database at once.</param>
+    /// <param name="onFailure">Is told when a segment could not be settled beside the commits.</param>
+    public Journal(string directory, RocksDbDatabase db, bool isOn, Action<Exception> onFailure)
+    {
+        (_directory, _db, _isOn, _onFailure) = (directory, db, isOn, onFailure);
+        _files = [.. Paths(directory).Select(path => new JournalFile(path))];
+        _sequence = db.Sequence;
+    }
+
+    /// <summary>The files of a storage's journal.</summary>
+    public static string[] Paths(string directory) => [Path.Combine(directory, "0.journal"), Path.Combine(directory, "1.journal")];
+
+    /// <summary>Gives a database what it lacks of the journal that was left in its directory, as one write, and removes that journal.</summary>
+    public static void Replay(string directory, JournalRemains remains, RocksDbDatabase db, Func<string, IColumnFamily> familyOf)
+    {
+        if (remains.After(db.Sequence).ToList() is [.., var last] records)
+        {
+            var writes = records.SelectMany(record => JournalFormat.WritesOf(record, familyOf));
+            WriteUpTo(db, [.. writes.Reverse().DistinctBy(write => (write.Family, Convert.ToBase64String(write.Key.Span)))], last.Sequence);
+        }
+
+        Delete(directory);
+    }
+
+    /// <summary>Returns when all writes are on disk, as one; those who wait for the same commit to end share the next. After one that fails, all do.</summary>
+    /// <returns>The sequence number that is on disk with them.</returns>
+    public ulong Commit(IEnumerable<StorageWrite> writes)
+    {
+        _waiting.Enqueue(writes);
+        lock (_commitGate)
+        {
+            _failure?.Throw();
+            try
+            {
+                List<StorageWrite> all = [];
+                while (_waiting.TryDequeue(out var next))
+                    all.AddRange(next);
+                if (all.Count > 0)
+                    Write(all);
+                return _sequence;
+            }
+            catch (Exception fault)
+            {
+                _failure = ExceptionDispatchInfo.Capture(fault);
+                throw;
+            }
+        }
+    }
+
+    public byte[]? Get(RocksDbColumnFamily family, ReadOnlySpan<byte> key)
+    {
+        lock (_readGate)
+        {
+            if ((_segments[_current].Of(family)?.Find(key) ?? _segments[1 - _current].Of(family)?.Find(key)) is { } write)
+                return write.Value?.ToArray();
+        }
+
+        return _db.Get(family.Handle, key);
+    }
+
+    public void Scan(RocksDbColumnFamily family, ReadOnlySpan<byte> from, ScanVisitor visitor)
+    {
+        Segment newer, older;
+        IEnumerable<StorageWrite> newerWrites, olderWrites;
+        RocksDbIterator settled;
+        lock (_readGate)
+        {
+            (newer, older) = (_segments[_current], _segments[1 - _current]);
+            newerWrites = newer.Of(family)?.From(from) ?? [];
+            olderWrites = older.Of(family)?.From(from) ?? [];
+            settled = _db.Iterate(family.Handle);
+            newer.Scans++;
+            older.Scans++;
+        }
+
+        try
+        {
+            settled.Seek(from);
+            OverlaidScan.Run(newerWrites, below => OverlaidScan.Run(olderWrites, settled.Show, below), visitor);
+        }
+        finally
+        {
+            settled.Dispose();
+            lock (_readGate)
+            {
+                newer.Scans--;
+                older.Scans--;
+            }
+        }
+    }
+
+    /// <summary>Leaves everything to the database and no file behind, unless the disk fails: then they stay for the next start. No commit follows.</summary>
+    /// <returns>Whether the files are gone.</returns>
+    public bool Close()
+    {
+        lock (_commitGate)
+        {
+            var isWell = _failure is null;
+            _failure ??= ExceptionDispatchInfo.Capture(new ObjectDisposedException(nameof(Journal)));
+            foreach (var file in _files)
+                file.Dispose();
+            if (!isWell)
+                return false;
+            try
+            {
+                SettleAll();
+                Delete(_directory);
+                return true;
+            }
+            catch (Exception fault) when (fault is RocksDbException or IOException or UnauthorizedAccessException)
+            {
+                return false;
+            }
+        }
+    }
+
+    /// <summary>Each write takes a sequence number. Where they are too few, the first key is removed so often before it is written.</summary>
+    private static void WriteUpTo(RocksDbDatabase db, List<StorageWrite> writes, ulong sequence) =>
+        db.WriteSynced(Enumerable.Repeat(writes[0] with { Value = null }, checked((int)(sequence - db.Sequence)) - writes.Count).Concat(writes));
+
+    private static void Delete(string directory)
+    {
+        foreach (var path in Paths(directory).Where(File.Exists))
+            DurableFile.Delete(path);
+    }
+
+    private void Write(List<StorageWrite> writes)
+    {
+        var size = JournalFormat.RecordHead + writes.Sum(write => (long)JournalFormat.SizeOf(write));
+        if (!_isOn || size > LargestRecord || writes.Exists(write => write.End is not null))
+        {
+            SettleAll();
+            _db.WriteSynced(writes);
+            _sequence = _db.Sequence;
+            return;
+        }
+
+        if (!_segments[_current].HasRoom((int)size))
+            ChangeSegments();
+        var segment = _segments[_current];
+        var sequence = _sequence + (ulong)Math.Max(1, segment.CountNew(writes));
+        segment.Append(writes, _files[_current], _sequence, sequence);
+        _sequence = sequence;
+        lock (_readGate)
+            segment.Show();
+    }
+
+    private void ChangeSegments()
+    {
+        _settling.GetAwaiter().GetResult();
+        var (full, sequence) = (_current, _sequence);
+        lock (_readGate)
+            _current = 1 - full;
+        _settling = Task.Factory.StartNew(() => Settle(full, sequence), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        _ = _settling.ContinueWith(
+            failed => _onFailure(failed.Exception!.GetBaseException()), CancellationToken.None, TaskContinuationOptions.OnlyOnFaulted, TaskScheduler.Default);
+    }
+
+    private void SettleAll()
+    {
+        _settling.GetAwaiter().GetResult();
+        if (!_segments[_current].IsEmpty)
+            Settle(_current, _sequence);
+    }
+
+    private void Settle(int segment, ulong sequence)
+    {
+        WriteUpTo(_db, _segments[segment].Writes, sequence);
+        lock (_readGate)
+            _segments[segment] = _segments[segment].Emptied();
+    }
+}

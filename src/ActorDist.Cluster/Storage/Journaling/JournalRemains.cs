@@ -1,0 +1,58 @@
+namespace ActorDist.Cluster.Storage.Journaling;
+
+/// <summary>What a node that did not stop in order has left in its journal.</summary>
+internal sealed class JournalRemains
+{
+    private readonly List<JournalRecord> _records = [];
+
+    /// <summary>Reads the journal in a storage's directory, and changes nothing there.</summary>
+    /// <exception cref="DataDirectoryException">A file has no whole head, or a version that is not known.</exception>
+    public JournalRemains(string directory)
+    {
+        foreach (var path in Journal.Paths(directory).Where(File.Exists))
+            Read(path, File.ReadAllBytes(path));
+        _records.Sort((one, other) => one.Sequence.CompareTo(other.Sequence));
+    }
+
+    /// <summary>Sequence number of the last commit that is whole, be there a gap before it; 0 for none.</summary>
+    public ulong Last => _records.Count > 0 ? _records[^1].Sequence : 0;
+
+    /// <summary>For people, where a record is not whole; null for nowhere. It is torn and was never acknowledged, unless something is missing.</summary>
+    public string? Broken { get; private set; }
+
+    /// <summary>The commits that a database lacks, in order, up to the first gap.</summary>
+    /// <param name="sequence">The database's sequence number.</param>
+    public IEnumerable<JournalRecord> After(ulong sequence)
+    {
+        foreach (var record in _records)
+        {
+            if (record.Before == sequence)
+            {
+                sequence = record.Sequence;
+                yield return record;
+            }
+        }
+    }
+
+    /// <summary>How far a database comes with them.</summary>
+    /// <param name="sequence">The database's sequence number.</param>
+    public ulong Reach(ulong sequence) => After(sequence).LastOrDefault()?.Sequence ?? sequence;
+
+    private void Read(string path, byte[] file)
+    {
+        var version = JournalFormat.VersionOf(file)
+            ?? throw new DataDirectoryException($"The storage's journal {path} is damaged at byte 0, so nothing in it can be read: {DiskAdvice.StartEmpty}.");
+        if (version != JournalFormat.Version)
+            throw new DataDirectoryException($"The file {path} has version {version}; this node knows {JournalFormat.Version}: start the version that wrote it.");
+
+        for (var at = JournalFormat.BlockSize; at + JournalFormat.RecordHead <= file.Length; at += JournalFormat.BlockSize)
+        {
+            if (JournalFormat.SaltOf(file.AsSpan(at)) != JournalFormat.SaltOf(file))
+                continue;
+            if (JournalFormat.RecordOf(file.AsMemory(at)) is { } record)
+                _records.Add(record);
+            else
+                Broken ??= $"its journal {path} is damaged at byte {at}";
+        }
+    }
+}

@@ -1,0 +1,70 @@
+namespace ActorDist.Cluster.Storage.Journaling;
+
+/// <summary>One lap through a journal file, in memory: its bytes as they are there, and the last write of each key among them.</summary>
+internal sealed class Segment
+{
+    private const int Size = 4 * 1024 * 1024;
+
+    private readonly byte[] _bytes = GC.AllocateUninitializedArray<byte>(Size);
+    private readonly Dictionary<IColumnFamily, LatestWrites> _families = [];
+    private readonly List<(IColumnFamily Family, int Place)> _appended = [];
+    private int _end = JournalFormat.BlockSize;
+
+    /// <summary>How many scans read its bytes, which must not be written over meanwhile.</summary>
+    public int Scans { get; set; }
+
+    public bool IsEmpty => _families.Values.All(family => family.Count == 0);
+
+    /// <summary>What it comes to: a write for each key.</summary>
+    public List<StorageWrite> Writes => [.. _families.Values.SelectMany(family => family.All)];
+
+    /// <summary>How many of some writes are of keys that it has not got.</summary>
+    public int CountNew(List<StorageWrite> writes) => writes.Count(write => Of(write.Family)?.Find(write.Key.Span) is null);
+
+    public bool HasRoom(int size) => _end + size <= Size;
+
+    /// <summary>Writes a commit to the file and returns when it is on disk. Readers see it after <see cref="Show"/>.</summary>
+    /// <exception cref="IOException">It may or may not be on disk.</exception>
+    public void Append(List<StorageWrite> writes, JournalFile file, ulong before, ulong sequence)
+    {
+        var position = _end + JournalFormat.RecordHead;
+        foreach (var write in writes)
+        {
+            _appended.Add((write.Family, JournalFormat.Write(_bytes, position, write)));
+            position += JournalFormat.SizeOf(write);
+        }
+
+        var end = JournalFormat.Blocks(position);
+        JournalFormat.Seal(_bytes.AsSpan(_end..position), file.Salt, before, sequence);
+        _bytes.AsSpan(position..end).Clear();
+        file.WriteSynced(_bytes.AsSpan(_end..end), _end);
+        _end = end;
+    }
+
+    /// <summary>Lets readers see what was appended.</summary>
+    public void Show()
+    {
+        foreach (var (family, place) in _appended)
+        {
+            if (!_families.TryGetValue(family, out var latest))
+                _families[family] = latest = new LatestWrites(_bytes, family);
+            latest.Add(place);
+        }
+
+        _appended.Clear();
+    }
+
+    /// <summary>What it has of a column family; null for nothing.</summary>
+    public LatestWrites? Of(IColumnFamily family) => _families.GetValueOrDefault(family);
+
+    /// <summary>An empty one: this, unless a scan still reads it.</summary>
+    public Segment Emptied()
+    {
+        if (Scans > 0)
+            return new Segment();
+        foreach (var family in _families.Values)
+            family.Clear();
+        _end = JournalFormat.BlockSize;
+        return this;
+    }
+}

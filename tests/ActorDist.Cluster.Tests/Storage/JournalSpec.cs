@@ -1,0 +1,185 @@
+using System.Buffers.Binary;
+using System.Globalization;
+using ActorDist.Cluster.Storage;
+using Xunit;
+using static ActorDist.Cluster.Tests.Storage.StorageCalls;
+
+namespace ActorDist.Cluster.Tests.Storage;
+
+/// <summary>A storage reads the same whether a write is in the journal, on its way to RocksDB, or there.</summary>
+public sealed class JournalSpec : IDisposable
+{
+    /// <summary>Forty such values fill a file of the journal.</summary>
+    private const int Large = 100 * 1024;
+
+    private static readonly string[] Families = ["one", "other"];
+    private readonly TemporaryDirectory _directory = new();
+
+    private string Path => _directory["storage"];
+
+    public void Dispose() => _directory.Dispose();
+
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(2, true)]
+    [InlineData(3, false)]
+    public void Should_hold_what_a_dictionary_does_while_it_is_open_and_after_a_crash(int seed, bool hasJournal)
+    {
+        var random = new Random(seed);
+        var models = Families.ToDictionary(name => name, _ => new SortedDictionary<string, string>(StringComparer.Ordinal), StringComparer.Ordinal);
+        using var storage = Open(Path, new NodeStorageOptions { Journal = hasJournal });
+        for (var step = 1; step <= 900; step++)
+        {
+            var (batch, before) = (new StorageBatch(), storage.Synced);
+            for (var write = random.Next(1, 5); write > 0; write--)
+            {
+                var name = Families[random.Next(Families.Length)];
+                Change(random, batch, storage.OpenColumnFamily(name), models[name]);
+            }
+
+            storage.Commit(batch);
+            Assert.True(storage.Synced > before, $"step {step} did not raise the number");
+            var (family, key, limit) = (Families[step % Families.Length], Key(random), random.Next(1, 6));
+            Assert.Equal(models[family].GetValueOrDefault(key), storage.OpenColumnFamily(family).GetText(key)?.TrimEnd());
+            if (random.Next(5) == 0)
+                Assert.Equal(models[family].SkipWhile(pair => string.CompareOrdinal(pair.Key, key) < 0).Take(limit), Entries(storage.OpenColumnFamily(family), key, limit));
+            if (step % 150 != 0)
+                continue;
+            CrashImage.Take(Path, _directory["crashed"]);
+            using var crashed = Open(_directory["crashed"]);
+            // Were it higher, the other nodes would take this copy for the disk that went on.
+            Assert.Equal(storage.Synced, crashed.Synced);
+            Assert.All(Families, name => Assert.Equal(models[name], Entries(crashed.OpenColumnFamily(name))));
+        }
+    }
+
+    [Fact]
+    public void Should_show_a_scan_one_moment_though_both_files_are_written_over_meanwhile()
+    {
+        using var storage = Open(Path);
+        var family = storage.OpenColumnFamily("one");
+        WriteAll(storage, family, 0);
+        List<string> seen = [];
+        family.Scan([], (_, value) =>
+        {
+            for (var round = 1; round <= 130 && seen.Count == 0; round++)
+                WriteAll(storage, family, round);
+            seen.Add(Text(value));
+            return true;
+        });
+
+        Assert.Equal(Enumerable.Repeat("0", 10), seen, StringComparer.Ordinal);
+        Assert.All(Entries(family), entry => Assert.Equal("130", entry.Value));
+    }
+
+    [Fact]
+    public async Task Should_show_readers_whole_batches_and_never_an_older_one()
+    {
+        using var storage = Open(Path);
+        var family = storage.OpenColumnFamily("one");
+        WriteAll(storage, family, 0);
+        var writer = Task.Run(
+            () =>
+            {
+                for (var round = 1; round <= 400; round++)
+                    WriteAll(storage, family, round);
+            },
+            TestContext.Current.CancellationToken);
+        for (var last = 0; !writer.IsCompleted;)
+        {
+            var scanned = int.Parse(Assert.Single(Entries(family).Select(entry => entry.Value).Distinct(StringComparer.Ordinal)), CultureInfo.InvariantCulture);
+            var read = int.Parse(family.GetText("9")!, CultureInfo.InvariantCulture);
+            Assert.InRange(scanned, last, read);
+            last = read;
+        }
+
+        await writer;
+    }
+
+    [Fact]
+    public async Task Should_make_every_write_of_those_who_commit_at_once_visible_before_it_returns()
+    {
+        using var storage = Open(Path);
+        var family = storage.OpenColumnFamily("one");
+        await Task.WhenAll(Enumerable.Range(0, 4).Select(writer => Task.Factory.StartNew(
+            () =>
+            {
+                for (var i = 0; i < 300; i++)
+                {
+                    storage.Commit(new StorageBatch().Put(family, Bytes($"{writer}/{i}"), Bytes("v")));
+                    Assert.Equal("v", family.GetText($"{writer}/{i}"));
+                }
+            },
+            TestContext.Current.CancellationToken,
+            TaskCreationOptions.LongRunning,
+            TaskScheduler.Default)));
+        Assert.Equal(1200, family.Keys().Count);
+    }
+
+    [Fact]
+    public void Should_keep_older_versions_away_only_until_it_is_closed_and_leave_them_the_same_number()
+    {
+        ulong synced;
+        using (var storage = Open(Path))
+        {
+            var family = storage.OpenColumnFamily("one");
+            for (var i = 1; i <= 50; i++)
+                storage.Commit(new StorageBatch().Put(family, Bytes("hot"), Bytes($"{i}")));
+            synced = storage.Synced;
+            CrashImage.Take(Path, _directory["crashed"]);
+        }
+
+        Assert.Equal((2, 1), (VersionOfMark(_directory["crashed"]), VersionOfMark(Path)));
+        Assert.Empty(Directory.GetFiles(Path, "*.journal"));
+        Assert.Equal(synced, RocksDbDatabase.LastSequence(Path, RocksDbSettings.From(new NodeStorageOptions())));
+
+        using var without = Open(_directory["crashed"], new NodeStorageOptions { Journal = false });
+        Assert.Equal("50", without.OpenColumnFamily("one").GetText("hot"));
+        without.Commit(new StorageBatch().Put(without.OpenColumnFamily("one"), Bytes("hot"), Bytes("51")));
+        CrashImage.Take(_directory["crashed"], _directory["again"]);
+        Assert.Equal(1, VersionOfMark(_directory["again"]));
+        Assert.Empty(Directory.GetFiles(_directory["again"], "*.journal"));
+    }
+
+    private static int VersionOfMark(string storage) => BinaryPrimitives.ReadInt32LittleEndian(File.ReadAllBytes(storage + ".synced").AsSpan(4));
+
+    /// <summary>Mostly puts and removals; seldom what does not go through the journal.</summary>
+    private static void Change(Random random, StorageBatch batch, IColumnFamily family, SortedDictionary<string, string> model)
+    {
+        var (key, kind) = (Key(random), random.Next(1000));
+        if (kind == 0)
+        {
+            batch.DeleteRange(family, Bytes(key), Bytes(key + "5"));
+            foreach (var gone in model.Keys.Where(each => string.CompareOrdinal(each, key) >= 0 && string.CompareOrdinal(each, key + "5") < 0).ToList())
+                model.Remove(gone);
+        }
+        else if (kind < 300)
+        {
+            batch.Delete(family, Bytes(key));
+            model.Remove(key);
+        }
+        else
+        {
+            model[key] = kind < 350 ? "" : random.Next().ToString(CultureInfo.InvariantCulture);
+            batch.Put(family, Bytes(key), Bytes(model[key].PadRight(kind == 999 ? 3 * Large : kind > 600 ? Large / 3 : 0)));
+        }
+    }
+
+    private static string Key(Random random) => random.Next(300) is > 0 and var number ? number.ToString(CultureInfo.InvariantCulture) : "";
+
+    private static void WriteAll(NodeStorage storage, IColumnFamily family, int round) =>
+        storage.Commit(Enumerable.Range(0, 10).Aggregate(new StorageBatch(), (batch, key) => batch.Put(family, Bytes($"{key}"), Bytes($"{round}".PadRight(Large / 10)))));
+
+    private static string Text(ReadOnlySpan<byte> bytes) => System.Text.Encoding.UTF8.GetString(bytes.TrimEnd((byte)' '));
+
+    private static List<KeyValuePair<string, string>> Entries(IColumnFamily family, string from = "", int limit = int.MaxValue)
+    {
+        List<KeyValuePair<string, string>> entries = [];
+        family.Scan(Bytes(from), (key, value) =>
+        {
+            entries.Add(KeyValuePair.Create(Text(key), Text(value)));
+            return entries.Count < limit;
+        });
+        return entries;
+    }
+}
