@@ -9,7 +9,7 @@ namespace ActorDist.Cluster.Scheduling;
 
 /// <summary>
 /// Akka's scheduler on a thread that sleeps until something is due. Akka's own wakes the runtime's timer and the thread pool at every tick, which is
-/// most of what a node costs at rest. Named by <c>akka.scheduler.implementation</c>.
+/// a third of what a node costs at rest. Named by <c>akka.scheduler.implementation</c>.
 /// </summary>
 public sealed class TicklessScheduler : SchedulerBase, IDateTimeOffsetNowTimeProvider, IDisposable
 {
@@ -66,7 +66,7 @@ public sealed class TicklessScheduler : SchedulerBase, IDateTimeOffsetNowTimePro
     protected override void InternalScheduleTellRepeatedly(
         TimeSpan initialDelay, TimeSpan interval, ICanTell receiver, object message, IActorRef sender, ICancelable cancelable)
     {
-        var sent = receiver is not ActorRefWithCell ? message : message is INotInfluenceReceiveTimeout ? new QuietlyScheduled(message) : new Scheduled(message);
+        var sent = receiver is ActorRefWithCell ? new Scheduled(message) : message;
         InternalScheduleRepeatedly(initialDelay, interval, () => receiver.Tell(sent, sender), cancelable);
     }
 
@@ -144,7 +144,5 @@ public sealed class TicklessScheduler : SchedulerBase, IDateTimeOffsetNowTimePro
     }
 
     /// <summary>By this mailboxes and telemetry know a scheduler's messages; Akka takes it off.</summary>
-    private record Scheduled(object Message) : IScheduledTellMsg;
-
-    private sealed record QuietlyScheduled(object Message) : Scheduled(Message), INotInfluenceReceiveTimeout;
+    private sealed record Scheduled(object Message) : IScheduledTellMsg;
 }

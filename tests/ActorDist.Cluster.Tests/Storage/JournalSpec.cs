@@ -73,6 +73,29 @@ public sealed class JournalSpec : IDisposable
     }
 
     [Fact]
+    public void Should_wait_with_a_file_until_RocksDB_has_what_it_holds()
+    {
+        const int each = 10_000;
+        const int commits = 70;
+        using (var storage = Open(Path))
+        {
+            // So many small keys take RocksDB longer than the journal.
+            var family = storage.OpenColumnFamily("one");
+            List<StorageBatch> batches =
+            [
+                .. Enumerable.Range(0, each * commits).Chunk(each)
+                    .Select(keys => keys.Aggregate(new StorageBatch(), (batch, key) => batch.Put(family, BitConverter.GetBytes(key), default))),
+            ];
+            batches.ForEach(storage.Commit);
+        }
+
+        using var reopened = Open(Path);
+        var count = 0;
+        reopened.OpenColumnFamily("one").Scan([], (_, _) => ++count > 0);
+        Assert.Equal((each * commits, (ulong)each * commits), (count, reopened.Synced));
+    }
+
+    [Fact]
     public async Task Should_show_readers_whole_batches_and_never_an_older_one()
     {
         using var storage = Open(Path);

@@ -153,8 +153,8 @@ internal sealed class Journal
     }
 
     /// <summary>Each write takes a sequence number. Where they are too few, the first key is removed so often before it is written.</summary>
-    private static void WriteUpTo(RocksDbDatabase db, List<StorageWrite> writes, ulong sequence) =>
-        db.WriteSynced(Enumerable.Repeat(writes[0] with { Value = null }, checked((int)(sequence - db.Sequence)) - writes.Count).Concat(writes));
+    private static void WriteUpTo(RocksDbDatabase db, IEnumerable<StorageWrite> writes, ulong sequence) =>
+        db.WriteSynced(Enumerable.Repeat(writes.First() with { Value = null }, checked((int)(sequence - db.Sequence)) - writes.Count()).Concat(writes));
 
     private static void Delete(string directory)
     {

@@ -21,9 +21,6 @@ internal sealed class LatestWrites
         _sorted = new Lazy<ImmutableSortedSet<int>>(_none);
     }
 
-    /// <summary>How many keys were written.</summary>
-    public int Count => _places.Count;
-
     /// <summary>A write for each key.</summary>
     public IEnumerable<StorageWrite> All => _places.Values.Select(At);
 

@@ -13,10 +13,10 @@ internal sealed class Segment
     /// <summary>How many scans read its bytes, which must not be written over meanwhile.</summary>
     public int Scans { get; set; }
 
-    public bool IsEmpty => _families.Values.All(family => family.Count == 0);
+    public bool IsEmpty => !Writes.Any();
 
     /// <summary>What it comes to: a write for each key.</summary>
-    public List<StorageWrite> Writes => [.. _families.Values.SelectMany(family => family.All)];
+    public IEnumerable<StorageWrite> Writes => _families.Values.SelectMany(family => family.All);
 
     /// <summary>How many of some writes are of keys that it has not got.</summary>
     public int CountNew(List<StorageWrite> writes) => writes.Count(write => Of(write.Family)?.Find(write.Key.Span) is null);
