@@ -63,7 +63,7 @@ public sealed class JournalDamageSpec : IDisposable
     {
         Crash(20);
         Flip(First, (record * Block) + 40);
-        AssertRefused($"lacks the last {lost} changes", $"{First} is damaged at byte {record * Block}.", "replicas replace");
+        AssertRefused($"lacks the last {lost} changes", $"{First} is damaged at byte {record * Block},", "replicas replace");
         Flip(First, (record * Block) + 40);
         AssertHolds(20);
     }

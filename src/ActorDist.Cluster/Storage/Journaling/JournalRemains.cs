@@ -52,7 +52,7 @@ internal sealed class JournalRemains
             if (JournalFormat.RecordOf(file.AsMemory(at)) is { } record)
                 _records.Add(record);
             else
-                Broken ??= $"its journal {path} is damaged at byte {at}";
+                Broken ??= $"its journal {path} is damaged at byte {at}, where a record does not match its checksum";
         }
     }
 }
