@@ -20,7 +20,7 @@ internal static class BenchQuorumCommand
 
     private const string Setting =
         "both stores: three nodes of the same program, 64 clients over HTTP/2 without TLS, values of 256 bytes, two of three replicas must "
-        + "answer, a write only from its disk (the node's RocksDB, synced group commits). DistributedData: LWWRegister, WriteMajority and "
+        + "answer, a write only from its disk (the node's storage, synced group commits). DistributedData: LWWRegister, WriteMajority and "
         + "ReadMajority, durable keys.";
 
     private static readonly Option<int> Seconds = Number("--seconds", "How long each workload is measured.", 5, 1, 600);
