@@ -13,4 +13,8 @@ internal static class DiskAdvice
     /// <summary>The same where it is sure what is missing, so that a cluster that has no other replica can go on without it.</summary>
     public const string StartEmptyOrAccept =
         StartEmpty + " (a cluster of one replica goes on with what is left by --set actordist.storage.accept-loss=on)";
+
+    /// <summary>The whole sentence about a file that a later version has written.</summary>
+    public static string UnknownVersion(string path, uint version, uint known) =>
+        $"The file {path} has version {version}; this node knows {known}: start the version that wrote it.";
 }

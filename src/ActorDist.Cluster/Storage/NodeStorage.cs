@@ -30,8 +30,8 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
         _db = db;
         _mark = mark;
         Journal.Replay(path, remains, db, name => _families.GetOrAdd(name, Family));
-        mark.Raise(db.Sequence);
         mark.SetJournaled(options.Journal);
+        mark.Raise(db.Sequence);
         _committer = new GroupCommitter(path, options.CommitQueueSize, group => WriteSynced(group.SelectMany(pending => pending.Batch.Writes)), onFatal);
         _journal = new Journal(path, db, options.Journal, fault => _committer.Fail(fault));
     }

@@ -93,7 +93,7 @@ internal sealed class SyncedMark : IDisposable
         var version = BinaryPrimitives.ReadUInt32LittleEndian(bytes[4..]);
         return version is Plain or Journaled
             ? BinaryPrimitives.ReadUInt64LittleEndian(bytes[8..])
-            : throw new DataDirectoryException($"The file {path} has version {version}; this node knows {Journaled}: start the version that wrote it.");
+            : throw new DataDirectoryException(DiskAdvice.UnknownVersion(path, version, Journaled));
     }
 
     private void Write(ulong sequence)

@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Storage.Journaling;
 using Xunit;
+using static ActorDist.Cluster.Tests.Storage.FileDamage;
 using static ActorDist.Cluster.Tests.Storage.StorageCalls;
 
 namespace ActorDist.Cluster.Tests.Storage;
@@ -166,6 +167,20 @@ public sealed class JournalDamageSpec : IDisposable
         AssertRefused($"{First} has version 2", "start the version that wrote it");
     }
 
+    [Fact]
+    public void Should_call_a_commit_unknown_that_the_journal_did_not_take_and_fail_for_good()
+    {
+        List<StorageFailedException> fatal = [];
+        using var storage = Open(Path, onFatal: fatal.Add);
+        var batch = new StorageBatch().Put(storage.OpenColumnFamily("ddata"), Bytes("a"), Bytes("1"));
+        Directory.CreateDirectory(First);
+        Assert.True(Assert.Throws<StorageFailedException>(() => storage.Commit(batch)).MayHaveBeenWritten);
+
+        Directory.Delete(First);
+        Assert.False(Assert.Throws<StorageFailedException>(() => storage.Commit(batch)).MayHaveBeenWritten);
+        Assert.Single(fatal);
+    }
+
     private static string Key(int number) => $"{number:d6}";
 
     private static void Fill(NodeStorage storage, int from, int commits, int keysEach = 1)
@@ -173,13 +188,6 @@ public sealed class JournalDamageSpec : IDisposable
         var family = storage.OpenColumnFamily("ddata");
         foreach (var keys in Enumerable.Range(from * keysEach, commits * keysEach).Chunk(keysEach))
             storage.Commit(keys.Aggregate(new StorageBatch(), (batch, key) => batch.Put(family, Bytes(Key(key)), new byte[200])));
-    }
-
-    private static void Flip(string path, int offset)
-    {
-        var bytes = File.ReadAllBytes(path);
-        bytes[offset] ^= 0x41;
-        File.WriteAllBytes(path, bytes);
     }
 
     private void Crash(int commits)

@@ -1,6 +1,7 @@
 using System.Globalization;
 using ActorDist.Cluster.Storage;
 using Xunit;
+using static ActorDist.Cluster.Tests.Storage.FileDamage;
 using static ActorDist.Cluster.Tests.Storage.StorageCalls;
 
 namespace ActorDist.Cluster.Tests.Storage;
@@ -269,15 +270,6 @@ public sealed class StorageDamageSpec : IDisposable
             at += HeaderSize + log[at + 4] + (log[at + 5] << 8);
         }
         return starts;
-    }
-
-    private static void Flip(string path, int offset) => Change(path, offset, value => (byte)(value ^ 0x41));
-
-    private static void Change(string path, int offset, Func<byte, byte> change)
-    {
-        var bytes = File.ReadAllBytes(path);
-        bytes[offset] = change(bytes[offset]);
-        File.WriteAllBytes(path, bytes);
     }
 
     private static void Truncate(string path, int missing)

@@ -101,6 +101,7 @@ public sealed class DiskFaultSpec : IAsyncLifetime
     public async Task Should_start_and_have_lost_nothing_when_its_log_ends_in_half_a_record()
     {
         await Faulty.MakeAsync([new TornLog(Name)], Lasts, () => () => true, Cancellation);
+        Assert.Contains(Assert.Single(_run.Faults).Evidence, seen => seen.Contains(".journal after ", StringComparison.Ordinal));
         await HasEverythingAsync();
     }
 

@@ -43,7 +43,7 @@ internal sealed class JournalRemains
         var version = JournalFormat.VersionOf(file)
             ?? throw new DataDirectoryException($"The storage's journal {path} is damaged at byte 0, so nothing in it can be read: {DiskAdvice.StartEmpty}.");
         if (version != JournalFormat.Version)
-            throw new DataDirectoryException($"The file {path} has version {version}; this node knows {JournalFormat.Version}: start the version that wrote it.");
+            throw new DataDirectoryException(DiskAdvice.UnknownVersion(path, version, JournalFormat.Version));
 
         for (var at = JournalFormat.BlockSize; at + JournalFormat.RecordHead <= file.Length; at += JournalFormat.BlockSize)
         {
