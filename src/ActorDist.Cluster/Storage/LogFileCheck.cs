@@ -21,30 +21,56 @@ internal static class LogFileCheck
     private const int HeaderSize = 7;
 
     /// <summary>Checks the log files in a storage's directory. Memory is one block, time one read of the files.</summary>
-    /// <returns>Sequence number of the last change in the write-ahead logs; 0 when they hold none.</returns>
-    /// <exception cref="DataDirectoryException">A log is damaged before its tail; the message names the file and the byte.</exception>
-    public static ulong Verify(string directory)
+    /// <returns>
+    /// Sequence number of the last change in the write-ahead logs, 0 when they hold none; and damage in the very last write, of which a power loss may leave any
+    /// blocks and not others.
+    /// </returns>
+    /// <exception cref="DataDirectoryException">A log is damaged before that; the message names the file and the byte.</exception>
+    public static (ulong Last, LogDamage? InLastWrite) Verify(string directory)
     {
-        var last = 0UL;
-        foreach (var path in Directory.EnumerateFiles(directory, "*.log"))
-            last = Math.Max(last, Verify(path, new LoggedChanges()));
         foreach (var path in Directory.EnumerateFiles(directory, "MANIFEST-*"))
-            Verify(path, new LoggedChanges());
-        return last;
+        {
+            using var manifest = File.OpenRead(path);
+            if (FindDamage(manifest, new LoggedChanges()) is { } found)
+                throw found.Refusal();
+        }
+
+        var (last, damage) = (0UL, default(LogDamage));
+        foreach (var path in Directory.EnumerateFiles(directory, "*.log").OrderBy(path => path.Length).ThenBy(path => path, StringComparer.Ordinal))
+        {
+            using var log = File.OpenRead(path);
+            if (damage is not null && log.Length > 0)
+                throw damage.Refusal();
+            var changes = new LoggedChanges();
+            damage ??= FindDamage(log, changes);
+            if (damage is not null && HasBatchAfter(log, damage.Offset))
+                throw damage.Refusal();
+            last = Math.Max(last, changes.Last);
+        }
+
+        return (last, damage);
     }
 
-    private static ulong Verify(string path, LoggedChanges changes)
+    /// <summary>Whether a valid record behind a place begins a batch. It may start at any byte.</summary>
+    private static bool HasBatchAfter(FileStream log, long offset)
     {
-        using var log = File.OpenRead(path);
-        return FindDamage(log, changes) is { } damage
-            ? throw new DataDirectoryException(
-                $"The storage's log file {path} is damaged at byte {damage.Offset}: {damage.What}. Acknowledged writes behind it are lost, so the "
-                + $"node does not start: {DiskAdvice.StartEmpty}.")
-            : changes.Last;
+        var buffer = new byte[BlockSize];
+        for (log.Position = offset; log.Position < log.Length;)
+        {
+            var wanted = BlockSize - (int)(log.Position % BlockSize);
+            var rest = buffer.AsSpan(0, log.ReadAtLeast(buffer.AsSpan(0, wanted), wanted, throwOnEndOfStream: false));
+            for (; rest.Length >= HeaderSize; rest = rest[Math.Max(1, RecordSize(rest))..])
+            {
+                if (RecordSize(rest) > 0 && LoggedChanges.Begins(rest[HeaderSize - 1]))
+                    return true;
+            }
+        }
+
+        return false;
     }
 
     /// <summary>Returns the first damage that is not a torn tail, or null.</summary>
-    private static Damage? FindDamage(Stream log, LoggedChanges changes)
+    private static LogDamage? FindDamage(FileStream log, LoggedChanges changes)
     {
         var buffer = new byte[BlockSize];
         long? zerosFrom = null;
@@ -56,14 +82,14 @@ internal static class LogFileCheck
             if (rest.ContainsAnyExcept((byte)0))
             {
                 if (zerosFrom is { } zeros)
-                    return new Damage(zeros, "zeros stand before further records");
+                    return new LogDamage(log.Name, zeros, "zeros stand before further records");
                 // Only the last block is shorter than a block, and only there may a record be incomplete.
                 if (block.Length == BlockSize && rest.Length >= HeaderSize)
-                    return new Damage(start + end, "a record does not match its checksum or length");
+                    return new LogDamage(log.Name, start + end, "a record does not match its checksum or length");
                 if (IsWholeButWrong(rest))
-                    return new Damage(start + end, "a record does not match its checksum");
+                    return new LogDamage(log.Name, start + end, "a record does not match its checksum");
                 if (FindRecord(rest) is { } further)
-                    return new Damage(start + end, $"an incomplete record stands before a whole one at byte {start + end + further}");
+                    return new LogDamage(log.Name, start + end, $"an incomplete record stands before a whole one at byte {start + end + further}");
             }
             else if (rest.Length >= HeaderSize)
             {
@@ -115,9 +141,4 @@ internal static class LogFileCheck
 
     /// <summary>RocksDB rotates and shifts a stored crc, so that data which holds crcs does not give weak ones.</summary>
     private static uint MaskedCrc(ReadOnlySpan<byte> bytes) => BitOperations.RotateRight(Crc32C.Of(bytes), 15) + 0xa282ead8u;
-
-    /// <summary>A place that is not as it was written.</summary>
-    /// <param name="Offset">The first byte that cannot be trusted.</param>
-    /// <param name="What">What is wrong there.</param>
-    private readonly record struct Damage(long Offset, string What);
 }

@@ -19,6 +19,9 @@ internal sealed class LoggedChanges
     /// <summary>Sequence number of the last change in a whole batch; 0 for none.</summary>
     public ulong Last { get; private set; }
 
+    /// <summary>Whether a record of a type is the beginning of a batch.</summary>
+    public static bool Begins(byte type) => type is Whole or First;
+
     /// <summary>Takes the next record of a log.</summary>
     /// <param name="type">Its type.</param>
     /// <param name="payload">Its payload.</param>
@@ -26,7 +29,7 @@ internal sealed class LoggedChanges
     {
         if (type is < Whole or > Final)
             return;
-        if (type is Whole or First)
+        if (Begins(type))
             _known = 0;
         var part = payload[..Math.Min(payload.Length, HeadSize - _known)];
         part.CopyTo(_head.AsSpan(_known));

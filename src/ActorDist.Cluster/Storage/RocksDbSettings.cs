@@ -10,13 +10,18 @@ internal static class RocksDbSettings
 
     private const int BlocksPerWriteBuffer = 128;
 
+    /// <summary>A record that the file ends in was never acknowledged and is dropped; anything else that is wrong refuses to open.</summary>
+    private const string WholeLogs = "wal_recovery_mode=kTolerateCorruptedTailRecords";
+
+    /// <summary>Options with which a log is read as far as it is whole; only for looking.</summary>
+    public static string UpToDamage(string settings) => settings.Replace(WholeLogs, "wal_recovery_mode=kPointInTimeRecovery", StringComparison.Ordinal);
+
     /// <summary>RocksDB's option string.</summary>
     public static string From(NodeStorageOptions options) => string.Join(
         ';',
         "create_if_missing=true",
         "paranoid_checks=true",
-        // A record that the file ends in was never acknowledged and is dropped; anything else that is wrong refuses to open.
-        "wal_recovery_mode=kTolerateCorruptedTailRecords",
+        WholeLogs,
         // A log that is missing as a whole is noticed too.
         "track_and_verify_wals_in_manifest=true",
         $"db_write_buffer_size={options.WriteBufferSize}",

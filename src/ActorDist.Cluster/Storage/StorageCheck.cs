@@ -28,7 +28,16 @@ internal static class StorageCheck
         }
 
         // Usually the last change is still in the log. Where it is in a table file, RocksDB itself must say how far it comes.
-        var last = LogFileCheck.Verify(path);
+        var (last, damage) = LogFileCheck.Verify(path);
+        if (damage is not null)
+        {
+            // Where the journal goes on from what stands before it, that write was settling the journal, which still has all of it.
+            last = Math.Max(last, RocksDbDatabase.LastSequence(path, RocksDbSettings.UpToDamage(settings)));
+            if (journal.Reach(last) == last || journal.Reach(last) < synced)
+                throw damage.Refusal();
+            damage.CutOff();
+        }
+
         if (journal.Reach(last) >= synced || !isMade)
             return;
         last = journal.Reach(Math.Max(last, RocksDbDatabase.LastSequence(path, settings)));

@@ -76,9 +76,19 @@ public static class NodeProcess
             try
             {
                 var failure = new NodeFailure();
-                using var storage = NodeStorage.Open(directory.StoragePath, storageOptions, failure.Report);
-                directory.CountStart(storage);
-                return await RunAsync(settings, capabilities, new NodeResources(directory, storage, failure, log) { LogLevel = level }, replace, cancellation);
+                using (var storage = NodeStorage.Open(directory.StoragePath, storageOptions, failure.Report))
+                {
+                    directory.CountStart(storage);
+                    await RunAsync(settings, capabilities, new NodeResources(directory, storage, failure, log) { LogLevel = level }, replace, cancellation);
+                    if (failure.StartsAgain && !cancellation.IsCancellationRequested)
+                        return null;
+                }
+
+                if (failure.Reason is not { } reason)
+                    return Environment.ExitCode;
+                // The last word, behind all that was logged while the node left; closing the storage may have failed too.
+                await Console.Error.WriteLineAsync($"actordist has ended: {reason}");
+                return ExitFailed;
             }
             finally
             {
@@ -108,7 +118,7 @@ public static class NodeProcess
     internal static NodeSettings Read(NodeOptions options) => NodeSettings.From(
         HoconLayers.Load(HoconLayers.Shipped, options, Environment.GetEnvironmentVariables()), options.Seeds);
 
-    private static async Task<int?> RunAsync(
+    private static async Task RunAsync(
         NodeSettings settings, IReadOnlyList<Capability> capabilities, NodeResources resources, Action<IServiceCollection> replace, CancellationToken cancellation)
     {
         var (directory, failure) = (resources.Directory, resources.Failure);
@@ -122,7 +132,7 @@ public static class NodeProcess
         }
         catch (Exception) when (failure.StartsAgain && !cancellation.IsCancellationRequested)
         {
-            return null;
+            return;
         }
         catch (Exception e)
         {
@@ -139,13 +149,5 @@ public static class NodeProcess
         {
             endpoints.Delete();
         }
-
-        if (failure.Reason is not { } reason)
-            return Environment.ExitCode;
-        if (failure.StartsAgain && !cancellation.IsCancellationRequested)
-            return null;
-        // The last word, behind all that was logged while the node left.
-        await Console.Error.WriteLineAsync($"actordist has ended: {reason}");
-        return ExitFailed;
     }
 }

@@ -37,7 +37,7 @@ internal sealed class Journal
     /// <param name="directory">The storage's, with no journal in it.</param>
     /// <param name="db">The database, which nobody else writes to.</param>
     /// <param name="isOn">Else every commit goes to the database at once.</param>
-    /// <param name="onFailure">Is told when a segment could not be settled beside the commits.</param>
+    /// <param name="onFailure">Is told when a segment could not be settled, beside the commits or at the end.</param>
     public Journal(string directory, RocksDbDatabase db, bool isOn, Action<Exception> onFailure)
     {
         (_directory, _db, _isOn, _onFailure) = (directory, db, isOn, onFailure);
@@ -147,6 +147,7 @@ internal sealed class Journal
             }
             catch (Exception fault) when (fault is RocksDbException or IOException or UnauthorizedAccessException)
             {
+                _onFailure(fault);
                 return false;
             }
         }
