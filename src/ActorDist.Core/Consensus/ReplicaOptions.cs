@@ -43,6 +43,9 @@ public sealed record ReplicaOptions(ReplicaId Self, long Incarnation, string Clu
     /// </summary>
     public int MaxBatch { get; init; } = RegisterState.MaxOperations / 2;
 
+    /// <summary>Milliseconds for which the next round of a busy register may wait for the clients that the last one has answered; null for never.</summary>
+    public long? GatherFor { get; init; }
+
     /// <summary>Idle registers for which the next ballot is already promised and the state is kept in memory.</summary>
     public int PreparedRegisters { get; init; } = 32 * 1024;
 

@@ -30,6 +30,9 @@ internal sealed record EngineOptions(
     /// <summary>Milliseconds: a page that looks at the same registers every second makes a quorum read them so seldom.</summary>
     private const long RepairAfter = 30_000;
 
+    /// <summary>Milliseconds in which a client nearby has its answer and asks again.</summary>
+    private const long GatherFor = 2;
+
     /// <summary>Identity of the disk.</summary>
     public ReplicaId Self => Node.Id;
 
@@ -53,6 +56,7 @@ internal sealed record EngineOptions(
         ChosenMarks = ChosenMarks,
         SaveChosenAfter = SaveChosenAfter,
         RepairAfter = RepairAfter,
+        GatherFor = GatherFor,
         PreparedBytes = Settings.PreparedBytes,
     };
 }

@@ -15,6 +15,7 @@ internal sealed class RegisterRound(RegisterKey key, IStateMachine machine, Prop
     private readonly List<Pending> _waiting = [];
     private readonly RoundBatch _batch = new();
     private VoteTally _tally;
+    private Regulars _regulars;
     private Ballot _ballot;
     private long _read;
     private uint _asked;
@@ -69,7 +70,10 @@ internal sealed class RegisterRound(RegisterKey key, IStateMachine machine, Prop
     public void Add(Pending pending, long now)
     {
         _waiting.Add(pending);
-        if (IsIdle)
+        var isComplete = Phase == RoundPhase.Gathering && _waiting.Count >= _regulars.Expected;
+        if (isComplete)
+            _regulars.Came();
+        if (IsIdle || isComplete)
             Start(now);
         else
             WakeAt = Math.Min(WakeAt, pending.Request.Deadline);
@@ -203,7 +207,9 @@ internal sealed class RegisterRound(RegisterKey key, IStateMachine machine, Prop
         {
             if (Phase is RoundPhase.Accepting or RoundPhase.BackingOff)
                 proposer.Kept.GiveUp(key);
-            if (!IsIdle)
+            if (Phase == RoundPhase.Gathering)
+                _regulars.Missed();
+            else if (!IsIdle)
                 Forget();
             Start(now);
             return;
@@ -361,7 +367,15 @@ internal sealed class RegisterRound(RegisterKey key, IStateMachine machine, Prop
         if (ballot != Ballot.None)
             port.Chosen(key, ballot, isNew);
         _proposed = null;
+        var answered = _batch.Count;
         _batch.Finish(port, ballot, state);
+        if (isNew && options.GatherFor is { } longest && _regulars.AreAwaited(answered, _waiting.Count, options.MaxBatch))
+        {
+            Phase = RoundPhase.Gathering;
+            Arm(now + longest);
+            return;
+        }
+
         Start(now);
     }
 

@@ -7,4 +7,5 @@ internal enum RoundPhase
     Preparing,
     Accepting,
     BackingOff,
+    Gathering,
 }

@@ -31,6 +31,7 @@ internal class ReplicaFactory
             ChosenMarks = 8,
             SaveChosenAfter = 50,
             RepairAfter = 50,
+            GatherFor = 2,
             PageRegisters = 2,
         };
         return new Replica(Options(options, world), Store(node.Disk));
