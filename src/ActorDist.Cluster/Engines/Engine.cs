@@ -5,7 +5,7 @@ namespace ActorDist.Cluster.Engines;
 /// <summary>
 /// Runs a protocol on one thread at a time, in turns: takes what has arrived, lets requests to other nodes leave, makes all changes
 /// durable as one synced batch, then lets the answers leave that waited for it. While it syncs the next turn gathers, so under load many
-/// operations share a sync and a frame. Where little arrives, whoever brings it takes the turn himself: waking a thread takes longer than a turn.
+/// operations share a sync and a frame. Whoever brings something takes the turn himself, if nobody has it: waking a thread takes longer than a turn.
 /// </summary>
 /// <typeparam name="TSelf">The engine itself, for its inputs.</typeparam>
 internal abstract class Engine<TSelf> : IDisposable
@@ -14,12 +14,15 @@ internal abstract class Engine<TSelf> : IDisposable
     /// <summary>How long closing may take: a turn and a sync are far shorter.</summary>
     private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(5);
 
-    private readonly object _gate = new();
+    private readonly Lock _gate = new();
+
+    /// <summary>Rung outside the gate, or the thread that it wakes would wait again at once. Never closed: anybody may be about to ring.</summary>
+    private readonly AutoResetEvent _bell = new(initialState: false);
+
     private readonly string _name;
     private readonly Action<Exception> _onFatal;
     private readonly Thread _thread;
     private readonly List<Action> _afterSync = [];
-    private readonly Crowd _crowd = new();
     private readonly SyncSharing _sharing = new();
     private List<IEngineInput<TSelf>> _arrived = [];
     private List<IEngineInput<TSelf>> _turn = [];
@@ -29,8 +32,11 @@ internal abstract class Engine<TSelf> : IDisposable
     /// <summary>Somebody has the turn; at first the thread that has not begun.</summary>
     private bool _isTaken = true;
 
-    /// <summary>Until when the engine's thread sleeps if nobody wakes it; <see cref="long.MinValue"/> while it does not.</summary>
-    private long _sleepsUntil = long.MinValue;
+    /// <summary>A turn waits among the work of the thread pool.</summary>
+    private bool _isQueued;
+
+    /// <summary>Until when the engine's thread sleeps if nobody wakes it; null while it does not.</summary>
+    private long? _sleepsUntil;
 
     /// <summary>Does nothing until it is started.</summary>
     /// <param name="name">The thread's name.</param>
@@ -47,8 +53,10 @@ internal abstract class Engine<TSelf> : IDisposable
     /// <summary>When a turn is due though nothing arrives, by that clock; <see cref="long.MaxValue"/> for never.</summary>
     protected abstract long NextWake { get; }
 
-    /// <summary>Operations of this node that wait for their answers, roughly: it is asked on any thread.</summary>
-    protected virtual int UnderWay => 0;
+    /// <summary>Whether work waits for a thread of the pool, such as requests that were read together. It is asked on any thread.</summary>
+    protected virtual bool IsMoreComing => ThreadPool.PendingWorkItemCount > 0;
+
+    private bool IsEnding => _isClosing || _fault is not null;
 
     public void Start() => _thread.Start();
 
@@ -56,41 +64,27 @@ internal abstract class Engine<TSelf> : IDisposable
     /// <returns>False when the engine is closing; the input will not be handled.</returns>
     public bool Post(IEngineInput<TSelf> input)
     {
-        lock (_gate)
-            return Add(input);
+        if (!Add(input))
+            return false;
+        WakeIfDue();
+        return true;
     }
 
-    /// <summary>Has something handled on this very thread, where no turn is under way and little arrives; else as <see cref="Post"/>.</summary>
+    /// <summary>Has something handled on this very thread, or in the turn after one that is under way.</summary>
     /// <param name="input">What has arrived.</param>
-    /// <param name="maySync">Whether the thread may wait for the disk; else the engine's does.</param>
+    /// <param name="maySync">
+    /// Whether the thread may wait for the disk. If not it is the pool's: the engine's thread syncs, and the turn queues behind what waits in the pool, which
+    /// thereby shares it.
+    /// </param>
     /// <returns>False when the engine is closing; the input will not be handled.</returns>
     public bool Run(IEngineInput<TSelf> input, bool maySync)
     {
-        lock (_gate)
-        {
-            if (_crowd.Add(Environment.TickCount64) || UnderWay >= Crowd.AtOnce || _isTaken || _isClosing || _fault is not null)
-                return Add(input);
-            _arrived.Add(input);
-            _isTaken = true;
-            (_arrived, _turn) = (_turn, _arrived);
-        }
-
-        try
-        {
-            Turn(maySync);
-        }
-        catch (Exception e)
-        {
-            _fault = ExceptionDispatchInfo.Capture(e);
-        }
-
-        lock (_gate)
-        {
-            _isTaken = false;
-            if (_arrived.Count > 0 || _isClosing || _fault is not null || NextWake < _sleepsUntil)
-                Monitor.Pulse(_gate);
-        }
-
+        if (!Add(input))
+            return false;
+        if (maySync || !IsMoreComing)
+            TryTurn(maySync);
+        else if (!Interlocked.Exchange(ref _isQueued, true))
+            ThreadPool.UnsafeQueueUserWorkItem(static engine => engine.TakeQueuedTurn(), this, preferLocal: false);
         return true;
     }
 
@@ -115,11 +109,8 @@ internal abstract class Engine<TSelf> : IDisposable
     public void Dispose()
     {
         lock (_gate)
-        {
             _isClosing = true;
-            Monitor.Pulse(_gate);
-        }
-
+        WakeIfDue();
         if (Thread.CurrentThread != _thread && _thread.ThreadState != ThreadState.Unstarted && !_thread.Join(CloseTimeout))
             throw new InvalidOperationException($"The thread '{_name}' did not end within {CloseTimeout.TotalSeconds:0} s.");
     }
@@ -187,36 +178,84 @@ internal abstract class Engine<TSelf> : IDisposable
         }
     }
 
-    /// <summary>Leaves something for the next turn, under the gate; wakes the engine's thread where nobody else looks.</summary>
     private bool Add(IEngineInput<TSelf> input)
-    {
-        if (_isClosing)
-            return false;
-        _arrived.Add(input);
-        if (_arrived.Count == 1 && !_isTaken)
-            Monitor.Pulse(_gate);
-        return true;
-    }
-
-    /// <summary>Waits until something has arrived or is due, and nobody else has the turn.</summary>
-    private bool NextTurn()
     {
         lock (_gate)
         {
+            if (!_isClosing)
+                _arrived.Add(input);
+            return !_isClosing;
+        }
+    }
+
+    private void TakeQueuedTurn()
+    {
+        Volatile.Write(ref _isQueued, false);
+        TryTurn(maySync: false);
+    }
+
+    /// <summary>Takes a turn on a thread that is not the engine's. Whoever has it already looks at what has arrived when he is done.</summary>
+    private void TryTurn(bool maySync)
+    {
+        lock (_gate)
+        {
+            if (_isTaken || IsEnding || _arrived.Count == 0)
+                return;
+            (_isTaken, _arrived, _turn) = (true, _turn, _arrived);
+        }
+
+        try
+        {
+            Turn(maySync);
+        }
+        catch (Exception e)
+        {
+            _fault = ExceptionDispatchInfo.Capture(e);
+        }
+
+        lock (_gate)
             _isTaken = false;
-            while (_isTaken || _arrived.Count == 0 && !_isClosing && _fault is null)
+        WakeIfDue();
+    }
+
+    /// <summary>Wakes the engine's thread where it would sleep past something that nobody else looks after.</summary>
+    private void WakeIfDue()
+    {
+        lock (_gate)
+        {
+            if (_isTaken || _sleepsUntil is null || _arrived.Count == 0 && !IsEnding && NextWake >= _sleepsUntil)
+                return;
+            _sleepsUntil = null;
+        }
+
+        _bell.Set();
+    }
+
+    /// <summary>Gives up the turn, and waits until something has arrived or is due and nobody else has it.</summary>
+    private bool NextTurn()
+    {
+        lock (_gate)
+            _isTaken = false;
+        while (TakeTurnOrSleep() is { } milliseconds)
+            _bell.WaitOne(milliseconds);
+        _fault?.Throw();
+        return !Volatile.Read(ref _isClosing);
+    }
+
+    /// <returns>How long the engine's thread sleeps; null where it has the turn.</returns>
+    private int? TakeTurnOrSleep()
+    {
+        lock (_gate)
+        {
+            var (now, due) = (Now, _isTaken ? long.MaxValue : _arrived.Count > 0 || IsEnding ? long.MinValue : NextWake);
+            if (due > now)
             {
-                _sleepsUntil = _isTaken ? long.MaxValue : NextWake;
-                var wait = _sleepsUntil == long.MaxValue ? Timeout.Infinite : (int)Math.Clamp(_sleepsUntil - Now, 0, int.MaxValue);
-                if (wait == 0)
-                    break;
-                Monitor.Wait(_gate, wait);
+                _sleepsUntil = due;
+                return due == long.MaxValue ? Timeout.Infinite : (int)Math.Min(due - now, int.MaxValue);
             }
 
-            (_isTaken, _sleepsUntil) = (true, long.MinValue);
-            _fault?.Throw();
-            (_arrived, _turn) = (_turn, _arrived);
-            return !_isClosing;
+            (_isTaken, _sleepsUntil, _arrived, _turn) = (true, null, _turn, _arrived);
+            return null;
         }
     }
 

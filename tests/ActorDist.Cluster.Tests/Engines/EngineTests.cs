@@ -33,6 +33,25 @@ public class EngineTests
     }
 
     [Fact]
+    public async Task Should_queue_the_turn_behind_what_waits_in_the_pool()
+    {
+        using var engine = await Counter.StartAsync();
+        engine.IsPoolBusy = true;
+
+        // Twice: a turn that was queued once must be queued again.
+        for (var i = 0; i < 2; i++)
+        {
+            var input = new Addition();
+            var bringer = new Thread(() => engine.Run(input, maySync: false));
+            bringer.Start();
+
+            await input.Synced.WaitAsync(Deadline, TestContext.Current.CancellationToken);
+            Assert.NotEqual(bringer.ManagedThreadId, input.HandledBy);
+            Assert.True(bringer.Join(Deadline));
+        }
+    }
+
+    [Fact]
     public async Task Should_leave_for_the_next_turn_what_comes_during_one()
     {
         using var engine = await Counter.StartAsync();
@@ -61,6 +80,7 @@ public class EngineTests
             {
                 var input = new Addition();
                 brought.Add(input);
+                engine.IsPoolBusy = i % 5 < 2;
                 Assert.True((i + thread) % 3 == 0 ? engine.Post(input) : engine.Run(input, maySync: i % 2 == 0));
             }
         });
@@ -100,6 +120,8 @@ public class EngineTests
         /// <summary>Whether two threads ever had the turn at once.</summary>
         public bool HasMet { get; private set; }
 
+        public bool IsPoolBusy { get; set; }
+
         public Task<(Exception Fault, int Thread)> Fatal => _fatal.Task;
 
         public Task Closed => _closed.Task;
@@ -107,6 +129,8 @@ public class EngineTests
         protected override long Now => Environment.TickCount64;
 
         protected override long NextWake => Handled > Durable ? 0 : long.MaxValue;
+
+        protected override bool IsMoreComing => IsPoolBusy;
 
         /// <summary>One whose own thread sleeps.</summary>
         public static async Task<Counter> StartAsync()

@@ -38,9 +38,6 @@ internal sealed class OperationDesk(
     /// <summary>When <see cref="Tick"/> is due; <see cref="long.MaxValue"/> when nothing waits for time to pass.</summary>
     public long NextWake => _hedges.TryPeek(out _, out var due) ? due : long.MaxValue;
 
-    /// <summary>Operations of this node that are not answered yet.</summary>
-    public int UnderWay => _underWay.Count;
-
     public void Take(Operation operation, Replica replica, long now, Outbox outbox)
     {
         if (_underWay.Count >= options.Settings.MaxUnderWay)

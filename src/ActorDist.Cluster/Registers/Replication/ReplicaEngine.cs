@@ -58,9 +58,6 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
     protected override long NextWake =>
         _store.Unsynced > 0 ? 0 : Math.Min(Replica?.NextWake ?? long.MaxValue, Math.Min(_desk.NextWake, _frames.NextWake));
 
-    /// <inheritdoc/>
-    protected override int UnderWay => _desk.UnderWay;
-
     /// <summary>Says why the registers are not founded yet. May be called on any thread.</summary>
     public void WaitFor(string reason) => Volatile.Write(ref _waitingFor, reason);
 
