@@ -32,7 +32,11 @@ public static class QuorumProtocol
     /// <param name="Request">The question's number.</param>
     /// <param name="Object">All that the replica holds, the write in it.</param>
     /// <param name="Dot">The event that wrote it; null in modes whose clocks do not know.</param>
-    public sealed record Minted(long Request, VersionedObject Object, Dot? Dot) : Message;
+    public sealed record Minted(long Request, VersionedObject Object, Dot? Dot) : Message
+    {
+        /// <summary>The replica may not have it on its disk yet. Only in what a node answers itself, so never on the wire.</summary>
+        internal bool IsEarly { get; init; }
+    }
 
     /// <summary>Add this to what you hold.</summary>
     /// <param name="Request">The coordinator's number of the request.</param>

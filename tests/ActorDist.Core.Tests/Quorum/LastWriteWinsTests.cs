@@ -1,3 +1,4 @@
+using System.Text;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
 using Xunit;
@@ -64,5 +65,74 @@ public sealed class LastWriteWinsTests
         cluster[1].Skew = 0;
         cluster.Put(1, "after");
         Assert.Equal(["after"], QuorumCluster.Texts(cluster.Get(2)));
+    }
+
+    // A count is on the disk only with its object; a time is below a ceiling that was saved before.
+    [Theory]
+    [InlineData(BucketMode.LastWriteWins, "second")]
+    [InlineData(BucketMode.Siblings, "first")]
+    public void OnlyAWriteWithATime_GoesToTheOthers_WhileTheCoordinatorsDiskWorks(BucketMode mode, string held)
+    {
+        var cluster = new QuorumCluster(bucket: Latest with { Mode = mode });
+        cluster.Put(1, "first");
+        cluster[1].HoldDisk = true;
+
+        var answer = Begin(cluster, "second", QuorumSize.Quorum);
+
+        Assert.Equal([held], cluster.Held(2));
+        Assert.Equal(mode == BucketMode.LastWriteWins ? OutcomeKind.Done : null, answer()?.Kind);
+    }
+
+    [Fact]
+    public void TheCoordinatorsOwnCopy_CountsOnlyFromItsDisk()
+    {
+        var cluster = new QuorumCluster(bucket: Latest);
+        cluster.Put(1, "first");
+        cluster[1].HoldDisk = true;
+
+        var answer = Begin(cluster, "second", QuorumSize.All);
+        Assert.Null(answer());
+        cluster[1].HoldDisk = false;
+        cluster.Step(cluster[1], (_, _) => { });
+
+        Assert.Equal(OutcomeKind.Done, answer()?.Kind);
+    }
+
+    [Fact]
+    public void ATimeAboveTheCeilingOnDisk_IsToldToNobody()
+    {
+        var cluster = new QuorumCluster(bucket: Latest);
+        cluster.Put(1, "first");
+        cluster.Pass(2 * cluster[1].Options.ClockLease);
+        cluster[1].HoldDisk = true;
+
+        Begin(cluster, "raises the ceiling", QuorumSize.One);
+        Begin(cluster, "is below that", QuorumSize.One);
+
+        Assert.Equal(["first"], cluster.Held(2));
+    }
+
+    [Fact]
+    public void AWriteAfterAKill_WinsOverOneThatOnlyTheOthersHad()
+    {
+        var cluster = new QuorumCluster(bucket: Latest);
+        cluster.Put(1, "first");
+        cluster[1].HoldDisk = true;
+        Assert.Equal(OutcomeKind.Done, Begin(cluster, "before", QuorumSize.Quorum)()?.Kind);
+
+        cluster.Restart(1);
+
+        Assert.Equal(["first"], cluster.Held(1));
+        cluster.Pass(cluster[1].Options.ClockLease);
+        cluster[1].Skew = -10_000;
+        Assert.Equal(OutcomeKind.Done, cluster.Put(1, "after").Kind);
+        Assert.Equal(["after"], cluster.Held(2));
+    }
+
+    private static Func<QuorumOutcome?> Begin(QuorumCluster cluster, string value, QuorumSize w)
+    {
+        var answer = cluster.Begin(1, new QuorumRequest(QuorumCluster.Key, QuorumOperation.Put, Tag: null) { Value = Encoding.UTF8.GetBytes(value), W = w });
+        cluster.DeliverAll();
+        return answer;
     }
 }

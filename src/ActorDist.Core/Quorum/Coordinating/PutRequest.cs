@@ -43,7 +43,8 @@ internal sealed class PutRequest(
         switch (message)
         {
             case Minted minted when target.IsWaiting && minted.Object.Mode == Settings.Bucket.Mode:
-                target.Kind = ReplicaAnswerKind.Stored;
+                if (!minted.IsEarly)
+                    target.Kind = ReplicaAnswerKind.Stored;
                 if (_written is null)
                     Spread(minted);
                 break;

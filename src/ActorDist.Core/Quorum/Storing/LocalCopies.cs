@@ -52,8 +52,11 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
             return new QuorumReply(new Refused(mint.Request, refusal), 0);
         Dot? dot = isTimed ? null : new Dot(origin, written.Context.Clock[origin]);
         _recent.Add(from, mint.Request, dot);
-        return new QuorumReply(
-            new Minted(mint.Request, written, dot), Save(hintFor, mint.Key, new QuorumRecord(epoch, written), record?.Object));
+        var saved = Save(hintFor, mint.Key, new QuorumRecord(epoch, written), record?.Object);
+
+        // A time needs no object on disk to be used only once, so this node's coordinator may have all disks work at the same time.
+        var isEarly = isTimed && from == options.Self;
+        return new QuorumReply(new Minted(mint.Request, written, dot) { IsEarly = isEarly }, isEarly ? _clock.Commit : saved);
     }
 
     /// <summary>Adds what another replica sent, for itself or as a hint.</summary>

@@ -7,6 +7,9 @@ internal sealed class PersistentClock(IQuorumStore store, QuorumReplicaOptions o
 {
     private HybridLogicalClock _clock = HybridLogicalClock.Start(store.Meta.ClockCeiling, options.MaxClockSkew, options.ClockLease);
 
+    /// <summary>The commit from which on no time that was given out is given again, whatever a crash takes back.</summary>
+    public long Commit { get; private set; }
+
     /// <summary>The time of a write.</summary>
     public HybridTimestamp Send(long wall) => Take(_clock.Send(wall));
 
@@ -29,7 +32,7 @@ internal sealed class PersistentClock(IQuorumStore store, QuorumReplicaOptions o
     {
         _clock = reading.Clock;
         if (reading.RaisesCeiling)
-            store.SaveMeta(store.Meta with { ClockCeiling = _clock.Ceiling });
+            Commit = store.SaveMeta(store.Meta with { ClockCeiling = _clock.Ceiling });
         return reading.Timestamp;
     }
 }
