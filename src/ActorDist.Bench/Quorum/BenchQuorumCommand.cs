@@ -24,9 +24,9 @@ internal static class BenchQuorumCommand
         + "ReadMajority, durable keys.";
 
     private static readonly Option<int> Seconds = Number("--seconds", "How long each workload is measured.", 5, 1, 600);
-    private static readonly Option<int> Rounds = Number("--rounds", "How often each store runs, in turns; medians are shown.", 3, 1, 99);
+    private static readonly Option<int> Rounds = Number("--rounds", "How often each workload is measured on each store, in turns; medians are shown.", 3, 1, 99);
     private static readonly Option<int> WarmUp = Number(
-        "--warm-up", "Seconds of all workloads after each start. Below 10 the figures are those of code still being compiled.", 10, 0, 600);
+        "--warm-up", "Seconds of all workloads after each start. On two cores, less measures code still being compiled.", 40, 0, 600);
 
     private static readonly Option<int?> Hints = Optional(
         "--hints", "Instead: have so many hints kept for a dead node, start it, and measure the hand-off.", 1, MostHints);

@@ -7,6 +7,9 @@ internal interface IWorkloadRun<in TWorkload>
     /// <summary>Loads the keys and warms the processes up.</summary>
     Task PrepareAsync(CancellationToken cancellation);
 
+    /// <summary>Whether the system has what a workload asks for.</summary>
+    bool Does(TWorkload workload) => true;
+
     /// <summary>Measures one window of a workload, after it has run for a while.</summary>
     Task<Measurement> MeasureAsync(TWorkload workload, TimeSpan warmUp, CancellationToken cancellation);
 }

@@ -7,14 +7,21 @@ namespace ActorDist.Bench.Registers.Loads;
 /// Measures systems in turns, window by window. A shared machine is twice as fast in one minute as in the next, so only windows that lie seconds apart
 /// compare: all systems are there from the first window to the last, and pause when it is not their turn.
 /// </summary>
-/// <param name="systems">Makes the systems.</param>
+/// <param name="names">The systems.</param>
+/// <param name="create">Makes one by its name; nodes of ours get the settings too.</param>
 /// <param name="load">How long workloads run.</param>
 /// <param name="rounds">How many windows each has of each workload.</param>
 /// <param name="timeline">Where to show what was measured.</param>
-internal sealed class Turns(SystemSource systems, LoadOptions load, int rounds, BenchTimeline timeline)
+internal sealed class Turns(IReadOnlyList<string> names, Func<string, string[], ISystemUnderTest> create, LoadOptions load, int rounds, BenchTimeline timeline)
 {
     /// <summary>Until all clients are at work, and the system has caught up on its timers.</summary>
     private static readonly TimeSpan Change = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>Of those systems of a source that this machine has.</summary>
+    public Turns(SystemSource systems, LoadOptions load, int rounds, BenchTimeline timeline)
+        : this(systems.Available(), systems.Create, load, rounds, timeline)
+    {
+    }
 
     /// <summary>Starts the systems, measures, and takes them down whatever becomes of that.</summary>
     /// <param name="workloads">In the order in which they run.</param>
@@ -24,7 +31,6 @@ internal sealed class Turns(SystemSource systems, LoadOptions load, int rounds, 
         IReadOnlyList<TWorkload> workloads, Func<ISystemUnderTest, IProgress<string>, IWorkloadRun<TWorkload>> connect, CancellationToken cancellation)
         where TWorkload : IWorkload
     {
-        var names = systems.Available();
         return timeline.ShowAsync(string.Join(" and ", names), progress => StartNextAsync([], progress));
 
         async Task<ILookup<(string, TWorkload), Measurement>> StartNextAsync(Entrant<TWorkload>[] started, IProgress<string> progress)
@@ -33,7 +39,7 @@ internal sealed class Turns(SystemSource systems, LoadOptions load, int rounds, 
                 return await TakeAsync(workloads, started, cancellation);
             var name = names[started.Length];
             timeline.Say($"starting {name}, and warming it up");
-            await using var system = systems.Create(name, NodeSystem.BearsPauses);
+            await using var system = create(name, [NodeSystem.BearsPauses]);
             await system.StartAsync(progress, cancellation);
             var run = connect(system, progress);
             using var connections = run as IDisposable;
@@ -52,7 +58,7 @@ internal sealed class Turns(SystemSource systems, LoadOptions load, int rounds, 
         {
             for (var round = 1; round <= rounds; round++)
             {
-                foreach (var (name, system, run) in entrants)
+                foreach (var (name, system, run) in entrants.Where(entrant => entrant.Run.Does(workload)))
                 {
                     await system.ResumeAsync(cancellation);
                     var measured = await run.MeasureAsync(workload, round == 1 ? load.WorkloadWarmUp : Change, cancellation);

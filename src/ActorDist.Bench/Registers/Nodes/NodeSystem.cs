@@ -35,7 +35,7 @@ internal sealed class NodeSystem : ISystemUnderTest
     public int Nodes { get; init; } = Size;
 
     /// <inheritdoc/>
-    public string Name => SystemNames.Ours;
+    public string Name { get; init; } = SystemNames.Ours;
 
     /// <inheritdoc/>
     public IReadOnlyList<ISystemMember> Members => _members;

@@ -1,0 +1,53 @@
+using ActorDist.Bench.Quorum.Doors;
+using ActorDist.Bench.Registers;
+using ActorDist.Bench.Registers.Loads;
+
+namespace ActorDist.Bench.Quorum.Loads;
+
+/// <summary>The clients of one store on a cluster that runs.</summary>
+/// <param name="members">Its nodes.</param>
+/// <param name="lastWrite">Where the last write wins.</param>
+/// <param name="siblings">Where concurrent writes are kept; null where the store does not.</param>
+/// <param name="load">How long and with how many keys.</param>
+/// <param name="progress">What is done now.</param>
+internal sealed class StoreRun(IReadOnlyList<ISystemMember> members, DoorRing lastWrite, DoorRing? siblings, LoadOptions load, IProgress<string> progress)
+    : IWorkloadRun<StoreWorkload>, IDisposable
+{
+    /// <inheritdoc/>
+    public bool Does(StoreWorkload workload) => DoorsOf(workload) is not null;
+
+    /// <inheritdoc/>
+    public async Task PrepareAsync(CancellationToken cancellation)
+    {
+        List<StoreWorkload> workloads = [.. StoreWorkload.All.Where(Does)];
+        progress.Report($"loading {load.Keys:N0} keys");
+        foreach (var doors in workloads.Select(workload => DoorsOf(workload)!).Distinct())
+        {
+            await doors.WaitAsync(cancellation);
+            await new ObjectLoad(doors).WriteAsync([.. Enumerable.Range(0, load.Keys)], cancellation);
+        }
+
+        progress.Report($"warming up for {load.WarmUp.TotalSeconds:0} s");
+        foreach (var workload in workloads)
+            await RunAsync(workload, TimeSpan.Zero, load.WarmUp / workloads.Count, cancellation);
+    }
+
+    /// <inheritdoc/>
+    public async Task<Measurement> MeasureAsync(StoreWorkload workload, TimeSpan warmUp, CancellationToken cancellation)
+    {
+        progress.Report(workload.Title);
+        return Measurement.Of(await RunAsync(workload, warmUp, load.Window, cancellation), load.Window);
+    }
+
+    /// <inheritdoc/>
+    public void Dispose()
+    {
+        lastWrite.Dispose();
+        siblings?.Dispose();
+    }
+
+    private DoorRing? DoorsOf(StoreWorkload workload) => workload.HasSiblings ? siblings : lastWrite;
+
+    private Task<LoadMeter> RunAsync(StoreWorkload workload, TimeSpan warmUp, TimeSpan window, CancellationToken cancellation) =>
+        new ObjectLoad(DoorsOf(workload)!).MeasureAsync(members, workload.IsPut, load.Keys, warmUp, window, cancellation);
+}
