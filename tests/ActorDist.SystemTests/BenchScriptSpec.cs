@@ -39,6 +39,18 @@ public sealed class BenchScriptSpec : IDisposable
     }
 
     [Fact]
+    public async Task Should_measure_the_quorum_store_in_turns_with_DistributedData_which_has_no_siblings()
+    {
+        var result = await RunAsync("quorum --rounds 1 --seconds 1 --warm-up 0 --json");
+
+        Assert.True(result.ExitCode == 0, $"{result}");
+        Assert.Equal(
+            ["put quorum", "put quorum", "get quorum", "get quorum", "put Akka", "get Akka"],
+            JsonNode.Parse(result.Output)!["stores"]!.AsArray().Select(row => $"{row!["workload"]} {$"{row["store"]}".Split(' ', '.')[0]}"),
+            StringComparer.Ordinal);
+    }
+
+    [Fact]
     public async Task Should_measure_a_curve_and_draw_it()
     {
         var file = Path.Combine(_home, "curves.svg");

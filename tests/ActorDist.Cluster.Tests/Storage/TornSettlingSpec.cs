@@ -38,7 +38,7 @@ public sealed class TornSettlingSpec : IDisposable
             Put(before, 0);
         }
 
-        Crash(storage => { });
+        Crash();
         Erase(page, pages);
 
         AssertHolds(Lap + 1);
@@ -48,7 +48,7 @@ public sealed class TornSettlingSpec : IDisposable
     [Fact]
     public void Should_take_from_the_journal_what_was_cut_short_in_the_log()
     {
-        Crash(storage => { });
+        Crash();
         File.WriteAllBytes(Log, File.ReadAllBytes(Log)[..(100 * Page)]);
 
         AssertHolds(Lap + 1);
@@ -57,7 +57,7 @@ public sealed class TornSettlingSpec : IDisposable
     [Fact]
     public void Should_refuse_a_hole_where_the_journal_is_gone_and_leave_the_log_as_it_is()
     {
-        Crash(storage => { });
+        Crash();
         Erase(3, 2);
         File.Delete(Journal.Paths(Path)[0]);
 
@@ -67,11 +67,23 @@ public sealed class TornSettlingSpec : IDisposable
     [Fact]
     public void Should_refuse_a_hole_where_the_journal_lacks_its_end()
     {
-        Crash(storage => { });
+        Crash();
         Erase(3, 2);
         File.Delete(Journal.Paths(Path)[1]);
 
         AssertRefused();
+    }
+
+    [Fact]
+    public void Should_refuse_a_hole_in_a_log_that_another_follows()
+    {
+        Crash();
+        var (damaged, whole) = (Log, File.ReadAllBytes(Log));
+        Erase(3, 2);
+        File.WriteAllBytes(System.IO.Path.Combine(Path, "999999.log"), whole[..Page]);
+
+        var refusal = Assert.Throws<DataDirectoryException>(() => Open(Path).Dispose());
+        Assert.Contains($"{damaged} is damaged at byte", refusal.Message, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -112,13 +124,13 @@ public sealed class TornSettlingSpec : IDisposable
         storage.Commit(new StorageBatch().Put(storage.OpenColumnFamily("ddata"), Bytes(Key(number)), Value));
 
     /// <summary>What is on the disk once the first file is settled, and something more was done.</summary>
-    private void Crash(Action<NodeStorage> more)
+    private void Crash(Action<NodeStorage>? more = null)
     {
         using var storage = Open(_directory["storage"]);
         for (var i = 0; i <= Lap; i++)
             Put(storage, i);
         Assert.True(SpinWait.SpinUntil(() => new DirectoryInfo(_directory["storage"]).GetFiles("*.log").Any(log => log.Length > Lap * Value.Length), Deadline));
-        more(storage);
+        more?.Invoke(storage);
         CrashImage.Take(_directory["storage"], Path);
     }
 

@@ -124,7 +124,7 @@ public sealed class LastWriteWinsTests
 
         Assert.Equal(["first"], cluster.Held(1));
         cluster.Pass(cluster[1].Options.ClockLease);
-        cluster[1].Skew = -10_000;
+        cluster[1].Skew = -cluster[1].Options.ClockLease;
         Assert.Equal(OutcomeKind.Done, cluster.Put(1, "after").Kind);
         Assert.Equal(["after"], cluster.Held(2));
     }
