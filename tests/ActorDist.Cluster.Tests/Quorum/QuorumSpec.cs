@@ -225,8 +225,14 @@ public sealed class QuorumSpec(QuorumNodes nodes) : IClassFixture<QuorumNodes>
     private async Task MissAsync(string node, IReadOnlyList<QuorumKey> keys)
     {
         await nodes.StopAsync(node);
-        foreach (var key in keys)
-            Done(await nodes["n1"].PutAsync(key, Bytes("milk"), options: new QuorumOptions { Sloppy = false }));
-        await nodes.RestartAsync(node, Cancel);
+        try
+        {
+            foreach (var key in keys)
+                Done(await nodes["n1"].PutAsync(key, Bytes("milk"), options: new QuorumOptions { Sloppy = false }));
+        }
+        finally
+        {
+            await nodes.RestartAsync(node, Cancel);
+        }
     }
 }

@@ -101,13 +101,15 @@ public sealed class JournalSpec : IDisposable
         using var storage = Open(Path);
         var family = storage.OpenColumnFamily("one");
         WriteAll(storage, family, 0);
-        var writer = Task.Run(
+        var writer = Task.Factory.StartNew(
             () =>
             {
                 for (var round = 1; round <= 400; round++)
                     WriteAll(storage, family, round);
             },
-            TestContext.Current.CancellationToken);
+            TestContext.Current.CancellationToken,
+            TaskCreationOptions.LongRunning,
+            TaskScheduler.Default);
         for (var last = 0; !writer.IsCompleted;)
         {
             var scanned = int.Parse(Assert.Single(Entries(family).Select(entry => entry.Value).Distinct(StringComparer.Ordinal)), CultureInfo.InvariantCulture);
