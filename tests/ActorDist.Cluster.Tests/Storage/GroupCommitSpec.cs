@@ -113,21 +113,16 @@ public sealed class GroupCommitSpec : IDisposable
             var family = storage.OpenColumnFamily("ddata");
             await storage.PutAsync(family, "key", "value");
             using var reading = new CountdownEvent(4);
-            // On threads of their own: they would take all of the pool's for seconds, and the nodes of other tests would miss their heartbeats.
-            var readers = Enumerable.Range(0, 4).Select(_ => Task.Factory.StartNew(
-                () =>
+            var readers = Enumerable.Range(0, 4).Select(_ => OwnThread.RunAsync(() =>
+            {
+                Assert.Equal("value", family.GetText("key"));
+                reading.Signal();
+                while (true)
                 {
                     Assert.Equal("value", family.GetText("key"));
-                    reading.Signal();
-                    while (true)
-                    {
-                        Assert.Equal("value", family.GetText("key"));
-                        Assert.Single(family.Keys());
-                    }
-                },
-                TestContext.Current.CancellationToken,
-                TaskCreationOptions.LongRunning,
-                TaskScheduler.Default)).ToArray();
+                    Assert.Single(family.Keys());
+                }
+            })).ToArray();
             Assert.True(reading.Wait(Deadline, TestContext.Current.CancellationToken));
             storage.Dispose();
             foreach (var reader in readers)

@@ -101,15 +101,11 @@ public sealed class JournalSpec : IDisposable
         using var storage = Open(Path);
         var family = storage.OpenColumnFamily("one");
         WriteAll(storage, family, 0);
-        var writer = Task.Factory.StartNew(
-            () =>
-            {
-                for (var round = 1; round <= 400; round++)
-                    WriteAll(storage, family, round);
-            },
-            TestContext.Current.CancellationToken,
-            TaskCreationOptions.LongRunning,
-            TaskScheduler.Default);
+        var writer = OwnThread.RunAsync(() =>
+        {
+            for (var round = 1; round <= 400; round++)
+                WriteAll(storage, family, round);
+        });
         for (var last = 0; !writer.IsCompleted;)
         {
             var scanned = int.Parse(Assert.Single(Entries(family).Select(entry => entry.Value).Distinct(StringComparer.Ordinal)), CultureInfo.InvariantCulture);
@@ -126,18 +122,14 @@ public sealed class JournalSpec : IDisposable
     {
         using var storage = Open(Path);
         var family = storage.OpenColumnFamily("one");
-        await Task.WhenAll(Enumerable.Range(0, 4).Select(writer => Task.Factory.StartNew(
-            () =>
+        await Task.WhenAll(Enumerable.Range(0, 4).Select(writer => OwnThread.RunAsync(() =>
+        {
+            for (var i = 0; i < 300; i++)
             {
-                for (var i = 0; i < 300; i++)
-                {
-                    storage.Commit(new StorageBatch().Put(family, Bytes($"{writer}/{i}"), Bytes("v")));
-                    Assert.Equal("v", family.GetText($"{writer}/{i}"));
-                }
-            },
-            TestContext.Current.CancellationToken,
-            TaskCreationOptions.LongRunning,
-            TaskScheduler.Default)));
+                storage.Commit(new StorageBatch().Put(family, Bytes($"{writer}/{i}"), Bytes("v")));
+                Assert.Equal("v", family.GetText($"{writer}/{i}"));
+            }
+        })));
         Assert.Equal(1200, family.Keys().Count);
     }
 
