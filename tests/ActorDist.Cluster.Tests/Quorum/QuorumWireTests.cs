@@ -44,6 +44,17 @@ public sealed class QuorumWireTests
     ];
 
     [Fact]
+    public void A_carrier_has_the_bytes_of_a_frame_of_the_registers_with_a_passenger()
+    {
+        var (from, to) = (ReplicaWire.Encode(Self), ReplicaWire.Encode(new ReplicaId(3, 4)));
+        var frame = new Frame { Messages = { Messages.Select(QuorumCodec.Encode) } };
+
+        Assert.Equal(
+            new ActorDist.Cluster.Registers.Schema.Frame { From = from, To = to, Passenger = frame.ToByteString() }.ToByteArray(),
+            new Carrier { From = from, To = to, Passenger = frame }.ToByteArray());
+    }
+
+    [Fact]
     public void Every_message_comes_out_as_it_went_in()
     {
         foreach (var message in Messages)

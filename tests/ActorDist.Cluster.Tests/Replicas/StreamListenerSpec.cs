@@ -12,7 +12,6 @@ namespace ActorDist.Cluster.Tests.Replicas;
 public sealed class StreamListenerSpec
 {
     private const int Frames = 200;
-    private const int Batch = 20;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -21,25 +20,16 @@ public sealed class StreamListenerSpec
     {
         using var received = new BlockingCollection<Frame>();
         using var listener = Listen(received);
-        using var peer = new PeerStream(listener.EndPoint);
-        var deadline = Environment.TickCount64 + 20_000;
+        using var peer = new PeerStream(listener.EndPoint) { ConnectTimeout = Eventually.Patience };
 
-        // Frames before the connection stands are lost, and so are those that a full queue has no room for: few at a time.
-        while (!received.TryTake(out _, 20, Cancel) && Environment.TickCount64 < deadline)
-            peer.Send(FrameOf(0, 10));
-        for (var batch = 0; batch < Frames; batch += Batch)
+        for (var i = 1; i <= Frames; i++)
+            peer.Send(FrameOf(i, i * 500));
+
+        for (var expected = 1; expected <= Frames; expected++)
         {
-            for (var i = batch + 1; i <= batch + Batch; i++)
-                peer.Send(FrameOf(i, i * 500));
-            for (var expected = batch + 1; expected <= batch + Batch;)
-            {
-                Assert.True(received.TryTake(out var frame, 20_000, Cancel), $"frame {expected} did not arrive");
-                if (frame.Epoch == 0)
-                    continue;
-                Assert.Equal(expected, frame.Epoch);
-                Assert.Equal(expected * 500, frame.Forwards[0].Body.Length);
-                expected++;
-            }
+            Assert.True(received.TryTake(out var frame, 20_000, Cancel), $"frame {expected} did not arrive");
+            Assert.Equal(expected, frame.Epoch);
+            Assert.Equal(expected * 500, frame.Forwards[0].Body.Length);
         }
     }
 

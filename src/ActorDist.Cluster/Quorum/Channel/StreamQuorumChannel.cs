@@ -1,7 +1,5 @@
 using ActorDist.Cluster.Replicas.Streams;
 using ActorDist.Core.Consensus;
-using Google.Protobuf;
-using Carrier = ActorDist.Cluster.Registers.Schema.Frame;
 
 namespace ActorDist.Cluster.Quorum.Channel;
 
@@ -16,10 +14,11 @@ internal sealed class StreamQuorumChannel(IReplicaStreams streams, AkkaQuorumCha
     /// <inheritdoc/>
     public void Send(ReplicaId to, Schema.Frame frame)
     {
-        if (frame.CalculateSize() > FramePieces.PieceBytes)
+        var carrier = new Schema.Carrier { From = frame.From, To = frame.To, Passenger = frame };
+        if (carrier.CalculateSize() > FrameLength.Max)
             parts.Send(to, frame);
         else
-            streams.Send(to, new Carrier { From = frame.From, To = frame.To, Passenger = frame.ToByteString() });
+            streams.Send(to, carrier);
     }
 
     /// <inheritdoc/>

@@ -11,7 +11,7 @@ namespace ActorDist.Cluster.Quorum.Replication;
 /// <param name="channel">Where frames leave.</param>
 internal sealed class OutgoingQuorumFrames(IQuorumChannel channel)
 {
-    /// <summary>A frame leaves once it passes this many bytes; what most messages add then still fits into one part.</summary>
+    /// <summary>A frame leaves once it passes this many bytes; a message of more travels alone.</summary>
     private const int FrameBytes = 128 * 1024;
 
     private readonly Dictionary<ReplicaId, Gathering> _frames = [];
@@ -28,7 +28,7 @@ internal sealed class OutgoingQuorumFrames(IQuorumChannel channel)
         var bytes = message.CalculateSize();
         Count(envelope.Message, bytes);
         ref var gathering = ref CollectionsMarshal.GetValueRefOrAddDefault(_frames, envelope.To, out _);
-        if (gathering.Frame is not null && gathering.Frame.Epoch != envelope.Epoch)
+        if (gathering.Frame is not null && (gathering.Frame.Epoch != envelope.Epoch || bytes > FrameBytes))
             Send(envelope.To, ref gathering);
         gathering.Frame ??= new Schema.Frame
         {
