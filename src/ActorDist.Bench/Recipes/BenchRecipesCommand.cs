@@ -5,6 +5,7 @@ using ActorDist.Bench.Recipes.ZooKeeper;
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Output;
+using ActorDist.Core.Recipes;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Recipes;
@@ -32,29 +33,37 @@ internal static class BenchRecipesCommand
             Description = "A setting over the production profile, path=value; may be repeated.",
             DefaultValueFactory = _ => [],
         };
+        var contenders = BoundedOption.Optional("--contenders", "So many contenders too, after 1 and 16.", 2, RecipeLimits.MaxContenders);
+        var beside = new Option<FileInfo>("--beside") { Description = "The program of another version of the node, which runs in place of the other systems." }
+            .AcceptExistingOnly();
         var json = new Option<bool>("--json") { Description = "One JSON object instead of a table." };
         return new Command(
             "bench-recipes",
             "Acquire and release of one lock by 1 and by 16 contenders: three fresh durable nodes over HTTP/2 beside three members of etcd "
             + "and its lock service over gRPC, in turns, and then three servers of ZooKeeper and Kazoo's recipe. Exit code 3: a cycle was not done. Example: bench.sh recipes --rounds 5")
         {
-            seconds, warmUp, rounds, system, set, json,
+            seconds, warmUp, rounds, system, set, contenders, beside, json,
         }.WithAction((parsed, cancellation) => RunAsync(
             new BenchOptions(
                 new LoadOptions(
                     BenchKeys.DefaultCount, TimeSpan.FromSeconds(parsed.GetValue(warmUp)), TimeSpan.FromSeconds(parsed.GetValue(seconds))),
                 parsed.GetValue(rounds),
-                parsed.GetRequiredValue(system) is var name && string.Equals(name, All, StringComparison.Ordinal)
+                parsed.GetValue(beside) is not null ? [SystemNames.Other, SystemNames.Ours]
+                    : parsed.GetRequiredValue(system) is var name && string.Equals(name, All, StringComparison.Ordinal)
                     ? [SystemNames.Ours, SystemNames.Etcd, ZooKeeperEnsemble.Name]
                     : [name],
                 LeaderOnly: false,
                 "production",
-                parsed.GetRequiredValue(set)),
+                parsed.GetRequiredValue(set))
+            {
+                Beside = parsed.GetValue(beside)?.FullName,
+            },
+            parsed.GetValue(contenders) is { } more ? [.. LockWorkload.All.Union([new LockWorkload(more)])] : LockWorkload.All,
             parsed.GetValue(json),
             cancellation));
     }
 
-    private static async Task<int> RunAsync(BenchOptions options, bool json, CancellationToken cancellation)
+    private static async Task<int> RunAsync(BenchOptions options, IReadOnlyList<LockWorkload> workloads, bool json, CancellationToken cancellation)
     {
         var timeline = new BenchTimeline();
         var zooKeeper = options.Systems.Contains(ZooKeeperEnsemble.Name, StringComparer.Ordinal);
@@ -74,7 +83,7 @@ internal static class BenchRecipesCommand
         if (others.Length > 0)
         {
             var measured = await new Turns(systems, options.Load, options.Rounds, timeline).MeasureAsync(
-                LockWorkload.All,
+                workloads,
                 (system, _) => new LockRun(
                     system.Name,
                     [.. system.Members.Select(member => member.Address)],
@@ -86,7 +95,7 @@ internal static class BenchRecipesCommand
         }
 
         if (zooKeeper)
-            rows.AddRange(await timeline.ShowAsync(ZooKeeperEnsemble.Name, progress => MeasureZooKeeperAsync(options, progress, cancellation)));
+            rows.AddRange(await timeline.ShowAsync(ZooKeeperEnsemble.Name, progress => MeasureZooKeeperAsync(options, workloads, progress, cancellation)));
 
         if (json)
             Console.WriteLine(JsonSerializer.Serialize(new { Machine = machine, Locks = rows }, Format));
@@ -95,14 +104,15 @@ internal static class BenchRecipesCommand
         return rows.TrueForAll(row => row.Failed == 0) ? CommandAction.Done : CommandAction.NotClean;
     }
 
-    private static async Task<IReadOnlyList<LockRow>> MeasureZooKeeperAsync(BenchOptions options, IProgress<string> progress, CancellationToken cancellation)
+    private static async Task<IReadOnlyList<LockRow>> MeasureZooKeeperAsync(
+        BenchOptions options, IReadOnlyList<LockWorkload> workloads, IProgress<string> progress, CancellationToken cancellation)
     {
         await using var ensemble = new ZooKeeperEnsemble();
         ensemble.Start();
         var run = new LockRun(ZooKeeperEnsemble.Name, ensemble.Members, server => new KazooLockDoor(server), options.Load);
         await run.PrepareAsync(cancellation);
         var rows = new List<LockRow>();
-        foreach (var workload in LockWorkload.All)
+        foreach (var workload in workloads)
         {
             progress.Report(workload.Title);
             List<Measurement> windows = [];

@@ -6,7 +6,7 @@ namespace ActorDist.Bench.Recipes;
 /// <param name="Contenders">How many.</param>
 internal sealed record LockWorkload(int Contenders) : IWorkload
 {
-    /// <summary>All of them, in the order in which they run.</summary>
+    /// <summary>Those that run where no others are asked for, and that warm up.</summary>
     public static IReadOnlyList<LockWorkload> All { get; } = [new(1), new(16)];
 
     /// <inheritdoc/>

@@ -21,6 +21,10 @@ internal sealed class RecipeWaiter(
     private static readonly byte[] Read = new RecipeCommand(RecipeOperation.Get).Encode();
     private static readonly RecipeReply NotServed = new(RecipeStatus.Waiting);
 
+    /// <summary>The watch shows a state to all who wait for it, one after the other on one thread.</summary>
+    [ThreadStatic]
+    private static SeenRecipe? _lastSeen;
+
     /// <summary>What gives the caller's place up; null where waiting takes none.</summary>
     private RecipeCommand? GiveUp => command.Operation switch
     {
@@ -100,7 +104,7 @@ internal sealed class RecipeWaiter(
                 }
 
                 seen = now.Version;
-                if (RecipeWait.Look(kind, command, since, now).Reply is { } reply)
+                if (Seen(now).Look(kind, command, since).Reply is { } reply)
                     return await EndAsync(reply, now.Version);
                 if (!Matters(now))
                     continue;
@@ -114,8 +118,10 @@ internal sealed class RecipeWaiter(
 
         return standing.IsOk ? standing with { Reply = NotServed } : standing;
 
-        bool Matters(Snapshot state) => RecipeWait.Look(kind, command, since, state) is { Reply: not null } or { IsWorthTrying: true };
+        bool Matters(Snapshot state) => Seen(state).Look(kind, command, since) is { Reply: not null } or { IsWorthTrying: true };
     }
+
+    private static SeenRecipe Seen(Snapshot state) => _lastSeen?.Snapshot == state ? _lastSeen : _lastSeen = new SeenRecipe(state);
 
     /// <summary>A taker that came with this key before may have been served by a later attempt, which the queue as it is now does not tell.</summary>
     private async Task<bool> MayHaveBeenServedAsync(RecipeResult standing, CancellationToken cancellation) =>

@@ -64,7 +64,7 @@ public abstract class RecipeMachine<TState>(string kind, params RecipeOperation[
             value.Write(ref writer);
         });
         return content.Length <= RegisterState.MaxContentBytes
-            ? Transition.Changed(content, reply.Encode())
+            ? Transition.Changed(content, reply.Encode()) with { Sequels = SequelsOf(state, current.Version + 1) }
             : Transition.Unchanged(new RecipeReply(RecipeStatus.Full) { Number = RegisterState.MaxContentBytes }.Encode());
     }
 
@@ -78,6 +78,9 @@ public abstract class RecipeMachine<TState>(string kind, params RecipeOperation[
     /// <param name="version">The register's version if this is a change: the token of what is granted now.</param>
     /// <returns>The answer, and whether the state changed.</returns>
     protected abstract (RecipeReply Reply, bool IsChanged) Change(TState state, RecipeCommand command, long version);
+
+    /// <summary>The <see cref="Transition.Sequels"/> of the change that made a state and its version.</summary>
+    private protected virtual int? SequelsOf(TState state, long version) => null;
 
     /// <summary>A session and a name are there, and well-formed.</summary>
     protected static void CheckContender(RecipeCommand command, bool isNamed = false)

@@ -68,7 +68,7 @@ public sealed class StateEvaluation
         _exists = transition.Kind == TransitionKind.Changed;
         _content = transition.Content;
         Remember(command, transition.Reply);
-        return new Evaluated(Evaluation.Applied, _version, transition.Reply);
+        return new Evaluated(Evaluation.Applied, _version, transition.Reply) { Sequels = transition.Sequels };
     }
 
     /// <summary>

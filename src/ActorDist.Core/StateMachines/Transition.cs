@@ -6,6 +6,12 @@ namespace ActorDist.Core.StateMachines;
 /// <param name="Reply">Answer to the client in the kind's own encoding; keep it short where it is remembered with the operation ID.</param>
 public readonly record struct Transition(TransitionKind Kind, ReadOnlyMemory<byte> Content, ReadOnlyMemory<byte> Reply)
 {
+    /// <summary>
+    /// How many commands are likely to come at once because of this change; null for the usual one, its client's next. A busy register's next round waits a
+    /// moment for them. Only speed hangs on it.
+    /// </summary>
+    public int? Sequels { get; init; }
+
     /// <summary>A read or a rejection.</summary>
     public static Transition Unchanged(ReadOnlyMemory<byte> reply) => new(TransitionKind.Unchanged, default, reply);
 

@@ -367,9 +367,9 @@ internal sealed class RegisterRound(RegisterKey key, IStateMachine machine, Prop
         if (ballot != Ballot.None)
             port.Chosen(key, ballot, isNew);
         _proposed = null;
-        var answered = _batch.Count;
+        var (sequels, areForetold) = (_batch.Sequels, _batch.AreSequelsForetold);
         _batch.Finish(port, ballot, state);
-        if (isNew && options.GatherFor is { } longest && _regulars.AreAwaited(answered, _waiting.Count, options.MaxBatch))
+        if (isNew && options.GatherFor is { } longest && _regulars.AreAwaited(sequels, areForetold, _waiting.Count, options.MaxBatch))
         {
             Phase = RoundPhase.Gathering;
             Arm(now + longest);

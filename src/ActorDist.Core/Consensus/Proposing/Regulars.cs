@@ -9,7 +9,7 @@ namespace ActorDist.Core.Consensus;
 [StructLayout(LayoutKind.Auto)]
 internal struct Regulars
 {
-    /// <summary>Two are more often a lock's holder and its successor.</summary>
+    /// <summary>Two are too often there by chance, unless the state machine has foretold them.</summary>
     private const int Fewest = 3;
 
     private const int MostCredit = 8;
@@ -23,10 +23,11 @@ internal struct Regulars
     public int Expected { get; private set; }
 
     /// <summary>A round has ended: whether the next one waits for those that it has answered.</summary>
-    /// <param name="answered">Requests of that round.</param>
+    /// <param name="sequels">Requests that are likely to follow its answers.</param>
+    /// <param name="areForetold">Whether the state machine says so.</param>
     /// <param name="waiting">Requests that wait for the next.</param>
     /// <param name="limit">Most requests of a round.</param>
-    public bool AreAwaited(int answered, int waiting, int limit)
+    public bool AreAwaited(int sequels, bool areForetold, int waiting, int limit)
     {
         if (_roundsLeft > 0)
         {
@@ -34,8 +35,8 @@ internal struct Regulars
             return false;
         }
 
-        Expected = Math.Min(answered + waiting, limit);
-        return Expected >= Fewest && waiting < Expected;
+        Expected = Math.Min(sequels + waiting, limit);
+        return Expected >= (areForetold ? 2 : Fewest) && waiting < Expected;
     }
 
     /// <summary>All came in time.</summary>

@@ -25,6 +25,12 @@ internal sealed class RoundBatch
     /// <summary>Who handed the first request over, if another replica did.</summary>
     public ReplicaId? HandedOverBy => _items[0].Request.HandedOverBy;
 
+    /// <summary>How many requests are likely to follow the answers at once.</summary>
+    public int Sequels => _items.Sum(item => item.Result.Sequels ?? 1);
+
+    /// <summary>Whether the state machine has a say in <see cref="Sequels"/>.</summary>
+    public bool AreSequelsForetold => _items.Exists(item => item.Result.Sequels is not null);
+
     public long EarliestDeadline => Earliest(_items);
 
     public static long Earliest(List<Pending> items)

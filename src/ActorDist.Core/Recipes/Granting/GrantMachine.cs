@@ -47,6 +47,10 @@ public abstract class GrantMachine(string kind, params RecipeOperation[] operati
             _ => Evict(state, command, version),
         };
 
+    /// <summary>Who is queued asks nothing more. A grant brings its release, and the one who made room queues again.</summary>
+    private protected override int? SequelsOf(GrantState state, long version) =>
+        state.WaiterList.Count == 0 ? null : 2 * state.HolderList.Count(holder => holder.Token == version);
+
     private (RecipeReply Reply, bool IsChanged) Acquire(GrantState state, RecipeCommand command, long version)
     {
         var (limit, permits) = (LimitOf(command), PermitsOf(command));
