@@ -92,7 +92,7 @@ public static class QuorumProtocol
     /// <param name="Exchange">The exchange's number.</param>
     /// <param name="Objects">What the other side lacks or holds differently.</param>
     /// <param name="Wanted">Keys that this side lacks or holds differently.</param>
-    /// <param name="IsPartial">There was no room for all of it; the same question again gets more.</param>
+    /// <param name="IsPartial">There was no room for all of it: keys after the last object are still to be compared.</param>
     public sealed record KeysDiffer(
         long Exchange, IReadOnlyList<KeyedObject> Objects, IReadOnlyList<QuorumKey> Wanted, bool IsPartial) : Message
     {

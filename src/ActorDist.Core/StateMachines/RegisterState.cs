@@ -100,17 +100,7 @@ public sealed class RegisterState
         if (encoded.IsEmpty)
             return Absent(0);
         var reader = new SpanReader(encoded.Span);
-        var format = reader.Byte("state format");
-        if (format is not (Format or FormatWithLocks))
-            throw new FormatException($"state format {format} is not known; this node reads formats up to {FormatWithLocks}");
-        var version = reader.NonNegative("version");
-        var forgotten = reader.NonNegative("forgotten") - 1;
-        var exists = reader.Byte("exists") switch
-        {
-            0 => false,
-            1 => true,
-            var other => throw new FormatException($"exists: {other}"),
-        };
+        var (format, version, forgotten, exists) = ReadHead(ref reader);
         var content = encoded[reader.Bytes("content", MaxContentBytes)];
         var count = reader.Unsigned("operation count");
         if (count > MaxOperations)
@@ -127,6 +117,32 @@ public sealed class RegisterState
         var locks = format == FormatWithLocks ? LockEncoding.ReadLocks(ref reader, encoded) : null;
         reader.End("state");
         return new RegisterState(version, forgotten, exists, content, operations, locks) { _encoded = encoded };
+    }
+
+    /// <summary>False where an encoded state is certainly no tombstone; reads its first bytes only.</summary>
+    public static bool MayBeTombstone(ReadOnlySpan<byte> encoded)
+    {
+        var reader = new SpanReader(encoded);
+        try
+        {
+            return !encoded.IsEmpty && !ReadHead(ref reader).Exists;
+        }
+        catch (FormatException)
+        {
+            // An acceptor keeps states without understanding them, those of a newer version too.
+            return true;
+        }
+    }
+
+    private static (byte Format, long Version, long Forgotten, bool Exists) ReadHead(ref SpanReader reader)
+    {
+        var format = reader.Byte("state format");
+        if (format is not (Format or FormatWithLocks))
+            throw new FormatException($"state format {format} is not known; this node reads formats up to {FormatWithLocks}");
+        var version = reader.NonNegative("version");
+        var forgotten = reader.NonNegative("forgotten") - 1;
+        var exists = reader.Byte("exists");
+        return exists <= 1 ? (format, version, forgotten, exists == 1) : throw new FormatException($"exists: {exists}");
     }
 
     internal static long ReleasesOf(ReadOnlySpan<OperationRecord> operations)

@@ -86,6 +86,23 @@ public sealed class QuorumStoreTests : IDisposable
     }
 
     [Fact]
+    public void Large_objects_are_read_no_further_than_a_page_goes_and_copied_once()
+    {
+        const int Bytes = 1_000_000;
+        using var storage = Open();
+        var store = new QuorumStore(storage);
+        for (var i = 0; i < 10; i++)
+            store.Save(hintFor: null, new QuorumKey($"b/{i}"), Record(1, Bytes));
+        store.Sync();
+        var before = GC.GetAllocatedBytesForCurrentThread();
+
+        var page = store.Page(hintFor: null, after: null, objects: 256, Bytes, out _);
+
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 3 * Bytes);
+        Assert.Equal((2, page.Records[1].Key), (page.Records.Count, page.Through));
+    }
+
+    [Fact]
     public void A_record_that_cannot_be_read_stops_the_node_instead_of_being_taken_for_nothing()
     {
         var key = new QuorumKey("b/k");
@@ -126,8 +143,8 @@ public sealed class QuorumStoreTests : IDisposable
         return held;
     }
 
-    private static QuorumRecord Record(ulong epoch) => new(epoch, VersionedObject.Write(
-        BucketMode.Siblings, held: null, CausalContext.None, new Content(new byte[] { 1, 2, 3 }, IsDeleted: false),
+    private static QuorumRecord Record(ulong epoch, int bytes = 3) => new(epoch, VersionedObject.Write(
+        BucketMode.Siblings, held: null, CausalContext.None, new Content(new byte[bytes], IsDeleted: false),
         new Origin(new ReplicaId(7, 7), 1), default));
 
     private NodeStorage Open() => NodeStorage.Open(_directory["n1"], new NodeStorageOptions(), _ => { });

@@ -43,6 +43,27 @@ public sealed class TombstoneWatchTests
         Assert.InRange(_deletedAt.Count - (_disk.Count - Staying), 256, 256 * 20);
     }
 
+    [Fact]
+    public void WithoutDeletions_TheDiskIsWalkedOnce()
+    {
+        Run(seconds: 120, perSecond: 0, keyed: []);
+        Assert.Equal(6, _looked);
+    }
+
+    [Theory]
+    [InlineData(3)]
+    [InlineData(20)]
+    public void ATombstoneBehindTheWalkOrAfterIt_IsFound_AgainAndAgainWhileItStays(int stepsBefore)
+    {
+        var watch = new TombstoneWatch(List, age: 0);
+        for (var step = 0; step < stepsBefore; step++)
+            watch.Step(_now, deletions: 0);
+        var key = new RegisterKey("register/a");
+        _disk.Add(new StoredKey(key, new Tombstone(key, 2, OpId.None), []));
+
+        Assert.Equal([key, key, key], Enumerable.Range(0, 18).SelectMany(_ => watch.Step(_now, deletions: 1)).Select(ripe => ripe.Key));
+    }
+
     private static StoredKey Live(string name) => new(new RegisterKey($"register/{name}"), null, []);
 
     private void Run(int seconds, int perSecond, OperationRecord[] keyed)
@@ -57,7 +78,7 @@ public sealed class TombstoneWatchTests
                 _disk.Add(new StoredKey(key, new Tombstone(key, 2, OpId.None), keyed));
             }
 
-            foreach (var ripe in watch.Step(_now))
+            foreach (var ripe in watch.Step(_now, _deletedAt.Count))
             {
                 Assert.InRange(_now - _deletedAt[ripe.Key], Age, long.MaxValue);
                 _disk.Remove(ripe);
@@ -65,9 +86,10 @@ public sealed class TombstoneWatchTests
         }
     }
 
-    private List<StoredKey> List(RegisterKey? after, int limit)
+    private (IReadOnlyList<StoredKey> Page, RegisterKey? Through) List(RegisterKey? after, int limit)
     {
         _looked++;
-        return [.. (after is { } key ? _disk.GetViewBetween(new StoredKey(key, null, []), End) : _disk).Where(stored => stored.Key != after).Take(limit)];
+        List<StoredKey> page = [.. (after is { } key ? _disk.GetViewBetween(new StoredKey(key, null, []), End) : _disk).Where(stored => stored.Key != after).Take(limit)];
+        return (page, page.Count < limit ? null : page[^1].Key);
     }
 }

@@ -40,6 +40,19 @@ public sealed class StaleReadTests
     }
 
     [Fact]
+    public void LargeRegisters_AreSavedAMebibyteAtATime()
+    {
+        foreach (var key in Keys(40))
+            _cluster.Reply(1, RegisterCommand.Put(new byte[62 * 1024]), key);
+        List<long> savedAt = [];
+        _cluster[1].Store.Saved = _ => savedAt.Add(_cluster.Now);
+
+        _cluster.RunUntil(() => savedAt.Count == 40);
+
+        Assert.Equal(16, savedAt.CountBy(at => at).Max(together => together.Value));
+    }
+
+    [Fact]
     public void ARegisterInUse_IsNotWrittenOnceMore()
     {
         var (saves, changes) = (0, 0);

@@ -20,6 +20,9 @@ internal sealed class MemoryQuorumStore : IQuorumStore
     /// <summary>Removed records that scans have come by, each of which takes a disk's time.</summary>
     public long PassedOver { get; private set; }
 
+    /// <summary>How many records each page took.</summary>
+    public List<int> Pages { get; } = [];
+
     public bool HasUncommitted => _changes.Count > 0;
 
     public IReadOnlyDictionary<ReplicaId, long> Hints => _live
@@ -71,6 +74,15 @@ internal sealed class MemoryQuorumStore : IQuorumStore
             PassedOver += record is null ? 1 : 0;
             return record is not null;
         }
+    }
+
+    public long Fill(RecordPage<QuorumKey, QuorumRecord> page, ReplicaId? hintFor, ulong firstHash, ulong lastHash, QuorumKey? after)
+    {
+        var records = Scan(hintFor, firstHash, lastHash, after, page.Limit, out var commit);
+        foreach (var (key, record) in records)
+            page.Add(key, record);
+        Pages.Add(page.Records.Count);
+        return commit;
     }
 
     /// <summary>Closes the commit that takes changes; the next changes are in the next one.</summary>

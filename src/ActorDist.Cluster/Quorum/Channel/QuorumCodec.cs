@@ -151,7 +151,7 @@ internal static class QuorumCodec
 
     private static ByteString Encode(VersionedObject value) => ReplicaWire.Share(VersionedObjectEncoding.Encode(value));
 
-    private static VersionedObject Decode(ByteString encoded) => VersionedObjectEncoding.Decode(encoded.Span);
+    private static VersionedObject Decode(ByteString encoded) => VersionedObjectEncoding.DecodeInPlace(encoded.Memory);
 
     private static ByteString Encode(VectorClock clock)
     {

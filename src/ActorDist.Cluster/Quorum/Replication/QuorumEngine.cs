@@ -3,6 +3,7 @@ using ActorDist.Cluster.Engines;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Quorum.Channel;
 using ActorDist.Cluster.Quorum.Storing;
+using ActorDist.Core;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
 
@@ -93,8 +94,7 @@ internal sealed class QuorumEngine : Engine<QuorumEngine>
         WaitingFor ?? _store.Shortage ?? _replica!.Restore(_options.Clock.Moment, key, value, _outbox);
 
     /// <summary>Objects in the order of their keys, those kept for another replica where one is named. Within a turn.</summary>
-    public IReadOnlyList<KeyValuePair<QuorumKey, QuorumRecord>> Scan(ReplicaId? hintFor, QuorumKey? after, int limit) =>
-        _store.Scan(hintFor, 0, ulong.MaxValue, after, limit, out _);
+    public RecordPage<QuorumKey, QuorumRecord> Page(ReplicaId? hintFor, QuorumKey? after, int objects, long bytes) => _store.Page(hintFor, after, objects, bytes, out _);
 
     /// <summary>Begins an exchange of anti-entropy. Within a turn.</summary>
     public void Repair(ReplicaId peer) => _replica?.Repair(_options.Clock.Moment, peer, _outbox);

@@ -70,18 +70,8 @@ internal sealed class QuorumReporter : ReceiveActor
 
     private static Objects PageOf(ListObjects list, QuorumEngine engine)
     {
-        var records = engine.Scan(list.HintFor, list.After.Length == 0 ? null : new QuorumKey(list.After), MaxObjects);
-        List<QuorumProtocol.KeyedObject> page = [];
-        var bytes = 0L;
-        foreach (var (key, record) in records)
-        {
-            if (bytes > MaxBytes)
-                break;
-            page.Add(new QuorumProtocol.KeyedObject(key, record.Object));
-            bytes += record.Object.ValueBytes;
-        }
-
-        return new Objects(page, page.Count == records.Count && records.Count < MaxObjects, [.. engine.Hints.Keys]);
+        var page = engine.Page(list.HintFor, list.After.Length == 0 ? null : new QuorumKey(list.After), MaxObjects, MaxBytes);
+        return new Objects([.. page.Records.Select(pair => new QuorumProtocol.KeyedObject(pair.Key, pair.Value.Object))], !page.IsFull, [.. engine.Hints.Keys]);
     }
 
     private void Answer<T>(Task<T> answer) => _ = answer.PipeTo(Sender, Self);

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using ActorDist.Cluster.Storage;
+using ActorDist.Core;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
 
@@ -129,9 +130,18 @@ internal sealed class QuorumStore : IQuorumStore
     public IReadOnlyList<KeyValuePair<QuorumKey, QuorumRecord>> Scan(
         ReplicaId? hintFor, ulong firstHash, ulong lastHash, QuorumKey? after, int limit, out long commit)
     {
-        // Removals that wait for their sync may hide as many of the records on disk.
-        var found = new SortedDictionary<QuorumKey, QuorumRecord>();
-        var wanted = limit + _unsynced.Count;
+        var page = ObjectPages.Of(limit, long.MaxValue);
+        commit = Fill(page, hintFor, firstHash, lastHash, after);
+        return page.Records;
+    }
+
+    /// <inheritdoc/>
+    public long Fill(RecordPage<QuorumKey, QuorumRecord> page, ReplicaId? hintFor, ulong firstHash, ulong lastHash, QuorumKey? after)
+    {
+        var overlay = new UnsyncedOverlay<QuorumKey, QuorumRecord>(page, _unsynced
+            .Where(change => change.Key.HintFor == hintFor)
+            .Select(change => (change.Key.Key, change.Value))
+            .Where(change => change.Key.Hash >= firstHash && change.Key.Hash <= lastHash && !(change.Key <= after)));
         var prefix = hintFor is null ? 0 : QuorumKeys.TargetBytes;
         var cursor = after is { } key && key.Hash >= firstHash ? QuorumKeys.Encode(hintFor, key) : [];
         var start = cursor.Length > 0 ? cursor : QuorumKeys.EncodeStart(hintFor, firstHash);
@@ -139,33 +149,13 @@ internal sealed class QuorumStore : IQuorumStore
         {
             if (hintFor is { } target && QuorumKeys.TargetOf(encoded) != target || QuorumKeys.HashOf(encoded[prefix..]) > lastHash)
                 return false;
-            if (!encoded.SequenceEqual(cursor))
-            {
-                var stored = KeyOf(encoded[prefix..]);
-                found.Add(stored, Decode(stored, value));
-            }
-
-            return found.Count < wanted;
+            if (encoded.SequenceEqual(cursor))
+                return true;
+            var stored = KeyOf(encoded[prefix..]);
+            return overlay.Add(stored, Decode(stored, value.ToArray()));
         });
-
-        var isWhole = found.Count < wanted;
-        var last = found.Count > 0 ? found.Keys.Last() : default;
-        foreach (var (place, record) in _unsynced)
-        {
-            if (place.HintFor != hintFor || place.Key.Hash < firstHash || place.Key.Hash > lastHash
-                || after is { } seen && place.Key <= seen || !isWhole && place.Key > last)
-            {
-                continue;
-            }
-
-            if (record is null)
-                found.Remove(place.Key);
-            else
-                found[place.Key] = record;
-        }
-
-        commit = Unsynced > 0 ? OpenCommit : 0;
-        return [.. found.Take(limit)];
+        overlay.End();
+        return Unsynced > 0 ? OpenCommit : 0;
     }
 
     /// <inheritdoc/>
@@ -188,11 +178,11 @@ internal sealed class QuorumStore : IQuorumStore
         }
     }
 
-    private static QuorumRecord Decode(QuorumKey key, ReadOnlySpan<byte> encoded)
+    private static QuorumRecord Decode(QuorumKey key, byte[] encoded)
     {
         try
         {
-            return QuorumRecordEncoding.Decode(encoded);
+            return QuorumRecordEncoding.DecodeInPlace(encoded);
         }
         catch (FormatException e)
         {

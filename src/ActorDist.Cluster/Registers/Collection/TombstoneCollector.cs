@@ -53,11 +53,11 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
 
         if (!configuration.Members.All(IsUp))
             return Idle;
-        _watch ??= new TombstoneWatch((after, limit) => _store.ListKeys("", after, limit), (long)_options.Settings.CollectAfter.TotalMilliseconds);
+        _watch ??= new TombstoneWatch((after, limit) => _store.List("", after, limit, StoredKey.From), (long)_options.Settings.CollectAfter.TotalMilliseconds);
 
         // The next collection would call off the one that is under way.
         if (_engine.Replica!.CollectionStatus.Phase is not (CollectionPhase.Confirming or CollectionPhase.RaisingFloor))
-            await CollectAsync(_watch.Step(Environment.TickCount64));
+            await CollectAsync(_watch.Step(Environment.TickCount64, _store.Deletions));
         return TimeSpan.FromMilliseconds(_watch.Pause);
     }
 

@@ -7,9 +7,9 @@ namespace ActorDist.Cluster.Registers.Collection;
 /// Walks over a disk's keys a page at a time, and lets the tombstones among them ripen: a deletion is at least as old as the first sight of it. It hurries
 /// only where there are many, so that they do not come faster than they go. Times are milliseconds of any clock that does not go backwards.
 /// </summary>
-/// <param name="list">So many keys after one, or from the first.</param>
+/// <param name="list">At most so many keys after one, or from the first, and where to go on.</param>
 /// <param name="age">How long a tombstone must have been seen.</param>
-internal sealed class TombstoneWatch(Func<RegisterKey?, int, IReadOnlyList<StoredKey>> list, long age)
+internal sealed class TombstoneWatch(Func<RegisterKey?, int, (IReadOnlyList<StoredKey> Page, RegisterKey? Through)> list, long age)
 {
     private const int Page = 1000;
     private const int Batch = 256;
@@ -27,14 +27,19 @@ internal sealed class TombstoneWatch(Func<RegisterKey?, int, IReadOnlyList<Store
     private readonly Queue<(StoredKey Tombstone, long Since)> _ripening = new();
     private RegisterKey? _cursor;
 
+    /// <summary>The deletions when the last walk began; null where it met a tombstone.</summary>
+    private long? _cleanSince;
+
     /// <summary>How long the next step can wait.</summary>
     public long Pause { get; private set; } = Walk;
 
-    /// <summary>Looks at the next page.</summary>
+    /// <summary>Looks at the next page, unless a whole walk has met no tombstone and none has come since it began.</summary>
+    /// <param name="now">The time.</param>
+    /// <param name="deletions">A number that rises after each tombstone that is written.</param>
     /// <returns>Tombstones that are ripe, as they were seen. Those that stay are seen again.</returns>
-    public IReadOnlyList<StoredKey> Step(long now)
+    public IReadOnlyList<StoredKey> Step(long now, long deletions)
     {
-        var seen = _watched.Count < MaxWatched ? Look(now) : 0;
+        var seen = _watched.Count < MaxWatched ? Look(now, deletions) : 0;
         List<StoredKey> ripe = [];
         while (ripe.Count < Batch && _ripening.TryPeek(out var oldest) && now - oldest.Since >= age)
         {
@@ -47,13 +52,21 @@ internal sealed class TombstoneWatch(Func<RegisterKey?, int, IReadOnlyList<Store
         return ripe;
     }
 
-    private int Look(long now)
+    private int Look(long now, long deletions)
     {
-        var page = list(_cursor, Page);
-        _cursor = page.Count < Page ? null : page[^1].Key;
+        if (_cursor is null)
+        {
+            if (_cleanSince == deletions)
+                return 0;
+            _cleanSince = deletions;
+        }
+
+        (var page, _cursor) = list(_cursor, Page);
         var tombstones = page.Where(stored => stored.Tombstone is not null).ToList();
         foreach (var tombstone in tombstones.Where(tombstone => _watched.Add(tombstone.Key)))
             _ripening.Enqueue((tombstone, now));
+        if (tombstones.Count > 0)
+            _cleanSince = null;
         return tombstones.Count;
     }
 }

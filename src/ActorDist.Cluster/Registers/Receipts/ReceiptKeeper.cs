@@ -111,7 +111,7 @@ internal sealed class ReceiptKeeper : ReceiveActor, IWithTimers
         RegisterKey? after = null;
         while (true)
         {
-            var page = _store.List(
+            (var page, after) = _store.List(
                 kind + "/",
                 after,
                 Page,
@@ -120,9 +120,8 @@ internal sealed class ReceiptKeeper : ReceiveActor, IWithTimers
             var over = standing.Where(receipt => receipt.Period <= through).ToList();
             left += standing.Count - over.Count;
             await Task.WhenAll(over.Select(receipt => _book.RemoveAsync(receipt.Key, remove)));
-            if (page.Count < Page)
+            if (after is null)
                 return left;
-            after = page[^1].Key;
         }
     }
 

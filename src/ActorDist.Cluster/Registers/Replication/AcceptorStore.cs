@@ -1,5 +1,6 @@
 using System.Text;
 using ActorDist.Cluster.Storage;
+using ActorDist.Core;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 
@@ -13,6 +14,7 @@ internal sealed class AcceptorStore : IAcceptorStore
 {
     private const string RegisterFamily = "registers";
     private const string ReplicaFamily = "replica";
+    private const int ListBytes = 2 * 1024 * 1024;
     private static readonly byte[] MetaKey = "meta"u8.ToArray();
     private static readonly byte[] ClusterKey = "cluster"u8.ToArray();
 
@@ -25,6 +27,7 @@ internal sealed class AcceptorStore : IAcceptorStore
     private readonly IColumnFamily _replica;
     private readonly Dictionary<RegisterKey, RegisterRecord?> _unsynced = [];
     private readonly RecentRecords<RegisterKey> _recent;
+    private long _deletions;
     private bool _isCleared;
     private bool _isMetaUnsynced;
 
@@ -77,6 +80,9 @@ internal sealed class AcceptorStore : IAcceptorStore
     /// <summary>Changes that wait for <see cref="Sync"/>.</summary>
     public int Unsynced => _unsynced.Count + (_isMetaUnsynced || _isCleared ? 1 : 0);
 
+    /// <summary>Rises once a tombstone may have come onto the disk. May be read on any thread.</summary>
+    public long Deletions => Volatile.Read(ref _deletions);
+
     private long OpenCommit => DurableCommit + 1;
 
     /// <summary>Binds the disk to a cluster; durable when it returns.</summary>
@@ -93,7 +99,7 @@ internal sealed class AcceptorStore : IAcceptorStore
     /// <exception cref="StorageFailedException">Nothing is known about the disk any more; the node must stop.</exception>
     public void Sync()
     {
-        var batch = new StorageBatch();
+        var (batch, deletions) = (new StorageBatch(), _deletions);
         if (_isCleared)
         {
             batch.DeleteRange(_registers, default, AboveAllKeys);
@@ -105,6 +111,8 @@ internal sealed class AcceptorStore : IAcceptorStore
         {
             var encoded = record is null ? null : AcceptorEncoding.Encode(record);
             _recent.Keep(key, encoded);
+            if (record is not null && RegisterState.MayBeTombstone(record.State.Span))
+                deletions++;
             if (encoded is null)
                 batch.Delete(_registers, AcceptorEncoding.Key(key));
             else
@@ -114,6 +122,7 @@ internal sealed class AcceptorStore : IAcceptorStore
         if (_isMetaUnsynced)
             batch.Put(_replica, MetaKey, AcceptorEncoding.Encode(Meta));
         _storage.Commit(batch);
+        Volatile.Write(ref _deletions, deletions);
         DurableCommit++;
         _unsynced.Clear();
         (_isCleared, _isMetaUnsynced) = (false, false);
@@ -166,70 +175,56 @@ internal sealed class AcceptorStore : IAcceptorStore
     /// <inheritdoc/>
     public IReadOnlyList<KeyValuePair<RegisterKey, RegisterRecord>> Scan(RegisterKey? after, int limit, out long commit)
     {
-        // Removals that wait for their sync may hide as many of the records on disk.
-        var found = new SortedDictionary<RegisterKey, RegisterRecord>();
-        var wanted = limit + _unsynced.Count;
-        if (!_isCleared)
-        {
-            ScanDisk(after, (key, value) =>
-            {
-                found.Add(key, Decode(key, value.ToArray()));
-                return found.Count < wanted;
-            });
-        }
-
-        var isWhole = found.Count < wanted;
-        var last = found.Count > 0 ? found.Keys.Last() : default;
-        foreach (var (key, record) in _unsynced)
-        {
-            if (key <= after || !isWhole && key > last)
-                continue;
-            if (record is null)
-                found.Remove(key);
-            else
-                found[key] = record;
-        }
-
-        commit = Unsynced > 0 ? OpenCommit : 0;
-        return [.. found.Take(limit)];
+        var page = new RecordPage<RegisterKey, RegisterRecord>(limit, long.MaxValue, _ => 0);
+        commit = Fill(page, after);
+        return page.Records;
     }
 
-    /// <summary>Durable keys of one kind, in order, with whether each is a tombstone. May be called on any thread.</summary>
-    /// <param name="prefix">What the keys start with.</param>
-    /// <param name="after">Only keys after this one; null for the start.</param>
-    /// <param name="limit">At most so many are looked at.</param>
-    public IReadOnlyList<StoredKey> ListKeys(string prefix, RegisterKey? after, int limit) => List(prefix, after, limit, StoredKey.From);
-
-    /// <summary>Something of each durable register of one kind, in order of their keys. May be called on any thread.</summary>
-    /// <param name="prefix">What the keys start with.</param>
-    /// <param name="after">Only keys after this one; null for the start.</param>
-    /// <param name="limit">At most so many are looked at.</param>
-    /// <param name="select">What is wanted of a register.</param>
-    public IReadOnlyList<T> List<T>(string prefix, RegisterKey? after, int limit, Func<RegisterKey, RegisterState, T> select)
+    /// <inheritdoc/>
+    public long Fill(RecordPage<RegisterKey, RegisterRecord> page, RegisterKey? after)
     {
-        List<T> keys = [];
-        var first = Encoding.UTF8.GetBytes(prefix);
-        var cursor = after is { } key ? AcceptorEncoding.Key(key) : [];
-        _registers.Scan(cursor.AsSpan().SequenceCompareTo(first) > 0 ? cursor : first, (found, value) =>
-        {
-            if (!found.StartsWith(first))
-                return false;
-            if (!found.SequenceEqual(cursor))
-            {
-                var stored = AcceptorEncoding.Key(found);
-                keys.Add(select(stored, RegisterState.Decode(Decode(stored, value.ToArray()).State)));
-            }
+        var overlay = new UnsyncedOverlay<RegisterKey, RegisterRecord>(
+            page, _unsynced.Where(change => !(change.Key <= after)).Select(change => (change.Key, change.Value)));
+        if (!_isCleared)
+            ScanDisk("", after, (key, value) => overlay.Add(key, Decode(key, value.ToArray())));
+        overlay.End();
+        return Unsynced > 0 ? OpenCommit : 0;
+    }
 
+    /// <summary>Durable keys, in order. May be called on any thread.</summary>
+    /// <param name="prefix">What the keys start with.</param>
+    /// <param name="after">Only keys after this one; null for the start.</param>
+    /// <param name="limit">At most so many.</param>
+    public IReadOnlyList<RegisterKey> ListKeys(string prefix, RegisterKey? after, int limit)
+    {
+        List<RegisterKey> keys = [];
+        ScanDisk(prefix, after, (key, _) =>
+        {
+            keys.Add(key);
             return keys.Count < limit;
         });
         return keys;
     }
 
-    private void ScanDisk(RegisterKey? after, Func<RegisterKey, ReadOnlySpan<byte>, bool> visit)
+    /// <summary>Something of each durable register of a page, in order of their keys. May be called on any thread.</summary>
+    /// <param name="prefix">What the keys start with.</param>
+    /// <param name="after">Only keys after this one; null for the start.</param>
+    /// <param name="limit">At most so many are looked at; fewer where they are large.</param>
+    /// <param name="select">What is wanted of a register.</param>
+    /// <returns>That, and the key after which the next page begins; null after the last.</returns>
+    public (IReadOnlyList<T> Page, RegisterKey? Through) List<T>(string prefix, RegisterKey? after, int limit, Func<RegisterKey, RegisterState, T> select)
     {
+        var page = new RecordPage<RegisterKey, byte[]>(limit, ListBytes, encoded => encoded.Length);
+        ScanDisk(prefix, after, (key, value) => page.Add(key, value.ToArray()));
+        return ([.. page.Records.Select(pair => select(pair.Key, RegisterState.Decode(Decode(pair.Key, pair.Value).State)))], page.Through);
+    }
+
+    private void ScanDisk(string prefix, RegisterKey? after, Func<RegisterKey, ReadOnlySpan<byte>, bool> visit)
+    {
+        var first = Encoding.UTF8.GetBytes(prefix);
         var cursor = after is { } key ? AcceptorEncoding.Key(key) : [];
-        _registers.Scan(cursor, (found, value) =>
-            found.SequenceEqual(cursor) || visit(AcceptorEncoding.Key(found), value));
+        _registers.Scan(cursor.AsSpan().SequenceCompareTo(first) > 0 ? cursor : first, (found, value) =>
+            found.StartsWith(first) && (found.SequenceEqual(cursor) || visit(AcceptorEncoding.Key(found), value)));
     }
 
     private static RegisterRecord Decode(RegisterKey key, ReadOnlyMemory<byte> encoded)

@@ -78,6 +78,6 @@ internal sealed class ReplicaReporter : ReceiveActor
         var limit = Math.Clamp(list.Limit, 1, MaxKeys);
         var prefix = list.Kind + "/";
         var keys = store.ListKeys(prefix, list.After.Length == 0 ? null : new RegisterKey(list.Kind, list.After), limit);
-        return new Keys(self.Id, [.. keys.Select(key => key.Key.Text[prefix.Length..])], keys.Count < limit);
+        return new Keys(self.Id, [.. keys.Select(key => key.Text[prefix.Length..])], keys.Count < limit);
     }
 }

@@ -115,24 +115,10 @@ internal sealed class Acceptor(IAcceptorStore store, ChosenMarks marks)
     /// <summary>A page of what it has accepted, for a replica that copies.</summary>
     public AcceptorReply ReadPage(Fetch fetch, ReplicaOptions options)
     {
-        var records = store.Scan(fetch.After, Math.Min(fetch.Limit, options.PageRegisters), out var commit);
-        var isLast = records.Count < Math.Min(fetch.Limit, options.PageRegisters);
-        List<PagedRegister> registers = new(records.Count);
-        var bytes = 0;
-        foreach (var (key, record) in records)
-        {
-            if (bytes > options.PageBytes)
-            {
-                isLast = false;
-                break;
-            }
-
-            registers.Add(new PagedRegister(key, record.Accepted, record.State));
-            bytes += record.State.Length;
-        }
-
-        var page = new Page(fetch.After, registers, isLast ? null : registers[^1].Key, store.Meta.Floor);
-        return new AcceptorReply(page, commit);
+        var page = new RecordPage<RegisterKey, RegisterRecord>(Math.Clamp(fetch.Limit, 1, options.PageRegisters), options.PageBytes, record => record.State.Length);
+        var commit = store.Fill(page, fetch.After);
+        var registers = page.Records.Select(pair => new PagedRegister(pair.Key, pair.Value.Accepted, pair.Value.State));
+        return new AcceptorReply(new Page(fetch.After, [.. registers], page.Through, store.Meta.Floor), commit);
     }
 
     private (Ballot Ballot, ReadOnlyMemory<byte> State) ChosenOf(RegisterKey key, RegisterRecord record) =>

@@ -39,4 +39,14 @@ public interface IAcceptorStore
     /// <param name="limit">At most so many.</param>
     /// <param name="commit">The commit that makes all of them durable.</param>
     IReadOnlyList<KeyValuePair<RegisterKey, RegisterRecord>> Scan(RegisterKey? after, int limit, out long commit);
+
+    /// <summary>Reads as <see cref="Scan"/> does, until a page is full. A store on a disk should read no further than that.</summary>
+    /// <returns>The commit that makes all of the page durable.</returns>
+    long Fill(RecordPage<RegisterKey, RegisterRecord> page, RegisterKey? after)
+    {
+        var records = Scan(after, page.Limit, out var commit);
+        foreach (var (key, record) in records)
+            page.Add(key, record);
+        return commit;
+    }
 }

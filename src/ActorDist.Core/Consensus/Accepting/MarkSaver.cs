@@ -12,6 +12,9 @@ internal sealed class MarkSaver(IAcceptorStore store, ReplicaOptions options)
     /// <summary>So many share a sync, less one for each change since the last: a busy replica saves none. So many milliseconds lie between two.</summary>
     private const int AtOnce = 256, Pause = 250;
 
+    /// <summary>The whole record is written again: a register counts once more for so many bytes.</summary>
+    private const int BytesOfOne = 4096;
+
     /// <summary>The last word about each register that waits.</summary>
     private readonly Dictionary<RegisterKey, ChosenMark> _waiting = [];
 
@@ -66,8 +69,7 @@ internal sealed class MarkSaver(IAcceptorStore store, ReplicaOptions options)
             }
 
             _waiting.Remove(_due.Dequeue());
-            Save(store, key, mark.Ballot, out _);
-            room--;
+            room -= 1 + ((Save(store, key, mark.Ballot, out _)?.State.Length ?? 0) / BytesOfOne);
         }
     }
 

@@ -132,10 +132,11 @@ internal sealed class AntiEntropy(
                     current.Leaves.Enqueue(leaf);
                 break;
             case KeysDiffer differ when differ.Exchange == current.Number:
-                var isNews = Take(current.Peer, differ.Objects);
+                var isTaken = Take(current.Peer, differ.Objects);
                 Give(current.Peer, differ.Wanted);
-                if (differ.IsPartial && isNews)
+                if (differ.IsPartial && isTaken)
                 {
+                    current.After = differ.Objects[^1].Key;
                     AskKeys(current);
                     return;
                 }
@@ -214,12 +215,15 @@ internal sealed class AntiEntropy(
         }
 
         var (first, last) = RangeOf(current.Leaf, current.LastLeaf);
-        var page = store.Scan(hintFor: null, first, last, current.After, options.BatchObjects, out _);
-        current.Through = page.Count < options.BatchObjects ? null : page[^1].Key;
-        var keys = page.Where(pair => trees.IsShared(pair.Key, current.Peer))
+        var page = Batch();
+        store.Fill(page, hintFor: null, first, last, current.After);
+        current.Through = page.Through;
+        var keys = page.Records.Where(pair => trees.IsShared(pair.Key, current.Peer))
             .Select(pair => new KeyDigest(pair.Key, pair.Value.Object.Digest));
         Ask(number => new CompareKeys(number, current.Leaf, current.After, current.Through, [.. keys]) { LastLeaf = current.LastLeaf });
     }
+
+    private RecordPage<QuorumKey, QuorumRecord> Batch() => ObjectPages.Of(options.BatchObjects, options.BatchBytes);
 
     private (ulong First, ulong Last) RangeOf(int leaf, int lastLeaf) =>
         (HashTree.RangeOf(leaf, options.TreeBits).First, HashTree.RangeOf(Math.Max(leaf, lastLeaf), options.TreeBits).Last);
@@ -230,9 +234,9 @@ internal sealed class AntiEntropy(
         Dictionary<QuorumKey, ulong> theirs = [];
         foreach (var (key, digest) in compare.Keys)
             theirs[key] = digest;
-        List<KeyedObject> objects = [];
+        var batch = Batch();
         var (first, last) = RangeOf(compare.Leaf, compare.LastLeaf);
-        var (bytes, after, isPartial) = (0L, 0L, false);
+        var (after, isPartial) = (0L, false);
         foreach (var (key, record) in Range(first, last, compare.After, compare.Through, commit => after = Math.Max(after, commit)))
         {
             if (theirs.TryGetValue(key, out var known) && known == record.Object.Digest)
@@ -243,21 +247,17 @@ internal sealed class AntiEntropy(
 
             if (!trees.IsShared(key, from))
                 continue;
-            if (objects.Count >= options.BatchObjects || objects.Count > 0 && bytes > options.BatchBytes)
-            {
-                isPartial = true;
-                if (theirs.Count == 0)
-                    break;
-                continue;
-            }
-
-            objects.Add(new KeyedObject(key, record.Object));
-            bytes += record.Object.ValueBytes;
+            isPartial = batch.IsFull;
+            if (isPartial)
+                break;
+            batch.Add(key, record);
         }
 
-        // What is left of theirs is missing or different here.
+        // What is left of theirs is missing or different here, as far as it was compared.
+        var wanted = theirs.Keys.Where(key => !isPartial || key <= batch.Through);
+        var objects = batch.Records.Select(pair => new KeyedObject(pair.Key, pair.Value.Object));
         return new QuorumReply(
-            new KeysDiffer(compare.Exchange, objects, [.. theirs.Keys], isPartial) { LastLeaf = Math.Max(compare.Leaf, compare.LastLeaf) }, after);
+            new KeysDiffer(compare.Exchange, [.. objects], [.. wanted], isPartial) { LastLeaf = Math.Max(compare.Leaf, compare.LastLeaf) }, after);
     }
 
     private IEnumerable<KeyValuePair<QuorumKey, QuorumRecord>> Range(
@@ -265,39 +265,40 @@ internal sealed class AntiEntropy(
     {
         while (true)
         {
-            var page = store.Scan(hintFor: null, first, last, after, options.BatchObjects, out var commit);
-            seen(commit);
-            foreach (var pair in page)
+            var page = Batch();
+            seen(store.Fill(page, hintFor: null, first, last, after));
+            foreach (var pair in page.Records)
             {
                 if (through is { } end && pair.Key > end)
                     yield break;
                 yield return pair;
             }
 
-            if (page.Count < options.BatchObjects)
+            if (!page.IsFull || page.Through == through)
                 yield break;
-            after = page[^1].Key;
+            after = page.Through;
         }
     }
 
+    /// <returns>Whether any of them was without fault.</returns>
     private bool Take(ReplicaId peer, IReadOnlyList<KeyedObject> objects)
     {
-        var isNews = false;
+        var isTaken = false;
         foreach (var (key, value) in objects)
         {
             if (copies.Fault(key, value, port.Now.Wall) is not null)
                 continue;
+            isTaken = true;
             // By their digests: a store may make another object of the same record with each load.
             var before = store.Load(hintFor: null, key, out _)?.Object.Digest;
             copies.Absorb(hintFor: null, key, value);
             if (before == store.Load(hintFor: null, key, out _)?.Object.Digest)
                 continue;
-            isNews = true;
             Repaired++;
             port.Notice(QuorumNoticeKind.Exchanged, key, peer);
         }
 
-        return isNews;
+        return isTaken;
     }
 
     private void Give(ReplicaId peer, IReadOnlyList<QuorumKey> wanted)

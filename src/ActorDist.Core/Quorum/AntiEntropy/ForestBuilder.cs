@@ -8,6 +8,9 @@ namespace ActorDist.Core.Quorum;
 /// </summary>
 internal sealed class ForestBuilder(IQuorumPort port, QuorumReplicaOptions options, IQuorumStore store, HashForest trees, LocalCopies copies)
 {
+    /// <summary>Requests wait while a page is read.</summary>
+    private const int PageBytes = 1024 * 1024;
+
     private readonly Queue<ReplicaId> _leaving = new();
     private QuorumKey? _cursor;
 
@@ -52,8 +55,8 @@ internal sealed class ForestBuilder(IQuorumPort port, QuorumReplicaOptions optio
 
     private void CountObjects()
     {
-        var page = store.Scan(hintFor: null, 0, ulong.MaxValue, _cursor, options.BuildPage, out _);
-        foreach (var (key, record) in page)
+        var page = store.Page(hintFor: null, _cursor, options.BuildPage, PageBytes, out _);
+        foreach (var (key, record) in page.Records)
         {
             if (port.Placement.IsPrimary(key, options.Self, options.Buckets.Of(key).N))
             {
@@ -68,21 +71,21 @@ internal sealed class ForestBuilder(IQuorumPort port, QuorumReplicaOptions optio
             _cursor = key;
         }
 
-        if (page.Count < options.BuildPage)
+        if (!page.IsFull)
             trees.Complete();
     }
 
     /// <summary>The hints stay where they are: as long as both rings are in force, they are asked for.</summary>
     private void ShareHints(ReplicaId leaving)
     {
-        var page = store.Scan(leaving, 0, ulong.MaxValue, _cursor, options.BuildPage, out _);
-        foreach (var (key, record) in page)
+        var page = store.Page(leaving, _cursor, options.BuildPage, PageBytes, out _);
+        foreach (var (key, record) in page.Records)
         {
             Share(key, record.Object);
             _cursor = key;
         }
 
-        if (page.Count >= options.BuildPage)
+        if (page.IsFull)
             return;
         _leaving.Dequeue();
         _cursor = null;

@@ -87,41 +87,26 @@ internal sealed class HintedHandOff(
             return;
         }
 
-        Dictionary<QuorumKey, VersionedObject> sent = [];
-        List<KeyedObject> objects = [];
-        var bytes = 0L;
-        foreach (var (key, record) in page)
-        {
-            if (bytes > options.BatchBytes)
-                break;
-            sent.Add(key, record.Object);
-            objects.Add(new KeyedObject(key, record.Object));
-            bytes += record.Object.ValueBytes;
-            _cursors[target] = key;
-        }
-
-        var batch = new HintBatch(port.NextNumber(), target, sent, port.Now.Elapsed);
+        var batch = new HintBatch(port.NextNumber(), target, page.ToDictionary(hint => hint.Key, hint => hint.Value.Object), port.Now.Elapsed);
         _underWay[target] = batch;
-        port.Reply(target, new QuorumReply(new HandOff(batch.Number, objects), after));
+        port.Reply(target, new QuorumReply(new HandOff(batch.Number, [.. page.Select(hint => new KeyedObject(hint.Key, hint.Value.Object))]), after));
     }
 
     private void Reassign(ReplicaId target)
     {
         foreach (var (key, record) in NextPage(target, out _))
-        {
             builder.Move(target, key, record);
-            _cursors[target] = key;
-        }
-
         LookSoon();
     }
 
     /// <summary>From where the last one ended: a scan from the start would pass all that was removed. After an empty one it begins anew.</summary>
     private IReadOnlyList<KeyValuePair<QuorumKey, QuorumRecord>> NextPage(ReplicaId target, out long commit)
     {
-        var page = store.Scan(target, 0, ulong.MaxValue, _cursors.TryGetValue(target, out var cursor) ? cursor : null, options.BatchObjects, out commit);
+        var page = store.Page(target, _cursors.TryGetValue(target, out var cursor) ? cursor : null, options.BatchObjects, options.BatchBytes, out commit).Records;
         if (page.Count == 0)
             _cursors.Remove(target);
+        else
+            _cursors[target] = page[^1].Key;
         return page;
     }
 }

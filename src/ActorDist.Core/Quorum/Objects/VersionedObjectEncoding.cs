@@ -15,6 +15,13 @@ public static class VersionedObjectEncoding
     public static byte[] Encode(VersionedObject value)
     {
         var bytes = new byte[SizeOf(value)];
+        Write(bytes, value);
+        return bytes;
+    }
+
+    /// <summary>Encodes into as many bytes as <see cref="SizeOf(VersionedObject)"/> says.</summary>
+    internal static void Write(Span<byte> bytes, VersionedObject value)
+    {
         var writer = new SpanWriter(bytes);
         writer.Byte(Version);
         writer.Byte((byte)value.Mode);
@@ -40,15 +47,17 @@ public static class VersionedObjectEncoding
                 Write(ref writer, plain.Contents.AsSpan());
                 break;
         }
-
-        return bytes;
     }
 
     /// <summary>Decodes; values are copied out of the bytes.</summary>
     /// <exception cref="FormatException">The bytes are not an object.</exception>
-    public static VersionedObject Decode(ReadOnlySpan<byte> bytes)
+    public static VersionedObject Decode(ReadOnlySpan<byte> bytes) => DecodeInPlace(bytes.ToArray());
+
+    /// <summary>Decodes; values stay in the bytes, which must not change afterwards.</summary>
+    /// <exception cref="FormatException">The bytes are not an object.</exception>
+    public static VersionedObject DecodeInPlace(ReadOnlyMemory<byte> bytes)
     {
-        var reader = new SpanReader(bytes);
+        var reader = new SpanReader(bytes.Span);
         var version = reader.Byte("object version");
         if (version != Version)
             throw new FormatException($"object: version {version}, only {Version} is known");
@@ -64,7 +73,7 @@ public static class VersionedObjectEncoding
         return value;
     }
 
-    private static DottedObject ReadDotted(ref SpanReader reader, ReadOnlySpan<byte> bytes)
+    private static DottedObject ReadDotted(ref SpanReader reader, ReadOnlyMemory<byte> bytes)
     {
         var count = reader.Unsigned("entries");
         if (count > VectorClockEncoding.MaxEntries)
@@ -80,14 +89,14 @@ public static class VersionedObjectEncoding
         return new DottedObject(DottedVersionVectorSet<Content>.Of(entries, []));
     }
 
-    private static LatestObject ReadLatest(ref SpanReader reader, ReadOnlySpan<byte> bytes)
+    private static LatestObject ReadLatest(ref SpanReader reader, ReadOnlyMemory<byte> bytes)
     {
         var at = new HybridTimestamp(reader.Fixed64("time"));
         var origin = VectorClockEncoding.ReadOrigin(ref reader, "origin");
         return new LatestObject(at, origin, ReadContent(ref reader, bytes));
     }
 
-    private static List<Content> ReadContents(ref SpanReader reader, ReadOnlySpan<byte> bytes)
+    private static List<Content> ReadContents(ref SpanReader reader, ReadOnlyMemory<byte> bytes)
     {
         var count = reader.Unsigned("values");
         if (count > MaxValues)
@@ -98,7 +107,7 @@ public static class VersionedObjectEncoding
         return contents;
     }
 
-    private static Content ReadContent(ref SpanReader reader, ReadOnlySpan<byte> bytes)
+    private static Content ReadContent(ref SpanReader reader, ReadOnlyMemory<byte> bytes)
     {
         var isDeleted = reader.Byte("value kind") switch
         {
@@ -106,7 +115,7 @@ public static class VersionedObjectEncoding
             1 => true,
             var kind => throw new FormatException($"object: unknown kind of value {kind}"),
         };
-        return new Content(bytes[reader.Bytes("value", int.MaxValue)].ToArray(), isDeleted);
+        return new Content(bytes[reader.Bytes("value", int.MaxValue)], isDeleted);
     }
 
     private static void Write(ref SpanWriter writer, ReadOnlySpan<Content> contents)
@@ -122,7 +131,7 @@ public static class VersionedObjectEncoding
         writer.Bytes(content.Value.Span);
     }
 
-    private static int SizeOf(VersionedObject value) => 2 + value switch
+    internal static int SizeOf(VersionedObject value) => 2 + value switch
     {
         DottedObject dotted => SpanWriter.SizeOf((ulong)dotted.Values.Entries.Length) + dotted.Values.Entries.Sum(entry =>
             VectorClockEncoding.SizeOf(entry.Origin) + SpanWriter.SizeOf(entry.Counter) + SizeOf(entry.Values.AsSpan())),

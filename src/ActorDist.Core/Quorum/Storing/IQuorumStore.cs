@@ -43,6 +43,16 @@ public interface IQuorumStore
     IReadOnlyList<KeyValuePair<QuorumKey, QuorumRecord>> Scan(
         ReplicaId? hintFor, ulong firstHash, ulong lastHash, QuorumKey? after, int limit, out long commit);
 
+    /// <summary>Reads as <see cref="Scan"/> does, until a page is full. A store on a disk should read no further than that.</summary>
+    /// <returns>The commit that makes all of the page durable.</returns>
+    long Fill(RecordPage<QuorumKey, QuorumRecord> page, ReplicaId? hintFor, ulong firstHash, ulong lastHash, QuorumKey? after)
+    {
+        var records = Scan(hintFor, firstHash, lastHash, after, page.Limit, out var commit);
+        foreach (var (key, record) in records)
+            page.Add(key, record);
+        return commit;
+    }
+
     /// <summary>Saves what is kept beside the objects.</summary>
     /// <returns>The commit that will make the change durable.</returns>
     long SaveMeta(QuorumMeta meta);

@@ -8,20 +8,23 @@ public static class QuorumRecordEncoding
     /// <summary>Encodes.</summary>
     public static byte[] Encode(QuorumRecord record)
     {
-        var held = VersionedObjectEncoding.Encode(record.Object);
-        var bytes = new byte[SpanWriter.SizeOf(record.Epoch) + held.Length];
+        var bytes = new byte[SpanWriter.SizeOf(record.Epoch) + VersionedObjectEncoding.SizeOf(record.Object)];
         var writer = new SpanWriter(bytes);
         writer.Unsigned(record.Epoch);
-        held.CopyTo(bytes, writer.Length);
+        VersionedObjectEncoding.Write(bytes.AsSpan(writer.Length), record.Object);
         return bytes;
     }
 
     /// <summary>Decodes.</summary>
     /// <exception cref="FormatException">The bytes are not a record.</exception>
-    public static QuorumRecord Decode(ReadOnlySpan<byte> bytes)
+    public static QuorumRecord Decode(ReadOnlySpan<byte> bytes) => DecodeInPlace(bytes.ToArray());
+
+    /// <summary>Decodes; values stay in the bytes, which must not change afterwards.</summary>
+    /// <exception cref="FormatException">The bytes are not a record.</exception>
+    public static QuorumRecord DecodeInPlace(ReadOnlyMemory<byte> bytes)
     {
-        var reader = new SpanReader(bytes);
+        var reader = new SpanReader(bytes.Span);
         var epoch = reader.Unsigned("record epoch");
-        return new QuorumRecord(epoch, VersionedObjectEncoding.Decode(bytes[reader.Position..]));
+        return new QuorumRecord(epoch, VersionedObjectEncoding.DecodeInPlace(bytes[reader.Position..]));
     }
 }

@@ -1,0 +1,18 @@
+using ActorDist.Core.Consensus;
+
+namespace ActorDist.Core.Quorum;
+
+/// <summary>Reads a quorum store a page at a time.</summary>
+public static class ObjectPages
+{
+    /// <summary>An empty page, whose bytes are those of the values.</summary>
+    public static RecordPage<QuorumKey, QuorumRecord> Of(int objects, long bytes) => new(objects, bytes, static record => record.Object.ValueBytes);
+
+    /// <summary>The next page of all objects, or of all hints for a replica; see <see cref="IQuorumStore.Fill"/>.</summary>
+    public static RecordPage<QuorumKey, QuorumRecord> Page(this IQuorumStore store, ReplicaId? hintFor, QuorumKey? after, int objects, long bytes, out long commit)
+    {
+        var page = Of(objects, bytes);
+        commit = store.Fill(page, hintFor, 0, ulong.MaxValue, after);
+        return page;
+    }
+}
