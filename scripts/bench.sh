@@ -14,6 +14,7 @@
 #   bench.sh compare OLD [NEW] [options]   the registers of two commits in turns, or of one and the sources as they are; exit code 4: NEW is slower
 #   bench.sh transactions [options]  1, 2 and 5 keys at once, apart and contended, beside Txn of three members of etcd
 #   bench.sh curves [options]      what an operation costs with more registers, objects, groups, locks, elements, counters, nodes and bytes; --svg FILE draws it
+#   bench.sh upkeep [options]      a backup, a hand-off, a new disk and rest of nodes that hold large values, beside writing those
 #   bench.sh start [options]       processor time until a node is ready, and its puts when young beside those when warm
 #   bench.sh takeover [options]    stages of the takeover after SIGKILL: by evidence (hurried and not), by the tuned resolver alone, by Akka's defaults
 #   bench.sh takeover --help       cases, load and other systems
@@ -48,7 +49,7 @@ case "${1:-}" in
     shift
     exec "$root/scripts/bench-crdt.sh" "$@"
     ;;
-  registers | transactions | curves | start | takeover | recipes | quorum | autoscale | judge | telemetry)
+  registers | transactions | curves | upkeep | start | takeover | recipes | quorum | autoscale | judge | telemetry)
     what=$1
     shift
     "$root/scripts/build-lab.sh"

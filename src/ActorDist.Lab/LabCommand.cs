@@ -10,6 +10,7 @@ using ActorDist.Bench.Starts;
 using ActorDist.Bench.Takeover;
 using ActorDist.Bench.Telemetry;
 using ActorDist.Bench.Transactions;
+using ActorDist.Bench.Upkeep;
 using ActorDist.Lab.Cloud;
 using ActorDist.Lab.Demo;
 using ActorDist.Lab.Experiments;
@@ -47,6 +48,7 @@ public static class LabCommand
             BenchTransactionsCommand.Create(),
             BenchCurvesCommand.Create(),
             BenchStartCommand.Create(),
+            BenchUpkeepCommand.Create(),
             BenchJudgeCommand.Create(),
             BenchTelemetryCommand.Create(),
             HoldLockCommand.Create(),

@@ -29,11 +29,11 @@ public sealed class BenchScriptSpec : IDisposable
     [Fact]
     public async Task Should_measure_a_lock_in_several_windows()
     {
-        var result = await RunAsync("recipes --system actordist --rounds 2 --seconds 1 --warm-up 1 --json");
+        var result = await RunAsync("recipes --system actordist --contenders 20 --rounds 2 --seconds 1 --warm-up 1 --json");
 
         Assert.True(result.ExitCode == 0, $"{result}");
         var rows = JsonNode.Parse(result.Output)!["locks"]!.AsArray();
-        Assert.Equal([1, 16], rows.Select(row => (int)row!["contenders"]!));
+        Assert.Equal([1, 16, 20], rows.Select(row => (int)row!["contenders"]!));
         Assert.All(rows, row => Assert.True((double)row!["cyclesPerSecond"]! > 0));
         Assert.Contains("round 2 of 2", result.Error, StringComparison.Ordinal);
     }
@@ -66,6 +66,17 @@ public sealed class BenchScriptSpec : IDisposable
     }
 
     [Fact]
+    public async Task Should_take_large_values_through_a_backup_a_hand_off_and_a_new_disk()
+    {
+        var result = await RunAsync("upkeep --items 100 --seconds 1 --json");
+
+        Assert.True(result.ExitCode == 0, $"{result}");
+        var steps = JsonNode.Parse(result.Output)!["steps"]!.AsArray();
+        Assert.Equal(6, steps.Count);
+        Assert.All(steps, step => Assert.True((double)step!["seconds"]! > 0));
+    }
+
+    [Fact]
     public async Task Should_measure_a_start()
     {
         var result = await RunAsync("start --rounds 1 --seconds 1 --warm-up 0 --json");
@@ -86,6 +97,7 @@ public sealed class BenchScriptSpec : IDisposable
 
     [Theory]
     [InlineData("transactions", "--seconds", "1.5")]
+    [InlineData("upkeep", "--bytes", "64KiB")]
     [InlineData("takeover", "--nodes", "five")]
     public async Task Should_name_the_option_whose_value_is_no_whole_number(string benchmark, string option, string value)
     {
