@@ -1,3 +1,4 @@
+using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
 using Xunit;
 
@@ -56,6 +57,22 @@ public sealed class LargeObjectTests
 
         Assert.Equal((Objects, Objects), (cluster[2].Store.Own.Count(), cluster[3].Store.Own.Count()));
         Assert.Equal(50, cluster.Sent.Select(sent => sent.Message).OfType<QuorumProtocol.Absorb>().Sum(absorb => absorb.Objects.Count));
+    }
+
+    [Fact]
+    public void AHandOver_AsksAgain_WhereItWentPastAnObjectThatWasRefused()
+    {
+        var cluster = Cluster(members: 3);
+        WriteWithout(cluster, 3, Keys, Large);
+        HashSet<ReplicaId> spoilt = [];
+        var ofAnotherMode = new LatestObject(default, default, Content.Tombstone);
+        cluster.Change = sent => sent.Message is QuorumProtocol.KeysDiffer { Objects: [var first, ..] } differ && spoilt.Add(sent.From)
+            ? sent with { Message = differ with { Objects = [first with { Object = ofAnotherMode }, .. differ.Objects.Skip(1)] } }
+            : sent;
+
+        cluster.HandOver();
+
+        Assert.Equal(Objects, cluster[3].Store.Own.Count());
     }
 
     [Fact]

@@ -132,11 +132,12 @@ internal sealed class AntiEntropy(
                     current.Leaves.Enqueue(leaf);
                 break;
             case KeysDiffer differ when differ.Exchange == current.Number:
-                var isTaken = Take(current.Peer, differ.Objects);
+                var isAllTaken = Take(current.Peer, differ.Objects);
                 Give(current.Peer, differ.Wanted);
-                if (differ.IsPartial && isTaken)
+                if (differ is { IsPartial: true, Objects: [.., var last] })
                 {
-                    current.After = differ.Objects[^1].Key;
+                    current.HasLeftSome |= !isAllTaken;
+                    current.After = last.Key;
                     AskKeys(current);
                     return;
                 }
@@ -280,15 +281,18 @@ internal sealed class AntiEntropy(
         }
     }
 
-    /// <returns>Whether any of them was without fault.</returns>
+    /// <returns>Whether all of them were without fault.</returns>
     private bool Take(ReplicaId peer, IReadOnlyList<KeyedObject> objects)
     {
-        var isTaken = false;
+        var isAllTaken = true;
         foreach (var (key, value) in objects)
         {
             if (copies.Fault(key, value, port.Now.Wall) is not null)
+            {
+                isAllTaken = false;
                 continue;
-            isTaken = true;
+            }
+
             // By their digests: a store may make another object of the same record with each load.
             var before = store.Load(hintFor: null, key, out _)?.Object.Digest;
             copies.Absorb(hintFor: null, key, value);
@@ -298,7 +302,7 @@ internal sealed class AntiEntropy(
             port.Notice(QuorumNoticeKind.Exchanged, key, peer);
         }
 
-        return isTaken;
+        return isAllTaken;
     }
 
     private void Give(ReplicaId peer, IReadOnlyList<QuorumKey> wanted)

@@ -8,7 +8,7 @@ internal sealed class Exchange(ReplicaId peer, long first)
     /// <summary>A number from its beginning, higher than that of whatever was before.</summary>
     public long First => first;
 
-    /// <summary>Whether the other side had more for a leaf than it could send.</summary>
+    /// <summary>Whether it went past something of the other side that has not come here.</summary>
     public bool HasLeftSome { get; set; }
 
     /// <summary>The number of the question under way: an answer to an earlier one, late or twice, is none to this.</summary>
