@@ -186,7 +186,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         Flush();
     }
 
-    private void OnTick()
+    private void FollowReplicas()
     {
         var configuration = _parts.Registers.Trusted?.Configuration;
         if (configuration is { Epoch: > 0 } && configuration.Epoch > _view.Epoch)
@@ -195,7 +195,11 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
             foreach (var crdt in _objects.Values)
                 crdt.Broadcast.Change(_view);
         }
+    }
 
+    private void OnTick()
+    {
+        FollowReplicas();
         _shared.Commit();
         var tells = ++_ticks % TellEvery == 0;
         foreach (var crdt in _objects.Values)
@@ -221,6 +225,8 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
 
     private void Answer(Action serve)
     {
+        // The node may be ready before the next tick.
+        FollowReplicas();
         try
         {
             serve();

@@ -55,7 +55,7 @@ public static class HealthRoutes
 
     /// <summary>
     /// Ready is: a member that is Up, in the majority as far as it knows, whose region has found its coordinator and whose reads a quorum
-    /// of the replicas answers.
+    /// of the replicas answers, and all of whose stores know their replicas.
     /// </summary>
     private static async Task<IReadOnlyList<string>> ReasonsAsync(IServiceProvider services)
     {
@@ -82,7 +82,9 @@ public static class HealthRoutes
         {
             var region = ClusterSharding.Get(system).ShardRegion(ScalingRequestRegistration.TypeName);
             await region.Ask<CurrentRegions>(GetCurrentRegions.Instance, RegionTimeout);
-            return await services.GetRequiredService<QuorumProbe>().FaultAsync() is { } fault ? [fault] : [];
+            var fault = await services.GetRequiredService<QuorumProbe>().FaultAsync()
+                ?? (services.GetService<IReplicaCensus>() is { } census ? await StoreLag.FaultAsync(census) : null);
+            return fault is null ? [] : [fault];
         }
         catch (AskTimeoutException)
         {

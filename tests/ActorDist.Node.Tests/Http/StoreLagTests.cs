@@ -1,0 +1,31 @@
+using ActorDist.Cluster.Registers;
+using ActorDist.Node.Http;
+using Xunit;
+
+namespace ActorDist.Node.Tests.Http;
+
+/// <summary>One of three replicas is missing; the quorum store knows less than that for some looks.</summary>
+public sealed class StoreLagTests
+{
+    [Theory]
+    [InlineData(0, 0, 0, 1, null)]
+    [InlineData(0, 0, 3, 4, null)]
+    [InlineData(3, 2, 3, 4, null)]
+    [InlineData(3, 2, 99, 16, null)]
+    [InlineData(0, 0, 99, 16, "The replicas of the quorum store are not known here yet.")]
+    public async Task A_store_that_is_behind_is_waited_for_but_not_for_long(int replicas, int missing, int behindFor, int looks, string? fault)
+    {
+        var census = new LateCensus(new ReplicaCount("quorum store", replicas, new string[missing]), behindFor);
+
+        Assert.Equal((fault, looks), (await StoreLag.FaultAsync(census), census.Looks));
+    }
+
+    private sealed class LateCensus(ReplicaCount atFirst, int behindFor) : IReplicaCensus
+    {
+        private static readonly ReplicaCount Registers = new("registers", 3, ["n3 does not answer"]);
+
+        public int Looks { get; private set; }
+
+        public IReadOnlyList<ReplicaCount> Count() => [Registers, Looks++ < behindFor ? atFirst : Registers with { Store = atFirst.Store }];
+    }
+}
