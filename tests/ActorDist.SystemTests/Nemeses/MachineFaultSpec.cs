@@ -33,7 +33,10 @@ public sealed class MachineFaultSpec : IAsyncLifetime
         // Two of three have each object, and no disk of the beginning is left in the end.
         var client = new QuorumHttpClient(_home.Node("n1").Spec.Http);
         for (var i = 0; i < Objects; i++)
-            Assert.True((await client.PutAsync($"machines/{i}", $"v{i}", "w=2", context: null, Cancellation)).IsDone);
+        {
+            var put = await client.PutAsync($"machines/{i}", $"v{i}", "w=2", context: null, Cancellation);
+            Assert.True(put.IsDone, $"{i}: {put}");
+        }
 
         var faulty = new FaultyCluster(_home, new FaultSwitchLinks(() => _home.Nodes), _run);
         (string Name, Farewell First, Farewell Last)[] changes =
