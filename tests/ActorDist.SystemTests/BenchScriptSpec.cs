@@ -5,6 +5,7 @@ using Xunit;
 namespace ActorDist.SystemTests;
 
 /// <summary>The benchmarks in their shortest form: that they run and report, not how fast.</summary>
+[FullTier]
 public sealed class BenchScriptSpec : IDisposable
 {
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-bench-").FullName;

@@ -5,6 +5,7 @@ using Xunit;
 namespace ActorDist.SystemTests;
 
 /// <summary>cluster.sh as a person uses it: its verbs on a cluster of its own, and its answers to mistakes.</summary>
+[FullTier]
 public sealed class ClusterScriptSpec : IAsyncLifetime
 {
     private const string Patience = "akka.cluster.failure-detector.acceptable-heartbeat-pause=3s";

@@ -4,6 +4,7 @@ using Xunit;
 namespace ActorDist.SystemTests;
 
 /// <summary>demo.sh to its last line: it must hold as the node is meant to run, and must not where the node's promise is broken.</summary>
+[FullTier]
 public sealed class DemoScriptSpec : IDisposable
 {
     /// <summary>Seconds by which what is looked for again and again may be seen later on a busy machine than what came after it.</summary>

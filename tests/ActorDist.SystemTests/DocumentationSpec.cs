@@ -10,6 +10,7 @@ namespace ActorDist.SystemTests;
 /// The commands of the README and of every page under docs/, run from top to bottom as a newcomer would. The pages share one cluster: each that
 /// needs it begins with <c>up</c>, which says so where it runs already.
 /// </summary>
+[FullTier]
 public sealed class DocumentationSpec : IAsyncLifetime
 {
     private static readonly string Root = Path.GetFullPath(Path.Combine(AppContext.BaseDirectory, "../../../.."));

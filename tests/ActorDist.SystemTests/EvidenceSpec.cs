@@ -6,6 +6,7 @@ using Xunit;
 namespace ActorDist.SystemTests;
 
 /// <summary>What is no crash, or looks like none, beside one: somebody else at the port, a member that stands still.</summary>
+[FullTier]
 public sealed class EvidenceSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     [Fact]

@@ -4,6 +4,7 @@ using Xunit;
 namespace ActorDist.SystemTests;
 
 /// <summary>lab.sh run on real processes: the claim holds, and the run can be judged again from what it left.</summary>
+[FullTier]
 public sealed class ExperimentScriptSpec : IDisposable
 {
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-experiment-").FullName;

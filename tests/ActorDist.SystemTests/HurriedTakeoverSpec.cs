@@ -5,6 +5,7 @@ using Xunit;
 namespace ActorDist.SystemTests;
 
 /// <summary>A takeover waits for none of the rounds that are made long here.</summary>
+[FullTier]
 public sealed class HurriedTakeoverSpec : IAsyncLifetime
 {
     /// <summary>The leader has just acted when all are Up, and a region registers again after an eighth of its interval.</summary>

@@ -6,6 +6,7 @@ using Xunit;
 namespace ActorDist.SystemTests;
 
 /// <summary>lab.sh killmatrix with a mutant on real nodes before one experiment; the whole matrix takes too long for a test.</summary>
+[FullTier]
 public sealed class KillMatrixScriptSpec : IDisposable
 {
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-killmatrix-spec-").FullName;

@@ -5,6 +5,7 @@ using Xunit;
 namespace ActorDist.SystemTests;
 
 /// <summary>SIGKILL of nodes under load: their shards move, nothing acknowledged is lost, nothing is executed twice.</summary>
+[FullTier]
 public sealed class KillSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     [Fact]

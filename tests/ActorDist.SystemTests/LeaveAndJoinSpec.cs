@@ -5,6 +5,7 @@ using Xunit;
 namespace ActorDist.SystemTests;
 
 /// <summary>Planned changes: a node that leaves hands its shards over, and one that joins gets its share.</summary>
+[FullTier]
 public sealed class LeaveAndJoinSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     private const int Senders = 8;

@@ -3,6 +3,7 @@ using Xunit;
 namespace ActorDist.SystemTests;
 
 /// <summary>The short form of the script that uses the packages as their users would; it packs a clone of this repository's last commit.</summary>
+[FullTier]
 public sealed class PackagesScriptSpec : IDisposable
 {
     private static readonly string Root = Path.GetFullPath(Path.Combine(AppContext.BaseDirectory, "../../../.."));

@@ -4,6 +4,7 @@ using Xunit;
 namespace ActorDist.SystemTests;
 
 /// <summary>SIGSTOP: the node keeps its connections and says nothing, which a failure detector can only suspect.</summary>
+[FullTier]
 public sealed class PauseSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     [Fact]

@@ -3,6 +3,7 @@ using Xunit;
 namespace ActorDist.SystemTests;
 
 /// <summary>A node that died comes back as itself: the same name, ports and disk, another incarnation.</summary>
+[FullTier]
 public sealed class RestartSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     [Fact]

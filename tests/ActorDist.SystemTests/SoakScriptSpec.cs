@@ -4,6 +4,7 @@ using Xunit;
 namespace ActorDist.SystemTests;
 
 /// <summary>lab.sh soak for one short round: it must find what a node that acknowledges too early loses, and leave a page that shows it.</summary>
+[FullTier]
 public sealed class SoakScriptSpec : IDisposable
 {
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-soak-spec-").FullName;

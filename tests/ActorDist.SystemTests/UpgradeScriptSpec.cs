@@ -3,6 +3,7 @@ using Xunit;
 namespace ActorDist.SystemTests;
 
 /// <summary>An upgrade of a cluster under load, node by node, from a commit that the environment names: it builds another version first.</summary>
+[FullTier]
 public sealed class UpgradeScriptSpec : IDisposable
 {
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-upgrade-spec-").FullName;

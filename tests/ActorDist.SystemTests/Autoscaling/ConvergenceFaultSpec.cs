@@ -12,6 +12,7 @@ namespace ActorDist.SystemTests.Autoscaling;
 /// Three real nodes, and the real cloud with its ledger as the witness: the owner of a group is killed or stopped while it converges, and
 /// servers are created and deleted exactly as asked.
 /// </summary>
+[FullTier]
 public sealed class ConvergenceFaultSpec : IAsyncLifetime
 {
     private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-autoscale-").FullName);

@@ -3,6 +3,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Autoscaling;
 
 /// <summary>Behaviours of Otter, from its own tests, over HTTP against real nodes and the simulated cloud.</summary>
+[FullTier]
 public sealed class OtterBehaviourSpec(OtterBehaviours behaviours) : IClassFixture<OtterBehaviours>
 {
     public static TheoryData<string> Names => [.. OtterBehaviours.All.Keys];

@@ -6,6 +6,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Clients;
 
 /// <summary>The library for programs that are no part of the cluster, against nodes of which one is killed under it.</summary>
+[FullTier]
 public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     [Fact]

@@ -7,6 +7,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Deploy;
 
 /// <summary>The container files against linter and schema; what alerts and dashboard ask for, against the metrics of a node that runs.</summary>
+[FullTier]
 public sealed class DeployFilesSpec : IAsyncLifetime
 {
     /// <summary>Labels that Prometheus adds, or that every histogram has.</summary>

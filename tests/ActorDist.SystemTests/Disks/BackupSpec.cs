@@ -14,6 +14,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Disks;
 
 /// <summary>A backup brings back what was lost, to a cluster that has nothing and to one that knows better.</summary>
+[FullTier]
 public sealed class BackupSpec : IAsyncLifetime
 {
     private static readonly string[] CollectSoon = ["actordist.registers.collect-after=4s", "actordist.registers.operation-timeout=2s"];

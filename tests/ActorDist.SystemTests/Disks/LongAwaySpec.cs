@@ -3,6 +3,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Disks;
 
 /// <summary>Replicated objects of nodes that were away for longer than it is remembered what was pruned meanwhile.</summary>
+[FullTier]
 public sealed class LongAwaySpec : IDisposable
 {
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-away-").FullName;

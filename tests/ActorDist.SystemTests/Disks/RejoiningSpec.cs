@@ -9,6 +9,7 @@ namespace ActorDist.SystemTests.Disks;
 /// A node whose disk belongs to a cluster never founds another one, whatever its seeds are. Each of the three nodes here has one seed, n1, which is what founded
 /// the cluster.
 /// </summary>
+[FullTier]
 public sealed class RejoiningSpec : IAsyncLifetime
 {
     private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-rejoining-").FullName);

@@ -6,6 +6,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Disks;
 
 /// <summary>All machines are lost, and the cloud with the groups' servers is still there.</summary>
+[FullTier]
 public sealed class RestoredGroupSpec : IAsyncLifetime
 {
     private readonly ClusterHome _lost = new(Directory.CreateTempSubdirectory("actordist-lost-").FullName);

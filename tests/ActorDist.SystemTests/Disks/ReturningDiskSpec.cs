@@ -6,6 +6,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Disks;
 
 /// <summary>A disk that comes back with less than it had is noticed before the node votes, and the node says what is safe to do.</summary>
+[FullTier]
 public sealed class ReturningDiskSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     [Fact]

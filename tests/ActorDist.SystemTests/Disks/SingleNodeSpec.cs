@@ -5,6 +5,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Disks;
 
 /// <summary>A cluster of one replica: nobody else knows what its disk held.</summary>
+[FullTier]
 public sealed class SingleNodeSpec : IAsyncLifetime
 {
     private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-one-").FullName);

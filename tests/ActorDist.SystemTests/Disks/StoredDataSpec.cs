@@ -8,6 +8,7 @@ namespace ActorDist.SystemTests.Disks;
 /// <summary>
 /// The data directory of a node of commit 786902d, the first version of every format, as SIGKILL left it, without its logs for people.
 /// </summary>
+[FullTier]
 public sealed class StoredDataSpec : IAsyncLifetime
 {
     private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-stored-").FullName);

@@ -10,6 +10,7 @@ namespace ActorDist.SystemTests.Documents;
 /// <summary>
 /// One document in two real browser pages at two real nodes: written to at once, on both sides of a cut, and after the node of one has died.
 /// </summary>
+[FullTier]
 public sealed class DocumentSpec : IAsyncLifetime
 {
     private const string Kept = "() => document.getElementById('kept').dataset.state === 'kept'";

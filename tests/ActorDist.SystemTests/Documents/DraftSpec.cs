@@ -4,6 +4,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Documents;
 
 /// <summary>The page's own text in a real browser: what was written and not yet sent is moved over what others write.</summary>
+[FullTier]
 public sealed class DraftSpec
 {
     /// <summary>Own change, another one's, and the text with both.</summary>

@@ -5,6 +5,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Doors;
 
 /// <summary>The metric that the alert about failing registers reads counts what clients are refused, and not what a node tries again by itself.</summary>
+[FullTier]
 public sealed class CountedOutcomeSpec : IAsyncLifetime
 {
     private const int Keys = 200;

@@ -7,6 +7,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Doors;
 
 /// <summary>What a node's OpenAPI document says, tried on the node: nonsense in each parameter is refused by its name, so each is read.</summary>
+[FullTier]
 public sealed class DescribedRoutesSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     private const string Groups = "/v1.0/{tenant}/groups";

@@ -4,6 +4,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Doors;
 
 /// <summary>A node that remembers as many keys as it may.</summary>
+[FullTier]
 public sealed class KeyBudgetSpec : IAsyncLifetime
 {
     private const string Transfer = """{"success":[{"increment":"a","delta":1},{"increment":"b","delta":-1}]}""";

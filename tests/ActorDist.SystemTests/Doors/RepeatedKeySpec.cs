@@ -6,6 +6,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Doors;
 
 /// <summary>A key that comes again is answered the same and changes nothing, whatever has become of what it was about.</summary>
+[FullTier]
 public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
 {
     private const string Launch = """{"type":"launch_server","args":{"server":{"flavorRef":"1","imageRef":"i"}}}""";

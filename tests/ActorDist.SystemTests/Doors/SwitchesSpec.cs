@@ -5,6 +5,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Doors;
 
 /// <summary>What the help of a node shows, tried on the node: each example is a command, and each switch changes what its command says.</summary>
+[FullTier]
 public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     private static readonly string Nonsense = new('\u00a7', 700);

@@ -9,6 +9,7 @@ namespace ActorDist.SystemTests.Faults;
 /// <summary>
 /// A partition of five real nodes by <c>pbm fault</c>, over either channel of the registers. The resolver waits long enough to see it heal.
 /// </summary>
+[FullTier]
 public sealed class FaultSwitchSpec : IAsyncLifetime
 {
     private static readonly string[] Majority = ["n1", "n2", "n3"];

@@ -4,6 +4,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Faults;
 
 /// <summary>A partition that the nodes have no part in: each in a network namespace of its own, packets dropped by the kernel.</summary>
+[FullTier]
 public sealed class NamespaceSpec : IDisposable
 {
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-namespaces-").FullName;

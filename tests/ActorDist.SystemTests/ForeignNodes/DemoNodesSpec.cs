@@ -4,6 +4,7 @@ using Xunit;
 namespace ActorDist.SystemTests.ForeignNodes;
 
 /// <summary>Maelstrom's own demo nodes (K. Kingsbury, Eclipse Public License), run as they are, get the verdicts that its documentation gives them.</summary>
+[FullTier]
 public sealed class DemoNodesSpec : IDisposable
 {
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-demo-nodes-").FullName;

@@ -4,6 +4,7 @@ using Xunit;
 namespace ActorDist.SystemTests.ForeignNodes;
 
 /// <summary>Each exercise of docs/learn: where one begins, the page's command complains in the page's words, and it has nothing to say of the solution.</summary>
+[FullTier]
 public sealed partial class LearnSpec : IDisposable
 {
     private const string Command = "./scripts/lab.sh node test ";

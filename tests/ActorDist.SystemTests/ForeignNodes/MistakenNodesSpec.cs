@@ -3,6 +3,7 @@ using Xunit;
 namespace ActorDist.SystemTests.ForeignNodes;
 
 /// <summary>A program that is no node yet is told why, with what it said itself.</summary>
+[FullTier]
 public sealed class MistakenNodesSpec : IDisposable
 {
     /// <summary>Hears a message and says something to whoever sent it; the first is init.</summary>

@@ -3,6 +3,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Machines;
 
 /// <summary>Three machines that know nothing of each other but a name, which the system's own resolver has from the machines' hosts files.</summary>
+[FullTier]
 public sealed class DiscoverySpec : MachinesTest
 {
     private const string Name = "nodes.example";

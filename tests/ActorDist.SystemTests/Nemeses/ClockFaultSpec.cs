@@ -11,6 +11,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Nemeses;
 
 /// <summary>One node whose system clock is wrong.</summary>
+[FullTier]
 public sealed class ClockFaultSpec : IAsyncLifetime
 {
     private const string Name = "n1";

@@ -13,6 +13,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Nemeses;
 
 /// <summary>One node, so that its disk alone holds what it acknowledged: it fills up, loses its power, ends in half a record, or is damaged.</summary>
+[FullTier]
 public sealed class DiskFaultSpec : IAsyncLifetime
 {
     private const string Name = "n1";

@@ -10,6 +10,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Nemeses;
 
 /// <summary>Machines go for good and others come, in the orders in which operators do it: whatever the quorum store had is there.</summary>
+[FullTier]
 public sealed class MachineFaultSpec : IAsyncLifetime
 {
     private const int Objects = 50;

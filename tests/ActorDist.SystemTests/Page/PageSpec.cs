@@ -6,6 +6,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Page;
 
 /// <summary>The page in a real browser, while a node that it shows is killed, and then the node that serves it.</summary>
+[FullTier]
 public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     private const int Shards = 50;

@@ -4,6 +4,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Page;
 
 /// <summary>Many tabs of one node under its other name, as people leave them open.</summary>
+[FullTier]
 public sealed class TabsSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     private const int Tabs = 8;

@@ -6,6 +6,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Page;
 
 /// <summary>What programs read of a node, and what too many or odd readers do to it: nothing.</summary>
+[FullTier]
 public sealed class TelemetrySpec(RealCluster cluster) : SystemSpec(cluster)
 {
     private const string Follow = "GET /events HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n";

@@ -8,6 +8,7 @@ namespace ActorDist.SystemTests.Quorum;
 /// Riak's issue kv679 on real processes: a replica that forgets how far it had counted must not give an old dot to a new write, which
 /// others would take for one that they have seen replaced.
 /// </summary>
+[FullTier]
 public sealed class LostClockSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     private const int Writes = 8;

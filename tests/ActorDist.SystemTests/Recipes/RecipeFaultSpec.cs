@@ -10,6 +10,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Recipes;
 
 /// <summary>Recipes on real processes: holders, takers and members are killed or paused, and what they held goes on as promised.</summary>
+[FullTier]
 public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster), IDisposable
 {
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(2);

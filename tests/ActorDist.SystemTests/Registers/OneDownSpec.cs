@@ -7,6 +7,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Registers;
 
 /// <summary>What <c>bench.sh registers --down</c> measures.</summary>
+[FullTier]
 public sealed class OneDownSpec
 {
     [Fact]

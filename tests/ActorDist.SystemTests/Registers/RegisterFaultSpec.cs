@@ -6,6 +6,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Registers;
 
 /// <summary>Registers on real processes under faults: clients go on meanwhile, and everything that they were told is linearizable.</summary>
+[FullTier]
 public sealed class RegisterFaultSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     private const int Clients = 8;

@@ -7,6 +7,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Registers;
 
 /// <summary>A change of the replicas is done when every store has what the old ones kept: the next machine may go at once.</summary>
+[FullTier]
 public sealed class ReplicaChangeSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     private const int Objects = 100;

@@ -6,6 +6,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Stage;
 
 /// <summary>demo.sh --stage as a speaker uses it: a real browser, real nodes, every step of the tour, and what he breaks himself.</summary>
+[FullTier]
 public sealed class StageSpec : IAsyncLifetime
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);

@@ -10,6 +10,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Telemetry;
 
 /// <summary>Node processes that export by OTLP, set up by OpenTelemetry's own environment variables, to a collector that keeps the spans.</summary>
+[FullTier]
 public sealed class TraceSpec : IAsyncLifetime
 {
     private const string TraceId = "4bf92f3577b34da6a3ce929d0e0e4736";

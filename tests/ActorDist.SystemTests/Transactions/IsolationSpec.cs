@@ -4,6 +4,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Transactions;
 
 /// <summary>Isolation levels on real nodes: what each lets through.</summary>
+[FullTier]
 public sealed class IsolationSpec : IDisposable
 {
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-isolation-").FullName;
