@@ -34,7 +34,7 @@ step() { printf '== %s (%ds)\n' "$*" "$SECONDS"; }
 if [[ -n $url ]]; then
   step "clone $url"
   sources=$work/sources
-  git clone --quiet --depth 1 "$url" "$sources"
+  git clone --quiet "$url" "$sources"
 fi
 
 step "pack"

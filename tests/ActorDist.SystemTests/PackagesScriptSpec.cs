@@ -18,6 +18,8 @@ public sealed class PackagesScriptSpec : IDisposable
         using var script = Script.Start("scripts/try-packages.sh", _home, "--quick", "--from", $"file://{Root}");
         var result = await script.EndAsync(TimeSpan.FromMinutes(6));
         Assert.True(result.ExitCode == 0, $"{result}");
+        var commits = await Script.RunAsync("/usr/bin/env", _home, "git", "-C", Root, "rev-list", "--count", "HEAD");
+        Assert.Contains($"ActorDist.Client.0.1.{commits.LastLine}.nupkg", result.Output, StringComparison.Ordinal);
         Assert.Contains("the packages work", result.LastLine, StringComparison.Ordinal);
     }
 }
