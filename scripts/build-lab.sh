@@ -1,40 +1,110 @@
 #!/usr/bin/env bash
-# Builds the node, its mutants, pbm and the laboratory that starts them, in Release, where a source has changed since it did so last. Says
-# nothing more unless that fails.
+# Builds in Release, with progress on standard error. Prints nothing if no source has changed.
+#   build-lab.sh                    the node, the lab, pbm and the mutants
+#   build-lab.sh --demo             only the node and the lab
+#   build-lab.sh --check PROJECT    a project or the solution, with locked packages and analyzers, as test.sh does
 set -euo pipefail
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
-stamp=$root/artifacts/build-lab.stamp
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+
+programs=(Node/release/actordist Lab/release/lab.dll)
+options=(-p:RunAnalyzers=false) restore=(build/Programs.slnf)
+case ${1:-} in
+  '')
+    target=build/Programs.slnf stamps=(lab demo)
+    programs+=(Mutants/release/actordist-mutant Pbm/release/pbm)
+    ;;
+  --demo) target=build/Demo.slnf stamps=(demo) ;;
+  --check)
+    target=${2:?--check requires a project} stamps=() options=() restore=(ActorDist.sln --locked-mode)
+    [[ $target != ActorDist.sln ]] || stamps=(lab demo)
+    ;;
+  *)
+    sed -n '2,/^set /{s/^# \{0,1\}//p}' scripts/build-lab.sh
+    [[ $1 == --help ]] && exit 0 || exit 2
+    ;;
+esac
 
 is_built() {
-  [[ -e $stamp && -x $root/artifacts/bin/ActorDist.Node/release/actordist &&
-    -x $root/artifacts/bin/ActorDist.Mutants/release/actordist-mutant && -x $root/artifacts/bin/ActorDist.Pbm/release/pbm &&
-    -e $root/artifacts/bin/ActorDist.Lab/release/lab.dll &&
-    -z $(find "$root/src" "$root/hocon" "$root/build" "$root"/*.props "$root/global.json" -newer "$stamp" -print -quit) ]]
+  [[ ${1:-} != --check ]] || return 1
+  local stamp=artifacts/build-${stamps[0]}.stamp program
+  for program in "${programs[@]}"; do
+    [[ -e artifacts/bin/ActorDist.$program ]] || return 1
+  done
+  [[ -e $stamp && -z $(find src hocon build Directory.* global.json -newer "$stamp" -print -quit) ]]
 }
 
-is_built && exit 0
-mkdir -p "$root/artifacts"
-# Two scripts at once would write the same files.
-if command -v flock >/dev/null; then
-  exec {lock}>"$root/artifacts/build-lab.lock"
-  flock --timeout 300 "$lock"
-  is_built && exit 0
+is_built "$@" && exit 0
+command -v dotnet >/dev/null || {
+  echo "dotnet was not found. Install the .NET 10 SDK and add it to PATH." >&2
+  exit 1
+}
+mkdir -p artifacts
+# Two builds at once would write the same files.
+exec 9>artifacts/build-lab.lock
+if command -v flock >/dev/null && ! flock --nonblock 9; then
+  echo "Waiting for another build of this checkout ..." >&2
+  flock --timeout 600 9
+  is_built "$@" && exit 0
 fi
 
-echo "building ..." >&2
-# What changes while it builds is built the next time.
-touch "$stamp.next"
+log=artifacts/build.log
+: >"$log"
+progress() { printf '%5d s  %s\n' "$SECONDS" "$*" >&2; }
+
+# Reports each project once, and shows that a long step is still running.
+follow() {
+  local line
+  while true; do
+    if IFS= read -r -t 10 line; then
+      if [[ $line =~ ^\ +([A-Za-z.]+)\ -\>\  ]] && ! grep -qxF -- "$line" "$log"; then
+        progress "built ${BASH_REMATCH[1]}"
+      fi
+      echo "$line" >>"$log"
+    elif [[ $? -gt 128 ]]; then
+      progress "still $1"
+    else
+      return 0
+    fi
+  done
+}
+
+run() {
+  local activity=$1
+  shift
+  "$@" 2>&1 9>&- | follow "$activity" || {
+    grep -v -- ' -> ' "$log" >&2
+    echo "The build failed. The full output is in $PWD/$log." >&2
+    exit 1
+  }
+}
+
+# All projects share one compiler process, because starting the compiler takes longer than compiling most of them.
+compiler=actordist-$$-build
 build() {
-  local output
-  output=$(dotnet "$@" -v quiet -nologo 2>&1) || { echo "$output" >&2; exit 1; }
+  dotnet build "$1" -c Release --no-restore -v minimal -nologo -tl:off -nodeReuse:false -p:Precompile=true \
+    -p:UseSharedCompilation=true -p:SharedCompilationId="$compiler" "${options[@]}"
+}
+# Without pgrep, the compiler exits by itself after ten idle minutes.
+trap 'pgrep -f -- "-pipename:$compiler" 2>/dev/null | xargs -r kill 2>/dev/null || true' EXIT
+
+# Libraries copy no packages, so they can be built while the packages are compiled to machine code.
+build_libraries() {
+  local status=0
+  scripts/precompile.sh 2>&3 &
+  build src/ActorDist.Autoscale || status=$?
+  wait
+  return "$status"
 }
 
-if ! "$root/scripts/precompile.sh" --is-done; then
-  build restore "$root/build/Programs.slnf"
-  # Libraries copy no packages: they are built while those are compiled.
-  "$root/scripts/precompile.sh" &
-  build build "$root/src/ActorDist.Autoscale" --no-restore -c Release -p:Precompile=true
-  wait
-fi
-build build "$root/build/Programs.slnf" -c Release -p:Precompile=true
-mv "$stamp.next" "$stamp"
+. scripts/short-lived.env
+echo "Building ActorDist. The first build takes a minute or two." >&2
+# The stamps get the start time, so a file that changes during the build is built next time.
+touch artifacts/build.started
+progress "restoring packages"
+run restoring dotnet restore "${restore[@]}" -v quiet -nodeReuse:false
+progress "compiling"
+scripts/precompile.sh --is-done || run compiling build_libraries 3>&2
+run compiling build "$target"
+for stamp in "${stamps[@]}"; do
+  touch -r artifacts/build.started "artifacts/build-$stamp.stamp"
+done

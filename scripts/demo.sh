@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Starts a cluster, sends it scaling requests, kills a node with SIGKILL and judges what became of every request:
+# Starts a cluster, sends it scaling requests, kills a node with SIGKILL and checks that no request was lost or repeated:
 #   demo.sh [--nodes 5] [--requests 1000] [--kill NAME] [--seed N] [--keep] [--json]
 # Ends with one JSON object. Exit code 0: held, 1: violated, 2: bad options, 3: unknown.
 #   demo.sh --stage [--port 8060]
@@ -8,7 +8,7 @@ set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$root/scripts/short-lived.env"
 
-"$root/scripts/build-lab.sh"
+"$root/scripts/build-lab.sh" --demo
 command=demo
 if [[ ${1:-} == --stage ]]; then
   command=stage
