@@ -1,0 +1,54 @@
+#!/usr/bin/env bash
+# Runs shellcheck on shell scripts, ESLint on JavaScript, and tsc --checkJs on JavaScript outside tests/.
+#   lint.sh           every script in the repository that tests/lint/exempt.txt does not list
+#   lint.sh FILE...   these files, by their paths from the repository root
+# install-test-tools.sh installs the three tools. Exit code 0: clean. 1: findings. 2: a tool or file is missing.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+if [[ ${1:-} == -* ]]; then
+  sed -n '2,/^set /{s/^# \{0,1\}//p}' scripts/lint.sh
+  [[ $1 == --help ]] && exit 0 || exit 2
+fi
+missing() {
+  echo "$1" >&2
+  exit 2
+}
+
+PATH=$PWD/tests/lint/node_modules/.bin:$PATH
+for tool in shellcheck eslint tsc; do
+  command -v "$tool" >/dev/null || missing "$tool was not found. Run ./scripts/install-test-tools.sh."
+done
+for file; do
+  [[ -f $file ]] || missing "$file was not found."
+done
+
+files=("$@")
+if [[ $# -eq 0 ]]; then
+  listed=$(git -c core.quotePath=false ls-files --cached --others --exclude-standard | grep -vxFf tests/lint/exempt.txt)
+  mapfile -t files <<<"$listed"
+fi
+
+shell=() javascript=() typed=()
+for file in "${files[@]}"; do
+  [[ -f $file ]] || continue
+  case $file in
+    *.sh | *.bash) shell+=("$file") ;;
+    *.js | *.mjs | *.cjs)
+      javascript+=("$file")
+      [[ $file == tests/* ]] || typed+=("$file")
+      ;;
+    *) [[ ! -x $file || ! $(head -n 1 "$file") =~ ^#!.*[/\ ](ba|da)?sh ]] || shell+=("$file") ;;
+  esac
+done
+
+status=0
+[[ ${#shell[@]} -eq 0 ]] || shellcheck --external-sources "${shell[@]}" || status=1
+[[ ${#javascript[@]} -eq 0 ]] || eslint --config tests/lint/eslint.config.mjs --max-warnings 0 "${javascript[@]}" || status=1
+if [[ ${#typed[@]} -gt 0 ]] && ! errors=$(tsc --allowJs --checkJs --noEmit --strict --pretty false --target es2023 --module preserve \
+  --moduleDetection force --skipLibCheck --typeRoots tests/lint/node_modules/@types "${typed[@]}" 2>&1); then
+  # tsc also reports on the exempt files that a new file imports. An indented line continues the error above it.
+  awk -F '(' 'NR == FNR { exempt[$0]; next } !/^ / { shown = !($1 in exempt) } shown { print; found = 1 } END { exit found }' \
+    tests/lint/exempt.txt - <<<"$errors" || status=1
+fi
+echo "Linted ${#shell[@]} shell and ${#javascript[@]} JavaScript files; type-checked ${#typed[@]}."
+exit "$status"
