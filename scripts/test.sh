@@ -1,11 +1,15 @@
 #!/usr/bin/env bash
-# Restores exactly the locked packages, builds in Release, and runs tests:
-#   test.sh                             every test, after a look at the format
-#   test.sh --fast                      without processes, actor systems and long searches: under 90 s where it is built
-#   test.sh Cluster                     one library's tests: Architecture, Autoscale, Cluster, Core, Lab, Node, Pbm, Testbed, Verification; System starts nodes
-#   test.sh Cluster Core --filter Lock  of two, those whose name has "Lock" in it: namespace, class or method
-# The last line is "N passed, N failed, N skipped", the failed tests stand right before it, with why, and the slowest ones before those; the
-# exit code is 0 only if something was tested and nothing failed.
+# Builds in Release and runs tests.
+#   test.sh                             the default tier and the format check; needs only the .NET SDK
+#   test.sh --full                      the full tier: every test that the default tier leaves out
+#   test.sh --full --shard 2/4          the second quarter of the full tier
+#   test.sh --full --install            first installs the tools that the full tier uses (apt-get as root, and npm)
+#   test.sh --fast                      the default tier without processes, actor systems and long searches
+#   test.sh Cluster                     both tiers of one project: Architecture, Autoscale, Cluster, Core, Lab, Node, Pbm,
+#                                       System, Testbed or Verification
+#   test.sh Cluster Core --filter Lock  the tests of both tiers with "Lock" in their namespace, class or method name
+# The last line is "N passed, N failed, N skipped". Logs and timings are kept in artifacts/test-results/.
+# Exit code 0: at least one test passed and none failed. 1: otherwise. 2: bad options.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -18,17 +22,26 @@ refuse() {
 step() { printf '== %s (%ds)\n' "$*" "$SECONDS"; }
 
 all=()
-for project in tests/*/*.csproj; do
-  name=$(basename "$project" .csproj)
-  [[ $name == ActorDist.Benchmarks ]] || all+=("$name")
+for project in tests/*Tests/*.csproj; do
+  all+=("$(basename "$project" .csproj)")
 done
 
-projects=() fast='' filter=''
+projects=() tier='' filter='' shard='' shards='' install=''
 while [[ $# -gt 0 ]]; do
   case $1 in
-    --fast) fast=1 ;;
+    --fast | --full)
+      [[ -z $tier || $tier == "${1#--}" ]] || refuse "Choose either --fast or --full."
+      tier=${1#--}
+      ;;
+    --install) install=1 ;;
+    --shard)
+      [[ ${2:-} =~ ^([1-9][0-9]{0,3})/([1-9][0-9]{0,3})$ && ${BASH_REMATCH[1]} -le ${BASH_REMATCH[2]} ]] ||
+        refuse "--shard requires i/n with i from 1 to n, such as 2/4, but got '${2:-}'."
+      shard=${BASH_REMATCH[1]} shards=${BASH_REMATCH[2]}
+      shift
+      ;;
     --filter)
-      [[ -n ${2:-} ]] || refuse "--filter wants a part of a name"
+      [[ -n ${2:-} ]] || refuse "--filter requires a part of a test name."
       filter=$2
       shift
       ;;
@@ -36,167 +49,98 @@ while [[ $# -gt 0 ]]; do
       usage
       exit 0
       ;;
-    -*) refuse "there is no option $1" ;;
+    -*) refuse "Unknown option $1." ;;
     *)
       part=${1#ActorDist.}
       found=
       for name in "${all[@]}"; do
-        [[ ${name,,} != actordist.${part,,} && ${name,,} != actordist.${part,,}.tests && ${name,,} != actordist.${part,,}tests ]] || found=$name
+        [[ ! ${name,,} =~ ^actordist\."${part,,}"(\.?tests)?$ ]] || found=$name
       done
-      [[ -n $found ]] || refuse "there are no tests of '$1'"
+      [[ -n $found ]] || refuse "Unknown test project '$1'."
       projects+=("$found")
       ;;
   esac
   shift
 done
+[[ -z $shard || $tier == full ]] || refuse "--shard requires --full."
+[[ -n $tier$filter || ${#projects[@]} -gt 0 ]] || tier=default
+[[ ${#projects[@]} -gt 0 ]] || projects=("${all[@]}")
 
-whole=
-if [[ ${#projects[@]} -eq 0 ]]; then
-  projects=("${all[@]}")
-  [[ -n $fast$filter ]] || whole=1
-fi
+[[ -z $install ]] || scripts/install-test-tools.sh
 
-has_system=
-for name in "${projects[@]}"; do
-  [[ $name != ActorDist.SystemTests || -n $fast ]] || has_system=1
-done
-
-if [[ -n $has_system ]]; then
-  # The page's tests drive Debian's Chromium and check its accessibility with axe-core; where neither is there nor can be had, they are
-  # reported as skipped with what is missing.
-  missing=()
-  [[ -x /usr/bin/chromium ]] || missing+=(chromium)
-  [[ -x /usr/sbin/iptables ]] || missing+=(iptables)
-  [[ -x /usr/sbin/ip ]] || missing+=(iproute2)
-  [[ -x /usr/sbin/haproxy ]] || missing+=(haproxy)
-  if [[ ${#missing[@]} -gt 0 && $(id -u) -eq 0 ]] && command -v apt-get >/dev/null; then
-    step "install ${missing[*]}"
-    { apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}"; } >/dev/null ||
-      echo "${missing[*]} could not be installed" >&2
-  fi
-  for tools in Page Deploy; do
-    if [[ ! -d tests/ActorDist.SystemTests/$tools/node_modules ]] && command -v npm >/dev/null; then
-      step "install what checks $tools, locked"
-      npm ci --prefix "tests/ActorDist.SystemTests/$tools" --ignore-scripts --no-audit --no-fund --silent ||
-        echo "what checks $tools could not be installed" >&2
-    fi
-  done
-fi
-
-# The compiler is short-lived too. Keeping compiled code from being writable slows the start of each process, and guards nothing in a test.
+# Write protection of compiled code slows the start of each process and guards nothing in a test.
 . scripts/short-lived.env
 export DOTNET_EnableWriteXorExecute=${DOTNET_EnableWriteXorExecute:-0}
 
-# One compiler for all projects, which is ended again: starting one for each takes most of the time of a build.
-compiler=actordist-$$
-build() {
-  dotnet build "$1" -c Release --no-restore -v quiet -nologo -p:Precompile=true -p:UseSharedCompilation=true -p:SharedCompilationId="$compiler"
-}
-end_compiler() {
-  local process
-  for process in $(pgrep -f -- "-pipename:$compiler" || true); do
-    # It ends by itself when it is idle for long; where there is no pgrep it is left to that.
-    kill "$process" 2>/dev/null || true
-  done
-}
-
-if [[ ${#projects[@]} -eq ${#all[@]} ]]; then
-  step "restore, locked"
-  dotnet restore ActorDist.sln --locked-mode -v quiet
-  step "build, Release"
-  mkdir -p artifacts
-  touch artifacts/build-lab.stamp.next
-  if ! scripts/precompile.sh --is-done; then
-    # Libraries copy no packages: they are built while those are compiled to machine code.
-    scripts/precompile.sh &
-    build src/ActorDist.Autoscale
-    wait
-  fi
-  build ActorDist.sln
-  # What build-lab.sh builds is among it: the scripts under test need not build it again.
-  mv artifacts/build-lab.stamp.next artifacts/build-lab.stamp
+step "build"
+if [[ " ${projects[*]} " == *" ActorDist.SystemTests "* ]]; then
+  scripts/build-lab.sh --check ActorDist.sln
 else
-  step "build, Release"
-  [[ -z $has_system ]] || scripts/build-lab.sh
   for name in "${projects[@]}"; do
-    dotnet restore "tests/$name" --locked-mode -v quiet
-    build "tests/$name"
+    scripts/build-lab.sh --check "tests/$name"
   done
 fi
-end_compiler
-if [[ -n $whole ]]; then
+if [[ $tier == default ]]; then
   step "format"
   dotnet format whitespace . --folder --exclude artifacts --verify-no-changes
 fi
 
-results=$(mktemp -d)
-trap 'rm -rf "$results"' EXIT
+results=$PWD/artifacts/test-results/$(date +%Y%m%d-%H%M%S)-${tier:-selected}-$$
+mkdir -p "$results"
+ln -sfn "${results##*/}" artifacts/test-results/latest
+export ACTORDIST_TEST_RESULTS=$results
 
-# A project's tests; what they print waits until they end, so that two at a time do not mix.
+selection=()
+[[ -z $filter ]] || selection+=(--filter-method "*$filter*")
+case $tier in
+  default) selection+=(--filter-not-trait tier=full) ;;
+  fast) selection+=(--filter-not-trait tier=full speed=slow) ;;
+  full) selection+=(--filter-trait tier=full) ;;
+esac
+
+# Classes are dealt to the shards in turn, so the tests that share a class fixture stay together.
+if [[ -n $shard ]]; then
+  for name in "${projects[@]}"; do
+    "artifacts/bin/$name/release/$name" --xunit-list classes --no-ansi "${selection[@]}" --ignore-exit-code 8
+  done | sed -nE 's/^ *(ActorDist\.[A-Za-z0-9_.+]+)$/\1/p' | LC_ALL=C sort -u | sed -n "$shard~${shards}p" >"$results/classes.txt"
+  mapfile -t classes <"$results/classes.txt"
+  [[ ${#classes[@]} -gt 0 ]] || refuse "Shard $shard/$shards has no tests. Use fewer shards."
+  step "shard $shard/$shards: ${classes[*]##*.}"
+  selection+=(--filter-class "${classes[@]}")
+fi
+
 run() {
-  local status=0 choice=()
-  [[ -z $filter ]] || choice+=(--filter-method "*$filter*")
-  [[ -z $fast ]] || choice+=(--filter-not-trait speed=slow)
-  # In these libraries, classes named "Spec" start actor systems.
-  if [[ -n $fast && $1 =~ (Autoscale|Cluster|Node) ]]; then
-    choice+=(--filter-not-class '*Spec')
-  fi
-  "artifacts/bin/$1/release/$1" --progress off --no-ansi --results-directory "$results" "${choice[@]}" \
-    --report-xunit-xml --report-xunit-xml-filename "$1.xml" >"$results/$1.log" 2>&1 || status=$?
-  # 8: nothing had such a name.
-  [[ $status -ne 8 || -z $filter ]] || status=0
-  echo "$status" >"$results/$1.status"
-  step "$1"
-  cat "$results/$1.log"
+  local name=$1 status=0 limit=120m options=("${selection[@]}" "${@:2}")
+  # In these projects, the classes named "Spec" start actor systems.
+  [[ $tier != fast || ! $name =~ (Autoscale|Cluster|Node) ]] || options+=(--filter-not-class '*Spec')
+  # Exit code 8 means that no test matched. Only the default tier has tests in every project.
+  if [[ $tier == default ]]; then limit=20m; else options+=(--ignore-exit-code 8); fi
+  timeout --foreground --kill-after 30s "$limit" "artifacts/bin/$name/release/$name" --progress off --no-ansi --long-running 600 \
+    --results-directory "$results" --report-xunit-xml --report-xunit-xml-filename "$name.xml" "${options[@]}" 2>&1 || status=$?
+  echo "$status" >"$results/$name.status"
+}
+run_quietly() {
+  run "$1" >"$results/$1.log"
+  step "$1 finished"
 }
 
-# Two at a time, but the system tests by themselves: their nodes need the cores. All tests of the testbed start clusters.
+# Two projects run at a time. Those that start whole clusters run alone afterwards, because their nodes need the cores.
+step "tests"
+alone=()
 for name in "${projects[@]}"; do
-  if [[ $name != ActorDist.SystemTests && ($name != ActorDist.Testbed.Tests || -z $fast) ]]; then
-    while [[ $(jobs -rp | wc -l) -ge 2 ]]; do
-      wait -n
-    done
-    run "$name" &
+  if [[ $name =~ (SystemTests|Testbed) ]]; then
+    [[ $tier == fast ]] || alone+=("$name")
+    continue
   fi
+  while [[ $(jobs -rp | wc -l) -ge 2 ]]; do
+    wait -n
+  done
+  run_quietly "$name" &
 done
 wait
-[[ -z $has_system ]] || run ActorDist.SystemTests
-
-passed=0 failed=0 skipped=0 names=()
-for name in "${projects[@]}"; do
-  [[ -e $results/$name.status ]] || continue
-  # The runner's own count: <assembly ... total="48" passed="48" failed="0" skipped="0" ... errors="0">.
-  summary=$(grep -o '<assembly [^>]*>' "$results/$name.xml" 2>/dev/null || true)
-  count() { sed -nE "s/.* $1=\"([0-9]+)\".*/\1/p" <<<"$summary"; }
-  failures=$(($(count failed) + $(count errors) + 0))
-  # <test id="..." name="ActorDist.Node.Tests.X.Y" result="Fail" ...>
-  while IFS= read -r test; do
-    names+=("$name: $test")
-  done < <(grep -o '<test [^>]*result="Fail"' "$results/$name.xml" 2>/dev/null | sed -nE 's/.* name="([^"]*)".*/\1/p')
-  # A runner that fails without a failed test has crashed or has found no test.
-  status=$(cat "$results/$name.status")
-  if [[ $status -ne 0 && $failures -eq 0 ]]; then
-    echo "$name failed with exit code $status" >&2
-    names+=("$name: exit code $status")
-    failures=1
-  fi
-
-  passed=$((passed + $(count passed) + 0))
-  failed=$((failed + failures))
-  skipped=$((skipped + $(count skipped) + 0))
+for name in "${alone[@]}"; do
+  run "$name" --output Detailed | tee "$results/$name.log" | sed -unE 's/^(passed|failed|skipped) ActorDist\./   \1 /p'
+  step "$name finished"
 done
 
-step "done"
-# Where the time went: tests of more than ten seconds, <test ... name="..." ... time="12.3456789" ...>.
-grep -oh '<test [^>]*>' "$results"/*.xml 2>/dev/null | sed -nE 's/.* name="([^"]*)".* time="([0-9]{2,})\..*/\2 s \1/p' | sort -rn | head -n 10 || true
-if [[ ${#names[@]} -gt 0 ]]; then
-  # Whoever sees only the end of a long log sees why.
-  grep -h -m 5 -A 5 '^failed ' "$results"/*.log | cut -c 1-400 || true
-  printf 'failed: %s\n' "${names[@]}"
-fi
-if [[ $((passed + failed + skipped)) -eq 0 ]]; then
-  echo "no test has '$filter' in its name" >&2
-fi
-
-echo "$passed passed, $failed failed, $skipped skipped"
-[[ $failed -eq 0 && $((passed + skipped)) -gt 0 ]]
+exec scripts/test-report.sh "$results"

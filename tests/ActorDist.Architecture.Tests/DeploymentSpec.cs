@@ -41,7 +41,7 @@ public sealed class DeploymentSpec
     }
 
     [Fact]
-    [Slow]
+    [FullTier]
     public async Task The_service_of_systemd_is_in_order_and_can_do_little_harm()
     {
         Assert.SkipUnless(File.Exists("/usr/bin/systemd-analyze"), "systemd-analyze is missing: apt-get install systemd");

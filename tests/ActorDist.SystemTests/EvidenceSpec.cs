@@ -12,7 +12,6 @@ public sealed class EvidenceSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_take_over_though_a_stranger_listens_where_the_dead_node_did()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var victim = Cluster.Others(await Cluster.OldestAsync(Cancellation))[^1];
         var survivors = Cluster.Others(victim);
         var uid = await UidAsync(victim, survivors[0]);
@@ -28,7 +27,6 @@ public sealed class EvidenceSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_tell_a_paused_member_from_a_killed_one()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var others = Cluster.Others(await Cluster.OldestAsync(Cancellation));
         var (paused, victim) = (others[^1], others[^2]);
         var witnesses = Cluster.Others(paused, victim);

@@ -11,7 +11,6 @@ public sealed class KillSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_take_over_from_a_plain_member()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var oldest = await Cluster.OldestAsync(Cancellation);
         var victim = Cluster.Others(oldest)[^1];
 
@@ -25,7 +24,6 @@ public sealed class KillSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_take_over_from_the_oldest_where_the_shard_coordinator_lives()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var oldest = await Cluster.OldestAsync(Cancellation);
 
         await KillAsync(oldest);
@@ -35,7 +33,6 @@ public sealed class KillSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_take_over_from_two_of_five_at_once()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var oldest = await Cluster.OldestAsync(Cancellation);
 
         await KillAsync([.. Cluster.Others(oldest).TakeLast(2)]);

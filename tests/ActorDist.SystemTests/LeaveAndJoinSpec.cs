@@ -15,7 +15,6 @@ public sealed class LeaveAndJoinSpec(RealCluster cluster) : SystemSpec(cluster)
     [InlineData(true)]
     public async Task Should_fail_no_request_while_a_node_leaves(bool theOldest)
     {
-        await Cluster.RestoreAsync(Cancellation);
         var oldest = await Cluster.OldestAsync(Cancellation);
         var leaving = theOldest ? oldest : Cluster.Others(oldest)[^1];
         var others = Cluster.Others(leaving);
@@ -40,7 +39,6 @@ public sealed class LeaveAndJoinSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_move_shards_to_a_node_that_joins()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var load = await AcknowledgedLoad.StartAsync(Cluster, Cluster.Nodes, Cancellation);
         var before = await Cluster.ShardHomesAsync(Cluster.Nodes[0], Cancellation);
         var fairShare = before.Count / (Cluster.Nodes.Count + 1);

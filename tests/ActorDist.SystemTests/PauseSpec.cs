@@ -5,12 +5,11 @@ namespace ActorDist.SystemTests;
 
 /// <summary>SIGSTOP: the node keeps its connections and says nothing, which a failure detector can only suspect.</summary>
 [FullTier]
-public sealed class PauseSpec(RealCluster cluster) : SystemSpec(cluster)
+public sealed class PauseSpec() : ClusterTest(RealCluster.Of(5, Downing.OnCrashOrTimeout))
 {
     [Fact]
     public async Task Should_remove_a_node_paused_for_longer_than_the_detector_allows_and_end_it_when_it_goes_on()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var paused = Cluster.Others(await Cluster.OldestAsync(Cancellation))[^1];
         var others = Cluster.Others(paused);
         var load = await AcknowledgedLoad.StartAsync(Cluster, others, Cancellation);

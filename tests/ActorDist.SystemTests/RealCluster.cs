@@ -1,5 +1,7 @@
 using System.Diagnostics;
+using ActorDist.Lab.Experiments.Quorum;
 using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
 using ActorDist.Testbed.Requests;
 using Xunit;
@@ -12,57 +14,114 @@ using Xunit.v3;
 namespace ActorDist.SystemTests;
 
 /// <summary>
-/// Five node processes on free ports that the tests of <see cref="SystemSpec"/> share. Each test begins with a cluster that is whole again, whatever the one before
-/// it broke, and uses request IDs of its own.
+/// Node processes on free ports, with the test profile. <see cref="ResetAsync"/> starts them, and makes them healthy again between tests.
+/// Stored data survives a reset, so each test uses its own keys and request IDs.
 /// </summary>
-public sealed class RealCluster : IAsyncLifetime
+public class RealCluster : IAsyncDisposable
 {
     /// <summary>How long anything that the cluster does by itself may take on a busy machine.</summary>
     public static readonly TimeSpan Deadline = TimeSpan.FromSeconds(60);
 
-    private const int NodeCount = 5;
-
-    // The lab's profile is for a quiet machine; tests also run on a busy one, where a starting process alone can hold others up.
-    private const string Patience = "akka.cluster.failure-detector.acceptable-heartbeat-pause=3s";
-
-    private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-tests-").FullName);
+    private readonly ClusterSpec _spec;
+    private ClusterHome? _home;
     private int _workloads;
+
+    /// <summary>The five nodes that the tests of <see cref="SystemSpec"/> share.</summary>
+    public RealCluster()
+        : this(Of(5, Downing.OnCrash))
+    {
+    }
+
+    internal RealCluster(ClusterSpec spec) => _spec = spec;
+
+    /// <summary>Its folder and processes.</summary>
+    internal ClusterHome Home => _home ??= NewHome();
 
     /// <summary>One clock for all times of a test.</summary>
     public Stopwatch Clock { get; } = Stopwatch.StartNew();
 
     /// <summary>Starts and ends its nodes.</summary>
-    internal ClusterControl Control => new(_home);
+    internal ClusterControl Control => new(Home);
 
     /// <summary>Its nodes.</summary>
-    internal IReadOnlyList<NodeProcess> Nodes => _home.Nodes;
+    internal IReadOnlyList<NodeProcess> Nodes => Home.Nodes;
 
-    /// <inheritdoc />
-    public ValueTask InitializeAsync()
-    {
-        _home.Save(ClusterSpec.Of(NodeCount, "lab", freePorts: true, [Patience]));
-        return ValueTask.CompletedTask;
-    }
+    /// <summary>Describes a cluster with the test profile and further settings, each <c>path=value</c>.</summary>
+    internal static ClusterSpec Of(int nodes, Downing downing = Downing.Off, params string[] settings) =>
+        ClusterSpec.Of(nodes, "lab", freePorts: true, [.. TestProfile.Settings(downing), .. settings]);
 
-    /// <inheritdoc />
+    /// <summary>Kills the processes, keeps their logs and deletes their data. A later reset starts a new cluster.</summary>
     public async ValueTask DisposeAsync()
     {
+        GC.SuppressFinalize(this);
+        if (_home is null)
+            return;
         await Control.KillAllAsync();
-        Directory.Delete(_home.Folder, recursive: true);
+        NodeLogs.KeepAndDelete(_home.Folder);
+        _home = null;
+    }
+
+    /// <summary>Undoes pauses, link faults and kills, then waits until the cluster is ready. Discards the cluster if that fails.</summary>
+    public async Task ResetAsync(CancellationToken cancellation)
+    {
+        try
+        {
+            foreach (var node in Nodes.Where(node => node.State == NodeState.Paused))
+                await node.ResumeAsync(cancellation);
+            await new FaultSwitchLinks(() => Nodes).HealAsync(cancellation);
+            await RestoreAsync(cancellation);
+            await ReadyAsync(cancellation);
+        }
+        catch
+        {
+            await DisposeAsync();
+            throw;
+        }
+    }
+
+    /// <summary>
+    /// The readiness barrier. Every node is ready, sees exactly these nodes Up, and reaches all of them as replicas of the registers and of
+    /// the quorum store.
+    /// </summary>
+    public async Task ReadyAsync(CancellationToken cancellation)
+    {
+        await MembersBecomeAsync(Nodes, Nodes, cancellation);
+        foreach (var node in Nodes)
+        {
+            var seen = default((bool Ready, bool Changing, int Registers, int Quorum));
+            await Eventually.HoldsAsync(
+                async () =>
+                {
+                    var replicas = await node.Client.ReplicasAsync(cancellation);
+                    var placement = await new QuorumHttpClient(node.Spec.Http).PlacementAsync("any/key", cancellation);
+                    seen = (await node.Client.IsReadyAsync(cancellation), replicas.Joint, replicas.Reports.Count(report => report.IsMember),
+                        placement.PreferenceList.Count(place => place.IsUp));
+                    return seen == (true, false, Nodes.Count, Nodes.Count);
+                },
+                () => $"{node.Name} is ready with {Nodes.Count} replicas; (ready, changing replicas, registers, quorum store) = {seen}");
+        }
+    }
+
+    /// <summary>Runs a pbm command at a node, and returns its output. Fails the test if the command fails.</summary>
+    internal async Task<string> PbmAsync(NodeProcess node, params string[] words)
+    {
+        var result = await Script.RunAsync("scripts/pbm", Home.Folder, [$"{NodeSpec.Loopback}:{node.Spec.PbmPort}", .. words]);
+        Assert.True(result.ExitCode == 0, $"pbm {string.Join(' ', words)} at {node.Name}: {result}");
+        return result.Output;
     }
 
     /// <summary>The node of a name.</summary>
-    internal NodeProcess Node(string name) => _home.Node(name);
+    internal NodeProcess Node(string name) => Home.Node(name);
 
     /// <summary>All but some.</summary>
     internal IReadOnlyList<NodeProcess> Others(params NodeProcess[] without) => [.. Nodes.Where(node => !without.Contains(node))];
 
-    /// <summary>Makes the cluster whole: starts what does not run, and waits until every node sees all of them Up.</summary>
+    /// <summary>Starts the nodes that are not running, and waits until every node sees all of them Up.</summary>
     public async Task RestoreAsync(CancellationToken cancellation)
     {
-        if (_home.Alive.Count == 0)
+        if (Home.Alive.Count == 0)
         {
-            await Control.StartAllAsync(_home.Spec, new Progress<string>(), cancellation);
+            await Control.StartAllAsync(Home.Spec, new Progress<string>(), cancellation);
             return;
         }
 
@@ -81,7 +140,7 @@ public sealed class RealCluster : IAsyncLifetime
     public async Task RemoveAsync(string name, CancellationToken cancellation)
     {
         await Node(name).EndAsync(ClusterControl.LeaveTimeout, cancellation);
-        _home.Save(_home.Spec with { Nodes = [.. _home.Spec.Nodes.Where(node => !string.Equals(node.Name, name, StringComparison.Ordinal))] });
+        Home.Save(Home.Spec with { Nodes = [.. Home.Spec.Nodes.Where(node => !string.Equals(node.Name, name, StringComparison.Ordinal))] });
     }
 
     /// <summary>The node that the shard coordinator lives on.</summary>
@@ -177,6 +236,13 @@ public sealed class RealCluster : IAsyncLifetime
         var decided = seen.First(evidence => evidence is { IsDecided: true })!;
         Assert.Empty(decided.VetoedBy);
         Assert.Contains(decided.DecidedBy, survivors.Select(node => node.Name));
-        Assert.InRange(decided.RefusedBy.Count, (NodeCount / 2) + 1, NodeCount - 1);
+        Assert.InRange(decided.RefusedBy.Count, (Nodes.Count / 2) + 1, Nodes.Count - 1);
+    }
+
+    private ClusterHome NewHome()
+    {
+        var home = new ClusterHome(Directory.CreateTempSubdirectory("actordist-tests-").FullName);
+        home.Save(_spec);
+        return home;
     }
 }

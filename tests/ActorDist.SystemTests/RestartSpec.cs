@@ -9,7 +9,6 @@ public sealed class RestartSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_take_a_killed_node_back_under_the_same_name_and_port()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var node = Cluster.Others(await Cluster.OldestAsync(Cancellation))[0];
         var others = Cluster.Others(node);
         var load = await AcknowledgedLoad.StartAsync(Cluster, others, Cancellation);

@@ -8,7 +8,9 @@ namespace ActorDist.SystemTests;
 internal sealed class Script : IDisposable
 {
     private static readonly TimeSpan Deadline = TimeSpan.FromMinutes(3);
-    private static readonly string Root = Path.GetFullPath(Path.Combine(AppContext.BaseDirectory, "../../../.."));
+
+    /// <summary>The root of the repository.</summary>
+    public static readonly string Root = Path.GetFullPath(Path.Combine(AppContext.BaseDirectory, "../../../.."));
 
     private static readonly Dictionary<string, string?> Nothing = [];
 

@@ -10,7 +10,6 @@ using Verdict = ActorDist.Verification.Judgements.Verdict;
 namespace ActorDist.SystemTests;
 
 /// <summary>A soak that somebody stops does not wait for copies to meet, and so knows nothing of whether they would have.</summary>
-[FullTier]
 public sealed class StoppedWorkloadSpec : IDisposable
 {
     private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-stopped-").FullName);

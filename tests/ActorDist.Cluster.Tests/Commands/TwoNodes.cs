@@ -8,7 +8,8 @@ namespace ActorDist.Cluster.Tests.Commands;
 /// <summary>A cluster of two actor systems in this process, each with a region named "item".</summary>
 public sealed class TwoNodes : IAsyncDisposable
 {
-    private const string Settings = """
+    private const string Settings = $$"""
+        {{TestProfile.NoResolver}}
         akka.actor.provider = cluster
         akka.loglevel = INFO
         akka.stdout-loglevel = OFF

@@ -74,6 +74,7 @@ internal sealed class CrdtNode : IAsyncDisposable
                 .ConfigureLoggers(loggers => loggers.ClearLoggers())
                 .WithRemoting("127.0.0.1", 0)
                 .WithClustering(new ClusterOptions { Roles = [NodeDirectory.RoleOf(name)] })
+                .AddHocon(TestProfile.NoResolver, HoconAddMode.Prepend)
                 .AddNodeStorage(storage)
                 .AddCrdts()
                 .AddDocuments()));

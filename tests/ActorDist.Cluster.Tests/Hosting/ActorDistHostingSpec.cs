@@ -103,6 +103,7 @@ public sealed class ActorDistHostingSpec : IDisposable
             .AddHocon("akka { loglevel = OFF, stdout-loglevel = OFF }", HoconAddMode.Prepend)
             .WithRemoting("127.0.0.1", _ports[number - 1])
             .WithClustering(new ClusterOptions { SeedNodes = [$"akka.tcp://shop@127.0.0.1:{_ports[0]}"] })
+            .AddHocon(TestProfile.NoResolver, HoconAddMode.Prepend)
             .AddActorDist(services));
         return builder.Build();
     }

@@ -69,6 +69,7 @@ public sealed class NodeDirectorySpec : IAsyncLifetime
         var system = ActorSystem.Create("directory", ConfigurationFactory.ParseString(
             $$"""
             akka.actor.provider = cluster
+            {{TestProfile.NoResolver}}
             akka.loglevel = WARNING
             akka.remote.dot-netty.tcp { hostname = "127.0.0.1", port = 0 }
             akka.cluster.roles = ["{{NodeDirectory.RoleOf(name)}}"]

@@ -15,6 +15,7 @@ public sealed class RefusalsSpec
     private const int Rejected = 5002;
 
     [Fact]
+    [FullTier]
     public async Task Should_tell_a_port_without_a_process_from_a_firewall()
     {
         Assert.SkipUnless(Environment.IsPrivilegedProcess && File.Exists("/usr/sbin/iptables"), "a network of its own takes root, ip and iptables");

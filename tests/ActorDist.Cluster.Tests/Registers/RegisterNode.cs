@@ -111,6 +111,7 @@ internal sealed class RegisterNode : IAsyncDisposable
             .ConfigureLoggers(loggers => loggers.ClearLoggers())
             .WithRemoting("127.0.0.1", 0)
             .WithClustering(new ClusterOptions { Roles = [NodeDirectory.RoleOf(name)] })
+            .AddHocon(TestProfile.NoResolver, HoconAddMode.Prepend)
             .AddNodeDirectory(provider.GetRequiredService<NodeDirectory>())
             .AddRegisters(seed is null)
             .AddRecipes()

@@ -18,6 +18,7 @@ public sealed class FullDiskSpec : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [Fact]
+    [FullTier]
     public async Task Should_fail_for_good_on_a_full_disk_and_hold_what_was_acknowledged()
     {
         Directory.CreateDirectory(Disk);

@@ -35,6 +35,7 @@ public sealed class StorageCrashSpec : IDisposable
         AssertHolds(await WriteAndKill(first: 0, writers: 1, atLeast: records));
 
     [Fact]
+    [FullTier]
     public async Task Should_sync_before_it_acknowledges()
     {
         Assert.SkipUnless(File.Exists("/usr/bin/strace"), "strace is not installed");

@@ -8,7 +8,7 @@ using Xunit;
 
 namespace ActorDist.Lab.Tests.RegisterBench;
 
-[Slow]
+[FullTier]
 public sealed class EtcdSystemSpec
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

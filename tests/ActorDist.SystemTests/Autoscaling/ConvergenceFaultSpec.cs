@@ -13,28 +13,10 @@ namespace ActorDist.SystemTests.Autoscaling;
 /// servers are created and deleted exactly as asked.
 /// </summary>
 [FullTier]
-public sealed class ConvergenceFaultSpec : IAsyncLifetime
+public sealed class ConvergenceFaultSpec() : ClusterTest(
+    RealCluster.Of(3, Downing.OnCrashOrTimeout, "actordist.autoscale.cloud.timeout=60s") with { Cloud = CloudSpec.Of(freePort: true, "50ms") })
 {
-    private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-autoscale-").FullName);
-
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
-    private CloudClient Cloud => _home.Cloud!.Client;
-
-    public async ValueTask InitializeAsync()
-    {
-        var spec = ClusterSpec.Of(3, "lab", freePorts: true, ["actordist.autoscale.cloud.timeout=60s"]) with
-        {
-            Cloud = CloudSpec.Of(freePort: true, buildTime: "50ms"),
-        };
-        await new ClusterControl(_home).StartAllAsync(spec, new Progress<string>(), Cancellation);
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        await new ClusterControl(_home).KillAllAsync();
-        Directory.Delete(_home.Folder, recursive: true);
-    }
+    private CloudClient Cloud => Home.Cloud!.Client;
 
     [Fact]
     public async Task Should_do_exactly_what_was_asked_when_owners_die_or_stand_still_in_the_middle()
@@ -53,7 +35,7 @@ public sealed class ConvergenceFaultSpec : IAsyncLifetime
         await PbmAsync("autoscale", "execute", "-g", group, "-p", "up", "-k", "ten");
         await ConvergedAsync(group, 10);
         Assert.Equal((10, 0), await LedgerAsync(group));
-        await new ClusterControl(_home).StartAsync(dead.Name, new Progress<string>(), Cancellation);
+        await Cluster.Control.StartAsync(dead.Name, new Progress<string>(), Cancellation);
 
         // Down by eight, asked for three times under one key. The owner has five deletions at the cloud and three to go when it stands still;
         // it is replaced, and goes on with an epoch that is over.
@@ -96,15 +78,15 @@ public sealed class ConvergenceFaultSpec : IAsyncLifetime
         await Cloud.ClearFaultsAsync(Cancellation);
         await ConvergedAsync(group, 13);
         Assert.Equal((13, 0), await LedgerAsync(group));
-        await new ClusterControl(_home).StartAsync(dead.Name, new Progress<string>(), Cancellation);
+        await Cluster.Control.StartAsync(dead.Name, new Progress<string>(), Cancellation);
 
         // The owner is cut off from the others in the middle of its deletions, and still reaches the cloud; the others take over meanwhile.
         await Cloud.AddFaultAsync(new CloudFault("slow", "delete", Times: 3, Delay: "3s"), Cancellation);
         var cut = await OwnerAsync(group);
-        var links = new FaultSwitchLinks(() => _home.Running);
+        var links = new FaultSwitchLinks(() => Home.Running);
         await PbmAsync("autoscale", "execute", "-g", group, "-p", "down", "-k", "four");
         await links.BreakAsync(
-            new LinkFault.Partition([cut.Name], [.. _home.Nodes.Where(node => node != cut).Select(node => node.Name)]), Cancellation);
+            new LinkFault.Partition([cut.Name], [.. Home.Nodes.Where(node => node != cut).Select(node => node.Name)]), Cancellation);
         await Eventually.HoldsAsync(() => cut.State == NodeState.Ended, "the owner that hears nobody ends");
         await ConvergedAsync(group, 9);
         Assert.Equal((13, 4), await LedgerAsync(group));
@@ -116,7 +98,7 @@ public sealed class ConvergenceFaultSpec : IAsyncLifetime
         var policy = new { name = "late", cooldown = 0, type = "schedule", change = 1, args = new { at = at.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ss.fff'Z'", CultureInfo.InvariantCulture) } };
         using var http = new HttpClient { Timeout = TimeSpan.FromSeconds(10) };
         using var reply = await http.PostAsJsonAsync(
-            new Uri(_home.Nodes[0].Spec.Http, $"v1.0/{group[..slash]}/groups/{group[(slash + 1)..]}/policies"), Enumerable.Repeat(policy, count), Cancellation);
+            new Uri(Home.Nodes[0].Spec.Http, $"v1.0/{group[..slash]}/groups/{group[(slash + 1)..]}/policies"), Enumerable.Repeat(policy, count), Cancellation);
         reply.EnsureSuccessStatusCode();
     }
 
@@ -145,14 +127,14 @@ public sealed class ConvergenceFaultSpec : IAsyncLifetime
             {
                 var found = await PbmAsync("--json", "cluster-sharding", "find-entity", "-r", "converger", "-e", group).JsonAsync();
                 var home = found?["homes"]?.AsArray().FirstOrDefault()?["address"]?.GetValue<string>();
-                owner = _home.Nodes.FirstOrDefault(node => home?.EndsWith(node.Spec.Address, StringComparison.Ordinal) is true);
+                owner = Home.Nodes.FirstOrDefault(node => home?.EndsWith(node.Spec.Address, StringComparison.Ordinal) is true);
                 return owner is not null;
             },
             "the group has an owner");
         return owner!;
     }
 
-    private Asked PbmAsync(params string[] words) => new(_home, words);
+    private Asked PbmAsync(params string[] words) => new(Home, words);
 
     /// <summary>A command of pbm, asked of one running node after the other until it is answered.</summary>
     private sealed class Asked(ClusterHome home, string[] words)

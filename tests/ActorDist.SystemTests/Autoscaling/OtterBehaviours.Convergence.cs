@@ -205,7 +205,7 @@ public sealed partial class OtterBehaviours
 
     private async Task PartitionAsync()
     {
-        var members = new PartitionMembers(_home.Nodes, Cancel);
+        var members = new PartitionMembers(_cluster.Home.Nodes, Cancel);
         Assert.True((await members.JoinAsync("a")).IsOk);
         Assert.Equal([5], (await members.SettleAsync()).Values);
         Assert.True((await members.JoinAsync("b")).IsOk);

@@ -13,7 +13,17 @@ public sealed partial class OtterBehaviours : IAsyncLifetime
     private const string Tenant = "acme";
     private static readonly HttpClient Http = new() { Timeout = TimeSpan.FromSeconds(20) };
 
-    private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-otter-").FullName);
+    private readonly RealCluster _cluster = new(RealCluster.Of(3, Downing.Off,
+    [
+        "actordist.autoscale.convergence.heal-interval=3s",
+        "actordist.autoscale.convergence.build-timeout=4s",
+        "actordist.autoscale.convergence.last-retry=500ms",
+        "actordist.autoscale.convergence.max-retries=3",
+    ]) with
+    {
+        Cloud = CloudSpec.Of(freePort: true, buildTime: "50ms"),
+    });
+
     private readonly Dictionary<string, Task> _running = new(StringComparer.Ordinal);
     private int _turn;
 
@@ -57,28 +67,11 @@ public sealed partial class OtterBehaviours : IAsyncLifetime
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    private CloudClient Cloud => _home.Cloud!.Client;
+    private CloudClient Cloud => _cluster.Home.Cloud!.Client;
 
-    public async ValueTask InitializeAsync()
-    {
-        var spec = ClusterSpec.Of(3, "lab", freePorts: true,
-        [
-            "actordist.autoscale.convergence.heal-interval=3s",
-            "actordist.autoscale.convergence.build-timeout=4s",
-            "actordist.autoscale.convergence.last-retry=500ms",
-            "actordist.autoscale.convergence.max-retries=3",
-        ]) with
-        {
-            Cloud = CloudSpec.Of(freePort: true, buildTime: "50ms"),
-        };
-        await new ClusterControl(_home).StartAllAsync(spec, new Progress<string>(), CancellationToken.None);
-    }
+    public async ValueTask InitializeAsync() => await _cluster.ResetAsync(CancellationToken.None);
 
-    public async ValueTask DisposeAsync()
-    {
-        await new ClusterControl(_home).KillAllAsync();
-        Directory.Delete(_home.Folder, recursive: true);
-    }
+    public ValueTask DisposeAsync() => _cluster.DisposeAsync();
 
     /// <summary>What became of a behaviour; the first who asks starts them all.</summary>
     public Task OfAsync(string behaviour)
@@ -181,7 +174,7 @@ public sealed partial class OtterBehaviours : IAsyncLifetime
 
     private async Task<(HttpStatusCode Status, JsonNode Body)> SendAsync(string method, string path, string? body = null, string? key = null)
     {
-        var node = _home.Nodes[(int)((uint)Interlocked.Increment(ref _turn) % _home.Nodes.Count)];
+        var node = _cluster.Home.Nodes[(int)((uint)Interlocked.Increment(ref _turn) % _cluster.Home.Nodes.Count)];
         using var request = new HttpRequestMessage(new HttpMethod(method), new Uri(node.Spec.Http, path));
         if (body is not null)
             request.Content = new StringContent(body, Encoding.UTF8, "application/json");

@@ -1,4 +1,3 @@
-using System.Net.Sockets;
 using System.Text;
 using ActorDist.Client;
 using Xunit;
@@ -12,7 +11,6 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_do_each_change_once_whatever_becomes_of_the_node_that_it_speaks_to()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var first = Cluster.Others(await Cluster.OldestAsync(Cancellation))[0];
         using var client = Connect([first, .. Cluster.Others(first)]);
         var name = $"client-{Guid.NewGuid():N}";
@@ -51,7 +49,6 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_hold_a_lock_alone_and_hand_it_on()
     {
-        await Cluster.RestoreAsync(Cancellation);
         using var one = Connect(Cluster.Nodes);
         using var other = Connect(Cluster.Nodes);
         var name = $"lock-{Guid.NewGuid():N}";
@@ -68,7 +65,6 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_find_the_other_nodes_when_the_only_one_that_it_was_told_of_dies()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var first = Cluster.Others(await Cluster.OldestAsync(Cancellation))[0];
         using var client = Connect([first]);
         var (name, count) = ($"found-{Guid.NewGuid():N}", $"count-{Guid.NewGuid():N}");
@@ -85,7 +81,6 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_be_told_each_event_once_though_the_node_that_tells_it_dies()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var first = Cluster.Others(await Cluster.OldestAsync(Cancellation))[0];
         using var client = Connect([first]);
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
@@ -117,26 +112,8 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     [Fact]
-    public async Task Should_ask_again_for_an_event_of_which_it_heard_only_half()
-    {
-        using var door = new TcpListener(System.Net.IPAddress.Loopback, 0);
-        door.Start();
-        var asked = TellHalfAsync(door);
-        using var client = new ClusterClient(new ClientOptions(new Uri($"http://{door.LocalEndpoint}")));
-        await using var events = client.Events.WatchAsync(cancellation: Cancellation).GetAsyncEnumerator(Cancellation);
-        foreach (var position in (string[])["n1.1.1", "n1.1.2"])
-        {
-            Assert.True(await events.MoveNextAsync());
-            Assert.Equal((position, "member-up"), (events.Current.Position, events.Current.Kind));
-        }
-
-        Assert.Contains("Last-Event-ID: n1.1.1\r\n", await asked, StringComparison.OrdinalIgnoreCase);
-    }
-
-    [Fact]
     public async Task Should_move_money_once_and_tell_what_stood_in_the_way()
     {
-        await Cluster.RestoreAsync(Cancellation);
         using var client = Connect(Cluster.Nodes);
         var (from, to) = ($"from-{Guid.NewGuid():N}", $"to-{Guid.NewGuid():N}");
         await client.Registers.PutAsync(from, "100", Cancellation);
@@ -165,7 +142,6 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_deliver_an_item_again_that_nobody_finished()
     {
-        await Cluster.RestoreAsync(Cancellation);
         using var client = Connect(Cluster.Nodes);
         var name = $"work-{Guid.NewGuid():N}";
         var waiting = client.Work.TakeAsync(name, cancellation: Cancellation);
@@ -181,7 +157,6 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_give_out_as_many_permits_as_there_are_and_one_lead()
     {
-        await Cluster.RestoreAsync(Cancellation);
         using var client = Connect(Cluster.Nodes);
         var name = $"seats-{Guid.NewGuid():N}";
         var first = await client.Locks.AcquirePermitAsync(name, limit: 2, cancellation: Cancellation);
@@ -196,59 +171,6 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
         await leader.DisposeAsync();
         await using var successor = await next;
         Assert.True(successor.Token > leader.Token);
-    }
-
-    [Fact]
-    public async Task Should_say_that_nothing_was_done_where_nobody_listens()
-    {
-        using var taken = new TcpListener(System.Net.IPAddress.Loopback, 0);
-        taken.Start();
-        var nobody = new Uri($"http://{taken.LocalEndpoint}");
-        taken.Stop();
-        using var client = new ClusterClient(new ClientOptions(nobody) { Patience = TimeSpan.FromMilliseconds(300) });
-        Assert.False((await Assert.ThrowsAsync<NotDoneException>(() => client.Registers.PutAsync("a", "b", Cancellation))).MayBeDone);
-    }
-
-    [Fact]
-    public async Task Should_not_say_that_nothing_was_done_where_the_node_died_on_a_connection_that_it_had()
-    {
-        using var door = new TcpListener(System.Net.IPAddress.Loopback, 0);
-        door.Start();
-        var node = DieAtTheSecondRequestAsync(door);
-        using var client = new ClusterClient(new ClientOptions(new Uri($"http://{door.LocalEndpoint}")) { Patience = TimeSpan.FromMilliseconds(300) });
-        Assert.Null(await client.Registers.GetAsync("a", Cancellation));
-        Assert.True((await Assert.ThrowsAsync<NotDoneException>(() => client.Registers.DeleteAsync("a", Cancellation))).MayBeDone);
-        await node;
-    }
-
-    /// <summary>A node that dies in the middle of its second event, and one that tells that event to whoever comes; says what that one was asked.</summary>
-    private static async Task<string> TellHalfAsync(TcpListener door)
-    {
-        const string First = "id: n1.1.1\ndata: {\"kind\": \"member-up\"}\n\nid: n1.1.2\ndata: {\"kind\"";
-        const string Second = "id: n1.1.2\ndata: {\"kind\": \"member-up\"}\n\n";
-        for (var told = First; ;)
-        {
-            using var caller = await door.AcceptTcpClientAsync(Cancellation);
-            var request = new byte[4096];
-            var asked = Encoding.ASCII.GetString(request, 0, await caller.GetStream().ReadAtLeastAsync(request, 1, throwOnEndOfStream: false, Cancellation));
-            if (!asked.StartsWith("GET /events", StringComparison.Ordinal))
-                continue;
-            await caller.GetStream().WriteAsync(
-                Encoding.ASCII.GetBytes($"HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nConnection: close\r\n\r\n{told}"), Cancellation);
-            if (string.Equals(told, Second, StringComparison.Ordinal))
-                return asked;
-            told = Second;
-        }
-    }
-
-    private static async Task DieAtTheSecondRequestAsync(TcpListener door)
-    {
-        using var caller = await door.AcceptTcpClientAsync(Cancellation);
-        door.Stop();
-        var request = new byte[4096];
-        _ = await caller.GetStream().ReadAtLeastAsync(request, 1, throwOnEndOfStream: false, Cancellation);
-        await caller.GetStream().WriteAsync("HTTP/1.1 404 None\r\nContent-Length: 0\r\n\r\n"u8.ToArray(), Cancellation);
-        _ = await caller.GetStream().ReadAtLeastAsync(request, 1, throwOnEndOfStream: false, Cancellation);
     }
 
     private static ClusterClient Connect(IEnumerable<Testbed.Processes.NodeProcess> nodes) => new(new ClientOptions([.. nodes.Select(node => node.Spec.Http)]));

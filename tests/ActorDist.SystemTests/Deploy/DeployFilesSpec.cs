@@ -1,7 +1,6 @@
 using System.Text.Json;
 using ActorDist.SystemTests.Machines;
 using ActorDist.SystemTests.Page;
-using ActorDist.Testbed.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Deploy;
@@ -14,21 +13,21 @@ public sealed class DeployFilesSpec : IAsyncLifetime
     private static readonly string[] Usual = ["instance", "job", "le"];
 
     private static readonly string Folder = Path.GetFullPath(Path.Combine(AppContext.BaseDirectory, "../../../../tests/ActorDist.SystemTests/Deploy"));
-    private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-metrics-").FullName);
+    private readonly TemporaryDirectory _folder = new();
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public ValueTask InitializeAsync()
     {
         Assert.SkipUnless(
-            Directory.Exists(Path.Combine(Folder, "node_modules")), "What checks the files is missing: npm ci in tests/ActorDist.SystemTests/Deploy (scripts/test.sh does so where it may).");
+            Directory.Exists(Path.Combine(Folder, "node_modules")), "What checks the files is missing. Run ./scripts/install-test-tools.sh.");
         return ValueTask.CompletedTask;
     }
 
-    public async ValueTask DisposeAsync()
+    public ValueTask DisposeAsync()
     {
-        await new ClusterControl(_home).KillAllAsync();
-        Directory.Delete(_home.Folder, recursive: true);
+        _folder.Dispose();
+        return ValueTask.CompletedTask;
     }
 
     [Fact]
@@ -63,13 +62,14 @@ public sealed class DeployFilesSpec : IAsyncLifetime
     /// <summary>What a node with certificates tells once each of its stores was used.</summary>
     private async Task<PrometheusText> MetricsAsync()
     {
-        var made = await Script.RunAsync(Machine.Executable, _home.Folder, "init", "--node", "n1=127.0.0.1", "--folder", Path.Combine(_home.Folder, "made"));
+        var made = await Script.RunAsync(Machine.Executable, _folder.Path, "init", "--node", "n1=127.0.0.1", "--folder", Path.Combine(_folder.Path, "made"));
         Assert.True(made.ExitCode == 0, made.ToString());
-        string Setting(string name, string file) => $"actordist.tls.{name}=\"{Path.Combine(_home.Folder, "made", "n1", file)}\"";
+        string Setting(string name, string file) => $"actordist.tls.{name}=\"{Path.Combine(_folder.Path, "made", "n1", file)}\"";
         // Two: only a node with another suspects it.
-        var spec = ClusterSpec.Of(2, "lab", freePorts: true, [Setting("certificate", "node.pem"), Setting("certificate-key", "node.key"), Setting("authority", "authority.pem")]);
-        await new ClusterControl(_home).StartAllAsync(spec, new Progress<string>(), Cancel);
-        using var node = new HttpClient { BaseAddress = _home.Nodes[0].Spec.Http };
+        await using var cluster = new RealCluster(
+            RealCluster.Of(2, Downing.Off, [Setting("certificate", "node.pem"), Setting("certificate-key", "node.key"), Setting("authority", "authority.pem")]));
+        await cluster.ResetAsync(Cancel);
+        using var node = new HttpClient { BaseAddress = cluster.Nodes[0].Spec.Http };
         (HttpMethod Method, string Route, string Body)[] uses =
         [
             (HttpMethod.Put, "v1/registers/color", "green"),

@@ -10,28 +10,24 @@ namespace ActorDist.SystemTests.Disks;
 /// the cluster.
 /// </summary>
 [FullTier]
-public sealed class RejoiningSpec : IAsyncLifetime
+public sealed class RejoiningSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCrashOrTimeout))
 {
-    private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-rejoining-").FullName);
     private readonly HttpClient _http = new() { Timeout = RealCluster.Deadline };
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+    private NodeProcess N1 => Home.Node("n1");
 
-    private NodeProcess N1 => _home.Node("n1");
-
-    public async ValueTask InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
-        _home.Save(ClusterSpec.Of(3, "lab", freePorts: true, ["akka.cluster.failure-detector.acceptable-heartbeat-pause=3s"]));
-        Start([.. _home.Nodes]);
+        Start([.. Home.Nodes]);
         await UpAsync();
+        await Cluster.ReadyAsync(Cancellation);
         await WriteAsync("written");
     }
 
-    public async ValueTask DisposeAsync()
+    public override ValueTask DisposeAsync()
     {
         _http.Dispose();
-        await new ClusterControl(_home).KillAllAsync();
-        Directory.Delete(_home.Folder, recursive: true);
+        return base.DisposeAsync();
     }
 
     [Fact]
@@ -42,7 +38,7 @@ public sealed class RejoiningSpec : IAsyncLifetime
         await UpAsync();
 
         // Cut off it ends itself. Whoever starts it again can't know whether the others went on.
-        var links = new FaultSwitchLinks(() => _home.Nodes);
+        var links = new FaultSwitchLinks(() => Home.Nodes);
         await links.BreakAsync(new LinkFault.Partition(["n1"], ["n2", "n3"]), Cancellation);
         await Eventually.HoldsAsync(() => N1.State == NodeState.Ended, () => "n1 ends itself");
         Start(N1);
@@ -54,9 +50,9 @@ public sealed class RejoiningSpec : IAsyncLifetime
         await UpAsync();
 
         // The one that founded the cluster comes last, and two are enough.
-        await Task.WhenAll(_home.Nodes.Select(node => node.KillAsync(Cancellation)));
-        Start(_home.Node("n3"), _home.Node("n2"));
-        await ClusterControl.WaitUntilUpAsync([_home.Node("n3"), _home.Node("n2")], new Progress<string>(), Cancellation);
+        await Task.WhenAll(Home.Nodes.Select(node => node.KillAsync(Cancellation)));
+        Start(Home.Node("n3"), Home.Node("n2"));
+        await ClusterControl.WaitUntilUpAsync([Home.Node("n3"), Home.Node("n2")], new Progress<string>(), Cancellation);
         Start(N1);
         await UpAsync();
         Assert.Equal("written", await _http.GetStringAsync(new Uri(N1.Spec.Http, "v1/registers/kept"), Cancellation));
@@ -75,10 +71,10 @@ public sealed class RejoiningSpec : IAsyncLifetime
     private void Start(params NodeProcess[] nodes)
     {
         foreach (var node in nodes)
-            node.Start(_home.Spec, [N1.Spec]);
+            node.Start(Home.Spec, [N1.Spec]);
     }
 
-    private Task UpAsync() => ClusterControl.WaitUntilUpAsync(_home.Nodes, new Progress<string>(), Cancellation);
+    private Task UpAsync() => ClusterControl.WaitUntilUpAsync(Home.Nodes, new Progress<string>(), Cancellation);
 
     private async Task WriteAsync(string value)
     {

@@ -12,7 +12,6 @@ public sealed class ReturningDiskSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_not_take_part_with_a_folder_that_was_put_back_from_a_copy()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var node = Cluster.Nodes[^1];
         var client = new QuorumHttpClient(node.Spec.Http);
         await PutAsync(client, "before");

@@ -6,27 +6,12 @@ namespace ActorDist.SystemTests.Disks;
 
 /// <summary>A cluster of one replica: nobody else knows what its disk held.</summary>
 [FullTier]
-public sealed class SingleNodeSpec : IAsyncLifetime
+public sealed class SingleNodeSpec() : ClusterTest(RealCluster.Of(1))
 {
-    private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-one-").FullName);
-
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
-    private ClusterControl Control => new(_home);
-
-    public async ValueTask InitializeAsync() =>
-        await Control.StartAllAsync(ClusterSpec.Of(1, "lab", freePorts: true, []), new Progress<string>(), Cancellation);
-
-    public async ValueTask DisposeAsync()
-    {
-        await Control.KillAllAsync();
-        Directory.Delete(_home.Folder, recursive: true);
-    }
-
     [Fact]
     public async Task Should_not_start_without_its_logs_and_go_on_when_they_are_back()
     {
-        var node = _home.Nodes[0];
+        var node = Home.Nodes[0];
         await node.KillAsync(Cancellation);
         await StartAsync();
         var client = new QuorumHttpClient(node.Spec.Http);
@@ -34,7 +19,7 @@ public sealed class SingleNodeSpec : IAsyncLifetime
             Assert.True((await client.PutAsync($"logged/{i}", $"v{i}", "", context: null, Cancellation)).IsDone);
         await node.KillAsync(Cancellation);
 
-        var (storage, away) = (Path.Combine(node.DataFolder, "storage"), Directory.CreateDirectory(Path.Combine(_home.Folder, "away")).FullName);
+        var (storage, away) = (Path.Combine(node.DataFolder, "storage"), Directory.CreateDirectory(Path.Combine(Home.Folder, "away")).FullName);
         foreach (var log in Directory.GetFiles(storage, "*.log").Concat(Directory.GetFiles(storage, "*.journal")))
             File.Move(log, Path.Combine(away, Path.GetFileName(log)));
         var ended = await Assert.ThrowsAsync<ClusterException>(StartAsync);
@@ -47,5 +32,5 @@ public sealed class SingleNodeSpec : IAsyncLifetime
             Assert.Equal([$"v{i}"], (await client.GetAsync($"logged/{i}", "", Cancellation)).Values);
     }
 
-    private Task StartAsync() => Control.StartAsync("n1", new Progress<string>(), Cancellation);
+    private Task StartAsync() => Cluster.Control.StartAsync("n1", new Progress<string>(), Cancellation);
 }

@@ -1,6 +1,5 @@
 using System.Formats.Tar;
 using System.IO.Compression;
-using ActorDist.Testbed.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Disks;
@@ -8,32 +7,21 @@ namespace ActorDist.SystemTests.Disks;
 /// <summary>
 /// The data directory of a node of commit 786902d, the first version of every format, as SIGKILL left it, without its logs for people.
 /// </summary>
-[FullTier]
-public sealed class StoredDataSpec : IAsyncLifetime
+public sealed class StoredDataSpec() : ClusterTest(RealCluster.Of(1))
 {
-    private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-stored-").FullName);
-
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
-    public async ValueTask InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
-        var data = Directory.CreateDirectory(Path.Combine(_home.Folder, "n1", "data")).FullName;
+        var data = Directory.CreateDirectory(Path.Combine(Home.Folder, "n1", "data")).FullName;
         await using var stored = typeof(StoredDataSpec).Assembly.GetManifestResourceStream("stored-by-786902d.tgz")!;
         await using var unpacked = new GZipStream(stored, CompressionMode.Decompress);
         await TarFile.ExtractToDirectoryAsync(unpacked, data, overwriteFiles: false, Cancellation);
-        await new ClusterControl(_home).StartAllAsync(ClusterSpec.Of(1, "lab", freePorts: true, []), new Progress<string>(), Cancellation);
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        await new ClusterControl(_home).KillAllAsync();
-        Directory.Delete(_home.Folder, recursive: true);
+        await base.InitializeAsync();
     }
 
     [Fact]
     public async Task Should_open_whole()
     {
-        using var http = new HttpClient { BaseAddress = _home.Nodes[0].Spec.Http };
+        using var http = new HttpClient { BaseAddress = Home.Nodes[0].Spec.Http };
         (string Route, string Holds)[] expected =
         [
             ("registers/town", "Köln"),

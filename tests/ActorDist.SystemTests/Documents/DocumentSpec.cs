@@ -1,7 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using ActorDist.SystemTests.Page;
-using ActorDist.Testbed.Processes;
 using Microsoft.Playwright;
 using Xunit;
 
@@ -11,30 +10,21 @@ namespace ActorDist.SystemTests.Documents;
 /// One document in two real browser pages at two real nodes: written to at once, on both sides of a cut, and after the node of one has died.
 /// </summary>
 [FullTier]
-public sealed class DocumentSpec : IAsyncLifetime
+public sealed class DocumentSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCrash))
 {
     private const string Kept = "() => document.getElementById('kept').dataset.state === 'kept'";
     private readonly HttpClient _http = new() { Timeout = RealCluster.Deadline };
-    private readonly string _home = Directory.CreateTempSubdirectory("actordist-documents-").FullName;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
-    private ClusterHome Home => new(_home);
-
-    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
-
-    public async ValueTask DisposeAsync()
+    public override ValueTask DisposeAsync()
     {
         _http.Dispose();
-        await new ClusterControl(Home).KillAllAsync();
-        Directory.Delete(_home, recursive: true);
+        return base.DisposeAsync();
     }
 
     [Fact]
     public async Task Should_keep_what_two_write_at_once_and_on_both_sides_of_a_cut()
     {
         await using var browser = await Browser.StartAsync();
-        await new ClusterControl(Home).StartAllAsync(Spec, new Progress<string>(), Cancellation);
         var (one, other) = (await OpenAsync(browser, "n1", ColorScheme.Light), await OpenAsync(browser, "n2", ColorScheme.Dark));
         await Browser.ShowsAsync(one, "the other one is seen", "() => document.querySelector('#writers li[data-node=n2]')");
         await Browser.ShowsAsync(other, "the one is seen", "() => document.querySelector('#writers li[data-node=n1]')");
@@ -70,15 +60,6 @@ public sealed class DocumentSpec : IAsyncLifetime
         Assert.Contains("/document?name=note", await one.GetAttributeAsync("#elsewhere", "href") ?? "", StringComparison.Ordinal);
         Assert.All(browser.Complaints, complaint => Assert.Matches("net::ERR_|status of 409", complaint));
     }
-
-    /// <summary>Nobody is downed, however long a busy machine makes the cut.</summary>
-    private static ClusterSpec Spec => ClusterSpec.Of(3, "lab", freePorts: true,
-    [
-        "akka.cluster.failure-detector.acceptable-heartbeat-pause=3s",
-        "akka.cluster.split-brain-resolver.stable-after=120s",
-        "akka.cluster.down-removal-margin=120s",
-        "actordist.takeover.early-minority.enabled=off",
-    ]);
 
     private async Task<IPage> OpenAsync(Browser browser, string node, ColorScheme scheme)
     {

@@ -1,30 +1,19 @@
 using ActorDist.SystemTests.Page;
-using ActorDist.Testbed.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Doors;
 
 /// <summary>The metric that the alert about failing registers reads counts what clients are refused, and not what a node tries again by itself.</summary>
 [FullTier]
-public sealed class CountedOutcomeSpec : IAsyncLifetime
+public sealed class CountedOutcomeSpec() : ClusterTest(RealCluster.Of(1, Downing.Off, $"actordist.idempotency.max-keys={Keys}"))
 {
     private const int Keys = 200;
     private const string Increment = "v1/registers/hits/increment";
-    private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-outcomes-").FullName);
-
-    public async ValueTask InitializeAsync() => await new ClusterControl(_home).StartAllAsync(
-        ClusterSpec.Of(1, "lab", freePorts: true, [$"actordist.idempotency.max-keys={Keys}"]), new Progress<string>(), TestContext.Current.CancellationToken);
-
-    public async ValueTask DisposeAsync()
-    {
-        await new ClusterControl(_home).KillAllAsync();
-        Directory.Delete(_home.Folder, recursive: true);
-    }
 
     [Fact]
     public async Task Should_count_the_one_change_that_was_refused()
     {
-        using var door = new KeyedDoor(_home.Nodes);
+        using var door = new KeyedDoor(Home.Nodes);
         var before = await NotDoneAsync(door);
 
         var done = 0;

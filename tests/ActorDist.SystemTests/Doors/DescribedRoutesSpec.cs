@@ -41,7 +41,6 @@ public sealed class DescribedRoutesSpec(RealCluster cluster) : SystemSpec(cluste
     [Fact]
     public async Task Should_honour_every_parameter_that_the_document_has()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var node = Cluster.Nodes[0];
         using var http = new HttpClient { BaseAddress = node.Spec.Http, Timeout = TimeSpan.FromSeconds(20) };
         var tenant = $"tenant-{Guid.NewGuid():N}";
@@ -111,7 +110,6 @@ public sealed class DescribedRoutesSpec(RealCluster cluster) : SystemSpec(cluste
     public async Task Should_show_every_route_on_a_page_that_asks_nobody_else()
     {
         await using var browser = await Browser.StartAsync();
-        await Cluster.RestoreAsync(Cancellation);
         var page = await browser.OpenAsync(new Uri(Cluster.Nodes[0].Spec.Http, "api"));
         await page.WaitForFunctionAsync("() => document.querySelectorAll('.operation').length > 70");
         await page.FillAsync("#find", "Quorum-Context");

@@ -70,7 +70,6 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
     [Fact]
     public async Task Should_do_what_its_help_says()
     {
-        await Cluster.RestoreAsync(Cancellation);
         using var pbm = await PbmSocket.ConnectAsync(Cluster.Nodes[0].Spec.PbmPort, Cancellation);
         var tenant = $"help-{Guid.NewGuid():N}";
         var session = Session().Match((await RunAsync("recipe session open -l 1h")).Text).Value;

@@ -7,33 +7,28 @@ using Xunit;
 namespace ActorDist.SystemTests.Faults;
 
 /// <summary>
-/// A partition of five real nodes by <c>pbm fault</c>, over either channel of the registers. The resolver waits long enough to see it heal.
+/// A partition of five real nodes by <c>pbm fault</c>, over either channel of the registers.
 /// </summary>
 [FullTier]
-public sealed class FaultSwitchSpec : IAsyncLifetime
+public sealed class FaultSwitchSpec() : ClusterTest(RealCluster.Of(5, Downing.Off, "actordist.registers.operation-timeout=2s"))
 {
     private static readonly string[] Majority = ["n1", "n2", "n3"];
     private static readonly string[] Minority = ["n4", "n5"];
     private readonly HttpClient _http = new() { Timeout = RealCluster.Deadline };
-    private readonly string _home = Directory.CreateTempSubdirectory("actordist-faults-").FullName;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+    // Each test starts the cluster itself, with the channel that it tests.
+    public override ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    private ClusterHome Home => new(_home);
-
-    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
-
-    public async ValueTask DisposeAsync()
+    public override ValueTask DisposeAsync()
     {
         _http.Dispose();
-        await new ClusterControl(Home).KillAllAsync();
-        Directory.Delete(_home, recursive: true);
+        return base.DisposeAsync();
     }
 
     [Fact]
     public async Task Should_cut_members_and_registers_in_two_and_heal_them()
     {
-        await new ClusterControl(Home).StartAllAsync(Spec("stream"), new Progress<string>(), Cancellation);
+        await StartAsync(5, "stream");
         var nodes = Home.Nodes;
         var uids = await UidsAsync(nodes[0]);
         await Eventually.HoldsAsync(async () => (await PutAsync("n4", "before")).StatusCode == HttpStatusCode.NoContent, "n4 writes");
@@ -79,8 +74,7 @@ public sealed class FaultSwitchSpec : IAsyncLifetime
     [Fact]
     public async Task Should_say_which_node_could_not_be_told_and_what_is_not_made()
     {
-        var spec = Spec("akka");
-        await new ClusterControl(Home).StartAllAsync(spec with { Nodes = [.. spec.Nodes.Take(3)], Replicas = 3 }, new Progress<string>(), Cancellation);
+        await StartAsync(3, "akka");
         await Home.Node("n3").PauseAsync(Cancellation);
 
         // One end makes a cut; what n3 sends is slowed at n3 alone.
@@ -99,15 +93,12 @@ public sealed class FaultSwitchSpec : IAsyncLifetime
         Assert.All(status.GetProperty("nodes").EnumerateArray(), node => Assert.Empty(node.GetProperty("rules").EnumerateArray()));
     }
 
-    private static ClusterSpec Spec(string channel) => ClusterSpec.Of(5, "lab", freePorts: true,
-    [
-        $"actordist.registers.channel={channel}",
-        "actordist.registers.operation-timeout=2s",
-        "akka.cluster.failure-detector.acceptable-heartbeat-pause=3s",
-        "akka.cluster.split-brain-resolver.stable-after=120s",
-        "akka.cluster.down-removal-margin=120s",
-        "actordist.takeover.early-minority.enabled=off",
-    ]);
+    private Task StartAsync(int nodes, string channel)
+    {
+        var spec = Home.Spec;
+        Home.Save(spec with { Nodes = [.. spec.Nodes.Take(nodes)], Replicas = nodes, Settings = [.. spec.Settings, $"actordist.registers.channel={channel}"] });
+        return Cluster.ResetAsync(Cancellation);
+    }
 
     /// <summary>Frames that the sender dropped.</summary>
     private static long Dropped(JsonElement status, string channel, string from, string to) => status.GetProperty("nodes").EnumerateArray()
@@ -144,5 +135,5 @@ public sealed class FaultSwitchSpec : IAsyncLifetime
     }
 
     private Task<Script.Result> PbmAsync(string node, params string[] words) =>
-        Script.RunAsync("scripts/pbm", _home, ["--json", $"{NodeSpec.Loopback}:{Home.Node(node).Spec.PbmPort}", .. words]);
+        Script.RunAsync("scripts/pbm", Home.Folder, ["--json", $"{NodeSpec.Loopback}:{Home.Node(node).Spec.PbmPort}", .. words]);
 }

@@ -16,11 +16,12 @@ public sealed class NamespaceSpec : IDisposable
     {
         Assert.SkipUnless(Environment.IsPrivilegedProcess, "network namespaces take root");
         foreach (var tool in (string[])["/usr/sbin/ip", "/usr/sbin/iptables", "/usr/bin/unshare"])
-            Assert.SkipUnless(File.Exists(tool), $"{tool} is missing: apt-get install iproute2 iptables util-linux (scripts/test.sh does so where it may).");
+            Assert.SkipUnless(File.Exists(tool), $"{tool} is missing. Run ./scripts/install-test-tools.sh.");
+
+        var probe = await Script.RunAsync("/usr/bin/unshare", _home, "--net", "--mount", "/usr/sbin/iptables", "--list");
+        Assert.SkipUnless(probe.ExitCode == 0, $"This machine does not allow network namespaces with iptables: {probe.Error}");
 
         var result = await Script.RunAsync("scripts/lab.sh", _home, "run", "cut-3-2", "--world", "namespaces", "--json");
-        // A container may be root and still not be let.
-        Assert.SkipWhen(result.Error.Contains("The network could not be made", StringComparison.Ordinal), result.Error);
 
         Assert.True(result.ExitCode == 0, result.ToString());
         var counts = JsonDocument.Parse(result.LastLine).RootElement.GetProperty("counts");

@@ -30,7 +30,7 @@ public abstract class MachinesTest : IAsyncLifetime
     {
         Assert.SkipUnless(Environment.IsPrivilegedProcess, "network namespaces take root");
         foreach (var tool in (string[])["/usr/sbin/ip", "/usr/sbin/iptables", "/usr/bin/curl"])
-            Assert.SkipUnless(File.Exists(tool), $"{tool} is missing: apt-get install iproute2 iptables curl (scripts/test.sh does so where it may).");
+            Assert.SkipUnless(File.Exists(tool), $"{tool} is missing. Run ./scripts/install-test-tools.sh.");
         try
         {
             _network = await MachineNetwork.CreateAsync(Cancel);
@@ -55,7 +55,7 @@ public abstract class MachinesTest : IAsyncLifetime
 
         if (_network is not null)
             await _network.DisposeAsync();
-        Directory.Delete(_home, recursive: true);
+        NodeLogs.KeepAndDelete(_home);
     }
 
     /// <summary>The machines of these names, as their folders have them by now.</summary>

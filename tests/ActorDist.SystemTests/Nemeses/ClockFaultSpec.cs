@@ -5,29 +5,16 @@ using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Nemeses.Clocks;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Links;
-using ActorDist.Testbed.Processes;
 using Xunit;
 
 namespace ActorDist.SystemTests.Nemeses;
 
 /// <summary>One node whose system clock is wrong.</summary>
 [FullTier]
-public sealed class ClockFaultSpec : IAsyncLifetime
+public sealed class ClockFaultSpec() : ClusterTest(RealCluster.Of(1))
 {
     private const string Name = "n1";
     private static readonly TimeSpan Window = TimeSpan.FromSeconds(2);
-    private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-clock-").FullName);
-
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
-
-    public async ValueTask InitializeAsync() =>
-        await new ClusterControl(_home).StartAllAsync(ClusterSpec.Of(1, "lab", freePorts: true, []), new Progress<string>(), Cancellation);
-
-    public async ValueTask DisposeAsync()
-    {
-        await new ClusterControl(_home).KillAllAsync();
-        Directory.Delete(_home.Folder, recursive: true);
-    }
 
     [Fact]
     public async Task Should_be_deceived_about_the_time_and_leave_the_cores_to_the_others()
@@ -35,10 +22,10 @@ public sealed class ClockFaultSpec : IAsyncLifetime
         if (KnownNemeses.Of("faketime").Lacks(Machine.Own, Worlds.Processes) is { } lack)
             Assert.Skip(lack);
         var run = new RunRecorder(new DemoTimeline(silent: true));
-        await new FaultyCluster(_home, new FaultSwitchLinks(() => _home.Nodes), run).MakeAsync([new FakedTime(Name)], Window, () => () => true, Cancellation);
+        await new FaultyCluster(Home, new FaultSwitchLinks(() => Home.Nodes), run).MakeAsync([new FakedTime(Name)], Window, () => () => true, Cancellation);
         Assert.Contains(Assert.Single(run.Faults).Evidence, seen => seen.StartsWith("n1 answers at", StringComparison.Ordinal));
 
-        using var node = Process.GetProcessById(_home.Node(Name).Identity!.Value.Pid);
+        using var node = Process.GetProcessById(Home.Node(Name).Identity!.Value.Pid);
         var before = node.TotalProcessorTime;
         await Task.Delay(Window, Cancellation);
         node.Refresh();

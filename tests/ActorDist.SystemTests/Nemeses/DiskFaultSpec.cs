@@ -5,7 +5,6 @@ using ActorDist.Lab.Nemeses.Disks;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Links;
-using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Models.VersionedRegister;
 using Xunit;
@@ -14,31 +13,22 @@ namespace ActorDist.SystemTests.Nemeses;
 
 /// <summary>One node, so that its disk alone holds what it acknowledged: it fills up, loses its power, ends in half a record, or is damaged.</summary>
 [FullTier]
-public sealed class DiskFaultSpec : IAsyncLifetime
+public sealed class DiskFaultSpec() : ClusterTest(RealCluster.Of(1))
 {
     private const string Name = "n1";
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Lasts = TimeSpan.FromSeconds(1);
-    private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-disks-").FullName);
     private readonly RunRecorder _run = new(new DemoTimeline(silent: true));
     private readonly List<string> _acknowledged = [];
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+    private FaultyCluster Faulty => new(Home, new FaultSwitchLinks(() => Home.Nodes), _run);
 
-    private FaultyCluster Faulty => new(_home, new FaultSwitchLinks(() => _home.Nodes), _run);
+    private RegisterHttpClient Registers => new(Home.Node(Name).Spec.Http, Patience);
 
-    private RegisterHttpClient Registers => new(_home.Node(Name).Spec.Http, Patience);
-
-    public async ValueTask InitializeAsync()
+    public override async ValueTask InitializeAsync()
     {
-        await new ClusterControl(_home).StartAllAsync(ClusterSpec.Of(1, "lab", freePorts: true, []), new Progress<string>(), Cancellation);
+        await base.InitializeAsync();
         await WriteAsync(20);
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        await new ClusterControl(_home).KillAllAsync();
-        Directory.Delete(_home.Folder, recursive: true);
     }
 
     [Fact]
@@ -72,7 +62,7 @@ public sealed class DiskFaultSpec : IAsyncLifetime
             seen => Assert.Contains("No space left on device", seen, StringComparison.Ordinal),
             seen => Assert.Contains("is full: ", seen, StringComparison.Ordinal),
             seen => Assert.Contains("goes on by itself", seen, StringComparison.Ordinal));
-        Assert.DoesNotContain(_home.Node(Name).LogTail(int.MaxValue), line => line.Contains("Unhandled exception", StringComparison.Ordinal));
+        Assert.DoesNotContain(Home.Node(Name).LogTail(int.MaxValue), line => line.Contains("Unhandled exception", StringComparison.Ordinal));
         await HasEverythingAsync();
     }
 

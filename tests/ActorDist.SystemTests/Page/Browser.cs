@@ -32,8 +32,8 @@ internal sealed class Browser : IAsyncDisposable
     /// <summary>Starts it; skips the test, saying what is missing, where it cannot be started.</summary>
     public static async Task<Browser> StartAsync()
     {
-        Assert.SkipUnless(File.Exists(Chromium), $"{Chromium} is missing: apt-get install chromium (scripts/test.sh does so where it may).");
-        Assert.SkipUnless(File.Exists(Axe), "axe-core is missing: npm ci in tests/ActorDist.SystemTests/Page (scripts/test.sh does so where it may).");
+        Assert.SkipUnless(File.Exists(Chromium), $"{Chromium} is missing. Run ./scripts/install-test-tools.sh.");
+        Assert.SkipUnless(File.Exists(Axe), "axe-core is missing. Run ./scripts/install-test-tools.sh.");
         var playwright = await Playwright.CreateAsync();
         var browser = await playwright.Chromium.LaunchAsync(new BrowserTypeLaunchOptions
         {

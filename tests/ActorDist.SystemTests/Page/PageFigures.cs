@@ -6,6 +6,7 @@ using Xunit;
 namespace ActorDist.SystemTests.Page;
 
 /// <summary>How the page bears a large cluster. Not among the tests: <c>./scripts/bench.sh page</c> runs it.</summary>
+[FullTier]
 public sealed class PageFigures
 {
     private const int Nodes = 100;

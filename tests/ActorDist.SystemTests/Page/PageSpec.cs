@@ -16,7 +16,6 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
     public async Task Should_show_a_killed_node_and_outlive_its_own()
     {
         await using var browser = await Browser.StartAsync();
-        await Cluster.RestoreAsync(Cancellation);
         var oldest = await Cluster.OldestAsync(Cancellation);
         var (victim, own) = (Cluster.Others(oldest)[^1], Cluster.Others(oldest)[0]);
         await SendAsync(own, EveryShard);
@@ -79,7 +78,6 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
     public async Task Should_show_a_node_that_stands_still_as_unreachable()
     {
         await using var browser = await Browser.StartAsync();
-        await Cluster.RestoreAsync(Cancellation);
         var oldest = await Cluster.OldestAsync(Cancellation);
         var paused = Cluster.Others(oldest)[^1];
         var page = await browser.OpenAsync(oldest.Spec.Http);

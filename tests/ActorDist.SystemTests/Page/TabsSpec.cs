@@ -13,7 +13,6 @@ public sealed class TabsSpec(RealCluster cluster) : SystemSpec(cluster)
     public async Task Should_stay_connected_in_every_tab_and_go_on_elsewhere_by_any_name()
     {
         await using var browser = await Browser.StartAsync();
-        await Cluster.RestoreAsync(Cancellation);
         var own = Cluster.Others(await Cluster.OldestAsync(Cancellation))[0];
         var name = new UriBuilder(own.Spec.Http) { Host = "localhost" }.Uri;
         var pages = await browser.OpenTabsAsync([.. Enumerable.Repeat(name, Tabs)]);

@@ -11,7 +11,6 @@ public sealed class TelemetrySpec(RealCluster cluster) : SystemSpec(cluster)
 {
     private const string Follow = "GET /events HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n";
     private const int Requests = 2000;
-    private const int Watches = 3;
     private const int IdleReaders = 500;
     private static readonly TimeSpan Gap = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan Watch = TimeSpan.FromSeconds(6);
@@ -19,14 +18,12 @@ public sealed class TelemetrySpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_keep_its_heartbeat_whatever_readers_do()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var node = Cluster.Nodes[0];
         // While somebody reads, the node gathers thousands of events, which every later reader is told first.
         using var first = await AskAsync(node.Spec.Http, Follow);
         var requests = RequestFlow.PacedAsync(Cluster.NewRequests(Requests), Gap, Task.Delay(Timeout.Infinite, Cancellation), Cancellation);
         await new RequestFlow([.. Cluster.Nodes.Select(each => each.Client)], Cluster.Clock).SendAsync(requests, Cancellation);
-        // A machine on which nodes suspect each other anyhow cannot tell what readers do.
-        Assert.SkipWhen(await SuspicionsAsync() > 0, "The machine is so busy that nodes suspect each other without any reader.");
+        await Cluster.ReadyAsync(Cancellation);
         var idle = new List<TcpClient>();
         try
         {
@@ -46,11 +43,7 @@ public sealed class TelemetrySpec(RealCluster cluster) : SystemSpec(cluster)
                 },
                 () => $"{IdleReaders} readers are counted; {metrics?.Value("actordist_events_readers")} are");
 
-            // What readers do to a node they do all the time; a machine that is busy just then does it once.
-            var suspicions = await SuspicionsAsync();
-            for (var again = 1; again < Watches && suspicions > 0; again++)
-                suspicions = await SuspicionsAsync();
-            Assert.Equal(0, suspicions);
+            Assert.Equal(0, await SuspicionsAsync());
 
             metrics = PrometheusText.Parse(await client.GetStringAsync("metrics", Cancellation));
             Assert.Equal(Cluster.Nodes.Count, metrics.Value("actordist_cluster_members", ("actordist_member_status", "up")));

@@ -17,7 +17,6 @@ public sealed class LostClockSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_keep_every_acknowledged_write_and_bring_nothing_back_when_the_replica_that_counts_is_killed()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var (key, node) = await PlaceAsync("killed");
         var deleted = await PlaceAsync("deleted", node);
         var acknowledged = await WriteAsync(node, key, "before");
@@ -36,7 +35,6 @@ public sealed class LostClockSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_take_no_write_for_an_old_one_when_the_disk_that_counted_is_wiped_and_replaced()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var (key, node) = await PlaceAsync("wiped");
         var acknowledged = await WriteAsync(node, key, "before");
         await node.KillAsync(Cancellation);

@@ -11,19 +11,17 @@ namespace ActorDist.SystemTests.Recipes;
 
 /// <summary>Recipes on real processes: holders, takers and members are killed or paused, and what they held goes on as promised.</summary>
 [FullTier]
-public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster), IDisposable
+public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
 {
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(2);
     private static int Names;
-    private readonly string _home = Directory.CreateTempSubdirectory("actordist-recipes-").FullName;
 
     [Fact]
     public async Task Should_refuse_the_write_of_a_holder_that_was_paused_through_its_lease()
     {
-        await RestoreAsync();
         var name = NewName();
         using var holder = Script.Start(
-            "artifacts/bin/ActorDist.Lab/release/lab", _home, "hold-lock", "--node", $"{Cluster.Nodes[0].Spec.Http}", "--name", name, "--lease-ms",
+            "artifacts/bin/ActorDist.Lab/release/lab", Home.Folder, "hold-lock", "--node", $"{Cluster.Nodes[0].Spec.Http}", "--name", name, "--lease-ms",
             Lease.TotalMilliseconds.ToString(CultureInfo.InvariantCulture));
         var client = ClientOf(Cluster.Nodes[1]);
         await Eventually.HoldsAsync(
@@ -48,10 +46,9 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster), 
     [Fact]
     public async Task Should_pass_on_a_lock_with_a_higher_token_when_its_holder_is_killed_and_a_node_with_it()
     {
-        await RestoreAsync();
         var (name, victim) = (NewName(), Cluster.Nodes[^1]);
         using var holder = Script.Start(
-            "artifacts/bin/ActorDist.Lab/release/lab", _home, "hold-lock", "--node", $"{victim.Spec.Http}", "--name", name, "--lease-ms",
+            "artifacts/bin/ActorDist.Lab/release/lab", Home.Folder, "hold-lock", "--node", $"{victim.Spec.Http}", "--name", name, "--lease-ms",
             Lease.TotalMilliseconds.ToString(CultureInfo.InvariantCulture));
         var client = ClientOf(Cluster.Nodes[0]);
         await Eventually.HoldsAsync(
@@ -71,7 +68,6 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster), 
     [Fact]
     public async Task Should_pass_on_a_silent_holders_lock_in_time_though_links_are_slow_and_many_sessions_have_ended()
     {
-        await RestoreAsync();
         var (name, client) = (NewName(), ClientOf(Cluster.Nodes[0]));
         var sessions = await Task.WhenAll(Enumerable.Range(0, 200).Select(async number =>
         {
@@ -102,7 +98,6 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster), 
     [Fact]
     public async Task Should_cover_the_set_exactly_after_a_member_is_killed_with_its_node()
     {
-        await RestoreAsync();
         var (name, victim) = (NewName(), Cluster.Nodes[^1]);
         NodeProcess[] homes = [Cluster.Nodes[0], Cluster.Nodes[1], victim];
         var members = homes.ToDictionary(node => node, Member);
@@ -119,7 +114,7 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster), 
         }
 
         Script Member(NodeProcess node) => Script.Start(
-            "scripts/pbm", _home, $"127.0.0.1:{node.Spec.PbmPort}", "recipe", "partition", "-k", name, "-s", "1,2,3,4,5,6,7", "-n", node.Name,
+            "scripts/pbm", Home.Folder, $"127.0.0.1:{node.Spec.PbmPort}", "recipe", "partition", "-k", name, "-s", "1,2,3,4,5,6,7", "-n", node.Name,
             "-l", "15s");
 
         async Task CoveredByAsync(IReadOnlyList<NodeProcess> nodes)
@@ -129,13 +124,8 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster), 
             await Eventually.HoldsAsync(
                 async () =>
                 {
-                    // A member of a living node may fail, as on a machine that is too busy for its lease; it says so, and joins again.
                     foreach (var node in nodes.Where(node => members[node].HasEnded))
-                    {
-                        TestContext.Current.TestOutputHelper?.WriteLine($"{node.Name}: {await members[node].EndAsync()}");
-                        members[node].Dispose();
-                        members[node] = Member(node);
-                    }
+                        Assert.Fail($"The member at {node.Name} has ended: {await members[node].EndAsync()}");
 
                     state = await client.ShowAsync($"partition/{name}", Cancellation);
                     return IsCoveredBy(state, nodes);
@@ -148,7 +138,6 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster), 
     public async Task Should_deliver_every_item_at_least_once_though_takers_fall_silent_and_a_node_dies()
     {
         const int Items = 60;
-        await RestoreAsync();
         var (name, victim) = (NewName(), Cluster.Nodes[^1]);
         var clients = Cluster.Others(victim).Select(ClientOf).ToArray();
         for (var i = 0; i < Items; i++)
@@ -180,20 +169,17 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster), 
                 if (!taken.IsOk)
                 {
                     // It may have taken an item without learning which: that is delivered again once the session has ended.
-                    while (!await client.CloseAsync(session, Cancellation))
-                    {
-                    }
-
+                    await Eventually.HoldsAsync(() => client.CloseAsync(session, Cancellation), "the lock session is closed");
                     session = await client.OpenAsync(TimeSpan.FromMinutes(1), Cancellation);
                     continue;
                 }
 
                 lock (delivered)
                     delivered.Add(taken.Value!);
-                RecipeHttpReply ack;
-                do
-                    ack = await client.DoAsync($"work-queue/{name}", "ack", new { taken.Token }, Cancellation);
-                while (ack.Code == HttpStatusCode.ServiceUnavailable);
+                await Eventually.HoldsAsync(
+                    async () => (await client.DoAsync($"work-queue/{name}", "ack", new { taken.Token }, Cancellation)).Code
+                        != HttpStatusCode.ServiceUnavailable,
+                    "the acknowledgement is answered");
             }
         }));
         var duplicates = delivered.Count - delivered.Distinct(StringComparer.Ordinal).Count();
@@ -206,7 +192,6 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster), 
     [Fact]
     public async Task Should_refuse_bad_input_and_stay_as_it_was()
     {
-        await RestoreAsync();
         using var http = new HttpClient { BaseAddress = Cluster.Nodes[0].Spec.Http };
         foreach (var (path, body, code, said) in new[]
                  {
@@ -234,24 +219,6 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster), 
         var client = ClientOf(Cluster.Nodes[0]);
         Assert.Equal(0, (await client.ShowAsync("lock/x", Cancellation)).GetProperty("holders").GetArrayLength());
         Assert.Equal(0, (await client.ShowAsync("queue/x", Cancellation)).GetProperty("items").GetArrayLength());
-    }
-
-    void IDisposable.Dispose()
-    {
-        base.Dispose();
-        Directory.Delete(_home, recursive: true);
-    }
-
-    /// <summary>A new cluster's nodes are up before all of them know who keeps the registers.</summary>
-    private async Task RestoreAsync()
-    {
-        await Cluster.RestoreAsync(Cancellation);
-        foreach (var client in Cluster.Nodes.Select(ClientOf))
-        {
-            await Eventually.HoldsAsync(
-                async () => await client.CloseAsync(await client.OpenAsync(Lease, Cancellation), Cancellation),
-                () => "a session is opened and closed at every node");
-        }
     }
 
     private static string NewName() => $"spec-{Interlocked.Increment(ref Names)}";

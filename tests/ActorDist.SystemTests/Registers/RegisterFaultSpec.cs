@@ -20,7 +20,6 @@ public sealed class RegisterFaultSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_stay_linearizable_when_any_minority_is_killed()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var victims = Cluster.Nodes.Take(2).ToArray();
         var accounts = new Accounts(Cluster.Nodes);
         await accounts.OpenAsync(Cancellation);
@@ -44,7 +43,6 @@ public sealed class RegisterFaultSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_hold_what_was_acknowledged_when_all_are_killed_and_started_again()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var counters = new[] { new CountedObject("pncounter"), new CountedObject("op-counter") };
         var deleted = new DeletedObject("op-set");
         await deleted.MakeAsync(Cluster.Nodes[0], Cluster.Nodes[1], Cancellation);
@@ -69,7 +67,6 @@ public sealed class RegisterFaultSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_lose_nothing_when_a_wiped_disk_is_replaced()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var wiped = Cluster.Nodes[^1];
         var counter = new CountedObject("op-counter");
         await JudgeAsync(Cluster.Nodes, async answeredSince =>
@@ -92,7 +89,6 @@ public sealed class RegisterFaultSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_stay_linearizable_when_proposers_are_paused_in_the_middle_of_their_work()
     {
-        await Cluster.RestoreAsync(Cancellation);
         await JudgeAsync(Cluster.Nodes, async answeredSince =>
         {
             foreach (var node in Cluster.Nodes)

@@ -15,7 +15,6 @@ public sealed class ReplicaChangeSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_lose_nothing_when_three_machines_are_replaced_one_after_another()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var bucket = await PutAllAsync(Cluster.Nodes[0]);
         var counters = new[] { new CountedObject("pncounter"), new CountedObject("op-counter") };
         foreach (var node in Cluster.Nodes.TakeLast(3))
@@ -39,7 +38,6 @@ public sealed class ReplicaChangeSpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_bring_what_only_a_replica_has_to_the_others_before_it_is_removed()
     {
-        await Cluster.RestoreAsync(Cancellation);
         var leaving = Cluster.Nodes[^1];
         var others = Cluster.Others(leaving);
         var bucket = await PutAllAsync(leaving, "w=1");

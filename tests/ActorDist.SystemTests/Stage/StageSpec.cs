@@ -1,69 +1,55 @@
+using ActorDist.Lab.Stage;
 using ActorDist.SystemTests.Page;
-using ActorDist.Testbed.Processes;
 using Microsoft.Playwright;
 using Xunit;
 
 namespace ActorDist.SystemTests.Stage;
 
-/// <summary>demo.sh --stage as a speaker uses it: a real browser, real nodes, every step of the tour, and what he breaks himself.</summary>
+/// <summary>demo.sh --stage in a real browser: every step of the tour, and the faults that a speaker injects.</summary>
 [FullTier]
-public sealed class StageSpec : IAsyncLifetime
+public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
     private const string HasVerdict = "!document.getElementById('tour-do').disabled && document.getElementById('tour-verdict').dataset.verdict";
-    private readonly string _home = Directory.CreateTempSubdirectory("actordist-stage-spec-").FullName;
-    private readonly int _port = FreePorts.Next();
-    private Script? _script;
 
-    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+    public static TheoryData<int, string> Steps => [.. TourStep.All.Select((step, index) => (index + 1, step.Experiment))];
 
-    public async ValueTask InitializeAsync()
+    [Fact]
+    public async Task Should_show_a_partition_and_a_kill_and_check_the_history()
     {
-        _script = Script.Start("scripts/demo.sh", _home, "--stage", "--nodes", "3", "--free-ports", "--port", $"{_port}");
-        using var client = new HttpClient();
-        await Eventually.HoldsAsync(async () => !_script.HasEnded && await AnswersAsync(client, Cancellation), "the stage answers", Patience);
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        _script!.Identity.Send(Signal.Terminate);
-        var ended = await _script.EndAsync();
-        _script.Dispose();
-        Assert.Empty(Directory.EnumerateFileSystemEntries(_home, "actordist-stage-*"));
-        Directory.Delete(_home, recursive: true);
-        Assert.True(ended.ExitCode is 0 or 130, ended.ToString());
+        var page = await stage.OpenAsync();
+        await BreakAsync(page);
+        Assert.Empty(await Browser.AccessibilityFaultsAsync(page, TestContext.Current.CancellationToken));
+        await JudgeAsync(page);
     }
 
     [Fact]
-    public async Task Should_show_every_claim_of_the_talk_and_what_people_break()
+    public async Task Should_show_that_a_stale_fencing_token_is_rejected()
     {
-        await using var browser = await Browser.StartAsync();
-        var page = await browser.OpenAsync(new Uri($"http://localhost:{_port}/"));
-        await BreakAsync(page);
+        var page = await stage.OpenAsync();
+        await Browser.ShowsAsync(page, "the cluster is healthy", "() => document.getElementById('story').textContent.includes('All 3 nodes hear each other')");
         await FenceAsync(page);
-        Assert.Empty(await Browser.AccessibilityFaultsAsync(page, Cancellation));
-        await JudgeAsync(page);
-        // The pictures in motion were seen; drawing them without a graphics card takes time from the nodes.
-        await page.EmulateMediaAsync(new PageEmulateMediaOptions { ReducedMotion = ReducedMotion.Reduce });
-        var experiments = await page.EvaluateAsync<string[]>("async () => (await (await fetch('/stage/tour')).json()).steps.map(step => step.experiment)");
-        for (var step = 1; step <= experiments.Length; step++)
-        {
-            // Some take less time than the page takes to look.
-            var hasVerdict = $"document.getElementById('tour-verdict').dataset.experiment === '{experiments[step - 1]}' && {HasVerdict}";
-            var title = await page.Locator("#tour-heading").TextContentAsync();
-            await page.ClickAsync("#tour-do");
-            await Browser.ShowsAsync(page, $"step {step} breaks a link or ends", $"() => document.querySelector('#ring .wire[data-look=cut]') || ({hasVerdict})");
-            await Browser.PictureAsync(page, $"stage-{step:00}");
-            await Browser.ShowsAsync(page, $"step {step} has a verdict", $"() => {hasVerdict}");
-            var verdict = await page.Locator("#tour-verdict").TextContentAsync();
-            Assert.True(verdict!.StartsWith("Held", StringComparison.Ordinal), $"{title}: {verdict}");
-            if (step < experiments.Length)
-                await page.ClickAsync("#tour-next");
-        }
+    }
 
-        var report = await page.Locator("#tour-verdict a").GetAttributeAsync("href");
-        await page.GotoAsync($"http://localhost:{_port}{report}");
-        Assert.Contains("remove-two", await page.TitleAsync(), StringComparison.Ordinal);
+    [Theory]
+    [MemberData(nameof(Steps))]
+    public async Task Should_confirm_the_claim_of_a_tour_step(int step, string experiment)
+    {
+        var page = await stage.OpenAsync();
+        // Animation without a graphics card takes CPU time from the nodes.
+        await page.EmulateMediaAsync(new PageEmulateMediaOptions { ReducedMotion = ReducedMotion.Reduce });
+        for (var shown = 1; shown < step; shown++)
+            await page.ClickAsync("#tour-next");
+
+        var hasVerdict = $"document.getElementById('tour-verdict').dataset.experiment === '{experiment}' && {HasVerdict}";
+        await page.ClickAsync("#tour-do");
+        await Browser.ShowsAsync(page, "the step breaks a link or ends", $"() => document.querySelector('#ring .wire[data-look=cut]') || ({hasVerdict})");
+        await Browser.PictureAsync(page, $"stage-{step:00}");
+        await Browser.ShowsAsync(page, "the step has a verdict", $"() => {hasVerdict}");
+        var verdict = await page.Locator("#tour-verdict").TextContentAsync();
+        Assert.True(verdict!.StartsWith("Held", StringComparison.Ordinal), verdict);
+
+        await page.GotoAsync($"{new Uri(stage.Address, await page.Locator("#tour-verdict a").GetAttributeAsync("href"))}");
+        Assert.Contains(experiment, await page.TitleAsync(), StringComparison.Ordinal);
     }
 
     /// <summary>The picture, the words beside it and both stores under the same hand.</summary>
@@ -118,20 +104,4 @@ public sealed class StageSpec : IAsyncLifetime
             "() => document.querySelector('#experiments tr[data-experiment=free-play]').cells[2].textContent === 'Held'");
         await page.ClickAsync("#experiments-details summary");
     }
-
-    private static async Task<bool> AnswersAsync(HttpClient client, Uri address, CancellationToken cancellation)
-    {
-        try
-        {
-            using var reply = await client.GetAsync(address, cancellation);
-            return reply.IsSuccessStatusCode;
-        }
-        catch (HttpRequestException)
-        {
-            return false;
-        }
-    }
-
-    private Task<bool> AnswersAsync(HttpClient client, CancellationToken cancellation) =>
-        AnswersAsync(client, new Uri($"http://127.0.0.1:{_port}/stage/tour"), cancellation);
 }

@@ -35,7 +35,7 @@ public sealed class TraceSpec : IAsyncLifetime
     {
         await new ClusterControl(new ClusterHome(_folder)).KillAllAsync();
         await _collector.DisposeAsync();
-        Directory.Delete(_folder, recursive: true);
+        NodeLogs.KeepAndDelete(_folder);
     }
 
     [Fact]
@@ -47,7 +47,7 @@ public sealed class TraceSpec : IAsyncLifetime
             ["OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"] = $"{endpoint}/v1/traces",
             ["OTEL_EXPORTER_OTLP_PROTOCOL"] = "http/protobuf",
             ["OTEL_BSP_SCHEDULE_DELAY"] = "200",
-        }, "up", "3", "--free-ports", "--profile", "lab");
+        }, ["up", "3", "--free-ports", "--profile", "lab", .. TestProfile.Settings(Downing.Off).SelectMany(setting => (string[])["--set", setting])]);
         Assert.True(up.ExitCode == 0, up.ToString());
 
         var node = new ClusterHome(_folder).Nodes[0];

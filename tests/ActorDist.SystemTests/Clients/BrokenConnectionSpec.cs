@@ -1,0 +1,82 @@
+using System.Net.Sockets;
+using System.Text;
+using ActorDist.Client;
+using Xunit;
+
+namespace ActorDist.SystemTests.Clients;
+
+/// <summary>The client against a socket that refuses connections or closes them early.</summary>
+public sealed class BrokenConnectionSpec
+{
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Should_ask_again_for_an_event_of_which_it_heard_only_half()
+    {
+        using var door = new TcpListener(System.Net.IPAddress.Loopback, 0);
+        door.Start();
+        var asked = TellHalfAsync(door);
+        using var client = new ClusterClient(new ClientOptions(new Uri($"http://{door.LocalEndpoint}")));
+        await using var events = client.Events.WatchAsync(cancellation: Cancellation).GetAsyncEnumerator(Cancellation);
+        foreach (var position in (string[])["n1.1.1", "n1.1.2"])
+        {
+            Assert.True(await events.MoveNextAsync());
+            Assert.Equal((position, "member-up"), (events.Current.Position, events.Current.Kind));
+        }
+
+        Assert.Contains("Last-Event-ID: n1.1.1\r\n", await asked, StringComparison.OrdinalIgnoreCase);
+    }
+
+    [Fact]
+    public async Task Should_say_that_nothing_was_done_where_nobody_listens()
+    {
+        using var taken = new TcpListener(System.Net.IPAddress.Loopback, 0);
+        taken.Start();
+        var nobody = new Uri($"http://{taken.LocalEndpoint}");
+        taken.Stop();
+        using var client = new ClusterClient(new ClientOptions(nobody) { Patience = TimeSpan.FromMilliseconds(300) });
+        Assert.False((await Assert.ThrowsAsync<NotDoneException>(() => client.Registers.PutAsync("a", "b", Cancellation))).MayBeDone);
+    }
+
+    [Fact]
+    public async Task Should_not_say_that_nothing_was_done_where_the_node_died_on_a_connection_that_it_had()
+    {
+        using var door = new TcpListener(System.Net.IPAddress.Loopback, 0);
+        door.Start();
+        var node = DieAtTheSecondRequestAsync(door);
+        using var client = new ClusterClient(new ClientOptions(new Uri($"http://{door.LocalEndpoint}")) { Patience = TimeSpan.FromMilliseconds(300) });
+        Assert.Null(await client.Registers.GetAsync("a", Cancellation));
+        Assert.True((await Assert.ThrowsAsync<NotDoneException>(() => client.Registers.DeleteAsync("a", Cancellation))).MayBeDone);
+        await node;
+    }
+
+    /// <summary>A node that dies in the middle of its second event, and one that tells that event to whoever comes; says what that one was asked.</summary>
+    private static async Task<string> TellHalfAsync(TcpListener door)
+    {
+        const string First = "id: n1.1.1\ndata: {\"kind\": \"member-up\"}\n\nid: n1.1.2\ndata: {\"kind\"";
+        const string Second = "id: n1.1.2\ndata: {\"kind\": \"member-up\"}\n\n";
+        for (var told = First; ;)
+        {
+            using var caller = await door.AcceptTcpClientAsync(Cancellation);
+            var request = new byte[4096];
+            var asked = Encoding.ASCII.GetString(request, 0, await caller.GetStream().ReadAtLeastAsync(request, 1, throwOnEndOfStream: false, Cancellation));
+            if (!asked.StartsWith("GET /events", StringComparison.Ordinal))
+                continue;
+            await caller.GetStream().WriteAsync(
+                Encoding.ASCII.GetBytes($"HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nConnection: close\r\n\r\n{told}"), Cancellation);
+            if (string.Equals(told, Second, StringComparison.Ordinal))
+                return asked;
+            told = Second;
+        }
+    }
+
+    private static async Task DieAtTheSecondRequestAsync(TcpListener door)
+    {
+        using var caller = await door.AcceptTcpClientAsync(Cancellation);
+        door.Stop();
+        var request = new byte[4096];
+        _ = await caller.GetStream().ReadAtLeastAsync(request, 1, throwOnEndOfStream: false, Cancellation);
+        await caller.GetStream().WriteAsync("HTTP/1.1 404 None\r\nContent-Length: 0\r\n\r\n"u8.ToArray(), Cancellation);
+        _ = await caller.GetStream().ReadAtLeastAsync(request, 1, throwOnEndOfStream: false, Cancellation);
+    }
+}

@@ -1,0 +1,98 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using ActorDist.Client;
+using ActorDist.Testbed.Clients;
+using Xunit;
+
+namespace ActorDist.SystemTests.MainJob;
+
+/// <summary>Each store, used by pbm at one node and by the .NET client at another. Each side reads the other's writes.</summary>
+[Collection(nameof(ThreeNodes))]
+public sealed class StoresSpec(ThreeNodes cluster) : ClusterTest(cluster)
+{
+    [Fact]
+    public async Task Registers()
+    {
+        using var client = Connect();
+        await PbmAsync("register", "put", "-k", "town", "-v", "Köln");
+        var seen = (await client.Registers.GetAsync("town", Cancellation))!;
+        Assert.Equal("Köln", seen.Text);
+        Assert.NotNull(await client.Registers.ReplaceAsync("town", "Montréal"u8.ToArray(), seen.Version, Cancellation));
+        Assert.Null(await client.Registers.ReplaceAsync("town", "Gent"u8.ToArray(), seen.Version, Cancellation));
+        Assert.Contains("Montréal", await PbmAsync("register", "get", "-k", "town"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Transactions()
+    {
+        using var client = Connect();
+        await client.Transactions.RunAsync(new Transaction { Then = [Step.Increment("checking", 100)] }, Cancellation);
+        foreach (var node in Cluster.Nodes)
+            await Cluster.PbmAsync(node, "txn", "run", "-t", "incr checking -30; incr savings 30", "-i", "rent-12");
+        var read = await client.Transactions.RunAsync(new Transaction { Then = [Step.Get("checking"), Step.Get("savings")] }, Cancellation);
+        Assert.Equal(["70", "30"], read.Steps.Select(step => step.Value!.Text));
+    }
+
+    [Fact]
+    public async Task Quorum_store()
+    {
+        using var client = Connect();
+        await PbmAsync("quorum", "put", "-k", "carts/one", "-v", "milk");
+        await client.Quorum.PutAsync("carts", "one", "bread"u8.ToArray(), cancellation: Cancellation);
+        var siblings = await client.Quorum.GetAsync("carts", "one", Cancellation);
+        Assert.Equal(["bread", "milk"], siblings.Values.Select(value => Encoding.UTF8.GetString(value.Span)).Order());
+
+        await client.Quorum.PutAsync("carts", "one", "breakfast"u8.ToArray(), siblings, Cancellation);
+        var resolved = await PbmAsync("quorum", "get", "-k", "carts/one");
+        Assert.Contains("breakfast", resolved, StringComparison.Ordinal);
+        Assert.DoesNotContain("milk", resolved, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("aw-set")]
+    [InlineData("op-set")]
+    public async Task Crdts(string type)
+    {
+        using var client = Connect();
+        var name = $"basket-{type}";
+        await PbmAsync("crdt", "add", "-k", name, "-t", type, "-e", "milk", "-w", "all");
+        await client.Objects.ChangeAsync(type, name, new() { ["act"] = "add", ["element"] = "salt" }, Reach.All, Cancellation);
+        var elements = await client.Objects.GetAsync(type, name, Reach.Local, Cancellation);
+        Assert.Equal(["milk", "salt"], elements!.AsArray().Select(element => (string)element!).Order());
+        Assert.Contains("salt", await PbmAsync("crdt", "get", "-k", name, "-t", type), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Locks_and_queues()
+    {
+        using var client = Connect();
+        await using (await client.Locks.AcquireAsync("deploy", TimeSpan.FromMinutes(1), Cancellation))
+        {
+            var second = await Script.RunAsync(
+                "scripts/pbm", Home.Folder, $"127.0.0.1:{Cluster.Nodes[0].Spec.PbmPort}", "recipe", "lock", "acquire", "-k", "deploy");
+            Assert.True(second.ExitCode == 1, $"{second}");
+        }
+
+        await PbmAsync("recipe", "lock", "acquire", "-k", "deploy");
+
+        await PbmAsync("recipe", "work-queue", "put", "-k", "jobs", "-v", "resize");
+        await using var job = await client.Work.TakeAsync("jobs", cancellation: Cancellation).WaitAsync(RealCluster.Deadline, Cancellation);
+        Assert.Equal("resize", job.Text);
+        Assert.True(await job.DoneAsync(Cancellation));
+    }
+
+    [Fact]
+    public async Task Scaling_requests()
+    {
+        using var client = Connect();
+        await PbmAsync("autoscale", "submit", "-i", "order-1", "-g", "web", "-c", "2");
+        foreach (var id in (string[])["order-1", "order-2"])
+            await client.DoAsync(HttpMethod.Put, $"v1/requests/{id}", new JsonObject { ["groupId"] = "web", ["change"] = 2 }, Cancellation);
+        Assert.Contains("executed", await PbmAsync("autoscale", "request", "-i", "order-2"), StringComparison.Ordinal);
+        Assert.Contains(new GroupView("web", Capacity: 4, Requests: 2), await Cluster.Nodes[2].Client.GroupsAsync(Cancellation));
+    }
+
+    private ClusterClient Connect() => new(new ClientOptions(Cluster.Nodes[1].Spec.Http));
+
+    private Task<string> PbmAsync(params string[] words) => Cluster.PbmAsync(Cluster.Nodes[0], words);
+}
