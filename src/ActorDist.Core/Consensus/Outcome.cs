@@ -29,6 +29,12 @@ public readonly record struct Outcome(OutcomeKind Kind, long? Version, ReadOnlyM
     /// <summary>With <see cref="NameVerdict.LookAgain"/>: what to present it with (<see cref="Command.Releases"/>) if there is no receipt.</summary>
     public long Releases { get; init; }
 
+    /// <summary>
+    /// The <see cref="Command.MinVersion"/> for another attempt. Set with <see cref="NameVerdict.LookAgain"/>, and if a copy failed
+    /// because its own value did not fit the register.
+    /// </summary>
+    public long? RetryFrom { get; init; }
+
     /// <summary>The name of an operation was given to another request.</summary>
     public static Outcome NameReused { get; } =
         Failed("the idempotency key names another request; nothing was done") with { Name = NameVerdict.Reused };

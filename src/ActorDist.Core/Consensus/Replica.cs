@@ -1,3 +1,4 @@
+using ActorDist.Core.StateMachines;
 using static ActorDist.Core.Consensus.RegisterProtocol;
 
 namespace ActorDist.Core.Consensus;
@@ -99,7 +100,7 @@ public sealed class Replica : IReplicaPort
 
     /// <summary>
     /// The newest state of a register that this replica knows to be chosen, encoded; empty when it knows of none. Its version tells what
-    /// <see cref="StateMachines.Command.Since"/> asks for an operation that is presented after this.
+    /// <see cref="Command.Since"/> asks for an operation that is presented after this.
     /// </summary>
     public ReadOnlyMemory<byte> KnownChosen(RegisterKey key) => _acceptor.KnownChosen(key);
 
@@ -107,6 +108,13 @@ public sealed class Replica : IReplicaPort
     /// The newest state of a register that this replica has heard of, encoded, where it knows that to be chosen; else empty. Others may have gone on.
     /// </summary>
     public ReadOnlyMemory<byte> KnownNewest(RegisterKey key) => _acceptor.KnownNewest(key);
+
+    /// <summary>This replica's estimate of a register's version, for <see cref="Command.MinVersion"/>. It may be too low or too high.</summary>
+    public long EstimateVersion(RegisterKey key)
+    {
+        var state = KnownChosen(key) is { IsEmpty: false } chosen ? chosen : _acceptor.Peek(key).State;
+        return state.IsEmpty ? _store.Meta.Floor.Version : RegisterState.VersionOf(state.Span);
+    }
 
     /// <summary>Takes a message from another replica.</summary>
     public void Receive(long now, in Envelope envelope, Outbox outbox)

@@ -19,6 +19,14 @@ public sealed record Command(OpId Id, ReadOnlyMemory<byte> Body)
     public long? Since { get; init; }
 
     /// <summary>
+    /// Makes copies of one operation safe at any delay, in place of <see cref="Since"/>. No copy takes effect below this version, so
+    /// a register that has forgotten nothing from this version on knows whether another copy did. Any other register rejects the copy.
+    /// Every value is safe if all copies carry the same one and each proposer gets at most one copy.
+    /// With <see cref="Releases"/> it is the version at which that count was read, because garbage collection resets the count.
+    /// </summary>
+    public long? MinVersion { get; init; }
+
+    /// <summary>
     /// Another copy of this operation was or is being presented elsewhere: a retry or a hedge. A rejection is then recorded like an
     /// application, or the other copy might succeed after the client was told that it did not; and a register that may have forgotten
     /// the other copy refuses to guess.

@@ -134,6 +134,13 @@ public sealed class RegisterState
         }
     }
 
+    /// <summary>The version of an encoded state, read from its first bytes.</summary>
+    internal static long VersionOf(ReadOnlySpan<byte> encoded)
+    {
+        var reader = new SpanReader(encoded);
+        return ReadHead(ref reader).Version;
+    }
+
     private static (byte Format, long Version, long Forgotten, bool Exists) ReadHead(ref SpanReader reader)
     {
         var format = reader.Byte("state format");

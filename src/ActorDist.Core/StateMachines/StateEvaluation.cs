@@ -36,6 +36,12 @@ public sealed class StateEvaluation
     /// <summary>Version of the state it started from.</summary>
     public long BaseVersion => _base.Version;
 
+    /// <summary>
+    /// The highest version at which another proposer may have recorded an operation. A busy register forgets quickly, but records
+    /// above this version cannot be those of a copy that ran elsewhere.
+    /// </summary>
+    internal long InheritedVersion { get; init; } = long.MaxValue;
+
     /// <summary>The state after all commands so far.</summary>
     public RegisterState Result() =>
         Changed ? new RegisterState(_version, _forgotten, _exists, _content, Remembered.ToArray(), _locks) : _base;
@@ -43,12 +49,15 @@ public sealed class StateEvaluation
     /// <summary>Applies one command.</summary>
     /// <param name="command">A command that the kind found well-formed.</param>
     /// <param name="since">Version current before the operation was first presented, if known.</param>
-    public Evaluated Apply(Command command, long? since)
+    public Evaluated Apply(Command command, long? since) => ApplyFrom(command, since, command.MinVersion);
+
+    /// <summary>Applies one command whose <see cref="Command.MinVersion"/> the proposer may have raised.</summary>
+    internal Evaluated ApplyFrom(Command command, long? since, long? minVersion)
     {
         if (TransactionStep.Is(command.Body.Span))
             return Step(TransactionStep.Decode(command.Body), isFirst: since is null && !command.IsRetry);
         var hasId = command.Id != OpId.None;
-        if (hasId && Recall(command, since) is { } known)
+        if (hasId && Recall(command, since, minVersion) is { } known)
             return known;
         if (_locks is { IsLocked: true } && !_machine.IsRead(command.Body.Span))
             return new Evaluated(Evaluation.Locked, _version, new Vote(VoteKind.Busy, _locks.Writer ?? _locks.Readers[0]).Encode());
@@ -133,7 +142,7 @@ public sealed class StateEvaluation
 
     private ReadOnlySpan<OperationRecord> Remembered => _operations is null ? _base.Operations.Span : CollectionsMarshal.AsSpan(_operations);
 
-    private Evaluated? Recall(Command command, long? since)
+    private Evaluated? Recall(Command command, long? since, long? minVersion)
     {
         var settled = false;
         foreach (ref readonly var operation in Remembered)
@@ -152,10 +161,15 @@ public sealed class StateEvaluation
 
         if (settled)
             return new Evaluated(Evaluation.Settled, _version, default);
+        var isUnsafe = minVersion is { } min ? !KnowsAllCopiesFrom(min) : !command.IsKeyed && MayBeForgotten(command, since);
         if (command.IsKeyed)
-            return MayHaveReceipt(command) ? new Evaluated(Evaluation.LookAgain, _version, default) : FullOfKeyed();
-        return MayBeForgotten(command, since) ? new Evaluated(Evaluation.Forgotten, _version, default) : null;
+            return isUnsafe || MayHaveReceipt(command) ? new Evaluated(Evaluation.LookAgain, _version, default) : FullOfKeyed();
+        return isUnsafe ? new Evaluated(Evaluation.Forgotten, _version, default) : null;
     }
+
+    /// <summary>At exactly that version no copy has changed anything, and a copy that was rejected there is rejected again.</summary>
+    private bool KnowsAllCopiesFrom(long minVersion) =>
+        _version == minVersion || _version > minVersion && Math.Min(_forgotten, InheritedVersion) < minVersion;
 
     /// <summary>
     /// A register that has forgotten nothing since its name was used first has let go of nothing either, and none of its life before it was

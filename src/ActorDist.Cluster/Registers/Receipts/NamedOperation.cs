@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Cluster.Registers.Receipts;
@@ -8,4 +9,12 @@ namespace ActorDist.Cluster.Registers.Receipts;
 /// <param name="Request">What it asks for (<see cref="KeyedRequest"/>).</param>
 /// <param name="Releases">See <see cref="Command.Releases"/>.</param>
 [StructLayout(LayoutKind.Auto)]
-internal readonly record struct NamedOperation(OpId Id, ulong Request, long? Releases);
+internal readonly record struct NamedOperation(OpId Id, ulong Request, long? Releases)
+{
+    /// <summary>The register's version when <see cref="Releases"/> was read.</summary>
+    public long? MinVersion { get; init; }
+
+    /// <summary>The next attempt, after the register asked for a look at the receipts and none was found.</summary>
+    public NamedOperation WithoutReceipt(in Outcome lookAgain) =>
+        this with { Releases = lookAgain.Releases, MinVersion = lookAgain.RetryFrom ?? 0 };
+}

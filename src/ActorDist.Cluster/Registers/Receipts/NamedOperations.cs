@@ -49,7 +49,7 @@ internal sealed class NamedOperations(ConsensusClient registers, ReceiptBook boo
                         return Answered(found, named);
                     if (outcome.Kind != OutcomeKind.Done)
                         return answer with { Outcome = answer.Outcome with { Reason = $"whether it was done before is not known: {outcome.Reason}" } };
-                    named = named with { Releases = answer.Outcome.Releases };
+                    named = named.WithoutReceipt(answer.Outcome);
                     break;
                 case NameVerdict.NoRoom when book.Refusal is { } refusal:
                     return RegisterMetrics.GivenUp(began, answer with { Outcome = answer.Outcome with { Reason = refusal } }, isRead: false);

@@ -40,10 +40,13 @@ internal sealed class Operation(RegisterKey key, ReadOnlyMemory<byte> body, Name
 
     public long ForwardedAt { get; set; }
 
-    /// <summary>
-    /// The register as this node knew it before it handed the operation over, encoded: a register that has forgotten nothing later than that
-    /// knows whether the other node applied it.
-    /// </summary>
+    /// <summary>How often it was forwarded.</summary>
+    public int Forwards { get; set; }
+
+    /// <summary>The <see cref="Command.MinVersion"/> that the forwarded copy and the hedge share.</summary>
+    public long? MinVersion { get; set; } = named?.MinVersion;
+
+    /// <summary>For a read in a group: the encoded register as this node knew it before the group began.</summary>
     public ReadOnlyMemory<byte> KnownBefore { get; set; }
 
     /// <summary>What the other node answered, where that did not settle it.</summary>
@@ -86,7 +89,7 @@ internal sealed class Operation(RegisterKey key, ReadOnlyMemory<byte> body, Name
         new Command(Id, body)
         {
             Settled = settled,
-            Since = IsHedged ? RegisterState.Decode(KnownBefore).Version : null,
+            MinVersion = IsHedged ? MinVersion : named?.MinVersion,
             IsRetry = IsHedged || named is not null,
             Releases = named?.Releases,
         },

@@ -5,6 +5,7 @@ using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
+using ActorDist.Core.Transactions;
 
 namespace ActorDist.Cluster.Registers.Replication;
 
@@ -20,6 +21,9 @@ internal sealed class OperationDesk(
 
     /// <summary>One that was heard since may then be silent this many times longer: on a busy machine the living stand still too.</summary>
     private const int PatienceWithHeard = 3;
+
+    /// <summary>After this many forwards with a version that did not fit, the operation is proposed here.</summary>
+    private const int MaxForwards = 4;
 
     private readonly OperationIds _ids = new(options.Session);
     private readonly Action<ReplicaId, Schema.Changed> _sendChange = frames.Add;
@@ -56,7 +60,9 @@ internal sealed class OperationDesk(
             var preferred = _affinity.Preferred(operation.Key, replica.Configuration, options.Self);
             if (preferred != options.Self)
             {
-                operation.KnownBefore = replica.KnownChosen(operation.Key);
+                // Late copies of keyed operations are caught by their receipts, and those of transaction steps by their stamps.
+                if (operation.Named is null && !TransactionStep.Is(operation.Body.Span))
+                    operation.MinVersion = replica.EstimateVersion(operation.Key);
                 Forward(operation, preferred, now);
                 return;
             }
@@ -84,13 +90,24 @@ internal sealed class OperationDesk(
             return;
         }
 
+        if (forward is { HasReleases: true, HasMinVersion: false })
+        {
+            Answer(tag, Failed("the sender runs an older version and must propose this operation itself"));
+            return;
+        }
+
+        var isKeyed = KeyedRequest.Is(forward.Settled);
         var command = new Command(new OpId(forward.Session, forward.Sequence), forward.Body.Memory)
         {
             Settled = forward.Settled,
-            IsRetry = KeyedRequest.Is(forward.Settled),
+            IsRetry = isKeyed,
+
+            // An older sender sets none, which reads as 0: its hedge may have run at any version.
+            MinVersion = isKeyed && !forward.HasReleases ? null : forward.MinVersion,
             Releases = forward.HasReleases ? forward.Releases : null,
         };
-        var budget = Math.Clamp(forward.Budget, 0, (long)options.Settings.OperationTimeout.TotalMilliseconds);
+        var budget = Math.Clamp(
+            forward.HasMinVersion ? forward.GuardedBudget : forward.Budget, 0, (long)options.Settings.OperationTimeout.TotalMilliseconds);
         replica.Submit(now, new RegisterRequest(key, RequestPurpose.Command, command, now + budget, tag) { HandedOverBy = from }, outbox);
     }
 
@@ -108,6 +125,7 @@ internal sealed class OperationDesk(
         {
             Name = (NameVerdict)reply.Name,
             Releases = reply.Releases,
+            RetryFrom = reply.HasRetryFrom ? reply.RetryFrom : null,
         };
         if (outcome.Kind == OutcomeKind.Done)
         {
@@ -123,7 +141,15 @@ internal sealed class OperationDesk(
         else if (outcome is { Kind: OutcomeKind.Failed, Name: NameVerdict.None } && operation.Deadline > now)
         {
             // It certainly never took effect there and never will, so this is no second copy.
-            replica.Submit(now, operation.AsRequest(SettledOf(operation)), outbox);
+            if (outcome.RetryFrom is { } version && operation.Forwards < MaxForwards)
+            {
+                operation.MinVersion = version;
+                Forward(operation, operation.ForwardedTo, now);
+            }
+            else
+            {
+                replica.Submit(now, operation.AsRequest(SettledOf(operation)), outbox);
+            }
         }
         else
         {
@@ -247,6 +273,7 @@ internal sealed class OperationDesk(
     private void Forward(Operation operation, ReplicaId to, long now)
     {
         operation.ForwardNumber = ++_forwards;
+        operation.Forwards++;
         (operation.ForwardedTo, operation.ForwardedAt) = (to, now);
         _forwarded.Add(operation.ForwardNumber, operation);
         _hedges.Enqueue(operation, Math.Min(operation.Deadline, now + _times.PatienceWith(to)));
@@ -258,8 +285,11 @@ internal sealed class OperationDesk(
             Sequence = operation.Id.Sequence,
             Settled = SettledOf(operation),
             Body = ReplicaWire.Share(operation.Body),
-            Budget = operation.Deadline - now,
         };
+        if (operation.MinVersion is { } minVersion)
+            (forward.MinVersion, forward.GuardedBudget) = (minVersion, operation.Deadline - now);
+        else
+            forward.Budget = operation.Deadline - now;
         if (operation.Named?.Releases is { } releases)
             forward.Releases = releases;
         frames.Add(to, forward);
@@ -278,6 +308,8 @@ internal sealed class OperationDesk(
         };
         if (outcome.Version is { } version)
             reply.Version = version;
+        if (outcome.RetryFrom is { } retryFrom)
+            reply.RetryFrom = retryFrom;
         frames.Add(forwarded.From, reply);
     }
 

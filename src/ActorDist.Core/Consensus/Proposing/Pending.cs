@@ -14,7 +14,12 @@ internal sealed class Pending(RegisterRequest request, bool isRead)
 
     public long? Since { get; set; } = request.Command?.Since;
 
+    public long? MinVersion { get; set; } = request.Command?.MinVersion;
+
     public Evaluated Result { get; set; }
+
+    /// <summary>Whether this copy was rejected for its <see cref="MinVersion"/> without ever being proposed.</summary>
+    public bool IsOutOfRange => Result.Kind == Evaluation.Forgotten && MinVersion is not null && !AcceptSent;
 
     public Outcome Expired() => AcceptSent
         ? Outcome.Unknown(Since, "no quorum confirmed it in time; it may have taken effect or may yet")

@@ -26,6 +26,10 @@ internal sealed class RegisterRound(RegisterKey key, IStateMachine machine, Prop
     private Ballot _preparedBallot;
     private RegisterState? _preparedState;
     private Ballot _chosen;
+
+    /// <summary>The version at which this proposer took the register over. It made all later changes in the prepared state.</summary>
+    private long _inherited;
+
     private int _conflicts;
     private int _reads;
     private int _silences;
@@ -129,7 +133,8 @@ internal sealed class RegisterRound(RegisterKey key, IStateMachine machine, Prop
         }
 
         var state = ReportedState();
-        var evaluation = _batch.Evaluate(state, machine);
+        _inherited = state.Version;
+        var evaluation = _batch.Evaluate(state, machine, _inherited);
         var isChosen = options.Reads.IsChosen(port.Configuration, options.Quorums, _tally.Heard, _tally.Agreeing);
         if (evaluation.Changed || _batch.MustWrite || !isChosen)
         {
@@ -260,14 +265,18 @@ internal sealed class RegisterRound(RegisterKey key, IStateMachine machine, Prop
         }
 
         if (_preparedState is null && proposer.Kept.Find(key) is { } kept)
+        {
             (_preparedBallot, _preparedState, _chosen) = (kept.Promised, RegisterState.Decode(kept.State), kept.Accepted);
+            _inherited = _preparedState.Version;
+        }
+
         if (_preparedState is null)
         {
             BeginPrepare(now);
             return;
         }
 
-        var evaluation = _batch.Evaluate(_preparedState, machine);
+        var evaluation = _batch.Evaluate(_preparedState, machine, _inherited);
         if (!evaluation.Changed && !_batch.MustWrite)
         {
             // A rejection is a read: what this proposer remembers may be out of date.
@@ -322,7 +331,8 @@ internal sealed class RegisterRound(RegisterKey key, IStateMachine machine, Prop
 
     private void Answer(Ballot chosen, RegisterState state, long now)
     {
-        if (_batch.Evaluate(state, machine).Changed)
+        var isPreparedState = IsPrepared && chosen == _chosen && chosen != Ballot.None;
+        if (_batch.Evaluate(state, machine, isPreparedState ? _inherited : state.Version).Changed)
         {
             Forget();
             BeginPrepare(now);
@@ -352,7 +362,7 @@ internal sealed class RegisterRound(RegisterKey key, IStateMachine machine, Prop
         _preparedState = null;
         _proposed = evaluation.Result();
         _chosen = chosen;
-        _batch.MarkProposed(evaluation.BaseVersion);
+        _batch.MarkProposed(evaluation.BaseVersion, isBaseChosen: chosen != Ballot.None);
         proposer.Use(_ballot.Next());
         _tally = default;
         Arm(now + Patience);

@@ -55,9 +55,9 @@ internal sealed class RoundBatch
     /// Applies everything, reads last: whoever shares a round has not been answered yet, so any order will do, and each reply then tells of the very
     /// state that goes with it. A reader looks there for the lock of a transaction, which another one of the round may just have ended.
     /// </summary>
-    public StateEvaluation Evaluate(RegisterState state, IStateMachine machine)
+    public StateEvaluation Evaluate(RegisterState state, IStateMachine machine, long inheritedVersion)
     {
-        var evaluation = new StateEvaluation(state, machine);
+        var evaluation = new StateEvaluation(state, machine) { InheritedVersion = inheritedVersion };
         foreach (var isRead in (ReadOnlySpan<bool>)[false, true])
         {
             foreach (var item in _items)
@@ -71,18 +71,24 @@ internal sealed class RoundBatch
     }
 
     /// <summary>An accept leaves that holds the effects just evaluated.</summary>
-    public void MarkProposed(long baseVersion)
+    public void MarkProposed(long baseVersion, bool isBaseChosen)
     {
         foreach (var item in _items)
         {
-            if (item.Request.Command is not { } command
+            if (item.Request.Command is not { } command || item.IsOutOfRange
                 || item.Result.Kind == Evaluation.Unchanged && !(command.IsRetry && !item.IsRead))
             {
                 continue;
             }
 
             item.AcceptSent = true;
-            item.Since ??= baseVersion;
+
+            // An earlier attempt may have built on a higher version that was never chosen.
+            item.Since = Math.Min(item.Since ?? baseVersion, baseVersion);
+
+            // No copy is in this chosen state, so after a conflict only later records matter.
+            if (isBaseChosen && item.Result.Kind == Evaluation.Applied && item.MinVersion < baseVersion)
+                item.MinVersion = baseVersion;
         }
     }
 
@@ -115,7 +121,7 @@ internal sealed class RoundBatch
     private static void Apply(StateEvaluation evaluation, Pending item)
     {
         if (item.Request.Command is { } command)
-            item.Result = evaluation.Apply(command, item.Since);
+            item.Result = evaluation.ApplyFrom(command, item.Since, item.MinVersion);
         else if (item.Request.Restored is { } restored)
             evaluation.Restore(restored, item.Request.IsOfThisCluster);
         else
@@ -127,12 +133,17 @@ internal sealed class RoundBatch
         : item.Result.Kind switch
         {
             Evaluation.Settled => Outcome.Unknown(item.Since, "a late copy: its sender has declared the operation over"),
+            Evaluation.Forgotten when item.IsOutOfRange => Outcome.Failed("the register changed too often in the meantime; try again") with
+            {
+                RetryFrom = state.Version,
+            },
             Evaluation.Forgotten => Outcome.Unknown(
                 item.Since, "the register no longer remembers operations of that time, so whether it was applied is not known"),
             Evaluation.LookAgain => Outcome.Unknown(item.Since, "whether it was done before is not known") with
             {
                 Name = NameVerdict.LookAgain,
                 Releases = state.Releases,
+                RetryFrom = state.Version,
                 State = state,
             },
             Evaluation.NoRoom => Outcome.Failed("the register is busy with operations that clients named; try again") with
