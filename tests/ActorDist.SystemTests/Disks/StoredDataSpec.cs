@@ -4,23 +4,18 @@ using Xunit;
 
 namespace ActorDist.SystemTests.Disks;
 
-/// <summary>
-/// The data directory of a node of commit 786902d, the first version of every format, as SIGKILL left it, without its logs for people.
-/// </summary>
+/// <summary>A node opens the data directory that each release wrote, as SIGKILL left it.</summary>
 public sealed class StoredDataSpec() : ClusterTest(RealCluster.Of(1))
 {
-    public override async ValueTask InitializeAsync()
-    {
-        var data = Directory.CreateDirectory(Path.Combine(Home.Folder, "n1", "data")).FullName;
-        await using var stored = typeof(StoredDataSpec).Assembly.GetManifestResourceStream("stored-by-786902d.tgz")!;
-        await using var unpacked = new GZipStream(stored, CompressionMode.Decompress);
-        await TarFile.ExtractToDirectoryAsync(unpacked, data, overwriteFiles: false, Cancellation);
-        await base.InitializeAsync();
-    }
+    // The node starts only after its data directory is unpacked.
+    public override ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    [Fact]
-    public async Task Should_open_whole()
+    [Theory]
+    [InlineData("786902d")]
+    [InlineData("be13fe2")]
+    public async Task Should_open_whole(string release)
     {
+        await StartAsync(release);
         using var http = new HttpClient { BaseAddress = Home.Nodes[0].Spec.Http };
         (string Route, string Holds)[] expected =
         [
@@ -40,6 +35,35 @@ public sealed class StoredDataSpec() : ClusterTest(RealCluster.Of(1))
             Assert.Contains(holds, await ReadAsync(http, route), StringComparison.Ordinal);
         Assert.Empty(await ReadAsync(http, "registers/gone"));
         Assert.Empty(await ReadAsync(http, "quorum/carts/old"));
+    }
+
+    [Fact]
+    public async Task Should_keep_the_idempotency_records_and_queues_of_be13fe2()
+    {
+        await StartAsync("be13fe2");
+        var node = Home.Nodes[0];
+        using var http = new HttpClient { BaseAddress = node.Spec.Http };
+        using var retry = new HttpRequestMessage(HttpMethod.Post, "v1/registers/visits/increment")
+        {
+            Content = new StringContent("""{"delta":41}"""),
+            Headers = { { "Idempotency-Key", "first" } },
+        };
+
+        using var reply = await http.SendAsync(retry, Cancellation);
+        await Cluster.PbmAsync(node, "txn", "run", "-t", "incr checking -30; incr savings 30", "-i", "rent-12");
+
+        reply.EnsureSuccessStatusCode();
+        Assert.Equal(("41", "30"), (await ReadAsync(http, "registers/visits"), await ReadAsync(http, "registers/savings")));
+        Assert.Contains("resize", await Cluster.PbmAsync(node, "recipe", "work-queue", "take", "-k", "jobs"), StringComparison.Ordinal);
+    }
+
+    private async Task StartAsync(string release)
+    {
+        var data = Directory.CreateDirectory(Path.Combine(Home.Folder, "n1", "data")).FullName;
+        await using var stored = typeof(StoredDataSpec).Assembly.GetManifestResourceStream($"stored-by-{release}.tgz")!;
+        await using var unpacked = new GZipStream(stored, CompressionMode.Decompress);
+        await TarFile.ExtractToDirectoryAsync(unpacked, data, overwriteFiles: false, Cancellation);
+        await Cluster.ResetAsync(Cancellation);
     }
 
     /// <summary>What a key holds; nothing where there is none.</summary>
