@@ -6,6 +6,9 @@ namespace ActorDist.Verification.Transactions;
 /// </summary>
 public static class IsolationLevels
 {
+    /// <summary>Followed by a model, names the anomaly that no order of the writes satisfies that model.</summary>
+    internal const string NoOrderPrefix = "not-";
+
     private static readonly Dictionary<string, string[]> Weaker = new(StringComparer.Ordinal)
     {
         ["strict-serializable"] = ["strong-session-serializable", "strong-snapshot-isolation"],
@@ -90,6 +93,8 @@ public static class IsolationLevels
         const string RealTime = "-realtime";
         if (RuledOutBy.TryGetValue(anomaly, out var models))
             return models;
+        if (anomaly.StartsWith(NoOrderPrefix, StringComparison.Ordinal))
+            return [anomaly[NoOrderPrefix.Length..]];
         var isProcess = anomaly.EndsWith(Process, StringComparison.Ordinal);
         var plain = anomaly[..^(isProcess ? Process : RealTime).Length];
         return plain is "G2-item" or "cycle-exists"

@@ -18,9 +18,6 @@ internal sealed class ObjectVersions(string key)
     /// <summary>Writes that certainly happened and that nobody saw: all of them after <see cref="Versions"/>, in an order that nobody knows.</summary>
     public List<Version> Unseen { get; } = [];
 
-    /// <summary>How many transactions <see cref="Unseen"/> are of.</summary>
-    public int UnseenWriters => Unseen.DistinctBy(version => version.Writer).Count();
-
     /// <summary>Writes that certainly happened, nobody knows when: after nothing is all that can be said.</summary>
     public List<Version> Anywhere { get; } = [];
 
@@ -30,16 +27,8 @@ internal sealed class ObjectVersions(string key)
     /// <summary>A transaction whose read shows the order; null where none does.</summary>
     public int? Observer { get; init; }
 
-    /// <summary>The same with every order in which <see cref="Unseen"/> may have been written, each transaction in one piece.</summary>
-    public IEnumerable<ObjectVersions> Completions() => Permutations([.. Unseen.GroupBy(version => version.Writer).Select(group => group.ToArray())])
-        .Select(order =>
-        {
-            var completed = new ObjectVersions(key) { Observer = Observer };
-            completed.Versions.AddRange([.. Versions, .. order.SelectMany(group => group)]);
-            completed.Anywhere.AddRange(Anywhere);
-            completed.Reads.AddRange(Reads);
-            return completed;
-        });
+    /// <summary>Reads that returned one of <see cref="Anywhere"/>.</summary>
+    public List<KeyRead> UnplacedReads { get; } = [];
 
     /// <summary>Adya's three dependencies between the transactions that wrote and read the object.</summary>
     public void AddDependencies(TransactionHistory history)
@@ -89,10 +78,6 @@ internal sealed class ObjectVersions(string key)
         if (same is not null)
             history.Note("lost-update", same, $"{same.Length} transactions wrote to {key} after seeing the same version of it");
     }
-
-    private static IEnumerable<Version[][]> Permutations(Version[][] left) => left.Length == 0
-        ? [[]]
-        : left.SelectMany((first, index) => Permutations([.. left[..index], .. left[(index + 1)..]]).Select(rest => (Version[][])[first, .. rest]));
 
     /// <summary>One version.</summary>
     /// <param name="Value">What was written; the element that was appended.</param>

@@ -6,8 +6,8 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.Transactions;
 
 /// <summary>
-/// The same where replies carry no versions. Then the order of two writes is known only where a transaction read the one before it made the
-/// other, and nothing comes before everything (Elle's wfr-keys).
+/// Histories whose replies carry no versions. A transaction that reads a key and then writes it orders the two values (Elle's wfr-keys).
+/// <see cref="UnorderedWrites"/> decides the rest.
 /// </summary>
 internal sealed partial class RegisterHistory
 {
@@ -26,8 +26,23 @@ internal sealed partial class RegisterHistory
 
         foreach (var (key, reads) in registers._reads)
             registers.Infer(key, reads);
-        registers._history.Connect([]);
+        registers._history.Connect([.. registers._writes.Keys.Select(registers.Unordered)]);
         return registers._history;
+    }
+
+    private ObjectVersions Unordered(string key)
+    {
+        var order = new ObjectVersions(key);
+        order.Anywhere.AddRange(_writes.LastOf(key).Where(version => _history.DidHappen(version.Writer)));
+        foreach (var read in _reads.GetValueOrDefault(key) ?? [])
+        {
+            if (read.Value is not { } value)
+                order.Reads.Add(new ObjectVersions.Observation(read.Reader, read.Step, 0));
+            else if (_writes.Find(key, value) is { } write)
+                order.UnplacedReads.Add(new KeyRead(read.Reader, read.Step, write.Writer));
+        }
+
+        return order;
     }
 
     private void Infer(string key, List<Read> reads)
@@ -37,17 +52,14 @@ internal sealed partial class RegisterHistory
             .ToLookup(read => read.Value!.Value, read => installed[read.Reader]);
         foreach (var read in reads)
         {
-            if (read.Value is { } seen)
+            if (read.Value is not { } seen || _writes.Find(key, seen) is not { Writer: var writer } || _history.DidFail(writer))
+                continue;
+            _history.Add(writer, read.Reader, Dependency.WriteRead, new Dependency.Evidence(key, null, seen, read.Reader));
+            foreach (var later in followers[seen])
             {
-                if (_writes.Find(key, seen) is not { Writer: var writer } || _history.DidFail(writer))
-                    continue;
-                _history.Add(writer, read.Reader, Dependency.WriteRead, new Dependency.Evidence(key, null, seen, read.Reader));
-                foreach (var later in followers[seen])
-                    _history.Add(writer, later.Writer, Dependency.WriteWrite, new Dependency.Evidence(key, seen, later.Value, later.Writer));
+                _history.Add(writer, later.Writer, Dependency.WriteWrite, new Dependency.Evidence(key, seen, later.Value, later.Writer));
+                _history.Add(read.Reader, later.Writer, Dependency.ReadWrite, new Dependency.Evidence(key, null, later.Value, read.Reader));
             }
-
-            foreach (var missed in read.Value is { } value ? followers[value] : installed.Values)
-                _history.Add(read.Reader, missed.Writer, Dependency.ReadWrite, new Dependency.Evidence(key, null, missed.Value, read.Reader));
         }
 
         foreach (var same in reads.Where(read => installed.TryGetValue(read.Reader, out var own) && read.Step < own.Step)

@@ -64,11 +64,11 @@ public sealed class TransactionCodec : IOperationCodec<Transaction, Transaction>
         return new Transaction(steps);
     }
 
-    private static MicroOperation ReadStep(string function, string key, JsonNode? value) => function switch
+    private static MicroOperation ReadStep(string function, string key, JsonNode? value) => function.TrimStart(':') switch
     {
-        "r" when value is JsonArray => MicroOperation.Read(key, ValueSequence.Of(EventValues.Integers(value))),
-        "r" => MicroOperation.Read(key, value is null ? null : EventValues.Integer(value)),
-        "w" => MicroOperation.Write(key, EventValues.Integer(value)),
+        "r" or "read" when value is JsonArray => MicroOperation.Read(key, ValueSequence.Of(EventValues.Integers(value))),
+        "r" or "read" => MicroOperation.Read(key, value is null ? null : EventValues.Integer(value)),
+        "w" or "write" => MicroOperation.Write(key, EventValues.Integer(value)),
         "append" => MicroOperation.Append(key, EventValues.Integer(value)),
         _ => throw new FormatException($"'{function}' is none of r, w, append"),
     };

@@ -64,24 +64,13 @@ internal sealed class TransactionHistory(IEnumerable<Operation> operations, stri
         AddRealTimeOrder();
     }
 
-    /// <summary>The same with every order of the writes that nobody saw: one of them is what happened. Empty where there is one order, or too many.</summary>
-    public IEnumerable<TransactionHistory> Completions()
+    /// <summary>Process order and real-time order among some transactions that happened, renumbered from 0.</summary>
+    public DirectedGraph TimeOrderOf(int[] members)
     {
-        const int MostObjects = 12;
-        const int MostWriters = 8;
-        var open = Orders.Where(order => order.UnseenWriters > 1).ToArray();
-        if (open.Length is 0 or > MostObjects || open.Any(order => order.UnseenWriters > MostWriters))
-            return [];
-        IEnumerable<ObjectVersions[]> all = [[.. Orders.Except(open)]];
-        foreach (var order in open)
-            all = all.SelectMany(before => order.Completions().Select(completed => (ObjectVersions[])[.. before, completed]));
-        return all.Select(orders =>
-        {
-            var completed = new TransactionHistory(_operations, wrote, written);
-            completed._seen.UnionWith(_seen);
-            completed.Connect(orders);
-            return completed;
-        });
+        var part = new TransactionHistory(members.Select(each => _operations[each]), wrote, written);
+        part._seen.UnionWith(Enumerable.Range(0, members.Length));
+        part.Connect([]);
+        return part.Graph;
     }
 
     /// <summary>Adds a dependency with what shows it.</summary>

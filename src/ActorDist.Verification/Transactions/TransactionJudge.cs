@@ -23,13 +23,18 @@ internal sealed class TransactionJudge(string model, long steps)
         if (read(operations, out var whyNot) is not { } history)
             return new TransactionResult(Undecided(UnknownReason.NotJudgeable, whyNot, size), [], [], []);
         var (anomalies, isSpent) = Find(history);
-        if (!anomalies.Exists(RulesOut) && FindInEveryOrder(history) is { } unavoidable)
-            anomalies.Add(unavoidable);
+        if (!anomalies.Exists(RulesOut) && !isSpent)
+        {
+            (var unavoidable, isSpent) = new UnorderedWrites(history, model, steps).Check();
+            if (unavoidable is not null)
+                anomalies.Add(unavoidable);
+        }
+
         var (not, alsoNot) = IsolationLevels.Boundary(anomalies.Select(each => each.Name));
         var judgement = anomalies.Find(RulesOut) is { } worst
             ? Judgement.Violated(model, worst.Name, worst.Sentence, worst.Witness, size)
             : isSpent
-                ? Undecided(UnknownReason.StepBudget, $"the budget of {steps} steps for the search of cycles was spent", size)
+                ? Undecided(UnknownReason.StepBudget, $"the budget of {steps} steps was spent before the order of the transactions was established", size)
                 : history.Doubt is { } doubt
                     ? Undecided(UnknownReason.NotJudgeable, doubt, size)
                     : history.Reads == 0 || history.Graph.Edges == 0
@@ -50,27 +55,6 @@ internal sealed class TransactionJudge(string model, long steps)
         if (rules.Against(model) is { } found)
             anomalies.Add(found);
         return (anomalies, search.IsSpent || rules.IsSpent);
-    }
-
-    /// <summary>
-    /// Where nobody saw in which order some transactions wrote, each order may be against the model for another reason. Tried in small
-    /// histories only; where there is no cycle at all, some order fits every model.
-    /// </summary>
-    private Anomaly? FindInEveryOrder(TransactionHistory history)
-    {
-        const int MostTransactions = 100_000;
-        if (history.Graph.Cyclic(Dependency.All | Dependency.Process | Dependency.RealTime).Count == 0)
-            return null;
-        Anomaly? found = null;
-        var tried = 0;
-        foreach (var completed in history.Completions())
-        {
-            found = Find(completed).Anomalies.Find(RulesOut);
-            if (found is null || (tried += history.Operations.Length) > MostTransactions)
-                return null;
-        }
-
-        return found is null ? null : found with { Sentence = $"{found.Sentence} Nobody saw in which order some of this was written, and no other order is possible either." };
     }
 
     private Judgement Undecided(UnknownReason reason, string why, HistorySize size) =>

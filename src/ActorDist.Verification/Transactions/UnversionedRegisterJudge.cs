@@ -1,4 +1,3 @@
-using ActorDist.Verification.Judgements;
 using Operation = ActorDist.Verification.Histories.Operation<
     ActorDist.Verification.Transactions.Transaction,
     ActorDist.Verification.Transactions.Transaction>;
@@ -6,11 +5,11 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.Transactions;
 
 /// <summary>
-/// Judges transactions as <see cref="ReadWriteRegisterJudge"/> does where no reply carries a version, as in Maelstrom's txn-rw-register. Of the
-/// order of the writes it knows only what transactions show that read a register before they wrote it, so it finds less.
+/// Checks transactions on registers whose replies carry no versions, as in Maelstrom's txn-rw-register. The verdict is held only if some
+/// order of the writes satisfies the model, violated if none does, and unknown if the search for one runs out of steps.
 /// </summary>
 /// <param name="model">The model asked for, one of <see cref="IsolationLevels.All"/>.</param>
-/// <param name="steps">Edges that the search for cycles may look at before it answers unknown.</param>
+/// <param name="steps">Steps that each search may take before it answers unknown.</param>
 public sealed class UnversionedRegisterJudge(string model = "strict-serializable", long steps = 100_000_000)
 {
     /// <summary>Whether no reply of a history carries a version.</summary>
@@ -20,15 +19,6 @@ public sealed class UnversionedRegisterJudge(string model = "strict-serializable
     /// <summary>Judges a history.</summary>
     /// <param name="operations">In any order. Failed ones count: nothing of them may be seen.</param>
     /// <exception cref="ArgumentException">There is no such model.</exception>
-    public TransactionResult Judge(IReadOnlyList<Operation> operations)
-    {
-        var result = new TransactionJudge(model, steps).Judge(operations, RegisterHistory.TryReadUnversioned);
-        return result.Judgement.Verdict != Verdict.Held ? result : result with
-        {
-            Judgement = result.Judgement with
-            {
-                Sentence = $"{result.Judgement.Sentence} Replies carry no versions, so only what transactions wrote after they had read it has an order.",
-            },
-        };
-    }
+    public TransactionResult Judge(IReadOnlyList<Operation> operations) =>
+        new TransactionJudge(model, steps).Judge(operations, RegisterHistory.TryReadUnversioned);
 }

@@ -42,7 +42,7 @@ internal static class Definitions
         {
             _order = order;
             _lists = order.Where(each => each.Outcome == OperationOutcome.Ok).SelectMany(each => each.Output)
-                .Where(step => step.Function == MicroFunction.Read).ToLookup(step => step.Key, step => step.List!.ToArray(), StringComparer.Ordinal);
+                .Where(step => step.List is not null).ToLookup(step => step.Key, step => step.List!.ToArray(), StringComparer.Ordinal);
             for (var reader = 0; reader < order.Length; reader++)
             {
                 if (order[reader].Outcome != OperationOutcome.Ok)
@@ -54,6 +54,20 @@ internal static class Definitions
                     if (steps[step].Function != MicroFunction.Read)
                         continue;
                     var key = steps[step].Key;
+                    if (steps[step].List is null)
+                    {
+                        var value = steps[step].Value;
+                        long?[] earlier = [.. Written(steps.Take(step), key)];
+                        _isInternal &= earlier.Length == 0 || earlier[^1] == value;
+                        if (earlier.Contains(value))
+                            continue;
+                        var source = Array.FindIndex(order, each => Written(each.Input, key).TakeLast(1).Any(last => last == value));
+                        _isCommitted &= value is null || (source >= 0 && source != reader);
+                        _isInternal &= first.TryAdd(key, source) | first[key] == source;
+                        _reads.Add(new Observation(reader, step, key, source));
+                        continue;
+                    }
+
                     long[] list = [.. steps[step].List!];
                     long[] all = [.. Enumerable.Range(0, order.Length).SelectMany(writer => Written(writer, key))];
                     long[] own = [.. Written(steps.Take(step), key)];
