@@ -21,7 +21,7 @@ public static class EventHistory
         ArgumentNullException.ThrowIfNull(events);
         ArgumentNullException.ThrowIfNull(codec);
         var isTimed = events.All(each => each.Time is not null);
-        var operations = new List<Operation<TInput, TOutput>>(events.Count / 2);
+        var operations = new List<Operation<TInput, TOutput>>(events.Count(each => each.Type == EventType.Invoke));
         var openOf = new Dictionary<int, (int Operation, HistoryEvent Invocation)>();
         var retired = new HashSet<int>();
         for (var position = 0; position < events.Count; position++)

@@ -16,18 +16,18 @@ public static class IndependentHistories
     public static IReadOnlyList<HistoryEvent>? TryUnwrap(IReadOnlyList<HistoryEvent> events)
     {
         ArgumentNullException.ThrowIfNull(events);
-        HistoryEvent[] clients = [.. events.Where(each => each.Process != HistoryEvent.Nemesis)];
-        HistoryEvent[] invocations = [.. clients.Where(each => each.Type == EventType.Invoke)];
-        if (invocations.Length == 0 || !Array.TrueForAll(invocations, HasKey))
+        var clients = events.Where(each => each.Process != HistoryEvent.Nemesis);
+        if (!clients.Where(each => each.Type == EventType.Invoke).Select(HasKey).DefaultIfEmpty(false).All(hasKey => hasKey))
             return null;
         var keyOf = new Dictionary<int, string>();
+        var names = new Dictionary<long, string>();
         return [.. clients.Select(each =>
         {
             if (each.Type == EventType.Invoke)
-                keyOf[each.Process] = NameOf(((JsonArray)each.Value!)[0]!);
+                keyOf[each.Process] = NameOf(((JsonArray)each.Value!)[0]!, names);
 
             var key = keyOf.GetValueOrDefault(each.Process);
-            if (each.Value is JsonArray { Count: 2 } pair && pair[0] is { } found && string.Equals(NameOf(found), key, StringComparison.Ordinal))
+            if (each.Value is JsonArray { Count: 2 } pair && pair[0] is { } found && string.Equals(NameOf(found, names), key, StringComparison.Ordinal))
                 return each with { Key = key, Value = pair[1] };
 
             // An operation that was not done may have lost its value on the way.
@@ -42,5 +42,11 @@ public static class IndependentHistories
         invocation.Value is JsonArray { Count: 2 } pair && pair[0] is JsonValue
         && (invocation.Function is not "cas" || pair[1] is not JsonValue);
 
-    private static string NameOf(JsonNode key) => key is JsonValue value && value.TryGetValue<string>(out var text) ? text : key.ToJsonString();
+    private static string NameOf(JsonNode key, Dictionary<long, string> names) => key switch
+    {
+        JsonValue value when value.TryGetValue<long>(out var number) =>
+            names.TryGetValue(number, out var name) ? name : names[number] = key.ToJsonString(),
+        JsonValue value when value.TryGetValue<string>(out var text) => text,
+        _ => key.ToJsonString(),
+    };
 }

@@ -21,8 +21,10 @@ public static class SecondOpinion
         ArgumentNullException.ThrowIfNull(second);
         if (!string.Equals(first.Property, second.Property, StringComparison.Ordinal))
             throw new ArgumentException($"The judgements are about '{first.Property}' and '{second.Property}'.", nameof(second));
+
+        // If neither decides, an exhausted budget is the reason to report, not that the other checker does not apply.
         if (first.Verdict == Verdict.Unknown)
-            return second;
+            return second.Reason == UnknownReason.NotJudgeable ? first : second;
         if (second.Verdict == Verdict.Unknown || second.Verdict == first.Verdict)
             return first;
         var violated = first.Verdict == Verdict.Violated ? first : second;

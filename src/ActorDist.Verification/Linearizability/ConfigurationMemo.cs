@@ -1,107 +1,176 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 
 namespace ActorDist.Verification.Linearizability;
 
 /// <summary>
-/// The configurations a search has been in: which operations are linearized, and the state they led to (Lowe, "Testing for
-/// linearizability", 2017). Exact: hashes only find candidates. One that used up more operations of unknown outcome than another, and
-/// is otherwise the same, can reach nothing that the other cannot, so it counts as seen. Reuse costs as much as the last use, not as
-/// the largest.
+/// The configurations that a search has visited: the set of linearized operations and the resulting state (Lowe, "Testing for
+/// linearizability", 2017). A configuration is stored as its parent plus one operation, so its size does not depend on the length of the
+/// history. Comparisons are exact: hashes only find candidates.
 /// </summary>
 internal sealed class ConfigurationMemo<TState>
 {
     private const int SmallestTable = 64;
+    private const int Root = 0;
+
+    /// <summary>Dead ends further than this many operations from the current configuration may be evicted. That can only cost time.</summary>
+    private const int Window = 4096;
 
     private int[] _buckets = new int[SmallestTable];
-    private int _mask = SmallestTable - 1;
+    private int _capacity = SmallestTable;
     private Slot[] _slots = new Slot[SmallestTable];
-    private ulong[] _sets = new ulong[SmallestTable];
+    private bool[] _isLinearized = [];
+    private int _operations;
     private int _count;
-    private int _words;
+    private int _current;
     private long _heapBytes;
 
-    /// <summary>Bytes in use: table, sets, states and what the states hold.</summary>
-    public long Bytes => (_count * (long)((_words * sizeof(ulong)) + Unsafe.SizeOf<Slot>())) + ((_mask + 1L) * sizeof(int)) + _heapBytes;
+    /// <summary>Bytes in use, including the heap objects of the states.</summary>
+    public long Bytes => (_count * (long)Unsafe.SizeOf<Slot>()) + ((long)_capacity * sizeof(int)) + _heapBytes;
 
-    /// <summary>Forgets everything; from now on a set of operations has <paramref name="words"/> words of 64 operations each.</summary>
-    public void Reset(int words)
+    /// <summary>Starts a new search. The cost depends on the last search, not on the largest.</summary>
+    public void Reset(int operations)
     {
-        Array.Clear(_buckets, 0, _mask + 1);
+        Array.Clear(_buckets, 0, _capacity);
+        Array.Clear(_isLinearized, 0, _operations);
         if (RuntimeHelpers.IsReferenceOrContainsReferences<TState>())
             Array.Clear(_slots, 0, _count);
-        _mask = SmallestTable - 1;
-        _count = 0;
-        _heapBytes = 0;
-        _words = words;
+        if (_isLinearized.Length < operations)
+            _isLinearized = new bool[operations];
+        _slots[Root] = new Slot { IsOnPath = true };
+        (_operations, _capacity, _count, _current, _heapBytes) = (operations, SmallestTable, 1, Root, 0);
     }
 
-    /// <summary>Remembers a configuration. False if it, or one that can reach all that it can, was there already.</summary>
-    /// <param name="linearized">The set of linearized operations.</param>
-    /// <param name="unknown">The set of operations with unknown outcome, linearized or not.</param>
+    /// <summary>
+    /// Linearizes one more operation. False if the resulting configuration was visited before, or one that differs only by having used
+    /// fewer unknown operations: that one can reach everything that this one can.
+    /// </summary>
+    /// <param name="operation">The operation.</param>
+    /// <param name="isUnknown">Whether its outcome is unknown.</param>
     /// <param name="completedHash">Hash of the linearized operations that are not unknown.</param>
-    /// <param name="state">The state they led to.</param>
-    /// <param name="stateHeapBytes">What the state holds on the heap.</param>
-    public bool TryAdd(
-        ReadOnlySpan<ulong> linearized, ReadOnlySpan<ulong> unknown, ulong completedHash, in TState state, int stateHeapBytes)
+    /// <param name="state">The resulting state.</param>
+    /// <param name="heapBytes">The size of the state's heap objects.</param>
+    public bool TryEnter(int operation, bool isUnknown, ulong completedHash, in TState state, int heapBytes)
     {
         var hash = (int)((completedHash ^ ((ulong)(uint)(state?.GetHashCode() ?? 0) * 0x9E3779B97F4A7C15UL)) >> 32);
-        for (var index = _buckets[hash & _mask] - 1; index >= 0; index = _slots[index].Next)
+        var completed = _slots[_current].Completed + (isUnknown ? 0 : 1);
+        _isLinearized[operation] = true;
+        for (var index = _buckets[hash & (_capacity - 1)]; index != Root; index = _slots[index].Next)
         {
             ref readonly var slot = ref _slots[index];
-            if (slot.Hash == hash
-                && Covers(_sets.AsSpan(index * _words, _words), linearized, unknown)
-                && EqualityComparer<TState>.Default.Equals(slot.State, state))
+            if (slot.Hash == hash && slot.Completed == completed && IsSubset(index) && EqualityComparer<TState>.Default.Equals(slot.State, state))
             {
+                _isLinearized[operation] = false;
                 return false;
             }
         }
 
-        if (_count > _mask)
-            GrowTable();
-        if (_count == _slots.Length)
-            Array.Resize(ref _slots, _slots.Length * 2);
-        if ((_count + 1) * _words > _sets.Length)
-            Array.Resize(ref _sets, Math.Max(_sets.Length * 2, (_count + 1) * _words));
-        linearized.CopyTo(_sets.AsSpan(_count * _words, _words));
-        ref var head = ref _buckets[hash & _mask];
-        _slots[_count] = new Slot(state, hash, head - 1);
-        head = ++_count;
-        _heapBytes += stateHeapBytes;
+        if (_count == _capacity)
+            MakeSpace();
+        ref var head = ref _buckets[hash & (_capacity - 1)];
+        _slots[_count] = new Slot
+        {
+            State = state,
+            Hash = hash,
+            Next = head,
+            Parent = _current,
+            Operation = operation,
+            LastUnknown = isUnknown ? _count : _slots[_current].LastUnknown,
+            Completed = completed,
+            HeapBytes = heapBytes,
+            IsOnPath = true,
+        };
+        head = _current = _count++;
+        _heapBytes += heapBytes;
         return true;
     }
 
-    /// <summary>Whether the sets are equal but for unknown operations, of which <paramref name="seen"/> has no more.</summary>
-    private static bool Covers(ReadOnlySpan<ulong> seen, ReadOnlySpan<ulong> linearized, ReadOnlySpan<ulong> unknown)
+    /// <summary>Returns to the parent of the current configuration.</summary>
+    public void Leave()
     {
-        for (var word = 0; word < seen.Length; word++)
+        ref var slot = ref _slots[_current];
+        _isLinearized[slot.Operation] = slot.IsOnPath = false;
+        _current = slot.Parent;
+    }
+
+    /// <summary>Whether all operations of a stored configuration are linearized now. Only those off the current path need a look.</summary>
+    private bool IsSubset(int index)
+    {
+        // Configurations with equal hashes usually differ in their unknown operations, so these are compared first.
+        for (var each = _slots[index].LastUnknown; !_slots[each].IsOnPath; each = _slots[_slots[each].Parent].LastUnknown)
         {
-            if ((seen[word] & ~linearized[word]) != 0 || (linearized[word] & ~seen[word] & ~unknown[word]) != 0)
+            if (!_isLinearized[_slots[each].Operation])
+                return false;
+        }
+
+        for (var each = index; !_slots[each].IsOnPath; each = _slots[each].Parent)
+        {
+            if (!_isLinearized[_slots[each].Operation])
                 return false;
         }
 
         return true;
     }
 
-    private void GrowTable()
+    private void MakeSpace()
     {
-        var size = (_mask + 1) * 2;
-        if (size > _buckets.Length)
-            _buckets = new int[size];
-        else
-            Array.Clear(_buckets, 0, size);
-        _mask = size - 1;
-        for (var index = 0; index < _count; index++)
+        if (_operations > Window)
+            Evict();
+        if (_count > _capacity / 4 * 3)
+            _capacity *= 2;
+        if (_capacity > _slots.Length)
         {
-            ref var head = ref _buckets[_slots[index].Hash & _mask];
-            _slots[index].Next = head - 1;
-            head = index + 1;
+            Array.Resize(ref _slots, _capacity);
+            _buckets = new int[_capacity];
+        }
+
+        Array.Clear(_buckets, 0, _capacity);
+        for (var index = Root + 1; index < _count; index++)
+        {
+            ref var head = ref _buckets[_slots[index].Hash & (_capacity - 1)];
+            (_slots[index].Next, head) = (head, index);
         }
     }
 
-    private struct Slot(TState state, int hash, int next)
+    private void Evict()
     {
-        public readonly TState State = state;
-        public readonly int Hash = hash;
-        public int Next = next;
+        const int Evicted = -1;
+
+        // The buckets are rebuilt afterwards, so they can hold the new positions meanwhile. Parents precede their children.
+        var (moved, completed, kept) = (_buckets, _slots[_current].Completed, 0);
+        for (var index = Root; index < _count; index++)
+        {
+            var slot = _slots[index];
+            if (!slot.IsOnPath && (moved[slot.Parent] == Evicted || Math.Abs(slot.Completed - completed) > Window))
+            {
+                moved[index] = Evicted;
+                _heapBytes -= slot.HeapBytes;
+                continue;
+            }
+
+            moved[index] = kept;
+            _slots[kept++] = slot with { Parent = moved[slot.Parent], LastUnknown = moved[slot.LastUnknown] };
+        }
+
+        Array.Clear(_slots, kept, _count - kept);
+        (_count, _current) = (kept, moved[_current]);
+    }
+
+    [StructLayout(LayoutKind.Auto)]
+    private struct Slot
+    {
+        public TState State;
+        public int Hash;
+        public int Next;
+        public int Parent;
+        public int Operation;
+
+        /// <summary>The nearest slot towards the root, including this one, whose operation is unknown.</summary>
+        public int LastUnknown;
+
+        /// <summary>The number of linearized operations that are not unknown.</summary>
+        public int Completed;
+        public int HeapBytes;
+        public bool IsOnPath;
     }
 }

@@ -26,13 +26,17 @@ internal sealed class KeyPartitions<TInput, TOutput>
         return _byKey.AsSpan(start, count);
     }
 
-    /// <summary>Replaces the contents.</summary>
+    /// <summary>Replaces the contents. Failed operations are left out.</summary>
     public void Fill(ReadOnlySpan<Operation<TInput, TOutput>> operations)
     {
         _partitionOf.Clear();
         _partitions.Clear();
         foreach (ref readonly var operation in operations)
-            PartitionOf(operation.Key).Count++;
+        {
+            if (operation.Outcome != OperationOutcome.Failed)
+                PartitionOf(operation.Key).Count++;
+        }
+
         var start = 0;
         foreach (ref var partition in CollectionsMarshal.AsSpan(_partitions))
         {
@@ -41,10 +45,12 @@ internal sealed class KeyPartitions<TInput, TOutput>
             partition.Count = 0;
         }
 
-        if (_byKey.Length < operations.Length)
-            _byKey = new Operation<TInput, TOutput>[Math.Max(operations.Length, 2 * _byKey.Length)];
+        if (_byKey.Length < start)
+            _byKey = new Operation<TInput, TOutput>[Math.Max(start, 2 * _byKey.Length)];
         foreach (ref readonly var operation in operations)
         {
+            if (operation.Outcome == OperationOutcome.Failed)
+                continue;
             ref var partition = ref PartitionOf(operation.Key);
             _byKey[partition.Start + partition.Count++] = operation;
         }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Models;
@@ -28,8 +29,8 @@ public sealed class LinearizabilityJudge<TState, TInput, TOutput>(
     {
         ArgumentNullException.ThrowIfNull(operations);
         var started = Stopwatch.GetTimestamp();
-        var judged = operations.Where(operation => operation.Outcome != OperationOutcome.Failed).ToArray();
-        foreach (ref readonly var operation in judged.AsSpan())
+        var all = operations is List<Operation<TInput, TOutput>> list ? CollectionsMarshal.AsSpan(list) : operations.ToArray();
+        foreach (ref readonly var operation in all)
         {
             if (operation.Outcome == OperationOutcome.Ok && operation.Return < operation.Call)
             {
@@ -40,10 +41,10 @@ public sealed class LinearizabilityJudge<TState, TInput, TOutput>(
         }
 
         var partitions = new KeyPartitions<TInput, TOutput>();
-        partitions.Fill(judged);
+        partitions.Fill(all);
         var found = SearchAll(partitions, cancellation);
         var verdict = found.Length == 0 ? Verdict.Held : found.Max(each => each.Verdict);
-        var unknown = judged.Count(operation => operation.Outcome == OperationOutcome.Unknown);
+        var (judged, unknown) = HistorySize.Of(operations);
         var reason = UnknownReason.None;
         Witness<TInput, TOutput>? witness = null;
         string sentence;
@@ -54,6 +55,8 @@ public sealed class LinearizabilityJudge<TState, TInput, TOutput>(
                 witness = new WitnessReduction<TState, TInput, TOutput>(model)
                     .Reduce(partitions.OperationsOf(violated), found[violated].Impossible, cancellation);
                 sentence = ViolationSentence(witness.Impossible, found[violated].PossibleStates);
+                if (witness.IsExcerpt)
+                    sentence += $" The history is too long to minimize, so only {witness.Operations.Count} operations before that reply are listed.";
                 break;
             case Verdict.Unknown:
                 var undecided = Array.FindIndex(found, each => each.Verdict == Verdict.Unknown);
@@ -61,12 +64,12 @@ public sealed class LinearizabilityJudge<TState, TInput, TOutput>(
                 sentence = UnknownSentence(partitions.KeyOf(undecided), found[undecided]);
                 break;
             default:
-                sentence = $"No violation in {judged.Length} operations on {partitions.Count} keys; {unknown} had an unknown outcome.";
+                sentence = $"No violation in {judged} operations on {partitions.Count} keys; {unknown} had an unknown outcome.";
                 break;
         }
 
         return new LinearizabilityResult<TInput, TOutput>(
-            verdict, reason, sentence, judged.Length, unknown, partitions.Count, found.Sum(each => each.Steps),
+            verdict, reason, sentence, judged, unknown, partitions.Count, found.Sum(each => each.Steps),
             Stopwatch.GetElapsedTime(started), witness);
     }
 

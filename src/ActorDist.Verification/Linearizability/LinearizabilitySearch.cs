@@ -29,9 +29,8 @@ public sealed class LinearizabilitySearch<TState, TInput, TOutput>
     private readonly UnknownOperations<TInput> _unknown;
     private readonly ConfigurationMemo<TState> _memo = new();
     private readonly List<TState> _blockedStates = [];
-    private ulong[] _linearized = new ulong[1];
     private Frame[] _stack = new Frame[32];
-    private int _words;
+    private int _unreported;
     private int _remaining;
     private int _depth;
     private int _furthest;
@@ -104,11 +103,10 @@ public sealed class LinearizabilitySearch<TState, TInput, TOutput>
                 return Verdict.Unknown;
         }
 
+        ReportProgress(budget);
         _blockedStates.Clear();
         return Verdict.Held;
     }
-
-    private bool IsLinearized(int operation) => (_linearized[operation >> 6] & (1UL << operation)) != 0;
 
     /// <summary>A well-mixed number for an operation (splitmix64), so that the hash of a set is the exclusive or of its members.</summary>
     private static ulong HashOf(int operation)
@@ -125,15 +123,12 @@ public sealed class LinearizabilitySearch<TState, TInput, TOutput>
         Reason = UnknownReason.None;
         ImpossibleOperation = -1;
         _untilClockRead = 1;
-        _words = Math.Max(1, (operations.Length + 63) / 64);
-        if (_linearized.Length < _words)
-            _linearized = new ulong[_words];
-        else
-            Array.Clear(_linearized);
+        if (_stack.Length < operations.Length)
+            _stack = new Frame[operations.Length];
         _blockedStates.Clear();
-        _memo.Reset(_words);
-        _unknown.Clear(_words);
-        _remaining = Sort(operations);
+        _memo.Reset(operations.Length);
+        _unknown.Clear();
+        _unreported = _remaining = Sort(operations);
         _state = _model.Initial;
         _completedHash = 0;
         _depth = 0;
@@ -147,21 +142,21 @@ public sealed class LinearizabilitySearch<TState, TInput, TOutput>
     {
         step = default;
         next = _state;
+        if (_position == _events.First && FindObservation(operations) is { } observation)
+        {
+            step = new Frame(_state, observation, _position, NextUnknown: 0, IsForced: true);
+            return TryVisit(observation, isUnknown: false, next);
+        }
+
         for (; !_events.IsReturn(_position); _position = _events.After(_position))
         {
             var candidate = _events.OperationAt(_position);
             Steps++;
-            if (!_model.Step(_state, operations[candidate], out next))
-                continue;
-            var isForced = _model.IsObservation(operations[candidate]) && EqualityComparer<TState>.Default.Equals(_state, next);
-            if (TryVisit(candidate, _completedHash ^ HashOf(candidate), next))
+            if (_model.Step(_state, operations[candidate], out next) && TryVisit(candidate, isUnknown: false, next))
             {
-                step = new Frame(_state, candidate, _position, NextUnknown: 0, isForced);
+                step = new Frame(_state, candidate, _position, NextUnknown: 0, IsForced: false);
                 return true;
             }
-
-            if (isForced)
-                return false;
         }
 
         if (_nextUnknown == 0)
@@ -169,21 +164,36 @@ public sealed class LinearizabilitySearch<TState, TInput, TOutput>
         return TryFindUnknownStep(operations, out step, out next);
     }
 
-    /// <summary>The same among the operations with unknown outcome that were called before the return in the way.</summary>
+    /// <summary>A pending observation that fits the state. Taking it before any write avoids most backtracking.</summary>
+    private int? FindObservation(ReadOnlySpan<Operation<TInput, TOutput>> operations)
+    {
+        for (var position = _events.First; !_events.IsReturn(position); position = _events.After(position))
+        {
+            ref readonly var operation = ref operations[_events.OperationAt(position)];
+            if (!_model.IsObservation(operation))
+                continue;
+            Steps++;
+            if (_model.Step(_state, operation, out var next) && EqualityComparer<TState>.Default.Equals(_state, next))
+                return _events.OperationAt(position);
+        }
+
+        return null;
+    }
+
+    /// <summary>Finds a step among the operations with unknown outcome that were called before the return in the way.</summary>
     private bool TryFindUnknownStep(ReadOnlySpan<Operation<TInput, TOutput>> operations, out Frame step, out TState next)
     {
         step = default;
         next = _state;
-        for (; _nextUnknown < _unknown.Count && _events.CallOf(_unknown[_nextUnknown]) < _position; _nextUnknown++)
+        for (; _unknown.BeginsBefore(_nextUnknown, _position); _nextUnknown++)
         {
-            var candidate = _unknown[_nextUnknown];
-            var twin = _unknown.TwinBefore(_nextUnknown);
-            if (IsLinearized(candidate) || (twin >= 0 && !IsLinearized(twin)))
+            var candidate = _unknown.Peek(_nextUnknown);
+            if (candidate == UnknownOperations<TInput>.None || _events.CallOf(candidate) > _position)
                 continue;
             Steps++;
             if (_model.Step(_state, operations[candidate], out next)
                 && !EqualityComparer<TState>.Default.Equals(_state, next)
-                && TryVisit(candidate, _completedHash, next))
+                && TryVisit(candidate, isUnknown: true, next))
             {
                 step = new Frame(_state, candidate, _position, _nextUnknown + 1, IsForced: false);
                 return true;
@@ -195,15 +205,16 @@ public sealed class LinearizabilitySearch<TState, TInput, TOutput>
 
     private void Advance(ReadOnlySpan<Operation<TInput, TOutput>> operations, in Frame step, in TState next)
     {
-        if (_depth == _stack.Length)
-            Array.Resize(ref _stack, _depth * 2);
         _stack[_depth++] = step;
-        _linearized[step.Operation >> 6] |= 1UL << step.Operation;
         if (operations[step.Operation].Outcome == OperationOutcome.Ok)
         {
             _completedHash ^= HashOf(step.Operation);
             _events.Lift(step.Operation);
             _remaining--;
+        }
+        else
+        {
+            _unknown.Take(step.NextUnknown - 1);
         }
 
         _state = next;
@@ -220,12 +231,16 @@ public sealed class LinearizabilitySearch<TState, TInput, TOutput>
             if (_depth == 0)
                 return false;
             step = _stack[--_depth];
-            _linearized[step.Operation >> 6] &= ~(1UL << step.Operation);
+            _memo.Leave();
             if (operations[step.Operation].Outcome == OperationOutcome.Ok)
             {
                 _completedHash ^= HashOf(step.Operation);
                 _events.Unlift(step.Operation);
                 _remaining++;
+            }
+            else
+            {
+                _unknown.PutBack(step.NextUnknown - 1, step.Operation);
             }
         }
         while (step.IsForced);
@@ -264,14 +279,15 @@ public sealed class LinearizabilitySearch<TState, TInput, TOutput>
         return completed;
     }
 
-    private bool TryVisit(int operation, ulong completedHash, in TState next)
+    private bool TryVisit(int operation, bool isUnknown, in TState next) =>
+        _memo.TryEnter(operation, isUnknown, isUnknown ? _completedHash : _completedHash ^ HashOf(operation), next, _model.HeapBytes(next));
+
+    private void ReportProgress(SearchBudget budget)
     {
-        ref var word = ref _linearized[operation >> 6];
-        var bit = 1UL << operation;
-        word |= bit;
-        var isNew = _memo.TryAdd(_linearized.AsSpan(0, _words), _unknown.Set, completedHash, next, _model.HeapBytes(next));
-        word &= ~bit;
-        return isNew;
+        if (_remaining >= _unreported)
+            return;
+        budget.Progress?.Invoke(_unreported - _remaining);
+        _unreported = _remaining;
     }
 
     private void NoteBlocked()
@@ -295,6 +311,7 @@ public sealed class LinearizabilitySearch<TState, TInput, TOutput>
         else if (--_untilClockRead <= 0)
         {
             _untilClockRead = StepsBetweenClockReads;
+            ReportProgress(budget);
             if (cancellation.IsCancellationRequested)
                 Reason = UnknownReason.Cancelled;
             else if (Stopwatch.GetTimestamp() > deadline)

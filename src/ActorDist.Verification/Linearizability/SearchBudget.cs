@@ -16,4 +16,10 @@ public sealed record SearchBudget(TimeSpan Time, long Steps, long MemoryBytes)
 {
     /// <summary>One minute, no bound on steps, 512 MiB.</summary>
     public static SearchBudget Default { get; } = new(TimeSpan.FromMinutes(1), long.MaxValue, 512L << 20);
+
+    /// <summary>
+    /// Called regularly by a linearizability search with the number of completed operations that it has got past since its last call.
+    /// Keys are searched in parallel, so the callback must be thread-safe.
+    /// </summary>
+    public Action<int>? Progress { get; init; }
 }

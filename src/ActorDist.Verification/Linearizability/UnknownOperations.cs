@@ -4,72 +4,62 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Verification.Linearizability;
 
 /// <summary>
-/// The operations of a history whose outcome is unknown and that may change the object, in the order of their calls. Of several with
-/// the same request it does not matter which one takes effect, so the one called first goes first: the later have a twin before them.
+/// The operations with unknown outcome that may change the object, grouped by request. Operations of one group are interchangeable, so
+/// the search takes them in the order of their calls. Groups are ordered by their first call.
 /// </summary>
-internal sealed class UnknownOperations<TInput>
+internal sealed class UnknownOperations<TInput>(EventList events)
 {
-    private readonly EventList _events;
-    private readonly Comparison<int> _byCall;
+    /// <summary>No operation.</summary>
+    public const int None = -1;
+
+    private readonly Comparison<int> _byCall = (x, y) => events.CallOf(x).CompareTo(events.CallOf(y));
     private readonly Dictionary<Request, int> _lastWithRequest = [];
-    private int[] _operations = new int[8];
-    private int[] _twinBefore = new int[8];
-    private ulong[] _set = new ulong[1];
+    private readonly List<int> _operations = [];
+    private readonly List<int> _firstCalls = [];
+    private readonly List<int> _heads = [];
+    private int[] _nextInGroup = [];
 
-    public UnknownOperations(EventList events)
+    /// <summary>Whether a group exists and its first call precedes a position of the event list.</summary>
+    public bool BeginsBefore(int group, int position) => group < _firstCalls.Count && _firstCalls[group] < position;
+
+    /// <summary>The first operation of a group that is not linearized, or <see cref="None"/>.</summary>
+    public int Peek(int group) => _heads[group];
+
+    public void Take(int group) => _heads[group] = _nextInGroup[_heads[group]];
+
+    public void PutBack(int group, int operation) => _heads[group] = operation;
+
+    public void Clear()
     {
-        _events = events;
-        _byCall = (x, y) => _events.CallOf(x).CompareTo(_events.CallOf(y));
+        _operations.Clear();
+        _firstCalls.Clear();
+        _heads.Clear();
+        _lastWithRequest.Clear();
     }
 
-    /// <summary>How many there are.</summary>
-    public int Count { get; private set; }
+    public void Add(int operation) => _operations.Add(operation);
 
-    /// <summary>All of them as a set of bits.</summary>
-    public ReadOnlySpan<ulong> Set => _set;
-
-    /// <summary>The operation at a rank.</summary>
-    public int this[int rank] => _operations[rank];
-
-    /// <summary>The operation that must take effect before the one at a rank may, or -1.</summary>
-    public int TwinBefore(int rank) => _twinBefore[rank];
-
-    /// <summary>Empties it for a history of so many words of 64 operations.</summary>
-    public void Clear(int words)
-    {
-        Count = 0;
-        if (_set.Length < words)
-            _set = new ulong[words];
-        else
-            Array.Clear(_set);
-    }
-
-    /// <summary>Adds an operation.</summary>
-    public void Add(int operation)
-    {
-        if (Count == _operations.Length)
-        {
-            Array.Resize(ref _operations, Count * 2);
-            Array.Resize(ref _twinBefore, Count * 2);
-        }
-
-        _operations[Count++] = operation;
-        _set[operation >> 6] |= 1UL << operation;
-    }
-
-    /// <summary>Orders what was added; the event list must be filled.</summary>
+    /// <summary>Groups the added operations. The event list must be filled.</summary>
     public void Order<TOutput>(ReadOnlySpan<Operation<TInput, TOutput>> history)
     {
-        if (Count == 0)
-            return;
-        _operations.AsSpan(0, Count).Sort(_byCall);
-        _lastWithRequest.Clear();
-        for (var rank = 0; rank < Count; rank++)
+        if (_nextInGroup.Length < history.Length)
+            _nextInGroup = new int[history.Length];
+        _operations.Sort(_byCall);
+        foreach (var operation in _operations)
         {
-            ref var last = ref CollectionsMarshal.GetValueRefOrAddDefault(
-                _lastWithRequest, new Request(history[_operations[rank]].Input), out var found);
-            _twinBefore[rank] = found ? last : -1;
-            last = _operations[rank];
+            ref var last = ref CollectionsMarshal.GetValueRefOrAddDefault(_lastWithRequest, new Request(history[operation].Input), out var found);
+            if (found)
+            {
+                _nextInGroup[last] = operation;
+            }
+            else
+            {
+                _heads.Add(operation);
+                _firstCalls.Add(events.CallOf(operation));
+            }
+
+            _nextInGroup[operation] = None;
+            last = operation;
         }
     }
 

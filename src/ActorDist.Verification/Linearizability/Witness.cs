@@ -21,4 +21,11 @@ public sealed record Witness<TInput, TOutput>(
     Operation<TInput, TOutput> Impossible,
     IReadOnlyList<Operation<TInput, TOutput>> Operations,
     int Forgotten,
-    bool IsMinimal);
+    bool IsMinimal)
+{
+    /// <summary>
+    /// True if more than 100,000 operations on the key precede the impossible reply. The witness then lists only the last of them, and
+    /// the violation may depend on earlier ones.
+    /// </summary>
+    public bool IsExcerpt { get; init; }
+}

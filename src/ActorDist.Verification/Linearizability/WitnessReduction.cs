@@ -34,6 +34,8 @@ internal sealed class WitnessReduction<TState, TInput, TOutput>(ISequentialModel
         ReadOnlySpan<Operation<TInput, TOutput>> operations, int impossible, CancellationToken cancellation)
     {
         var culprit = operations[impossible];
+        if (ExcerptIfLong(operations, impossible) is { } excerpt)
+            return excerpt;
         Load(operations, impossible);
         _deadline = LinearizabilitySearch<TState, TInput, TOutput>.Deadline(Attempt.Time);
         var goesOn = true;
@@ -44,6 +46,27 @@ internal sealed class WitnessReduction<TState, TInput, TOutput>(ISequentialModel
             goesOn = ForgetRuns(size: 1, cancellation, out progress);
         var part = _kept.Select(index => _history[index]).Append(culprit).OrderBy(operation => operation.Call).ToArray();
         return new Witness<TInput, TOutput>(culprit.Key, culprit, part, _history.Count - part.Length, goesOn && _isDecided);
+    }
+
+    private static Witness<TInput, TOutput>? ExcerptIfLong(ReadOnlySpan<Operation<TInput, TOutput>> operations, int impossible)
+    {
+        const int LongestReduced = 100_000;
+        const int Listed = 30;
+        var (culprit, earlier) = (operations[impossible], 0);
+        var latest = new PriorityQueue<Operation<TInput, TOutput>, long>();
+        for (var index = 0; index < operations.Length; index++)
+        {
+            if (index == impossible || operations[index].Call > culprit.Return)
+                continue;
+            latest.Enqueue(operations[index], operations[index].Call);
+            if (++earlier >= Listed)
+                latest.Dequeue();
+        }
+
+        if (earlier <= LongestReduced)
+            return null;
+        var part = latest.UnorderedItems.Select(each => each.Element).Append(culprit).OrderBy(each => each.Call).ToArray();
+        return new Witness<TInput, TOutput>(culprit.Key, culprit, part, Forgotten: 0, IsMinimal: false) { IsExcerpt = true };
     }
 
     /// <summary>What was called until the impossible reply arrived; nothing later can help to get past it.</summary>

@@ -70,8 +70,8 @@ internal sealed class UniqueWriteHistory
     {
         var size = HistorySize.Of(operations);
         history = new UniqueWriteHistory([], [], size);
-        var writes = new Dictionary<Version, Operation>(operations.Count);
-        foreach (var operation in operations)
+        var writes = new Dictionary<Version, int>();
+        foreach (var (index, operation) in operations.Index())
         {
             if (operation.Outcome == OperationOutcome.Ok && operation.Return < operation.Call)
             {
@@ -89,7 +89,7 @@ internal sealed class UniqueWriteHistory
 
             if (operation.Input is not { Function: CasRegisterFunction.Write, Value: { } value })
                 continue;
-            if (value == initial || !writes.TryAdd(new Version(operation.Key, value), operation))
+            if (value == initial || !writes.TryAdd(new Version(operation.Key, value), index))
             {
                 judgement = Judgement.Undecided(
                     property,
@@ -108,7 +108,7 @@ internal sealed class UniqueWriteHistory
                 continue;
             var isWritten = read.Output.Value is { } value
                 && writes.TryGetValue(new Version(read.Key, value), out var write)
-                && write.Outcome != OperationOutcome.Failed;
+                && operations[write].Outcome != OperationOutcome.Failed;
             if (isWritten)
                 seen.Add(new Version(read.Key, read.Output.Value!.Value));
             else if (earliestBad is null || read.Return < earliestBad.Value.Return)
@@ -117,16 +117,19 @@ internal sealed class UniqueWriteHistory
 
         if (earliestBad is { } bad)
         {
-            judgement = ThinAir(property, bad, writes, size);
+            judgement = ThinAir(property, bad, operations, writes, size);
             return false;
         }
 
-        var kept = operations
-            .Where(each => each.Outcome == OperationOutcome.Ok
-                || (each is { Outcome: OperationOutcome.Unknown, Input: { Function: CasRegisterFunction.Write, Value: { } value } }
-                    && seen.Contains(new Version(each.Key, value))))
-            .OrderBy(each => each.Call)
+        // Sorting indexes avoids two more copies of a long history.
+        var order = operations.Index()
+            .Where(each => each.Item.Outcome == OperationOutcome.Ok
+                || (each.Item is { Outcome: OperationOutcome.Unknown, Input: { Function: CasRegisterFunction.Write, Value: { } value } }
+                    && seen.Contains(new Version(each.Item.Key, value))))
+            .Select(each => each.Index)
+            .OrderBy(index => operations[index].Call)
             .ToArray();
+        var kept = Array.ConvertAll(order, index => operations[index]);
         history = new UniqueWriteHistory(kept, SourcesOf(kept, initial), size);
         judgement = null;
         return true;
@@ -154,14 +157,16 @@ internal sealed class UniqueWriteHistory
         return sources;
     }
 
-    private static Judgement ThinAir(string property, Operation read, Dictionary<Version, Operation> writes, HistorySize size)
+    private static Judgement ThinAir(
+        string property, Operation read, IReadOnlyList<Operation> operations, Dictionary<Version, int> writes, HistorySize size)
     {
         var key = read.Key.Length == 0 ? "" : $" on key \"{read.Key}\"";
         var said = $"Process {read.Process} got an impossible reply{key}: {Words.DescribeOperation(read)} "
             + $"(called at {read.Call}, returned at {read.Return})";
         List<WitnessOperation> witness = [WitnessOperation.From(read, Words.DescribeOperation(read))];
-        if (read.Output.Value is { } value && writes.TryGetValue(new Version(read.Key, value), out var failed))
+        if (read.Output.Value is { } value && writes.TryGetValue(new Version(read.Key, value), out var index))
         {
+            var failed = operations[index];
             witness.Insert(0, WitnessOperation.From(failed, $"write {value} failed"));
             return Judgement.Violated(
                 property, "aborted-read", $"{said}, but the write of {value} by process {failed.Process} certainly failed.", witness, size);

@@ -69,6 +69,36 @@ public sealed class HistoryFileTests
         Expected, Written(HistoryFile.Read(Encoding.UTF8.GetBytes(text)).Where(each => each.Process != HistoryEvent.Nemesis)));
 
     [Theory]
+    [MemberData(nameof(Texts))]
+    public void Compact_reading_gives_the_same_operations(string text) => Assert.Equal(
+        Expected, Written(HistoryFile.ReadCompact(Encoding.UTF8.GetBytes(text)).Where(each => each.Process != HistoryEvent.Nemesis)));
+
+    [Theory]
+    [InlineData("""{"process":0,"process":1,"type":"ok","f":"read"}""")]
+    [InlineData("""{"process":0,"type":"ok","f":"read","value":1,"value":2}""")]
+    [InlineData("""{"process":-1,"type":"ok","f":"read"}""")]
+    [InlineData("""{"process":0,"type":"ok","f":"read"} 7""")]
+    [InlineData("""{"process":0,"type":"ok","f":"read","value":[1""")]
+    public void Compact_reading_rejects_damaged_lines(string line) => Assert.StartsWith(
+        "Line 5: ", Assert.Throws<FormatException>(() => HistoryFile.ReadCompact(Encoding.UTF8.GetBytes(Lines + line))).Message, StringComparison.Ordinal);
+
+    [Fact]
+    public void Compact_reading_shares_only_equal_values()
+    {
+        string[] values = ["0", "[1,[2,3]]", "[1,[3,2]]", "[1,null]", "[1,0]", "\"0\"", "0.5", "[]", "{\"a\":1}", "{\"a\":2}", "[1,[2,3]]"];
+        var lines = values.Select(value => $$"""{"process":0,"type":"ok","f":"read","value":{{value}} }""");
+        var events = HistoryFile.ReadCompact(Encoding.UTF8.GetBytes(string.Join('\n', lines)));
+        Assert.Equal(values, events.Select(each => each.Value!.ToJsonString()), StringComparer.Ordinal);
+        Assert.Same(events[1].Value, events[^1].Value);
+    }
+
+    [Fact]
+    public void An_error_late_in_an_edn_file_names_its_line() => Assert.StartsWith(
+        "Line 401: ",
+        Assert.Throws<FormatException>(() => EdnHistory.Read(new StringReader($"[{string.Join('\n', Enumerable.Repeat(Edn, 100))}\n#"))).Message,
+        StringComparison.Ordinal);
+
+    [Theory]
     [MemberData(nameof(Encodings))]
     public void Encodings_are_told_apart_with_and_without_a_mark(string name)
     {

@@ -30,6 +30,35 @@ public sealed class BudgetTests
     }
 
     [Fact]
+    public void An_exhausted_budget_is_the_reason_even_if_values_repeat() => Assert.Equal(
+        UnknownReason.StepBudget,
+        new RegisterJudge(initial: 0, Ample with { Steps = 100 }).Judge([.. Hard()], TestContext.Current.CancellationToken).Reason);
+
+    [Theory]
+    [InlineData(Verdict.Held)]
+    [InlineData(Verdict.Violated)]
+    public void A_long_history_with_repeated_values_needs_linear_memory_and_steps(Verdict expected)
+    {
+        const int Count = 110_000;
+        var random = new Random(1);
+        var history = new List<Operation<CasRegisterInput, CasRegisterOutput>>();
+        long? value = null;
+        for (var index = 0; index < Count; index++)
+        {
+            var (call, end) = ((10 * index) - random.Next(40), (10 * index) + random.Next(40));
+            history.Add(random.Next(2) == 0
+                ? Ok(index, call, end, CasRegisterInput.Write((value = random.Next(5)).Value), CasRegisterOutput.Done)
+                : Ok(index, call, end, CasRegisterInput.Read(), CasRegisterOutput.Found(value)));
+        }
+
+        history.Add(Ok(Count, 11 * Count, 12 * Count, CasRegisterInput.Read(), CasRegisterOutput.Found(expected == Verdict.Held ? value : null)));
+        var budget = Ample with { Steps = 100L * Count, MemoryBytes = 200L * Count };
+        var judgement = new RegisterJudge(budget: budget).Judge(history, TestContext.Current.CancellationToken);
+        Assert.True(judgement.Verdict == expected, judgement.Sentence);
+        Assert.Equal(expected == Verdict.Held ? 0 : 30, judgement.Witness.Count);
+    }
+
+    [Fact]
     public void The_time_budget_ends_the_search()
     {
         var result = Judge(Ample with { Time = TimeSpan.FromMilliseconds(50) }, TestContext.Current.CancellationToken);

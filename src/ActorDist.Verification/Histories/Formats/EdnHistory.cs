@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace ActorDist.Verification.Histories.Formats;
 
 /// <summary>
@@ -12,27 +10,12 @@ public static class EdnHistory
     /// <exception cref="FormatException">
     /// The text is no EDN (the message names the line) or a value no event (it names the event).
     /// </exception>
-    public static IReadOnlyList<HistoryEvent> Read(TextReader reader)
+    public static IReadOnlyList<HistoryEvent> Read(TextReader reader) => Read(reader, new EventCollector());
+
+    internal static IReadOnlyList<HistoryEvent> Read(TextReader reader, EventCollector events)
     {
         ArgumentNullException.ThrowIfNull(reader);
-        var events = new List<HistoryEvent>();
-        var edn = new EdnReader(reader.ReadToEnd());
-        while (edn.TryRead(out var value))
-        {
-            if (value is JsonArray several)
-            {
-                foreach (var each in several)
-                    Add(each);
-            }
-            else
-            {
-                Add(value);
-            }
-        }
-
-        return events;
-
-        void Add(JsonNode? value)
+        foreach (var value in new EdnReader(reader).ReadItems())
         {
             try
             {
@@ -43,5 +26,7 @@ public static class EdnHistory
                 throw new FormatException($"Event {events.Count}: {error.Message}.", error);
             }
         }
+
+        return events.Events;
     }
 }

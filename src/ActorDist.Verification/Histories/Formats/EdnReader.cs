@@ -8,15 +8,38 @@ namespace ActorDist.Verification.Histories.Formats;
 /// Reads the EDN that histories are written in, as JSON nodes: keywords and symbols become strings without colon, vectors, lists and
 /// sets arrays, tags are dropped. Comments, <c>#_</c> and commas are handled.
 /// </summary>
-internal sealed class EdnReader(string text)
+internal sealed class EdnReader(TextReader source)
 {
     private const int DeepestNesting = 64;
 
+    private char[] _text = new char[64];
+    private int _length;
+    private int _discardedLines;
     private int _at;
     private int _depth;
 
     /// <summary>What was not read yet.</summary>
-    public string Rest => text[_at..];
+    public string Rest => new string(_text, _at, _length - _at) + source.ReadToEnd();
+
+    /// <summary>Reads all values, and the items of top-level sequences, one at a time.</summary>
+    public IEnumerable<JsonNode?> ReadItems()
+    {
+        for (SkipBlank(); Has(0); SkipBlank())
+        {
+            if (_text[_at] is '[' or '(')
+            {
+                var close = _text[_at] == '[' ? ']' : ')';
+                Enter();
+                while (!TryClose(close))
+                    yield return ReadItem();
+                continue;
+            }
+
+            var value = ReadItem();
+            foreach (var item in value as IEnumerable<JsonNode?> ?? [value])
+                yield return item;
+        }
+    }
 
     /// <summary>Reads the next value. False at the end of the text.</summary>
     /// <exception cref="FormatException">The text is no EDN; the message names the line, from 1.</exception>
@@ -24,18 +47,42 @@ internal sealed class EdnReader(string text)
     {
         SkipBlank();
         value = null;
-        if (_at >= text.Length)
+        if (!Has(0))
             return false;
         value = ReadValue();
         return true;
     }
 
+    private JsonNode? ReadItem()
+    {
+        if (_at > _length / 2)
+        {
+            _discardedLines += _text.AsSpan(0, _at).Count('\n');
+            _text.AsSpan(_at.._length).CopyTo(_text);
+            (_length, _at) = (_length - _at, 0);
+        }
+
+        return ReadValue();
+    }
+
+    /// <summary>Whether there is a character at an offset from the current one.</summary>
+    private bool Has(int offset) => _at + offset < _length || Fill(offset);
+
+    private bool Fill(int offset)
+    {
+        if (_length == _text.Length)
+            Array.Resize(ref _text, 2 * _length);
+        var read = source.Read(_text, _length, _text.Length - _length);
+        _length += read;
+        return read > 0 && Has(offset);
+    }
+
     private JsonNode? ReadValue()
     {
         SkipBlank();
-        if (_at >= text.Length)
+        if (!Has(0))
             throw Error("the text ends inside a value");
-        switch (text[_at])
+        switch (_text[_at])
         {
             case '[':
                 return ReadSequence(']');
@@ -48,7 +95,7 @@ internal sealed class EdnReader(string text)
             case '#':
                 return ReadTagged();
             case ']' or ')' or '}':
-                throw Error($"'{text[_at]}' closes nothing");
+                throw Error($"'{_text[_at]}' closes nothing");
             default:
                 return ReadToken();
         }
@@ -57,9 +104,9 @@ internal sealed class EdnReader(string text)
     private JsonNode? ReadTagged()
     {
         _at++;
-        if (_at < text.Length && text[_at] == '{')
+        if (Has(0) && _text[_at] == '{')
             return ReadSequence('}');
-        if (_at < text.Length && text[_at] == '#')
+        if (Has(0) && _text[_at] == '#')
             return ReadToken();
         ReadToken();
         return ReadValue();
@@ -101,9 +148,9 @@ internal sealed class EdnReader(string text)
     private bool TryClose(char close)
     {
         SkipBlank();
-        if (_at >= text.Length)
+        if (!Has(0))
             throw Error($"the text ends before '{close}'");
-        if (text[_at] != close)
+        if (_text[_at] != close)
             return false;
         _at++;
         _depth--;
@@ -113,18 +160,18 @@ internal sealed class EdnReader(string text)
     private string ReadString()
     {
         var result = new StringBuilder();
-        for (_at++; _at < text.Length; _at++)
+        for (_at++; Has(0); _at++)
         {
-            switch (text[_at])
+            switch (_text[_at])
             {
                 case '"':
                     _at++;
                     return result.ToString();
-                case '\\' when _at + 1 < text.Length:
+                case '\\' when Has(1):
                     result.Append(ReadEscape());
                     break;
                 default:
-                    result.Append(text[_at]);
+                    result.Append(_text[_at]);
                     break;
             }
         }
@@ -135,7 +182,7 @@ internal sealed class EdnReader(string text)
     private char ReadEscape()
     {
         const int HexDigits = 4;
-        switch (text[++_at])
+        switch (_text[++_at])
         {
             case 'n':
                 return '\n';
@@ -147,11 +194,11 @@ internal sealed class EdnReader(string text)
                 return '"';
             case '\\':
                 return '\\';
-            case 'u' when _at + HexDigits < text.Length && TryReadHex(text.AsSpan(_at + 1, HexDigits), out var code):
+            case 'u' when Has(HexDigits) && TryReadHex(_text.AsSpan(_at + 1, HexDigits), out var code):
                 _at += HexDigits;
                 return (char)code;
             default:
-                throw Error($"'\\{text[_at]}' is no escape in a string");
+                throw Error($"'\\{_text[_at]}' is no escape in a string");
         }
     }
 
@@ -161,11 +208,11 @@ internal sealed class EdnReader(string text)
     private JsonValue? ReadToken()
     {
         var start = _at;
-        while (_at < text.Length && !IsBlank(text[_at]) && !"[](){}\";".Contains(text[_at], StringComparison.Ordinal))
+        while (Has(0) && !IsBlank(_text[_at]) && !"[](){}\";".Contains(_text[_at], StringComparison.Ordinal))
             _at++;
-        var token = text[start.._at];
+        var token = new string(_text, start, _at - start);
         if (token.Length == 0)
-            throw Error($"'{text[_at]}' cannot stand here");
+            throw Error(Has(0) ? $"'{_text[_at]}' cannot stand here" : "the text ends inside a value");
         if (token[0] == ':')
             return JsonValue.Create(token[1..]);
         if (char.IsAsciiDigit(token[^1]) || token[^1] is 'N' or 'M')
@@ -188,18 +235,18 @@ internal sealed class EdnReader(string text)
 
     private void SkipBlank()
     {
-        while (_at < text.Length)
+        while (Has(0))
         {
-            if (IsBlank(text[_at]))
+            if (IsBlank(_text[_at]))
             {
                 _at++;
             }
-            else if (text[_at] == ';')
+            else if (_text[_at] == ';')
             {
-                var end = text.IndexOf('\n', _at);
-                _at = end < 0 ? text.Length : end;
+                while (Has(0) && _text[_at] != '\n')
+                    _at++;
             }
-            else if (text[_at] == '#' && _at + 1 < text.Length && text[_at + 1] == '_')
+            else if (_text[_at] == '#' && Has(1) && _text[_at + 1] == '_')
             {
                 _at += 2;
                 ReadValue();
@@ -214,5 +261,5 @@ internal sealed class EdnReader(string text)
     private static bool IsBlank(char character) => character == ',' || char.IsWhiteSpace(character);
 
     private FormatException Error(string message) =>
-        new($"Line {1 + text.AsSpan(0, Math.Min(_at, text.Length)).Count('\n')}: {message}.");
+        new($"Line {1 + _discardedLines + _text.AsSpan(0, Math.Min(_at, _length)).Count('\n')}: {message}.");
 }

@@ -29,17 +29,24 @@ internal static class EventFields
     private static HistoryEvent Read(JsonObject map, long position)
     {
         var key = map["key"];
-        var process = ReadProcess(map["process"]);
+
+        // Elle needs neither a function nor a process for a transaction, so its histories may omit them.
+        var isTransaction = map["value"] is JsonArray steps && steps.All(step => step is JsonArray);
+        var process = isTransaction && map["process"] is null ? 0 : ReadProcess(map["process"]);
+        var defaultFunction = process == HistoryEvent.Nemesis ? "" : isTransaction ? "txn" : null;
         return new HistoryEvent(
             Integer(map["index"], "index") ?? position,
             Integer(map["time"], "time"),
             process,
             ReadType(Name(map["type"], "type")),
-            process == HistoryEvent.Nemesis && map["f"] is null ? "" : Name(map["f"], "f"),
+            map["f"] is null && defaultFunction is not null ? defaultFunction : Name(map["f"], "f"),
             key is JsonValue text && text.TryGetValue<string>(out var name) ? name : key?.ToJsonString(),
             map["value"]?.DeepClone(),
             map["error"]?.DeepClone());
     }
+
+    /// <summary>A name without blanks and without the colon of a keyword.</summary>
+    public static string Bare(string name) => name.Trim().TrimStart(':');
 
     /// <summary>The name of a type.</summary>
     public static string NameOf(EventType type) => type switch
@@ -106,7 +113,7 @@ internal static class EventFields
 
     private static string Name(JsonNode? node, string field) =>
         node is JsonValue value && value.TryGetValue<string>(out var name)
-            ? name.Trim().TrimStart(':')
+            ? Bare(name)
             : throw new FormatException($"'{field}' must be a name");
 
     private static long? Integer(JsonNode? node, string field) => node is null

@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace ActorDist.Verification.Histories.Formats;
 
 /// <summary>
@@ -16,16 +18,30 @@ public static class HistoryFile
 
     /// <summary>Reads the contents of a file.</summary>
     /// <exception cref="FormatException">They are no history, or a part is damaged; the message says what and where.</exception>
-    public static IReadOnlyList<HistoryEvent> Read(byte[] contents)
+    public static IReadOnlyList<HistoryEvent> Read(byte[] contents) => Read(contents, new EventCollector());
+
+    /// <summary>
+    /// Reads a long history in less time and memory. Events with equal values share one node, so clone a value before adding it to
+    /// another node. Read integers as <see cref="long"/>.
+    /// </summary>
+    /// <param name="contents">The contents of a file.</param>
+    /// <param name="progress">Called regularly with the number of events read so far.</param>
+    /// <exception cref="FormatException">The contents are not a history, or are damaged. The message gives the line.</exception>
+    public static IReadOnlyList<HistoryEvent> ReadCompact(byte[] contents, Action<int>? progress = null) =>
+        Read(contents, new EventCollector(isCompact: true, progress));
+
+    private static IReadOnlyList<HistoryEvent> Read(byte[] contents, EventCollector collector)
     {
-        var text = HistoryText.Decode(HistoryText.Unpack(contents));
-        using var reader = new StringReader(text);
+        const int BytesForDetection = 1 << 20;
+        var bytes = HistoryText.ToUtf8(HistoryText.Unpack(contents));
+        var text = Encoding.UTF8.GetString(bytes.AsSpan(0, Math.Min(bytes.Count, BytesForDetection)));
+        using var reader = new StreamReader(new MemoryStream(bytes.Array!, bytes.Offset, bytes.Count));
         var events = First(text, 0) switch
         {
-            '/' => JsonLinesHistory.Read(reader),
-            '{' or '[' when IsJson(text) => JsonLinesHistory.Read(reader),
-            '{' or '[' or '(' or ';' or '#' => EdnHistory.Read(reader),
-            _ => JepsenLog.ReadUndamaged(reader),
+            '/' => JsonLinesHistory.Read(bytes, collector),
+            '{' or '[' when IsJson(text) => JsonLinesHistory.Read(bytes, collector),
+            '{' or '[' or '(' or ';' or '#' => EdnHistory.Read(reader, collector),
+            _ => JepsenLog.ReadUndamaged(reader, collector),
         };
         return events.Count > 0
             ? events

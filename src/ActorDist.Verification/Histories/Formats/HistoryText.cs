@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.IO.Compression;
 using System.Text;
 using System.Text.Unicode;
@@ -17,7 +18,7 @@ internal static class HistoryText
 
     /// <summary>Unpacks gzip; anything else stays as it is.</summary>
     /// <exception cref="FormatException">It is damaged or cut off, or packed otherwise.</exception>
-    public static byte[] Unpack(byte[] contents)
+    public static ArraySegment<byte> Unpack(byte[] contents)
     {
         ArgumentNullException.ThrowIfNull(contents);
         foreach (var (start, kind, command) in OtherPackings)
@@ -36,7 +37,10 @@ internal static class HistoryText
         using (var pack = new GZipStream(both, CompressionLevel.Fastest, leaveOpen: true))
             pack.Write(end);
         both.Position = 0;
-        using var unpacked = new MemoryStream();
+
+        // The trailer gives the unpacked size. It may be damaged, so it is only a bounded hint.
+        var size = contents.Length < sizeof(uint) ? 0 : BinaryPrimitives.ReadUInt32LittleEndian(contents.AsSpan(^sizeof(uint)));
+        using var unpacked = new MemoryStream((int)Math.Min(size, Math.Min(100L * contents.Length, 1 << 30)) + end.Length);
         try
         {
             using var unpack = new GZipStream(both, CompressionMode.Decompress);
@@ -47,13 +51,13 @@ internal static class HistoryText
             throw Damaged(e);
         }
 
-        var found = unpacked.GetBuffer().AsSpan(0, (int)unpacked.Length);
-        return found.EndsWith(end) ? found[..^end.Length].ToArray() : throw Damaged(null);
+        var found = new ArraySegment<byte>(unpacked.GetBuffer(), 0, (int)unpacked.Length);
+        return found.AsSpan().EndsWith(end) ? found[..^end.Length] : throw Damaged(null);
     }
 
     /// <summary>Text without a mark is UTF-8, unless every second of its first bytes is zero, as in UTF-16.</summary>
     /// <exception cref="FormatException">It is neither; the message names the line, from 1.</exception>
-    public static string Decode(byte[] contents)
+    public static ArraySegment<byte> ToUtf8(ArraySegment<byte> contents)
     {
         var (encoding, mark) = contents switch
         {
@@ -67,9 +71,16 @@ internal static class HistoryText
         };
         if (encoding is UTF8Encoding)
             CheckUtf8(contents);
-        var text = encoding.GetString(contents.AsSpan(mark));
+        var text = encoding is UTF8Encoding
+            ? contents[mark..]
+            : Encoding.Convert(encoding, Encoding.UTF8, contents.Array!, contents.Offset + mark, contents.Count - mark);
+        if (text.AsSpan().Contains((byte)'\n') || !text.AsSpan().Contains((byte)'\r'))
+            return text;
+
         // Where a carriage return alone ends a line, a comment would go on to the end of the file.
-        return text.Contains('\n', StringComparison.Ordinal) ? text : text.Replace('\r', '\n');
+        var copy = text.ToArray();
+        copy.AsSpan().Replace((byte)'\r', (byte)'\n');
+        return copy;
     }
 
     private static void CheckUtf8(ReadOnlySpan<byte> contents)

@@ -17,14 +17,14 @@ public static partial class JepsenLog
     /// <exception cref="FormatException">An event's line is damaged; the message names the line, from 1.</exception>
     public static IReadOnlyList<HistoryEvent> Read(TextReader reader)
     {
-        var events = Read(reader, out var damaged);
+        var events = Read(reader, new EventCollector(), out var damaged);
         return damaged.Count == 0 ? events : throw new FormatException(damaged[0]);
     }
 
     /// <summary>The same with a message that counts all damaged lines: without them the others can say anything.</summary>
-    internal static IReadOnlyList<HistoryEvent> ReadUndamaged(TextReader reader)
+    internal static IReadOnlyList<HistoryEvent> ReadUndamaged(TextReader reader, EventCollector collector)
     {
-        var events = Read(reader, out var damaged);
+        var events = Read(reader, collector, out var damaged);
         if (damaged.Count == 0)
             return events;
         var more = damaged.Count > Named ? $"; and {damaged.Count - Named} more" : "";
@@ -32,10 +32,9 @@ public static partial class JepsenLog
             $"{damaged.Count} damaged line{(damaged.Count == 1 ? "" : "s")}, so the rest proves nothing. {string.Join("; ", damaged.Take(Named))}{more}");
     }
 
-    private static List<HistoryEvent> Read(TextReader reader, out List<string> damaged)
+    private static List<HistoryEvent> Read(TextReader reader, EventCollector events, out List<string> damaged)
     {
         ArgumentNullException.ThrowIfNull(reader);
-        var events = new List<HistoryEvent>();
         damaged = [];
         for (var line = 1; reader.ReadLine() is { } text; line++)
         {
@@ -50,7 +49,7 @@ public static partial class JepsenLog
             }
         }
 
-        return events;
+        return events.Events;
     }
 
     /// <summary>The event in a line; null where it has none.</summary>
@@ -86,7 +85,8 @@ public static partial class JepsenLog
     /// <summary>The value, and the error behind it. What failed or is unknown may have its error in the place of the value.</summary>
     private static (JsonNode? Value, JsonNode? Error) ReadValue(string text, EventType type)
     {
-        var edn = new EdnReader(text);
+        using var source = new StringReader(text);
+        var edn = new EdnReader(source);
         JsonNode? value;
         try
         {

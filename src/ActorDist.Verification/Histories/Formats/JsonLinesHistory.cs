@@ -15,6 +15,9 @@ public static class JsonLinesHistory
 
     private static readonly JsonDocumentOptions Leniently = new() { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip };
 
+    private static readonly JsonReaderOptions Values =
+        new() { AllowMultipleValues = true, AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip };
+
     private static ReadOnlySpan<byte> NewLine => "\n"u8;
 
     /// <summary>Writes events; leaves the stream open.</summary>
@@ -42,18 +45,37 @@ public static class JsonLinesHistory
     public static IReadOnlyList<HistoryEvent> Read(TextReader reader)
     {
         ArgumentNullException.ThrowIfNull(reader);
-        var events = new List<HistoryEvent>();
-        for (var line = 1; reader.ReadLine() is { } text; line++)
-        {
-            var value = text.Trim().TrimEnd(',');
-            if (value.Length == 0 || value.StartsWith("//", StringComparison.Ordinal))
-                continue;
+        return Read(Encoding.UTF8.GetBytes(reader.ReadToEnd()), new EventCollector());
+    }
 
-            // What begins with less than an event is no file of lines.
-            if (events.Count == 0 && !IsWhole(value))
-                return ReadAll($"{text}\n{reader.ReadToEnd()}".TrimEnd(), line);
+    internal static IReadOnlyList<HistoryEvent> Read(ReadOnlySpan<byte> rest, EventCollector events)
+    {
+        var line = 1;
+        for (; !rest.IsEmpty; line++)
+        {
+            var fromHere = rest;
+            var text = TakeLine(ref rest).Trim(" \t"u8).TrimEnd((byte)',');
+            if (events.Count == 0 && text.StartsWith("["u8))
+                return ReadAll(fromHere, line, events);
             try
             {
+                if (events is { IsCompact: true, Count: > 0 } && TryReadPlain(text, events.Count) is { } plain)
+                {
+                    events.Add(plain);
+                    continue;
+                }
+
+                var value = Encoding.UTF8.GetString(text).Trim().TrimEnd(',');
+                if (value.Length == 0 || value.StartsWith("//", StringComparison.Ordinal))
+                    continue;
+
+                // If the first line is not a whole event, the file is not line-delimited.
+                if (events.Count == 0 && !IsWhole(value))
+                {
+                    rest = fromHere;
+                    break;
+                }
+
                 events.Add(EventFields.Read(JsonNode.Parse(value, Names, Leniently), events.Count));
             }
             catch (Exception error) when (error is FormatException or JsonException)
@@ -62,7 +84,22 @@ public static class JsonLinesHistory
             }
         }
 
-        return events;
+        return rest.IsEmpty ? events.Events : ReadAll(rest, line, events);
+    }
+
+    private static ReadOnlySpan<byte> TakeLine(scoped ref ReadOnlySpan<byte> rest)
+    {
+        var end = rest.IndexOfAny("\r\n"u8);
+        var line = end < 0 ? rest : rest[..end];
+        rest = end < 0 ? [] : rest[(end + (rest[end..].StartsWith("\r\n"u8) ? 2 : 1))..];
+        return line;
+    }
+
+    private static HistoryEvent? TryReadPlain(ReadOnlySpan<byte> line, int position)
+    {
+        var json = new Utf8JsonReader(line, Values);
+        return line.StartsWith("{"u8) && json.Read() && PlainJsonEvent.TryRead(ref json, position, Names) is { } plain
+            && json.BytesConsumed == line.Length ? plain : null;
     }
 
     private static bool IsWhole(string text)
@@ -77,12 +114,9 @@ public static class JsonLinesHistory
         }
     }
 
-    private static List<HistoryEvent> ReadAll(string text, int firstLine)
+    private static List<HistoryEvent> ReadAll(ReadOnlySpan<byte> bytes, int firstLine, EventCollector events)
     {
-        var events = new List<HistoryEvent>();
-        var bytes = Encoding.UTF8.GetBytes(text);
-        var json = new Utf8JsonReader(
-            bytes, new JsonReaderOptions { AllowMultipleValues = true, AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip });
+        var json = new Utf8JsonReader(bytes.TrimEnd(" \t\r\n"u8), Values);
         var (line, counted) = (firstLine, 0);
         try
         {
@@ -91,12 +125,13 @@ public static class JsonLinesHistory
                 if (json is { CurrentDepth: 0, TokenType: JsonTokenType.StartArray or JsonTokenType.EndArray })
                     continue;
                 var start = (int)json.TokenStartIndex;
-                line += bytes.AsSpan(counted..start).Count((byte)'\n');
+                line += bytes[counted..start].Count((byte)'\n');
                 counted = start;
-                events.Add(EventFields.Read(JsonNode.Parse(ref json, Names), events.Count));
+                var plain = events.IsCompact ? PlainJsonEvent.TryRead(ref json, events.Count, Names) : null;
+                events.Add(plain ?? EventFields.Read(JsonNode.Parse(ref json, Names), events.Count));
             }
 
-            return events;
+            return events.Events;
         }
         catch (JsonException error)
         {
