@@ -12,6 +12,9 @@ namespace ActorDist.Verification.Models.MultiRegister;
 /// </summary>
 public sealed class MultiRegisterModel : ISequentialModel<RegisterValues, Transaction, Transaction>
 {
+    /// <summary>The value of every register before its first write, or null for none.</summary>
+    public long? InitialValue { get; init; }
+
     /// <inheritdoc/>
     public RegisterValues Initial => RegisterValues.Empty;
 
@@ -26,7 +29,7 @@ public sealed class MultiRegisterModel : ISequentialModel<RegisterValues, Transa
                 next = next.With(step.Key, step.Value!.Value);
             else if (step.Function != MicroFunction.Read)
                 throw new ArgumentException("A register cannot be appended to.", nameof(operation));
-            else if (isKnown && next[step.Key] != step.Value)
+            else if (isKnown && (next[step.Key] ?? InitialValue) != step.Value)
                 return false;
         }
 
