@@ -6,7 +6,6 @@ using ActorDist.Lab.Nemeses.Links;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Soak.Workloads;
 using ActorDist.Testbed.Processes;
-using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Soak;
 
@@ -68,7 +67,7 @@ internal sealed class SoakRound(SoakCluster cluster, RoundPlan plan, RunRecorder
         progress.Doing("judging");
         if (stop.IsCancellationRequested)
             _trouble ??= Finding.Stopped;
-        var judged = await Task.Run(() => _workloads.ConvertAll(each => Judge(each.Name, each.Workload)), CancellationToken.None);
+        var judged = await Task.Run(() => _workloads.ConvertAll(each => WorkloadResult.Of(each.Name, each.Workload, run)), CancellationToken.None);
         return new RoundResult(plan, judged, run.Faults, main) { Progress = _progress, Stuck = _stuck, Trouble = _trouble };
     }
 
@@ -213,31 +212,4 @@ internal sealed class SoakRound(SoakCluster cluster, RoundPlan plan, RunRecorder
     }
 
     private static TimeSpan Bound(TimeSpan patience, CancellationToken stop) => stop.IsCancellationRequested ? StoppedPatience : patience;
-
-    private WorkloadResult Judge(string name, ISoakWorkload workload)
-    {
-        List<Judgement> judgements;
-        try
-        {
-            judgements = [.. workload.Judge()];
-        }
-        catch (FormatException e)
-        {
-            var size = new HistorySize(workload.History.Operations.Count, 0);
-            judgements = [Judgement.Undecided("history", UnknownReason.NotJudgeable, $"Undecided: the history cannot be read: {e.Message}", size)];
-        }
-
-        return new WorkloadResult(name, workload.Kinds, workload.History.Operations, judgements)
-        {
-            NeedsMajorityOnly = workload.NeedsMajorityOnly,
-            History = new JudgedHistory(
-                name,
-                workload.History.Clients,
-                run.WithFaults(workload.History.Events()),
-                judgements.ToDictionary(each => each.Property, StringComparer.Ordinal))
-            {
-                Judges = workload.Judges,
-            },
-        };
-    }
 }

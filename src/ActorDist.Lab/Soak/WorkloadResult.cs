@@ -29,4 +29,32 @@ internal sealed record WorkloadResult(
     public bool WasAnswered(string kind, double from, double to) => Operations.Any(each =>
         each is { Outcome: OperationOutcome.Ok, Return: { } end } && end / 1e9 >= from && end / 1e9 <= to
         && string.Equals(each.Function, kind, StringComparison.Ordinal));
+
+    /// <summary>Runs the checkers of a workload that has finished.</summary>
+    public static WorkloadResult Of(string name, ISoakWorkload workload, RunRecorder run)
+    {
+        List<Judgement> judgements;
+        try
+        {
+            judgements = [.. workload.Judge()];
+        }
+        catch (FormatException e)
+        {
+            var size = new HistorySize(workload.History.Operations.Count, 0);
+            judgements = [Judgement.Undecided("history", UnknownReason.NotJudgeable, $"Undecided: the history cannot be read: {e.Message}", size)];
+        }
+
+        return new WorkloadResult(name, workload.Kinds, workload.History.Operations, judgements)
+        {
+            NeedsMajorityOnly = workload.NeedsMajorityOnly,
+            History = new JudgedHistory(
+                name,
+                workload.History.Clients,
+                run.WithFaults(workload.History.Events()),
+                judgements.ToDictionary(each => each.Property, StringComparer.Ordinal))
+            {
+                Judges = workload.Judges,
+            },
+        };
+    }
 }
