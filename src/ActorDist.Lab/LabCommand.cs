@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Help;
 using ActorDist.Bench.Autoscale;
 using ActorDist.Bench.Crdts;
 using ActorDist.Bench.Curves;
@@ -34,34 +35,33 @@ public static class LabCommand
     /// <summary>The command with everything that it can do.</summary>
     public static RootCommand Create()
     {
-        var root = new RootCommand("ActorDist's laboratory: starts clusters, breaks them and judges what happened.")
-        {
-            ClusterCommand.Create(),
-            CloudCommand.Create(),
-            DemoCommand.Create(),
-            StageCommand.Create(),
-            BenchRegistersCommand.Create(),
-            BenchTakeoverCommand.Create(),
-            BenchRecipesCommand.Create(),
-            BenchQuorumCommand.Create(),
-            BenchAutoscaleCommand.Create(),
-            BenchTransactionsCommand.Create(),
-            BenchCurvesCommand.Create(),
-            BenchStartCommand.Create(),
-            BenchUpkeepCommand.Create(),
-            BenchJudgeCommand.Create(),
-            BenchTelemetryCommand.Create(),
-            HoldLockCommand.Create(),
-            NodeCommand.Create(),
-            SoakCommand.Create(),
-            UpgradeCommand.Create(),
-            NemesesCommand.Create(),
-            SimulateCommand.Create(),
-            KillMatrixCommand.Create(),
-            JudgeCommand.Create(),
-        };
-        foreach (var command in ExperimentCommand.Create().Concat(RunFolderCommands.Create()).Concat(BenchCrdtCommand.Create()))
+        var experiments = ExperimentCommand.Create().ToLookup(command => command.Name is "run" or "list");
+        (string Title, Command[] Commands)[] groups =
+        [
+            ("Run a cluster", [DemoCommand.Create(), StageCommand.Create(), ClusterCommand.Create(), CloudCommand.Create()]),
+            ("Run experiments", [.. experiments[true], .. RunFolderCommands.Create(), NemesesCommand.Create(), HoldLockCommand.Create()]),
+            ("Test your own system", [NodeCommand.Create(), JudgeCommand.Create()]),
+            ("Test ActorDist", [SoakCommand.Create(), SimulateCommand.Create(), KillMatrixCommand.Create(), UpgradeCommand.Create()]),
+            ("Benchmarks",
+            [
+                BenchRegistersCommand.Create(),
+                BenchTakeoverCommand.Create(),
+                BenchRecipesCommand.Create(),
+                BenchQuorumCommand.Create(),
+                BenchAutoscaleCommand.Create(),
+                BenchTransactionsCommand.Create(),
+                BenchCurvesCommand.Create(),
+                BenchStartCommand.Create(),
+                BenchUpkeepCommand.Create(),
+                BenchJudgeCommand.Create(),
+                BenchTelemetryCommand.Create(),
+                .. BenchCrdtCommand.Create(),
+            ]),
+        ];
+        var root = new RootCommand("Starts ActorDist clusters, injects faults and checks the results.");
+        foreach (var command in groups.SelectMany(group => group.Commands).Concat(experiments[false]))
             root.Add(command);
+        root.Options.OfType<HelpOption>().Single().Action = new LabHelp(groups);
         LongChoices.MoveToDescriptions(root);
         return root;
     }

@@ -7,6 +7,8 @@ public sealed class LongChoicesTests
 {
     [Theory]
     [InlineData("--help", "Run a simulated cloud")]
+    [InlineData("--help", "Benchmarks:")]
+    [InlineData("cap --help", "--seed")]
     [InlineData("run --help", "write-skew")]
     [InlineData("soak --help", "power-loss")]
     [InlineData("killmatrix --help", "blind-swap")]

@@ -10,13 +10,13 @@ public static class NodeCommand
     private static readonly Option<string?> Host = new("--host") { Description = "The name or address that peers reach this node at." };
     private static readonly Option<string?> Bind = new("--bind")
     {
-        Description = "The address to listen at for peers, where that is not --host itself: 0.0.0.0 in a container or behind NAT.",
+        Description = "The address to listen on for peers, if it differs from --host: 0.0.0.0 in a container or behind NAT.",
     };
 
     private static readonly Option<int?> Port = new("--port") { Description = "The port for peers." };
-    private static readonly Option<int?> Http = new("--http") { Description = "The HTTP port; 0 takes a free one." };
-    private static readonly Option<int?> Http2 = new("--http2") { Description = "The port for HTTP/2 without TLS; 0 takes a free one." };
-    private static readonly Option<int?> Pbm = new("--pbm") { Description = "The command host's port; 0 takes a free one." };
+    private static readonly Option<int?> Http = new("--http") { Description = "The HTTP port; 0 picks a free one." };
+    private static readonly Option<int?> Http2 = new("--http2") { Description = "The port for HTTP/2 without TLS; 0 picks a free one." };
+    private static readonly Option<int?> Pbm = new("--pbm") { Description = "The pbm port; 0 picks a free one." };
     private static readonly Option<string[]> Seed = new("--seed")
     {
         Description = "A member to join through, as host:port; may be repeated. Give the same list to every node.",
@@ -25,12 +25,12 @@ public static class NodeCommand
 
     private static readonly Option<string?> Discovery = new("--discovery")
     {
-        Description = "How the others are found: list (--seed), dns:NAME for a name that has the address of every machine, or kubernetes:SERVICE.",
+        Description = "How to find peers: list (--seed), dns:NAME for a name that resolves to every machine, or kubernetes:SERVICE.",
     };
 
     private static readonly Option<int?> Replicas = new("--replicas")
     {
-        Description = "How many replicas the cluster is planned for; majorities are counted over at least these.",
+        Description = "The size of the initial replica set. The cluster bootstraps when this many nodes are up.",
     };
 
     private static readonly Option<string?> Config = new("--config")
@@ -41,18 +41,18 @@ public static class NodeCommand
     private static readonly Option<string?> Data = new("--data") { Description = "The data directory: identity, storage, log." };
     private static readonly Option<string?> ClockSkew = new("--clock-skew")
     {
-        Description = "How wrong the clock of last-write-wins is: 250ms, -5s, at most a day either way.",
+        Description = "A deliberate error of the last-write-wins clock: 250ms, -5s, at most a day either way.",
     };
 
     private static readonly Option<string> Profile = new("--profile")
     {
-        Description = "The settings on top of actordist.conf: demo, production or lab.",
+        Description = "The settings on top of actordist.conf: demo, production, lab or stage.",
         DefaultValueFactory = _ => "production",
     };
 
     private static readonly Option<string[]> Set = new("--set")
     {
-        Description = "A setting as path=value, the last word on it; may be repeated.",
+        Description = "A setting as path=value, which overrides all other sources. May be repeated.",
         DefaultValueFactory = _ => [],
     };
 
@@ -71,7 +71,7 @@ public static class NodeCommand
               actordist --config /etc/actordist/node.conf        (written by actordist init, for several machines)
 
             Settings, later wins: actordist.conf, the profile, --config FILE, ACTORDIST__PATH__TO__SETTING in the environment, these options.
-            Exit codes: 0 left the cluster, 1 failed while it ran, 2 could not start.
+            Exit codes: 0 left the cluster, 1 failed while running, 2 could not start, 255 was downed (restart it).
             """);
         Option[] options = [Name, Host, Bind, Port, Http, Http2, Pbm, Seed, Discovery, Replicas, Config, Data, ClockSkew, Profile, Set];
         foreach (var option in options)

@@ -1,0 +1,41 @@
+using System.CommandLine;
+using System.CommandLine.Help;
+using System.CommandLine.Invocation;
+
+namespace ActorDist.Lab;
+
+/// <summary>Prints <c>lab --help</c> with the commands grouped by task. Subcommands keep the standard help.</summary>
+internal sealed class LabHelp(IReadOnlyList<(string Title, Command[] Commands)> groups) : SynchronousCommandLineAction
+{
+    public override bool ClearsParseErrors => true;
+
+    public override int Invoke(ParseResult parseResult)
+    {
+        if (parseResult.CommandResult.Command is not RootCommand root)
+            return new HelpAction().Invoke(parseResult);
+
+        var output = parseResult.InvocationConfiguration.Output;
+        output.WriteLine($"{root.Description}\n\nUsage:\n  lab COMMAND [options]\n  lab COMMAND --help\n  lab --version");
+        var width = groups.SelectMany(group => group.Commands).Max(command => command.Name.Length);
+        foreach (var (title, commands) in groups)
+        {
+            output.WriteLine($"\n{title}:");
+            foreach (var command in commands)
+                output.WriteLine($"  {command.Name.PadRight(width)}  {FirstSentence(command.Description ?? "")}");
+        }
+
+        output.WriteLine(
+            """
+
+            Each experiment in `lab list` is also a command: `lab cap` means `lab run cap`.
+
+            Examples:
+              lab cluster up 5
+              lab run stale-read
+              lab soak --minutes 10
+            """);
+        return 0;
+    }
+
+    private static string FirstSentence(string text) => text.ReplaceLineEndings(" ").Split(". ")[0].TrimEnd('.');
+}
