@@ -16,7 +16,8 @@ public sealed partial class DocumentationSpec
     public static TheoryData<string> Pages =>
     [
         "README.md", "CONTRIBUTING.md",
-        .. Directory.GetFiles(Path.Combine(Root, "docs"), "*.md").Select(page => Path.GetRelativePath(Root, page)).Order(StringComparer.Ordinal),
+        .. Directory.GetFiles(Path.Combine(Root, "docs"), "*.md", SearchOption.AllDirectories)
+            .Select(page => Path.GetRelativePath(Root, page)).Order(StringComparer.Ordinal),
     ];
 
     [Theory]
@@ -55,7 +56,7 @@ public sealed partial class DocumentationSpec
     {
         var readme = Text("README.md");
         Assert.InRange(readme.Count(character => character == '\n'), 1, 120);
-        Assert.All(Pages.Select(page => page.Data).Where(page => !string.Equals(page, "README.md", StringComparison.Ordinal)), page =>
+        Assert.All(Directory.GetFiles(Path.Combine(Root, "docs"), "*.md").Select(page => $"docs/{Path.GetFileName(page)}").Append("CONTRIBUTING.md"), page =>
             Assert.Contains($"]({page})", readme, StringComparison.Ordinal));
     }
 
@@ -111,7 +112,7 @@ public sealed partial class DocumentationSpec
     private static partial Regex FilePath();
 
     // What runs by itself under BenchmarkDotNet, in a browser or beside npm's libraries has no options there.
-    [GeneratedRegex(@"scripts/(?:lab|cluster|demo|bench)\.sh (?!requests|clocks|faults|page|backup|crdt`)[^`\n]+", RegexOptions.None, Bound)]
+    [GeneratedRegex(@"scripts/(?:lab|cluster|demo|bench)\.sh (?!requests|clocks|faults|page|backup|crdt`)[^`#\n]+", RegexOptions.None, Bound)]
     private static partial Regex Command();
 
     [GeneratedRegex(@"\b[A-Z]{2,}\b", RegexOptions.None, Bound)]

@@ -1,0 +1,69 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Text.RegularExpressions;
+using ActorDist.Testbed.Processes;
+using Xunit;
+
+namespace ActorDist.SystemTests.Documentation;
+
+/// <summary>
+/// Runs examples in a cluster home of its own. Clusters get free ports, which are translated to and from the documented ones, so an
+/// example never reaches another cluster on this machine.
+/// </summary>
+public sealed partial class ReaderShell : IAsyncDisposable
+{
+    internal const string Up = "./scripts/cluster.sh up ";
+
+    private readonly string _home = Directory.CreateTempSubdirectory("actordist-docs-").FullName;
+
+    public async ValueTask DisposeAsync()
+    {
+        await new ClusterControl(new ClusterHome(_home)).KillAllAsync();
+        NodeLogs.KeepAndDelete(_home);
+    }
+
+    internal async Task CheckAsync(Example example)
+    {
+        var began = Stopwatch.GetTimestamp();
+        var report = "";
+        if (example.IsEventual)
+            await Eventually.HoldsAsync(MatchesAsync, () => report);
+        else
+            Assert.True(await MatchesAsync(), report);
+        TestContext.Current.TestOutputHelper?.WriteLine($"{Stopwatch.GetElapsedTime(began).TotalSeconds,6:0.0} s  {example.Command}");
+
+        async Task<bool> MatchesAsync()
+        {
+            var (exitCode, output) = await RunAsync(example.Command);
+            report = $"$ {example.Command}\nThe page shows:\n{string.Join('\n', example.Shown ?? [])}\nGot exit code {exitCode}:\n{output}";
+            return example.Accepts(exitCode, output);
+        }
+    }
+
+    private async Task<(int ExitCode, string Output)> RunAsync(string command)
+    {
+        if (command.StartsWith(Up, StringComparison.Ordinal))
+            command += " --free-ports" + string.Concat(TestProfile.Settings(Downing.OnCrash).Select(setting => $" --set '{setting}'"));
+        if (command.Contains("./scripts/pbm", StringComparison.Ordinal))
+            command = $"export PBM_ADDRESS=127.0.0.1:9110; {command}";
+        var actual = Ports().ToDictionary();
+        command = Translate(command, port => actual.TryGetValue(port, out var free)
+            ? free
+            : throw new InvalidOperationException($"The page uses port {port} before it starts a node there."));
+
+        var result = await Script.RunAsync("/bin/bash", _home, "-ec", $"exec 2>&1; cd \"$0\"; {command}", Script.Root);
+        var documented = Ports().ToDictionary(pair => pair.Actual, pair => pair.Documented);
+        return (result.ExitCode, Translate(result.Output + result.Error, port => documented.GetValueOrDefault(port, port)));
+    }
+
+    private IEnumerable<(int Documented, int Actual)> Ports() => new ClusterHome(_home).Nodes
+        .SelectMany(node => PortsOf(NodeSpec.WithDefaultPorts(node.Spec.Number)).Zip(PortsOf(node.Spec)));
+
+    private static int[] PortsOf(NodeSpec node) => [node.Port, node.HttpPort, node.Http2Port, node.PbmPort];
+
+    private static string Translate(string text, Func<int, int> map) =>
+        Port().Replace(text, port => map(int.Parse(port.Value, CultureInfo.InvariantCulture)).ToString(CultureInfo.InvariantCulture));
+
+    [GeneratedRegex(@"(?<=(?:127\.0\.0\.1|localhost):)\d+", RegexOptions.None, 60_000)]
+    private static partial Regex Port();
+}
