@@ -10,6 +10,11 @@ namespace ActorDist.Cluster.Storage;
 internal static class DurableFile
 {
     private const int OpenReadOnly = 0;
+    private const int Interrupted = 4;
+
+    /// <summary>The switch is for a simulated disk, which can intercept the runtime's call but not a call into libc.</summary>
+    private static readonly bool UsesRuntimeSync =
+        !OperatingSystem.IsLinux() || AppContext.TryGetSwitch("ActorDist.Storage.PortableSync", out var isOn) && isOn;
 
     /// <summary>Creates a directory, and those above it, with their entries synced.</summary>
     public static void CreateDirectory(string path)
@@ -33,7 +38,7 @@ internal static class DurableFile
         using (var file = File.OpenHandle(temporary, FileMode.Create, FileAccess.Write))
         {
             RandomAccess.Write(file, content, fileOffset: 0);
-            RandomAccess.FlushToDisk(file);
+            Sync(file, temporary);
         }
         File.Move(temporary, path, overwrite: true);
         SyncDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
@@ -46,7 +51,18 @@ internal static class DurableFile
         SyncDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
     }
 
-    private static void SyncDirectory(string path)
+    /// <summary>
+    /// Syncs a file. Use this instead of <see cref="RandomAccess.FlushToDisk"/> and <see cref="FileStream.Flush(bool)"/>, which return
+    /// normally on Linux when fsync fails.
+    /// </summary>
+    /// <exception cref="IOException">The content may not be on disk.</exception>
+    public static void Sync(SafeFileHandle file, string path) => SyncFile(FSync, file, path);
+
+    /// <summary>Like <see cref="Sync"/>, but skips metadata that is not needed to read the content, such as timestamps.</summary>
+    public static void SyncData(SafeFileHandle file, string path) => SyncFile(FDataSync, file, path);
+
+    /// <summary>Syncs a directory's entries. Call it after creating, renaming or deleting a file.</summary>
+    public static void SyncDirectory(string path)
     {
         if (OperatingSystem.IsWindows())
             return;
@@ -55,16 +71,35 @@ internal static class DurableFile
         if (descriptor < 0)
             throw Failed(path, "opened");
         using var directory = new SafeFileHandle(descriptor, ownsHandle: true);
-        if (Sync(descriptor) != 0)
-            throw Failed(path, "synced");
+        Call(FSync, directory, path);
+    }
+
+    private static void SyncFile(Func<SafeFileHandle, int> sync, SafeFileHandle file, string path)
+    {
+        if (UsesRuntimeSync)
+            RandomAccess.FlushToDisk(file);
+        else
+            Call(sync, file, path);
+    }
+
+    private static void Call(Func<SafeFileHandle, int> sync, SafeFileHandle file, string path)
+    {
+        while (sync(file) != 0)
+        {
+            if (Marshal.GetLastPInvokeError() != Interrupted)
+                throw Failed(path, "synced");
+        }
     }
 
     private static IOException Failed(string path, string what) =>
-        new($"The directory {path} cannot be {what}: {Marshal.GetLastPInvokeErrorMessage()}");
+        new($"{path} cannot be {what}: {Marshal.GetLastPInvokeErrorMessage()}");
 
     [DllImport("libc", EntryPoint = "open", SetLastError = true)]
     private static extern int Open([MarshalAs(UnmanagedType.LPUTF8Str)] string path, int flags);
 
     [DllImport("libc", EntryPoint = "fsync", SetLastError = true)]
-    private static extern int Sync(int descriptor);
+    private static extern int FSync(SafeFileHandle file);
+
+    [DllImport("libc", EntryPoint = "fdatasync", SetLastError = true)]
+    private static extern int FDataSync(SafeFileHandle file);
 }

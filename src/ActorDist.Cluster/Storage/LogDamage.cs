@@ -16,6 +16,6 @@ internal sealed record LogDamage(string Path, long Offset, string What)
     {
         using var file = File.OpenHandle(Path, FileMode.Open, FileAccess.Write);
         RandomAccess.SetLength(file, Offset);
-        RandomAccess.FlushToDisk(file);
+        DurableFile.Sync(file, Path);
     }
 }

@@ -73,7 +73,7 @@ internal sealed class SyncedMark : IDisposable
         {
             _version = isJournaled ? Journaled : Plain;
             Write(_sequence);
-            RandomAccess.FlushToDisk(_file);
+            DurableFile.Sync(_file, _path);
         }
     }
 

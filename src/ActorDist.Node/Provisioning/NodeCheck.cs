@@ -113,10 +113,11 @@ internal sealed class NodeCheck(NodeSettings settings)
         try
         {
             var clock = Stopwatch.StartNew();
-            using (var file = new FileStream(probe, new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write, Options = FileOptions.DeleteOnClose }))
+            // A write-through write reports a failed sync. FileStream.Flush(true) does not.
+            const FileOptions Synced = FileOptions.DeleteOnClose | FileOptions.WriteThrough;
+            using (var file = File.OpenHandle(probe, FileMode.CreateNew, FileAccess.Write, options: Synced))
             {
-                file.Write(new byte[4096]);
-                file.Flush(flushToDisk: true);
+                RandomAccess.Write(file, new byte[4096], fileOffset: 0);
             }
 
             var (room, sync) = (new DriveInfo(parent.FullName).AvailableFreeSpace, clock.Elapsed);

@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Microsoft.Win32.SafeHandles;
 
@@ -12,7 +11,6 @@ namespace ActorDist.Cluster.Storage.Journaling;
 internal sealed class JournalFile(string path) : IDisposable
 {
     private const int Growth = 256 * 1024;
-    private const int Interrupted = 4;
 
     private static readonly byte[] Zeros = new byte[JournalFormat.BlockSize];
 
@@ -36,7 +34,7 @@ internal sealed class JournalFile(string path) : IDisposable
                 RandomAccess.Write(_file, Zeros, end);
         }
 
-        Sync(_file);
+        DurableFile.SyncData(_file, path);
     }
 
     /// <inheritdoc/>
@@ -49,23 +47,4 @@ internal sealed class JournalFile(string path) : IDisposable
         DurableFile.Replace(path, head);
         return File.OpenHandle(path, FileMode.Open, FileAccess.Write);
     }
-
-    /// <summary>.NET has only the sync that also writes when the file was changed.</summary>
-    private void Sync(SafeFileHandle file)
-    {
-        if (!OperatingSystem.IsLinux())
-        {
-            RandomAccess.FlushToDisk(file);
-            return;
-        }
-
-        while (SyncData(file) != 0)
-        {
-            if (Marshal.GetLastPInvokeError() != Interrupted)
-                throw new IOException($"{path} cannot be synced: {Marshal.GetLastPInvokeErrorMessage()}");
-        }
-    }
-
-    [DllImport("libc", EntryPoint = "fdatasync", SetLastError = true)]
-    private static extern int SyncData(SafeFileHandle file);
 }
