@@ -5,7 +5,7 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>
-/// Kind <c>request</c>: under each request ID at most one effect, for ever. Whoever records one is answered with the effect that stands,
+/// Kind <c>request</c>: under each request ID at most one effect, until it expires. Whoever records one is answered with the effect that stands,
 /// so of two bodies under one ID the second learns of the first.
 /// </summary>
 public sealed class EffectStateMachine : IStateMachine
@@ -29,6 +29,8 @@ public sealed class EffectStateMachine : IStateMachine
     /// <inheritdoc/>
     public bool IsRead(ReadOnlySpan<byte> body)
     {
+        if (RequestRemoval.Is(body))
+            return false;
         var reader = new SpanReader(body);
         var format = reader.Byte("command format");
         if (format != EffectCommand.Format)
@@ -50,6 +52,8 @@ public sealed class EffectStateMachine : IStateMachine
     /// <inheritdoc/>
     public Transition Apply(in Snapshot current, ReadOnlyMemory<byte> body)
     {
+        if (RequestRemoval.Is(body.Span))
+            return RequestRemoval.Apply(current, body.Span);
         if (current.Exists || IsRead(body.Span))
             return Transition.Unchanged(current.Content);
         var effect = body[EffectCommand.HeadBytes..];

@@ -33,6 +33,8 @@ public sealed class RequestTargetStateMachine : IStateMachine
     /// <inheritdoc/>
     public bool IsRead(ReadOnlySpan<byte> body)
     {
+        if (RequestRemoval.Is(body))
+            return false;
         if (body.Length < HeadBytes || body[0] != Format || body[1] > (byte)Operation.Settle)
             throw new FormatException($"the command is not known to kind '{KindName}'");
         if (body[1] == (byte)Operation.Get)
@@ -43,7 +45,7 @@ public sealed class RequestTargetStateMachine : IStateMachine
 
     /// <inheritdoc/>
     public Transition Apply(in Snapshot current, ReadOnlyMemory<byte> body) =>
-        current.Exists || body.Span[1] == (byte)Operation.Get
-            ? Transition.Unchanged(current.Content)
-            : Transition.Changed(body[HeadBytes..], body[HeadBytes..]);
+        RequestRemoval.Is(body.Span) ? RequestRemoval.Apply(current, body.Span)
+        : current.Exists || body.Span[1] == (byte)Operation.Get ? Transition.Unchanged(current.Content)
+        : Transition.Changed(body[HeadBytes..], body[HeadBytes..]);
 }

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Hocon;
+using ActorDist.Cluster.Registers.Receipts;
 using Akka.Configuration;
 
 namespace ActorDist.Autoscale.Requests;
@@ -16,6 +17,9 @@ public sealed record ScalingRequestSettings(
     TimeSpan RetryAfter,
     int MaxWaiting)
 {
+    /// <summary>How long a request is kept, by the wall clock. Zero keeps it for ever.</summary>
+    public TimeSpan Retention { get; init; }
+
     /// <summary>Reads the settings.</summary>
     /// <exception cref="ConfigurationException">A value is not what its setting takes; the message names both.</exception>
     public static ScalingRequestSettings From(Config root)
@@ -32,7 +36,21 @@ public sealed record ScalingRequestSettings(
             },
             root.Time("actordist.requests.answer-timeout"),
             root.Time("actordist.requests.retry-after"),
-            AtLeast(root, "actordist.requests.max-waiting", 1));
+            AtLeast(root, "actordist.requests.max-waiting", 1))
+        {
+            Retention = RetentionFrom(root),
+        };
+    }
+
+    private static TimeSpan RetentionFrom(Config root)
+    {
+        const string Setting = "actordist.requests.retention";
+        var (retention, least) = (root.HasPath(Setting) ? root.Time(Setting) : TimeSpan.Zero, ReceiptSettings.From(root).Remember);
+        return retention == TimeSpan.Zero || retention >= least
+            ? retention
+            : throw new ConfigurationException(
+                $"{Setting} must be 0 or at least actordist.idempotency.remember ({least.TotalSeconds:0} s); "
+                + $"it is {retention.TotalSeconds:0.###} s.");
     }
 
     private static int AtLeast(Config root, string setting, int least)

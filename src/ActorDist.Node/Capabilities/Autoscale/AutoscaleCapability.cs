@@ -57,6 +57,7 @@ internal sealed class AutoscaleCapability(Config config) : Capability
     {
         var events = services.GetRequiredService<NodeEventLog>();
         akka.AddConvergence(_cloud, _convergence, events)
+            .AddRequestExpiry(_requests)
             .AddScalingRequests(services.GetRequiredService<NodeFoundation>().Settings.Name, _requests, events);
     }
 

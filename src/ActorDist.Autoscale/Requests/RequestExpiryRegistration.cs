@@ -1,0 +1,15 @@
+using ActorDist.Cluster.Registers;
+using Akka.Actor;
+using Akka.Hosting;
+
+namespace ActorDist.Autoscale.Requests;
+
+/// <summary>Registers the expiry of scaling requests.</summary>
+public static class RequestExpiryRegistration
+{
+    /// <summary>Removes requests after <see cref="ScalingRequestSettings.Retention"/>. Does nothing if that is zero.</summary>
+    public static AkkaConfigurationBuilder AddRequestExpiry(this AkkaConfigurationBuilder builder, ScalingRequestSettings settings) =>
+        settings.Retention == TimeSpan.Zero ? builder : builder.WithActors((system, _, services) => system.ActorOf(
+            Props.Create<RequestExpiry>(services.GetService<IConsensus>(), settings.Retention, services.GetService<TimeProvider>()),
+            "request-expiry"));
+}
