@@ -20,6 +20,7 @@ internal sealed class NodeRequests : IDisposable
 
     private readonly SingleRequests _http;
     private readonly ClientOptions _options;
+    private readonly GeneratedKeys _keys = new();
     private int _preferred;
     private IReadOnlyList<Uri> _nodes;
     private long _lookedAt;
@@ -40,6 +41,31 @@ internal sealed class NodeRequests : IDisposable
         _http = new SingleRequests(connections);
     }
 
+    /// <summary>How long a node may hold a long poll, so that it answers well within the request timeout.</summary>
+    public long LongPollMilliseconds => _options.Timeout > TimeSpan.Zero ? (long)Math.Clamp(_options.Timeout.TotalMilliseconds / 2, 1, 5000) : 5000;
+
+    /// <summary>The known nodes, starting with the one that answered last.</summary>
+    public IReadOnlyList<Uri> InPreferredOrder()
+    {
+        var (nodes, first) = (Volatile.Read(ref _nodes), Volatile.Read(ref _preferred));
+        return [.. nodes.Skip(first), .. nodes.Take(first)];
+    }
+
+    /// <summary>Posts to one node, once and without an idempotency key. A node that succeeds becomes the preferred one.</summary>
+    public async Task<Reply> PostOnceAsync(Uri node, string route, ReadOnlyMemory<byte> body, CancellationToken cancellation)
+    {
+        using var request = Request(HttpMethod.Post, new Uri(node, route));
+        request.Content = new ReadOnlyMemoryContent(body);
+        var reply = await _http.SendAsync(request, _options.Timeout, cancellation);
+        if (reply.IsDone)
+        {
+            Volatile.Write(ref _preferred, Math.Max(Volatile.Read(ref _nodes).ToList().IndexOf(node), 0));
+            await LookAroundAsync(node, cancellation);
+        }
+
+        return reply;
+    }
+
     /// <summary>Sends a request; a change under a name of its own, so that it is done once at whichever node.</summary>
     /// <param name="method">GET asks only.</param>
     /// <param name="route">Where, below a node's address.</param>
@@ -56,12 +82,13 @@ internal sealed class NodeRequests : IDisposable
     public async Task<Reply> SendAsync(
         HttpMethod method, string route, ReadOnlyMemory<byte>? body, Repetition repetition, CancellationToken cancellation, params (string Name, string? Value)[] headers)
     {
-        var (name, began) = ($"{Guid.NewGuid():N}", Stopwatch.GetTimestamp());
-        var (mayBeDone, pause) = (false, FirstPause);
+        var epoch = _keys.EpochFor(_options.Patience);
+        var (name, began) = (GeneratedKeys.Next(epoch), Stopwatch.GetTimestamp());
+        var (mayBeDone, pause, first) = (false, FirstPause, Volatile.Read(ref _preferred));
         for (var attempt = 0; ; attempt++)
         {
             var nodes = Volatile.Read(ref _nodes);
-            var number = (Volatile.Read(ref _preferred) + attempt) % nodes.Count;
+            var number = (first + attempt) % nodes.Count;
             using var request = Request(method, new Uri(nodes[number], route));
             if (body is { } content)
                 request.Content = new ReadOnlyMemoryContent(content);
@@ -71,7 +98,12 @@ internal sealed class NodeRequests : IDisposable
                 request.Headers.TryAddWithoutValidation(header, value);
 
             var reply = await _http.SendAsync(request, _options.Timeout, cancellation);
-            if (reply.Outcome == Outcome.Decided)
+            if (repetition == Repetition.Named)
+                _keys.Learn(reply, began);
+
+            // During a downgrade, an older node takes the retry of a short-lived key for a different request.
+            var isMisread = mayBeDone && epoch is not null && reply.Status == 422 && !reply.Headers.ContainsKey(GeneratedKeys.EpochHeader);
+            if (reply.Outcome == Outcome.Decided && !isMisread)
             {
                 Volatile.Write(ref _preferred, number);
                 if (reply.IsDone)
@@ -82,6 +114,9 @@ internal sealed class NodeRequests : IDisposable
             mayBeDone |= repetition != Repetition.Asks && reply.Outcome == Outcome.Unknown;
             if ((mayBeDone && repetition == Repetition.Never) || Stopwatch.GetElapsedTime(began) + pause > _options.Patience)
                 throw new NotDoneException($"{nodes[number].Authority}: {reply.Error}", mayBeDone);
+            // The key may have been rejected for its epoch or for the limit. It can be replaced while no attempt can have succeeded.
+            if (!mayBeDone && _keys.EpochFor(_options.Patience) is { } current && current != epoch)
+                (epoch, name) = (current, GeneratedKeys.Next(current));
             // Another node may answer at once; only when all were asked is there something to wait for.
             if ((attempt + 1) % nodes.Count == 0)
             {

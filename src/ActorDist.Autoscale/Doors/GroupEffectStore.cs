@@ -68,7 +68,11 @@ public sealed class GroupEffectStore(
         var key = RequestTargetStateMachine.KeyOf(effect.RequestId);
         var standing = (await consensus.ExecuteAsync(key, RequestTargetStateMachine.Get(), new OperationOptions(ReadMode.Linearizable))).Outcome;
         var now = time.GetUtcNow().ToUnixTimeMilliseconds();
-        if (standing.Kind == OutcomeKind.Done && standing.Reply.IsEmpty)
+
+        // An earlier attempt may have scaled the group and stopped before it recorded the effect.
+        if (standing.Kind != OutcomeKind.Done)
+            return (null, new EffectWrite(EffectWriteStatus.Unknown, standing.Reason));
+        if (standing.Reply.IsEmpty)
         {
             var found = await groups.Names.FindOrCreateAsync(effect.GroupId);
             if (found.Kind != OutcomeKind.Done)

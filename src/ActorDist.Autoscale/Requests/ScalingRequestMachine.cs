@@ -82,9 +82,7 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
         if (read.Error is not null)
         {
             _state = _inDoubt ? State.InDoubt : State.Unread;
-            return AnswerAll(request => _inDoubt || request is null
-                ? Doubtful($"no quorum could be read ({read.Error})")
-                : Fail(FailureCause.Unavailable, $"No quorum could be read ({read.Error}); submit it again."));
+            return AnswerAll(_ => Doubtful($"no quorum could be read ({read.Error})"));
         }
 
         if (read.Effect is not null)
@@ -148,8 +146,9 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
     {
         if (_waiting.Count >= maxWaiting)
         {
-            return [new Output.Answer(waiter, Fail(
-                FailureCause.Unavailable, $"{_waiting.Count} callers wait for request {requestId} already, which is the limit; try again."))];
+            // One of the callers that wait may be executing this very request.
+            var full = $"{_waiting.Count} callers wait for request {requestId} already, which is the limit";
+            return [new Output.Answer(waiter, request is null ? Fail(FailureCause.Unavailable, $"{full}; try again.") : Doubtful(full))];
         }
 
         _waiting.Add((waiter, request));

@@ -48,4 +48,8 @@ public readonly record struct OperationOptions(ReadMode? Read = null, string? Id
 /// <param name="Outcome">How it ended.</param>
 /// <param name="Age">Stale read: how long ago the state was last known to be current; null if not since this node started.</param>
 /// <param name="LastQuorumContact">How long ago a quorum last answered this node; null if none has since it started.</param>
-public sealed record ConsensusAnswer(Outcome Outcome, TimeSpan? Age, TimeSpan? LastQuorumContact);
+public sealed record ConsensusAnswer(Outcome Outcome, TimeSpan? Age, TimeSpan? LastQuorumContact)
+{
+    /// <summary>Whether a forwarded copy may have taken effect or still may, whatever this node's own attempt was told.</summary>
+    internal bool HasCopyInDoubt { get; init; }
+}

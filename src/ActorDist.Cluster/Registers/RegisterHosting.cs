@@ -17,6 +17,7 @@ using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Cluster.Replicas.Streams;
 using ActorDist.Cluster.Storage;
+using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Receipts;
@@ -111,8 +112,9 @@ public static class RegisterHosting
             var feed = services.GetService<ChosenFeed>()!;
             feed.DeliverTo(system.ActorOf(WatchKeeper.Props(options.Self, feed, directory, services.GetService<IConsensus>()!), WatchKeeper.Name));
             var receipts = services.GetService<ReceiptOffers>()!;
-            receipts.DeliverTo(
-                system.ActorOf(ReceiptKeeper.Props(services.GetService<ReceiptBook>()!, engine, store, options), ReceiptKeeper.Name));
+            var book = services.GetService<ReceiptBook>()!;
+            receipts.DeliverTo(system.ActorOf(ReceiptKeeper.Props(book, engine, options), ReceiptKeeper.Name));
+            system.ActorOf(ReceiptExpiry.Props(book, engine, store, options), "receipt-expiry");
             var way = services.GetService<RightOfWay>()!;
             way.DeliverTo(system.ActorOf(ClaimKeeper.Props(way, directory), ClaimKeeper.Name));
             engine.Start();
@@ -136,7 +138,9 @@ public static class RegisterHosting
                     engine, directory, services.GetService<PeerBook>()!, options.Node, seeds, options.OnFatal)),
                 RejoiningActor.Name);
             if (options.Settings.CollectAfter > TimeSpan.Zero)
-                system.ActorOf(TombstoneCollector.Props(engine, store, directory, options, receipts), "tombstone-collector");
+                system.ActorOf(TombstoneCollector.Props(engine, store, directory, options, receipts, EndAsync), "tombstone-collector");
+
+            Task EndAsync(TransactionLock abandoned) => services.GetService<TransactionLocks>()?.EndAsync(abandoned) ?? Task.CompletedTask;
         });
 
     /// <summary>Takes in the streams of all capabilities: those of others travel in frames of the registers, with nothing else in them.</summary>

@@ -17,7 +17,7 @@ internal static class TransactionAnswerEncoding
 
     public static byte[] Encode(TransactionAnswer answer)
     {
-        var schema = new Schema.Answer { Succeeded = answer.Succeeded };
+        var schema = new Schema.Answer { Succeeded = answer.Succeeded, Refusal = (int)answer.Refusal, Error = answer.Error ?? "" };
         if (answer.Memo is { } memo)
             schema.Memo = ByteString.CopyFrom(memo.Span);
         if (answer.Timestamp is { } timestamp)
@@ -35,6 +35,8 @@ internal static class TransactionAnswerEncoding
     public static TransactionAnswer DecodeAnswer(ReadOnlyMemory<byte> encoded)
     {
         var schema = Schema.Answer.Parser.ParseFrom(encoded.Span);
+        if (schema.Refusal != 0)
+            return TransactionAnswer.Failed(schema.Error, (TransactionRefusal)schema.Refusal) with { IsRepeated = true };
         return new TransactionAnswer(OutcomeKind.Done, schema.Succeeded, [.. schema.Responses.Select(response =>
             new TransactionResponse(response.Key, response.Exists, response.Value.Memory) { Version = response.Version })])
         {

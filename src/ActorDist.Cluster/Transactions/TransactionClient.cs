@@ -32,9 +32,6 @@ internal sealed class TransactionClient(
     public static readonly TransactionAnswer Unknown = new(
         OutcomeKind.Unknown, false, [], "a majority of the replicas did not say how it ended; it may have been done");
 
-    /// <summary>What all requests with a memo ask for, so that only their names tell them apart.</summary>
-    private static readonly byte[] ToldByName = [0];
-
     /// <summary>Takes the claims of transactions that are several requests.</summary>
     public RightOfWay Way => way;
 
@@ -52,6 +49,13 @@ internal sealed class TransactionClient(
             throw new FormatException($"the bound of the clocks is 0 to {CommitTimestamp.MostBound.TotalMilliseconds:0} ms; it is {bound.TotalMilliseconds:0.###} ms");
         if (request.Isolation == Isolation.None || PlainSteps.IsOneChange(request) && !request.IsUnderWay)
             return await plain.ExecuteAsync(request);
+        var named = request.Name is { } name ? new NamedTransaction(request, name) : null;
+        var answer = await CoordinateAsync(request, keys, named);
+        return named?.Conclude(answer) ?? answer;
+    }
+
+    private async Task<TransactionAnswer> CoordinateAsync(TransactionRequest request, TransactionKeys keys, NamedTransaction? named)
+    {
         if (directory.Nodes.FirstOrDefault(node => node.RegisterFormat < RegisterState.NewestFormat) is { } old)
             return TransactionAnswer.Failed($"{old.Name} runs a version that knows no transactions; upgrade it first. Nothing was done");
         using var contender = new Contender(way, keys.All, settings.OperationTimeout);
@@ -65,7 +69,7 @@ internal sealed class TransactionClient(
         using var turn = turns.Of((request.Isolation.ReadsOneMoment() ? keys.All : keys.Changed).Select(key => key.Text));
         if (keys.Changed.Count > 0)
             await turn.TakeAsync();
-        return await turn.RepeatAsync(contender, () => TryAsync(request, keys, turn, contender)) ?? Late;
+        return await turn.RepeatAsync(contender, () => TryAsync(request, keys, named, turn, contender)) ?? Late;
     }
 
     /// <inheritdoc/>
@@ -74,8 +78,11 @@ internal sealed class TransactionClient(
         var key = TransactionResultStateMachine.KeyOf(name);
         using var contender = new Contender(way, [key], settings.OperationTimeout);
         var (read, _, error) = await reads.ReadAsync([key], contender);
-        return read is null ? TransactionAnswer.Failed($"whether '{name}' was done is not known: {error}")
-            : read[key.Text] is { Exists: true } standing ? TransactionAnswerEncoding.DecodeAnswer(TransactionResult.Decode(standing.Content).Answer)
+        if (read is null)
+            return Unknown with { Error = $"whether '{name}' was done is not known: {error}" };
+        return read[key.Text] is { Exists: true } standing
+            && TransactionAnswerEncoding.DecodeAnswer(TransactionResult.Decode(standing.Content).Answer) is { Outcome: OutcomeKind.Done } done
+            ? done
             : null;
     }
 
@@ -83,19 +90,19 @@ internal sealed class TransactionClient(
     public Task ChangedAsync(IReadOnlyCollection<TransactionRead> known, CancellationToken cancellation) => watch.ChangedAsync(known, cancellation);
 
     /// <summary>One attempt; null where another was first and nothing was done.</summary>
-    private async Task<TransactionAnswer?> TryAsync(TransactionRequest request, TransactionKeys keys, KeyTurn turn, Contender contender)
+    private async Task<TransactionAnswer?> TryAsync(
+        TransactionRequest request, TransactionKeys keys, NamedTransaction? named, KeyTurn turn, Contender contender)
     {
         var mayBePast = request.Isolation.MayReadThePast() && keys.Changed.Count == 0 && request.Reads.Count == 0;
         if (mayBePast && reads.Past(keys.All) is { } past)
             return TransactionPlan.Execute(request, new TransactionDraft(past));
         var (read, isOfOneMoment, error) = await reads.ReadAsync(keys.All, contender, key => request.Isolation.SeesPlans() && !keys.Changed.Contains(key));
         if (read is null)
-            return TransactionAnswer.Failed($"{error}; nothing was done");
-        var hash = request.Name is null ? 0 : KeyedRequest.Of(request.Memo is null ? TransactionAnswerEncoding.Encode(request) : ToldByName);
-        if (request.Name is { } name && read[TransactionResultStateMachine.KeyOf(name).Text] is { Exists: true } standing)
-            return Repeated(TransactionResult.Decode(standing.Content), hash);
-        if (request.Name is not null && book.Refusal is { } full)
-            return TransactionAnswer.Failed(full);
+            return TransactionAnswer.Failed(named is null ? $"{error}; nothing was done" : $"{error}");
+        if (named?.Recall(read[named.Key]) is { } recalled)
+            return recalled;
+        if (named is not null && (book.NoRoomFor(named.Fingerprint) ?? await book.ExpiredAsync(named.Fingerprint)) is { } refusal)
+            return TransactionAnswer.Failed(refusal);
         if (keys.Expected.FirstOrDefault(one => VersionOf(read[TransactionPlan.Key(one.Key).Text]) != one.Version) is { } changed)
         {
             reads.Forget(read.Keys);
@@ -110,42 +117,43 @@ internal sealed class TransactionClient(
         foreach (var held in request.Reads.Where(one => one.IsHeld))
             draft.Hold(TransactionPlan.Key(held.Key).Text);
         var answer = TransactionPlan.Execute(request, draft) with { Memo = request.Memo };
-        if (answer.Outcome != OutcomeKind.Done)
-            return answer;
-        if (request.Timestamp is { } timestamp && keys.Changed.Count > 0)
+        if (answer.Outcome == OutcomeKind.Done && request.Timestamp is { } timestamp && keys.Changed.Count > 0)
             answer = answer with { Timestamp = await clock.StampAsync(timestamp) };
-        if (request.Name is not null)
+        var period = named is null ? 0 : await book.PeriodAsync();
+        if (period < 0)
+            return TransactionAnswer.Failed("no majority of the replicas answers; nothing was done");
+        var record = named?.Record(answer, period);
+        if (answer.Outcome == OutcomeKind.Done && TooLarge(draft.Bytes, record?.Length ?? 0) is { } tooLarge)
+            answer = TransactionAnswer.Failed(tooLarge, TransactionRefusal.TooLarge);
+        if (answer.Outcome != OutcomeKind.Done)
         {
-            var period = await book.PeriodAsync();
-            if (period < 0)
-                return TransactionAnswer.Failed("no majority of the replicas answers; nothing was done");
-            var result = new TransactionResult(hash, period, TransactionAnswerEncoding.Encode(answer)).Encode();
-            if (result.Length > RegisterState.MaxContentBytes)
-                return TransactionAnswer.Failed($"the answer has {result.Length} bytes, too many to be kept under a name", TransactionRefusal.TooLarge);
-            draft.Write(TransactionResultStateMachine.KeyOf(request.Name).Text, new PlannedWrite(Exists: true, result));
+            // A rejection is recorded too, or a retry could succeed after it. With a memo the steps differ from run to run.
+            if (named is null || request.Memo is not null)
+                return answer;
+            (draft, record) = (new TransactionDraft(read, request.Isolation), named.Record(answer, period));
         }
 
-        if (draft.Bytes > TransactionPlan.MaxBytes)
-            return TransactionAnswer.Failed($"it writes {draft.Bytes} bytes; the limit is {TransactionPlan.MaxBytes}", TransactionRefusal.TooLarge);
+        if (named is not null)
+            draft.Write(named.Key, new PlannedWrite(Exists: true, record));
         var participants = draft.Writes.Count == 0 ? [] : draft.Participants;
 
         // Whoever votes is still as it was read. Of the others only another look tells.
         if (request.Isolation.ReadsOneMoment() && !isOfOneMoment && !await reads.AreUnchangedAsync(read, participants.Select(one => one.Key).ToHashSet(StringComparer.Ordinal), contender))
             return null;
         if (participants.Count > 0)
-            return await CommitAsync(request, participants, draft, turn, answer);
+            return await CommitAsync(named, participants, draft, turn, answer);
         if (mayBePast)
             reads.Remember(keys.All, read);
         return answer;
     }
 
     private async Task<TransactionAnswer?> CommitAsync(
-        TransactionRequest request, IReadOnlyList<Participant> participants, TransactionDraft draft, KeyTurn turn, TransactionAnswer answer)
+        NamedTransaction? named, IReadOnlyList<Participant> participants, TransactionDraft draft, KeyTurn turn, TransactionAnswer answer)
     {
         var ended = await votes.CommitAsync(participants, draft.Writes, turn);
         reads.Forget(draft.Writes.Keys);
-        if (ended == OutcomeKind.Done && request.Name is not null)
-            book.Wrote(1);
+        if (ended == OutcomeKind.Done && named is not null)
+            book.Count(named.Fingerprint);
         return ended switch
         {
             OutcomeKind.Done => answer,
@@ -156,7 +164,8 @@ internal sealed class TransactionClient(
 
     private static long VersionOf(RegisterState state) => state.Exists ? state.Version : 0;
 
-    private static TransactionAnswer Repeated(TransactionResult result, ulong hash) => KeyedRequest.IsSame(result.Request, hash)
-        ? TransactionAnswerEncoding.DecodeAnswer(result.Answer)
-        : TransactionAnswer.Failed("the name was used for another transaction; nothing was done", TransactionRefusal.NameReused);
+    private static string? TooLarge(int written, int record) =>
+        record > RegisterState.MaxContentBytes ? $"the answer has {record} bytes, too many to be kept under a name"
+        : written + record > TransactionPlan.MaxBytes ? $"it writes {written + record} bytes; the limit is {TransactionPlan.MaxBytes}"
+        : null;
 }

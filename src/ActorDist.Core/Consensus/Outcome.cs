@@ -35,6 +35,9 @@ public readonly record struct Outcome(OutcomeKind Kind, long? Version, ReadOnlyM
     /// </summary>
     public long? RetryFrom { get; init; }
 
+    /// <summary>Whether it failed because the request is malformed or over a limit, so that no attempt can have succeeded.</summary>
+    public bool IsInvalid { get; init; }
+
     /// <summary>The name of an operation was given to another request.</summary>
     public static Outcome NameReused { get; } =
         Failed("the idempotency key names another request; nothing was done") with { Name = NameVerdict.Reused };

@@ -278,7 +278,7 @@ public sealed class Replica : IReplicaPort
 
         if (RequestCheck.Refusal(request, _options.Machines, out var machine, out var isRead) is { } reason)
         {
-            ((IReplicaPort)this).Complete(request, Outcome.Failed(reason));
+            ((IReplicaPort)this).Complete(request, Outcome.Failed(reason) with { IsInvalid = true });
             return;
         }
 

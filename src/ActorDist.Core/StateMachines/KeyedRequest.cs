@@ -12,6 +12,17 @@ public static class KeyedRequest
 {
     private const ulong Mark = 1UL << 63;
 
+    /// <summary>The upper 40 bits of every short-lived request. A hash has them once in 500 billion times.</summary>
+    private const ulong ShortLivedMark = 0xE5_1A7C_93D4_000000;
+
+    private const int MaxEpoch = 0xFFFFFF;
+
+    /// <summary>The number of a request whose key was generated for it alone and expires soon after the given epoch.</summary>
+    public static ulong ShortLived(int epoch) => ShortLivedMark | (uint)Math.Clamp(epoch, 0, MaxEpoch);
+
+    /// <summary>The epoch of a <see cref="ShortLived"/> request, or null for any other.</summary>
+    public static int? EpochOf(ulong request) => (request & ~(ulong)MaxEpoch) == ShortLivedMark ? (int)(request & MaxEpoch) : null;
+
     /// <summary>The number of a request.</summary>
     public static ulong Of(ReadOnlySpan<byte> request)
     {

@@ -1,6 +1,8 @@
+using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Core.Consensus;
 using Microsoft.Extensions.Primitives;
 
 namespace ActorDist.Node.Http;
@@ -23,7 +25,14 @@ internal static class NamedRequests
     {
         var effects = new Lazy<NamedEffects>(app.ApplicationServices.GetRequiredService<NamedEffects>, LazyThreadSafetyMode.PublicationOnly);
         var paths = Array.ConvertAll(prefixes, prefix => new PathString(prefix));
-        app.Use((http, next) => TokenGuard.IsRead(http.Request.Method) || !IsBelow(http.Request.Path) ? next(http) : ServeChangeAsync(http, next));
+        app.Use((http, next) =>
+        {
+            if (TokenGuard.IsRead(http.Request.Method) || !http.Request.Headers.TryGetValue(RegisterHeaders.IdempotencyKeyName, out var key))
+                return next(http);
+            if (effects.Value.EpochFor(key.ToString()) is { } epoch)
+                http.Response.Headers["Idempotency-Epoch"] = epoch.ToString(CultureInfo.InvariantCulture);
+            return IsBelow(http.Request.Path) ? ServeChangeAsync(http, next) : next(http);
+        });
 
         bool IsBelow(PathString path) => Array.Exists(paths, prefix => path.StartsWithSegments(prefix, StringComparison.OrdinalIgnoreCase));
 
@@ -31,8 +40,8 @@ internal static class NamedRequests
         {
             try
             {
-                if (RegisterHeaders.IdempotencyKey(http.Request) is { } key)
-                    await ServeOnceAsync(http, next, effects.Value, key);
+                if (RegisterHeaders.IdempotencyKey(http.Request) is { } key && http.GetEndpoint() is RouteEndpoint endpoint)
+                    await ServeOnceAsync(http, next, effects.Value, key, endpoint);
                 else
                     await next(http);
             }
@@ -43,17 +52,34 @@ internal static class NamedRequests
         }
     }
 
-    private static async Task ServeOnceAsync(HttpContext http, RequestDelegate next, NamedEffects effects, string key)
+    private static async Task ServeOnceAsync(HttpContext http, RequestDelegate next, NamedEffects effects, string key, RouteEndpoint endpoint)
     {
         var body = await RequestBody.ReadAsync(http.Request, MaxBody, "body");
         http.Request.Body = new MemoryStream(body);
         var target = $"{http.Request.Method} {http.Request.Path}{http.Request.QueryString}";
-        var claim = await effects.ClaimAsync($"{http.Request.Path}", key, (byte[])[.. Encoding.UTF8.GetBytes(target), .. body]);
+        byte[] sent = [.. Encoding.UTF8.GetBytes(target), .. body];
+        var canonical = CanonicalRequest.ContentOf(http.Request, endpoint, body);
+
+        // Older versions scope a key by the path as it was sent. If that is an unusual spelling, the key is claimed under both.
+        string[] scopes = [$"{http.Request.Path}", CanonicalRequest.PathOf(http.Request, endpoint)];
+        List<EffectClaim> claims = [];
+        foreach (var scope in scopes.Distinct(StringComparer.Ordinal))
+        {
+            claims.Add(await effects.ClaimAsync(scope, key, sent, canonical));
+            if (claims[^1].Standing == ClaimStanding.Mine)
+                continue;
+            await Task.WhenAll(claims.Select(effects.WithdrawAsync));
+            await AnswerUnclaimedAsync(http, claims[^1]);
+            return;
+        }
+
+        await ServeAsync(http, next, effects, claims);
+    }
+
+    private static async Task AnswerUnclaimedAsync(HttpContext http, EffectClaim claim)
+    {
         switch (claim.Standing)
         {
-            case ClaimStanding.Mine:
-                await ServeAsync(http, next, effects, claim);
-                break;
             case ClaimStanding.Answered:
                 await AnswerAgainAsync(http.Response, claim.Answer);
                 break;
@@ -62,16 +88,15 @@ internal static class NamedRequests
                 break;
             case ClaimStanding.Begun:
                 await NotDoneAsync(
-                    http, "unknown", "A request with this Idempotency-Key was begun, and how it ended is not known here: it may have been done. It is not begun again.");
+                    http, "unknown", "A request with this Idempotency-Key is still running or was interrupted. It may have been done and will not run again.");
                 break;
             default:
-                await effects.WithdrawAsync(claim);
-                await NotDoneAsync(http, "failed", claim.Reason);
+                await NotDoneAsync(http, claim.RefusedAs == OutcomeKind.Failed ? "failed" : "unknown", claim.Reason);
                 break;
         }
     }
 
-    private static async Task ServeAsync(HttpContext http, RequestDelegate next, NamedEffects effects, EffectClaim claim)
+    private static async Task ServeAsync(HttpContext http, RequestDelegate next, NamedEffects effects, List<EffectClaim> claims)
     {
         var response = http.Response;
         var sent = response.Body;
@@ -89,9 +114,9 @@ internal static class NamedRequests
 
         var answer = kept.ToArray();
         if (response.StatusCode < StatusCodes.Status500InternalServerError)
-            await effects.EndAsync(claim, Keep(response, answer));
+            await Task.WhenAll(claims.Select(claim => effects.EndAsync(claim, Keep(response, answer))));
         else if (IsFailed(answer))
-            await effects.WithdrawAsync(claim);
+            await Task.WhenAll(claims.Select(effects.WithdrawAsync));
         await WriteAsync(response, answer);
     }
 

@@ -114,11 +114,11 @@ public sealed class ScalingRequestMachineTests
     }
 
     [Fact]
-    public void Should_fail_definitely_when_no_quorum_can_be_read_and_try_again_for_the_next()
+    public void Should_say_unknown_when_no_quorum_can_be_read_and_try_again_for_the_next()
     {
         _machine.Submit(PlusTwo, 1);
         var reply = Answered(_machine.OnRead(new EffectRead(null, "no majority")), 1);
-        Assert.Equal((Outcome.Failed, FailureCause.Unavailable), (reply.Outcome, reply.Cause));
+        Assert.Equal((Outcome.Unknown, FailureCause.None), (reply.Outcome, reply.Cause));
         Assert.IsType<Output.Read>(Assert.Single(_machine.Submit(PlusTwo, 2)));
     }
 
@@ -150,6 +150,7 @@ public sealed class ScalingRequestMachineTests
         var refused = Answered(_machine.Show(99), 99);
         Assert.Contains($"{MaxWaiting}", refused.Error, StringComparison.Ordinal);
         Assert.Equal(FailureCause.Unavailable, refused.Cause);
+        Assert.Equal(Outcome.Unknown, Answered(_machine.Submit(PlusTwo, 98), 98).Outcome);
         Assert.Equal(MaxWaiting, _machine.OnRead(NothingRead).Count);
     }
 

@@ -1,29 +1,41 @@
-using ActorDist.Testbed.Processes;
+using ActorDist.Client;
+using ActorDist.SystemTests.Page;
 using Xunit;
 
 namespace ActorDist.SystemTests.Doors;
 
 /// <summary>A node that remembers as many keys as it may.</summary>
 [FullTier]
-public sealed class KeyBudgetSpec : IAsyncLifetime
+public sealed class KeyBudgetSpec() : ClusterTest(RealCluster.Of(1, Downing.Off, "actordist.idempotency.max-keys=4"))
 {
     private const string Transfer = """{"success":[{"increment":"a","delta":1},{"increment":"b","delta":-1}]}""";
     private const string Increment = """{"act":"inc"}""";
-    private readonly ClusterHome _home = new(Directory.CreateTempSubdirectory("actordist-budget-").FullName);
 
-    public async ValueTask InitializeAsync() => await new ClusterControl(_home).StartAllAsync(
-        ClusterSpec.Of(1, "lab", freePorts: true, ["actordist.idempotency.max-keys=4"]), new Progress<string>(), TestContext.Current.CancellationToken);
-
-    public async ValueTask DisposeAsync()
+    [Fact]
+    public async Task Should_let_a_default_client_write_although_the_limit_is_reached()
     {
-        await new ClusterControl(_home).KillAllAsync();
-        Directory.Delete(_home.Folder, recursive: true);
+        using var door = new KeyedDoor(Home.Nodes);
+        for (var i = 0; i < 4; i++)
+            await door.OnceAsync("POST", "v1/transactions", Transfer);
+        using var client = new ClusterClient(new ClientOptions(Home.Nodes[0].Spec.Http));
+
+        for (var i = 1; i <= 100; i++)
+        {
+            await client.Transactions.RunAsync(new Transaction { Then = [Step.Increment("c"), Step.Increment("d")] }, Cancellation);
+            Assert.Equal(2 * i, await client.Registers.IncrementAsync("c", 1, Cancellation));
+        }
+
+        await Eventually.HoldsAsync(async () =>
+        {
+            var metrics = PrometheusText.Parse((await door.SendAsync("GET", "metrics")).Body);
+            return (metrics.Value("actordist_idempotency_keys"), metrics.Value("actordist_idempotency_short_lived_keys")) is (4, >= 100);
+        });
     }
 
     [Fact]
     public async Task Should_refuse_new_keys_and_answer_old_ones_the_same()
     {
-        using var door = new KeyedDoor(_home.Nodes);
+        using var door = new KeyedDoor(Home.Nodes);
         await door.OnceAsync("POST", "v1/registers/hits/increment");
         await door.OnceAsync("POST", "v1/crdts/pncounter/likes", Increment);
         await door.OnceAsync("PUT", "v1/quorum/cart/alice", "milk");

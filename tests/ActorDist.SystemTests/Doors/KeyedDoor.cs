@@ -12,16 +12,22 @@ internal sealed class KeyedDoor(IReadOnlyList<NodeProcess> nodes) : IDisposable
     private readonly List<(Func<Task<Answer>> Send, Answer First)> _sent = [];
     private int _turn;
 
+    /// <summary>The Quorum-Context header of the last answer.</summary>
+    public string? LastContext { get; private set; }
+
     public void Dispose() => _http.Dispose();
 
     /// <summary>Sends a request; each character of the key is a byte.</summary>
-    public async Task<Answer> SendAsync(string method, string route, string? body = null, string? key = null)
+    public async Task<Answer> SendAsync(string method, string route, string? body = null, string? key = null, string? context = null)
     {
         using var request = new HttpRequestMessage(new HttpMethod(method), new Uri(nodes[Interlocked.Increment(ref _turn) % nodes.Count].Spec.Http, route));
         request.Content = body is null ? null : new StringContent(body, Encoding.UTF8, "application/json");
         if (key is not null)
             request.Headers.TryAddWithoutValidation("Idempotency-Key", key);
+        if (context is not null)
+            request.Headers.Add("Quorum-Context", context);
         using var response = await _http.SendAsync(request, TestContext.Current.CancellationToken);
+        LastContext = response.Headers.TryGetValues("Quorum-Context", out var contexts) ? contexts.Single() : null;
         return new Answer($"{method} {route}", (int)response.StatusCode, await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken));
     }
 

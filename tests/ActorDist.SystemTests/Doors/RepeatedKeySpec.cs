@@ -18,7 +18,7 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_leave_alone_the_group_that_has_the_name_by_then()
     {
-        using var door = await OpenAsync();
+        using var door = new KeyedDoor(Cluster.Nodes);
         await door.OnceAsync("POST", Groups, Group("web"));
         await door.OnceAsync("POST", $"{Groups}/web/scale", """{"change":2}""");
         await door.OnceAsync("POST", $"{Groups}/web/policies", Up);
@@ -38,7 +38,7 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_leave_alone_the_policy_and_the_webhook_that_have_the_name_by_then()
     {
-        using var door = await OpenAsync();
+        using var door = new KeyedDoor(Cluster.Nodes);
         await door.OnceAsync("POST", Groups, Group("web"));
         foreach (var isLast in (bool[])[false, true])
         {
@@ -59,7 +59,7 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_open_one_session_and_give_a_taker_that_waited_the_same_item()
     {
-        using var door = await OpenAsync();
+        using var door = new KeyedDoor(Cluster.Nodes);
         await door.OnceAsync("POST", "v1/recipes/sessions", """{"leaseMs":60000}""");
         Assert.Equal(201, (await door.SendAsync("POST", "v1/recipes/sessions", """{"leaseMs":1000}""", _name)).Status);
         Assert.Equal(422, (await door.SendAsync("POST", "v1/recipes/sessions", """{"leaseMs":2000}""", _name)).Status);
@@ -79,7 +79,7 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
     [InlineData("true")]
     public async Task Should_tell_one_who_waited_for_a_lock_of_its_grant_after_the_release(string keepPlace)
     {
-        using var door = await OpenAsync();
+        using var door = new KeyedDoor(Cluster.Nodes);
         var (holder, waiter, name) = (await SessionAsync(door), await SessionAsync(door), $"v1/recipes/lock/{_name}");
         var held = await door.OnceAsync("POST", $"{name}/acquire", $$"""{"session":"{{holder}}"}""");
         var waiting = door.OnceAsync("POST", $"{name}/acquire", $$"""{"session":"{{waiter}}","waitMs":20000,"keepPlace":{{keepPlace}}}""");
@@ -94,7 +94,7 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_leave_alone_the_place_that_one_who_gave_up_has_by_then()
     {
-        using var door = await OpenAsync();
+        using var door = new KeyedDoor(Cluster.Nodes);
         var (holder, waiter, name) = (await SessionAsync(door), await SessionAsync(door), $"v1/recipes/lock/{_name}");
         await door.OnceAsync("POST", $"{name}/acquire", $$"""{"session":"{{holder}}"}""");
         Assert.Equal(202, (await door.OnceAsync("POST", $"{name}/acquire", $$"""{"session":"{{waiter}}","waitMs":50}""")).Status);
@@ -106,7 +106,7 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_answer_for_a_schedule_whose_time_has_passed_since()
     {
-        using var door = await OpenAsync();
+        using var door = new KeyedDoor(Cluster.Nodes);
         await door.OnceAsync("POST", Groups, Group("web"));
         var at = DateTime.UtcNow.AddSeconds(5);
         var policy = $$"""[{"name":"soon","cooldown":0,"type":"schedule","change":1,"args":{"at":"{{at:O}}"} }]""";
@@ -119,7 +119,7 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_take_a_key_in_utf_8_and_in_latin_1_for_the_same()
     {
-        using var door = await OpenAsync();
+        using var door = new KeyedDoor(Cluster.Nodes);
         foreach (var key in (string[])["café", Encoding.Latin1.GetString("café"u8)])
             Assert.Equal(1, (int?)(await door.SendAsync("POST", $"v1/registers/{_name}/increment", key: key)).Json()["value"]);
     }
@@ -127,7 +127,6 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
     [Fact]
     public async Task Should_keep_the_connection_after_an_answer_without_a_body()
     {
-        await Cluster.RestoreAsync(Cancellation);
         using var socket = new TcpClient();
         await socket.ConnectAsync(NodeSpec.Loopback, Cluster.Nodes[0].Spec.HttpPort, Cancellation);
         var put = $"PUT /v1/quorum/again/{_name} HTTP/1.1\r\nHost: localhost\r\nIdempotency-Key: k\r\nContent-Length: 1\r\n";
@@ -136,16 +135,43 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
         Assert.Equal(2, (await answers.ReadToEndAsync(Cancellation).WaitAsync(RealCluster.Deadline, Cancellation)).AsSpan().Count("HTTP/1.1 204"));
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData("/")]
+    public async Task Should_recognise_a_request_in_any_spelling(string firstEnding)
+    {
+        using var door = new KeyedDoor(Cluster.Nodes);
+        var counter = $"crdts/pncounter/{_name}";
+        Assert.Equal(204, (await door.SendAsync("POST", $"v1/{counter}{firstEnding}?w=all", """{"act":"inc","by":1}""", "k")).Status);
+        foreach (var route in (string[])[$"v1/{counter}?w=all", $"v1/{counter}/?W=all", $"V1/{counter}?w=%61ll"])
+        {
+            Assert.Equal(422, (await door.SendAsync("POST", route, """{"act":"inc","by":2}""", "k")).Status);
+            Assert.Equal(204, (await door.SendAsync("POST", route, """{ "by": 1, "act": "inc", "value": null }""", "k")).Status);
+        }
+
+        Assert.Equal(1, (int?)(await door.SendAsync("GET", $"v1/{counter}?r=all")).Json()["value"]);
+    }
+
+    [Fact]
+    public async Task Should_not_take_another_context_or_another_object_for_a_retry()
+    {
+        using var door = new KeyedDoor(Cluster.Nodes);
+        var route = $"v1/quorum/again/{_name}";
+        foreach (var status in (int[])[204, 422])
+        {
+            await door.OnceAsync("PUT", route, "milk");
+            await door.SendAsync("GET", route);
+            Assert.Equal(status, (await door.SendAsync("DELETE", route, key: "k", context: door.LastContext)).Status);
+        }
+
+        Assert.Equal(204, (await door.SendAsync("PUT", $"{route}%2Fa", "tea", "k")).Status);
+        Assert.Equal(422, (await door.SendAsync("PUT", $"{route}%252Fa", "tea", "k")).Status);
+    }
+
     private static string Group(string name) => $$"""{"groupConfiguration":{"name":"{{name}}","cooldown":0,"minEntities":0},"launchConfiguration":{{Launch}}}""";
 
     private static async Task<string> SessionAsync(KeyedDoor door) =>
         (string)(await door.SendAsync("POST", "v1/recipes/sessions", """{"leaseMs":60000}""")).Json()["session"]!;
-
-    private async Task<KeyedDoor> OpenAsync()
-    {
-        await Cluster.RestoreAsync(Cancellation);
-        return new KeyedDoor(Cluster.Nodes);
-    }
 
     private async Task<int?> DesiredAsync(KeyedDoor door, string group) =>
         (int?)(await door.SendAsync("GET", $"{Groups}/{group}/state")).Json()["group"]?["desiredCapacity"];

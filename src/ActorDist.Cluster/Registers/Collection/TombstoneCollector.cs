@@ -2,17 +2,22 @@ using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines;
+using ActorDist.Core.Transactions;
 using Akka.Actor;
 using Akka.Event;
 
 namespace ActorDist.Cluster.Registers.Collection;
 
 /// <summary>
-/// Has the marks of deleted registers collected once they are old enough. Works on the replica that is first in the configuration, and only while
-/// every replica's node is up, since all of them must take part.
+/// Collects the records of registers without content once they are old enough. Every replica looks at its own disk, which may hold
+/// records that the others missed. Collection needs every replica, so it pauses while one is down.
 /// </summary>
 internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
 {
+    /// <summary>Each replica waits this many times collect-after longer than the one before it, so they rarely collect at once.</summary>
+    private const int Stagger = 4;
+
     private static readonly TimeSpan Idle = TimeSpan.FromSeconds(1);
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly ReplicaEngine _engine;
@@ -20,12 +25,15 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
     private readonly NodeDirectory _directory;
     private readonly EngineOptions _options;
     private readonly ReceiptOffers _receipts;
+    private readonly Func<TransactionLock, Task> _endTransaction;
     private TombstoneWatch? _watch;
 
     /// <summary>Made by <see cref="Props"/>.</summary>
     public TombstoneCollector(
-        ReplicaEngine engine, AcceptorStore store, NodeDirectory directory, EngineOptions options, ReceiptOffers receipts)
+        ReplicaEngine engine, AcceptorStore store, NodeDirectory directory, EngineOptions options, ReceiptOffers receipts,
+        Func<TransactionLock, Task> endTransaction)
     {
+        _endTransaction = endTransaction;
         (_engine, _store, _directory, _options, _receipts) = (engine, store, directory, options, receipts);
         ReceiveAsync<Tick>(async tick => Timers.StartSingleTimer(nameof(Tick), tick, await LookAsync()));
     }
@@ -35,8 +43,9 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
 
     /// <summary>The actor's props.</summary>
     public static Props Props(
-        ReplicaEngine engine, AcceptorStore store, NodeDirectory directory, EngineOptions options, ReceiptOffers receipts) =>
-        Akka.Actor.Props.Create(() => new TombstoneCollector(engine, store, directory, options, receipts));
+        ReplicaEngine engine, AcceptorStore store, NodeDirectory directory, EngineOptions options, ReceiptOffers receipts,
+        Func<TransactionLock, Task> endTransaction) =>
+        Akka.Actor.Props.Create(() => new TombstoneCollector(engine, store, directory, options, receipts, endTransaction));
 
     /// <inheritdoc />
     protected override void PreStart() => Timers.StartSingleTimer(nameof(Tick), Tick.Instance, Idle);
@@ -45,7 +54,8 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
     private async Task<TimeSpan> LookAsync()
     {
         var configuration = _engine.Replica?.Configuration ?? Configuration.None;
-        if (configuration.IsJoint || configuration.Epoch == 0 || configuration.Members[0].Id != _options.Self)
+        var rank = configuration.IndexOf(_options.Self);
+        if (configuration.IsJoint || rank < 0)
         {
             _watch = null;
             return Idle;
@@ -53,7 +63,8 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
 
         if (!configuration.Members.All(IsUp))
             return Idle;
-        _watch ??= new TombstoneWatch((after, limit) => _store.List("", after, limit, StoredKey.From), (long)_options.Settings.CollectAfter.TotalMilliseconds);
+        var age = (long)_options.Settings.CollectAfter.TotalMilliseconds * (1 + (Stagger * rank));
+        _watch ??= new TombstoneWatch((after, limit) => _store.List("", after, limit, StoredKey.From), age);
 
         // The next collection would call off the one that is under way.
         if (_engine.Replica!.CollectionStatus.Phase is not (CollectionPhase.Confirming or CollectionPhase.RaisingFloor))
@@ -63,14 +74,34 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
 
     private async Task CollectAsync(IReadOnlyList<StoredKey> ripe)
     {
-        // With the tombstone goes what it remembers: named operations have their receipts first, and it is looked at anew.
-        foreach (var tombstone in ripe.Where(tombstone => tombstone.Keyed.Count > 0))
-            _receipts.Offer(tombstone.Key, tombstone.Keyed);
-        var due = ripe.Where(tombstone => tombstone.Keyed.Count == 0).Select(tombstone => tombstone.Tombstone!.Value).ToList();
-        if (due.Count == 0)
+        if (ripe.Count == 0)
             return;
+        List<Tombstone> due = [];
+        List<TransactionLock> abandoned = [];
         var timeout = (long)_options.Settings.OperationTimeout.TotalMilliseconds;
-        await _engine.CallAsync((engine, now) => engine.Replica!.CollectUnchanged(now, due, now + timeout, engine.Outbox));
+        await _engine.CallAsync((engine, now) =>
+        {
+            foreach (var seen in ripe)
+            {
+                // Collecting a record that another replica has collected since would write it again.
+                if (_store.Load(seen.Key, out _) is not { } record)
+                    continue;
+                var state = RegisterState.Decode(record.State);
+                abandoned.AddRange(StoredKey.HoldersOf(state).Where(holder => seen.Holders.Contains(holder.Transaction)));
+                if (seen.Tombstone is not { } tombstone || tombstone != Tombstone.OfUnused(seen.Key, state))
+                    continue;
+
+                // With the tombstone goes what it remembers: named operations have their receipts first, and it is looked at anew.
+                if (seen.Keyed.Count > 0)
+                    _receipts.Offer(seen.Key, seen.Keyed);
+                else
+                    due.Add(tombstone);
+            }
+
+            if (due.Count > 0)
+                engine.Replica!.CollectUnchanged(now, due, now + timeout, engine.Outbox);
+        });
+        await Task.WhenAll(abandoned.DistinctBy(holder => holder.Transaction).Select(_endTransaction));
         _log.Debug("Asked for the collection of {Count} deleted registers", due.Count);
     }
 

@@ -62,7 +62,7 @@ internal sealed class TombstoneWatch(Func<RegisterKey?, int, (IReadOnlyList<Stor
         }
 
         (var page, _cursor) = list(_cursor, Page);
-        var tombstones = page.Where(stored => stored.Tombstone is not null).ToList();
+        var tombstones = page.Where(stored => stored.Tombstone is not null || stored.Holders.Count > 0).ToList();
         foreach (var tombstone in tombstones.Where(tombstone => _watched.Add(tombstone.Key)))
             _ripening.Enqueue((tombstone, now));
         if (tombstones.Count > 0)

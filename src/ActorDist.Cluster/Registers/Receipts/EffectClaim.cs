@@ -1,3 +1,4 @@
+using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Receipts;
 
@@ -12,6 +13,9 @@ public sealed record EffectClaim(ClaimStanding Standing)
 
     /// <summary>Why nothing can be done under a name.</summary>
     public string Reason { get; init; } = "";
+
+    /// <summary>What to tell the client of a refused claim: unknown if an earlier attempt with the key may have succeeded.</summary>
+    public OutcomeKind RefusedAs { get; init; } = OutcomeKind.Failed;
 
     internal (OpId Id, Receipt Begun)? Claimed { get; init; }
 }
@@ -31,6 +35,6 @@ public enum ClaimStanding
     /// <summary>The name was given to another request.</summary>
     Reused,
 
-    /// <summary>It could not be claimed; nothing was done.</summary>
+    /// <summary>It could not be claimed, so this attempt did nothing.</summary>
     Refused,
 }

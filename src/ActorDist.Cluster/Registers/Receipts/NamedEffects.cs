@@ -20,13 +20,25 @@ public sealed class NamedEffects
 
     internal NamedEffects(ConsensusClient registers, ReceiptBook book) => (_registers, _book) = (registers, book);
 
+    /// <summary>The epoch to send to the client that generated this key, for its next keys. Null if there is none to send.</summary>
+    public long? EpochFor(string key) => GeneratedKey.Is(key) ? _book.Epoch : null;
+
     /// <summary>Claims a name.</summary>
     /// <param name="scope">What the name is one of, such as the object that is changed.</param>
     /// <param name="name">The name.</param>
     /// <param name="request">What is asked for.</param>
     /// <exception cref="FormatException">The name is empty or too long.</exception>
     public Task<EffectClaim> ClaimAsync(string scope, string name, ReadOnlyMemory<byte> request) =>
-        WriteAsync(NamedOperations.Identity(scope, name), KeyedRequest.Of(request.Span), [Begun, .. Guid.NewGuid().ToByteArray()]);
+        BeginAsync(new Attempt(scope, name, request.Span));
+
+    /// <summary>Claims a name for a request that has several spellings.</summary>
+    /// <param name="scope">What the name is one of, such as the object that is changed.</param>
+    /// <param name="name">The name.</param>
+    /// <param name="request">The request as it was sent. Nodes and records of older versions compare this.</param>
+    /// <param name="canonical">The request in a form that is the same for all spellings.</param>
+    /// <exception cref="FormatException">The name is empty or too long.</exception>
+    public Task<EffectClaim> ClaimAsync(string scope, string name, ReadOnlyMemory<byte> request, ReadOnlyMemory<byte> canonical) =>
+        BeginAsync(new Attempt(scope, name, request.Span) { Canonical = (long)(KeyedRequest.Of(canonical.Span) >> 1) });
 
     /// <summary>Has a choice made once under a name: the first one stands, and is the <see cref="EffectClaim.Answer"/> of all who come with that name.</summary>
     /// <param name="scope">What the name is one of.</param>
@@ -37,10 +49,10 @@ public sealed class NamedEffects
     /// <exception cref="FormatException">The name is empty or too long.</exception>
     public async Task<EffectClaim> ChooseAsync(string scope, string name, ReadOnlyMemory<byte> request, Func<Task<byte[]>> choose)
     {
-        var (id, hash) = (NamedOperations.Identity(scope, name), KeyedRequest.Of(request.Span));
-        if (await FindAsync(id, hash) is { } known)
+        var attempt = new Attempt(scope, name, request.Span);
+        if (await FindAsync(attempt) is { } known)
             return known;
-        return await choose() is { Length: > 0 } choice ? await WriteAsync(id, hash, [Ended, .. choice]) : new EffectClaim(ClaimStanding.Answered);
+        return await choose() is { Length: > 0 } choice ? await WriteAsync(attempt, [Ended, .. choice]) : new EffectClaim(ClaimStanding.Answered);
     }
 
     /// <summary>Keeps what was answered.</summary>
@@ -61,40 +73,66 @@ public sealed class NamedEffects
 
     private static EffectClaim Refused(string reason) => new(ClaimStanding.Refused) { Reason = reason };
 
-    private static EffectClaim Of(in Receipt standing, ulong request) =>
-        !KeyedRequest.IsSame(standing.Request, request) ? new EffectClaim(ClaimStanding.Reused)
+    private static EffectClaim NotLookedUp(Attempt attempt, string? reason) =>
+        Refused(ReceiptBook.NotLookedUp(reason)) with { RefusedAs = attempt.OutcomeWithoutLookup };
+
+    private static EffectClaim Of(in Receipt standing, Attempt attempt) =>
+        !attempt.IsRetryOf(standing) ? new EffectClaim(ClaimStanding.Reused)
         : standing.Reply.Span[0] == Ended ? new EffectClaim(ClaimStanding.Answered) { Answer = standing.Reply[1..] }
         : new EffectClaim(ClaimStanding.Begun);
 
+    private async ValueTask<string?> RefusalAsync(Attempt attempt) =>
+        _book.NoRoomFor(attempt.Request) ?? await _book.ExpiredAsync(attempt.Request);
+
     /// <summary>How a name stands; null where it is new and there is room for it.</summary>
-    private async Task<EffectClaim?> FindAsync(OpId id, ulong request) => await _book.FindAsync(id) switch
+    private async Task<EffectClaim?> FindAsync(Attempt attempt) => await _book.FindAsync(attempt.Id) switch
     {
-        ({ } standing, _) => Of(standing, request),
-        (_, { Kind: not OutcomeKind.Done } outcome) => Refused($"whether it was done before is not known: {outcome.Reason}"),
-        _ => _book.Refusal is { } full ? Refused(full) : null,
+        ({ } standing, _) => Of(standing, attempt),
+        (_, { Kind: not OutcomeKind.Done } outcome) => NotLookedUp(attempt, outcome.Reason),
+        _ => await RefusalAsync(attempt) is { } refusal ? Refused(refusal) : null,
     };
 
-    private async Task<EffectClaim> WriteAsync(OpId id, ulong request, byte[] reply)
+    private Task<EffectClaim> BeginAsync(Attempt attempt) => WriteAsync(attempt, [Begun, .. Guid.NewGuid().ToByteArray()]);
+
+    private async Task<EffectClaim> WriteAsync(Attempt attempt, byte[] reply)
     {
         // Only a new name needs room.
-        if (_book.Refusal is not null && await FindAsync(id, request) is { } known)
+        if (_book.NoRoomFor(attempt.Request) is not null && await FindAsync(attempt) is { } known)
             return known;
         var period = await _book.PeriodAsync();
         if (period < 0)
-            return Refused("no majority of the replicas answers, and a name needs one; nothing was done");
-        var claim = new Receipt(request, 0, reply, period);
-        var outcome = await ExecuteAsync(id, ReceiptStateMachine.Claim(claim));
+            return NotLookedUp(attempt, "no majority of the replicas answered");
+        var claim = new Receipt(attempt.Request, attempt.Canonical, reply, period);
+        var outcome = await ExecuteAsync(attempt.Id, ReceiptStateMachine.Claim(claim));
 
         // A claim that stands unseen would have the next try told that it was begun.
         if (outcome.Kind != OutcomeKind.Done)
-            return Refused(outcome.Reason ?? "the name could not be claimed") with { Claimed = (id, claim) };
+            return NotLookedUp(attempt, outcome.Reason) with { Claimed = outcome.Kind == OutcomeKind.Unknown ? (attempt.Id, claim) : null };
         var standing = Receipt.Decode(outcome.Reply);
         if (!standing.Reply.Span.SequenceEqual(reply))
-            return Of(standing, request);
-        _book.Wrote(1);
-        return reply[0] == Begun ? new EffectClaim(ClaimStanding.Mine) { Claimed = (id, claim) } : Of(standing, request);
+            return Of(standing, attempt);
+        _book.Count(attempt.Request);
+        if (reply[0] == Ended)
+            return Of(standing, attempt);
+        var expired = await _book.ExpiredAsync(attempt.Request);
+        return (expired is null ? new EffectClaim(ClaimStanding.Mine) : Refused(expired)) with { Claimed = (attempt.Id, claim) };
     }
 
     private async Task<Outcome> ExecuteAsync(OpId id, byte[] command) => (await _registers.ExecuteAsync(
         ReceiptStateMachine.KeyOf(id), command, new OperationOptions(ProposeHere: true))).Outcome;
+
+    private sealed class Attempt(string scope, string name, ReadOnlySpan<byte> request)
+    {
+        public OpId Id { get; } = NamedOperations.Identity(scope, name);
+
+        public ulong Request { get; } = GeneratedKey.Fingerprint(name, request);
+
+        public OutcomeKind OutcomeWithoutLookup { get; } = GeneratedKey.OutcomeWithoutLookup(name);
+
+        /// <summary>Hash of the canonical form, or 0. It is stored as <see cref="Receipt.Version"/>, which claims do not use otherwise.</summary>
+        public long Canonical { get; init; }
+
+        public bool IsRetryOf(in Receipt receipt) =>
+            Canonical != 0 && receipt.Version != 0 ? Canonical == receipt.Version : KeyedRequest.IsSame(receipt.Request, Request);
+    }
 }

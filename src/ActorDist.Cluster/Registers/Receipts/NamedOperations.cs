@@ -35,12 +35,13 @@ internal sealed class NamedOperations(ConsensusClient registers, ReceiptBook boo
 
     private async Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, string name)
     {
-        var named = new NamedOperation(Identity(key.Text, name), KeyedRequest.Of((options.Request ?? body).Span), Releases: null);
-        var (began, pause) = (Stopwatch.GetTimestamp(), ShortestPause);
+        var named = new NamedOperation(Identity(key.Text, name), GeneratedKey.Fingerprint(name, (options.Request ?? body).Span), Releases: null);
+        var (began, pause, isInDoubt) = (Stopwatch.GetTimestamp(), ShortestPause, false);
         while (true)
         {
             var left = settings.OperationTimeout - Stopwatch.GetElapsedTime(began);
             var answer = await registers.PresentAsync(key, body, options, named, left);
+            isInDoubt |= answer.HasCopyInDoubt;
             switch (answer.Outcome.Name)
             {
                 case NameVerdict.LookAgain:
@@ -48,21 +49,36 @@ internal sealed class NamedOperations(ConsensusClient registers, ReceiptBook boo
                     if (receipt is { } found)
                         return Answered(found, named);
                     if (outcome.Kind != OutcomeKind.Done)
-                        return answer with { Outcome = answer.Outcome with { Reason = $"whether it was done before is not known: {outcome.Reason}" } };
+                        return GiveUp(OutcomeKind.Unknown, ReceiptBook.NotLookedUp(outcome.Reason));
+                    if (await book.ExpiredAsync(named.Request) is { } expired)
+                        return GiveUp(OutcomeKind.Failed, expired);
                     named = named.WithoutReceipt(answer.Outcome);
                     break;
-                case NameVerdict.NoRoom when book.Refusal is { } refusal:
-                    return RegisterMetrics.GivenUp(began, answer with { Outcome = answer.Outcome with { Reason = refusal } }, isRead: false);
+                case NameVerdict.NoRoom when book.NoRoomFor(named.Request) is { } refusal:
+                    return GiveUp(OutcomeKind.Failed, refusal);
+                case NameVerdict.Locked when isInDoubt:
+                    return GiveUp(OutcomeKind.Unknown, answer.Outcome.Reason);
                 case NameVerdict.NoRoom:
                     await Task.Delay(pause);
                     pause = Math.Min(2 * pause, LongestPause);
                     break;
+                case NameVerdict.None when answer.Outcome is { Kind: OutcomeKind.Failed, IsInvalid: false }:
+                    return End(GeneratedKey.OutcomeWithoutLookup(name), ReceiptBook.NotLookedUp(answer.Outcome.Reason));
                 default:
                     return answer;
             }
 
             if (Stopwatch.GetElapsedTime(began) >= settings.OperationTimeout)
-                return RegisterMetrics.GivenUp(began, answer, isRead: false);
+                return GiveUp(answer.Outcome.Kind, answer.Outcome.Reason);
+
+            ConsensusAnswer GiveUp(OutcomeKind kind, string? reason) => RegisterMetrics.GivenUp(began, End(kind, reason), isRead: false);
+
+            ConsensusAnswer End(OutcomeKind kind, string? reason) => answer with
+            {
+                Outcome = isInDoubt
+                    ? new Outcome(OutcomeKind.Unknown, null, default, $"a copy sent to another node may take effect; on this node: {reason}")
+                    : answer.Outcome with { Kind = kind, Reason = reason },
+            };
         }
     }
 

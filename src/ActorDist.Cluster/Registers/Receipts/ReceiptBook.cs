@@ -1,23 +1,43 @@
+using ActorDist.Cluster.Membership;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Receipts;
 
 namespace ActorDist.Cluster.Registers.Receipts;
 
-/// <summary>Reads and writes the receipts of operations that clients named. Knows the ledger as it was a moment ago.</summary>
-/// <param name="registers">Where receipts are kept.</param>
-/// <param name="settings">How many there may be.</param>
-internal sealed class ReceiptBook(ConsensusClient registers, RegisterSettings settings)
+/// <summary>Reads and writes idempotency records, and decides for every kind of keyed request whether a new key is admitted.</summary>
+internal sealed class ReceiptBook(ConsensusClient registers, RegisterSettings settings, NodeDirectory directory)
 {
-    private long _written;
-    private long _counted;
-    private long _period = -1;
+    /// <summary>Ages and counts the keys that users chose.</summary>
+    public LedgerClient Keys { get; } = new(registers, ReceiptLedgerStateMachine.Key, settings.Idempotency.Period);
 
-    /// <summary>Why no further receipt can be written; null where one can.</summary>
-    public string? Refusal => Interlocked.Read(ref _counted) + Interlocked.Read(ref _written) < settings.Idempotency.MaxReceipts
+    /// <summary>Ages and counts short-lived keys. Its period is their epoch.</summary>
+    public LedgerClient ShortLivedKeys { get; } =
+        new(registers, new RegisterKey(ReceiptLedgerStateMachine.KindName, "short-lived"), settings.Idempotency.Epoch);
+
+    /// <summary>The epoch for new short-lived keys. Null if it is not known, or if a node would not understand such keys.</summary>
+    public long? Epoch => directory.AllSpeak(NodeDescription.WireOfShortLivedKeys) ? ShortLivedKeys.RecentPeriod : null;
+
+    /// <summary>The error for an attempt that could not find out whether its key was used before.</summary>
+    public static string NotLookedUp(string? reason) =>
+        $"could not check whether an earlier attempt succeeded ({reason}); retry with the same idempotency key";
+
+    /// <summary>Why a request with this fingerprint cannot get a record, or null if it can.</summary>
+    public string? NoRoomFor(ulong request) => KeyedRequest.EpochOf(request) is not null || Keys.Count < settings.Idempotency.MaxReceipts
         ? null
-        : $"the cluster remembers {settings.Idempotency.MaxReceipts} idempotency keys, the limit (actordist.idempotency.max-keys); each is forgotten "
-            + $"{settings.Idempotency.Remember.TotalHours:0.##} h after its use. Nothing was done";
+        : $"the cluster has reached its limit of {settings.Idempotency.MaxReceipts} idempotency keys, so nothing was done. Keys expire "
+            + $"after {settings.Idempotency.Remember.TotalHours:0.##} h. Wait, or raise actordist.idempotency.max-keys";
+
+    /// <summary>Why a request whose record was not found must still not run, or null if it may. Call it after the lookup.</summary>
+    public async ValueTask<string?> ExpiredAsync(ulong request)
+    {
+        if (KeyedRequest.EpochOf(request) is not { } epoch)
+            return null;
+        var now = await ShortLivedKeys.PeriodAsync();
+        return now < 0 ? NotLookedUp("no majority of the replicas answered")
+            : now < epoch + GeneratedKey.Epochs && epoch <= now + 1 ? null
+            : $"the short-lived idempotency key of epoch {epoch} is not valid in epoch {now}; this attempt did nothing";
+    }
 
     /// <summary>Looks for a receipt: one that was written before the call is found.</summary>
     public async Task<(Receipt? Receipt, Outcome Outcome)> FindAsync(OpId operation)
@@ -27,61 +47,36 @@ internal sealed class ReceiptBook(ConsensusClient registers, RegisterSettings se
         return (outcome.Kind != OutcomeKind.Done || outcome.Reply.IsEmpty ? null : Receipt.Decode(outcome.Reply), outcome);
     }
 
-    /// <summary>Writes the receipts of operations.</summary>
-    /// <returns>Whether every one of them has a receipt.</returns>
-    public async Task<bool> WriteAsync(IReadOnlyCollection<OperationRecord> operations)
+    /// <summary>Writes the receipts of operations, as far as the limit allows.</summary>
+    /// <returns>The operations that now have a receipt.</returns>
+    public async Task<OpId[]> WriteAsync(IReadOnlyCollection<OperationRecord> operations)
     {
-        if (Refusal is not null || await PeriodAsync() is var period && period < 0)
-            return false;
-        var answers = await Task.WhenAll(operations.Select(operation => registers.ExecuteAsync(
+        var admitted = operations.Where(operation => NoRoomFor(operation.Settled) is null).ToList();
+        if (await PeriodAsync() is var period && period < 0)
+            return [];
+        var answers = await Task.WhenAll(admitted.Select(operation => registers.ExecuteAsync(
             ReceiptStateMachine.KeyOf(operation.Id),
             ReceiptStateMachine.Write(new Receipt(operation.Settled, operation.Version, operation.Reply, period)),
             new OperationOptions(ProposeHere: true))));
-        Wrote(operations.Count);
-        return Array.TrueForAll(answers, answer => answer.Outcome.Kind == OutcomeKind.Done);
+        admitted.ForEach(operation => Count(operation.Settled));
+        return [.. admitted.Where((_, i) => answers[i].Outcome.Kind == OutcomeKind.Done).Select(operation => operation.Id)];
     }
 
-    /// <summary>So many receipts were written.</summary>
-    public void Wrote(int receipts) => Interlocked.Add(ref _written, receipts);
+    /// <summary>Counts a record that was written for a request with this fingerprint.</summary>
+    public void Count(ulong request) => (KeyedRequest.EpochOf(request) is null ? Keys : ShortLivedKeys).Wrote(1);
 
-    /// <summary>The period in which a receipt is written now; below 0 where no quorum has said which it is.</summary>
-    public async Task<long> PeriodAsync() => Interlocked.Read(ref _period) is >= 0 and var period ? period : await LearnAsync();
+    /// <summary>Counts records against the limit.</summary>
+    public void Wrote(int receipts) => Keys.Wrote(receipts);
 
-    /// <summary>Tells the ledger what was written here, and learns what the others wrote and how time goes.</summary>
-    /// <returns>The period; below 0 where no quorum answered.</returns>
-    public async Task<long> LearnAsync()
-    {
-        var written = Interlocked.Exchange(ref _written, 0);
-        var outcome = (await registers.ExecuteAsync(
-            ReceiptLedgerStateMachine.Key,
-            written == 0 ? ReceiptLedgerStateMachine.Get() : ReceiptLedgerStateMachine.Add(written),
-            written == 0 ? new OperationOptions(ReadMode.Linearizable) : default)).Outcome;
-        if (outcome.Kind != OutcomeKind.Done)
-        {
-            Interlocked.Add(ref _written, written);
-            return -1;
-        }
+    /// <inheritdoc cref="LedgerClient.PeriodAsync"/>
+    public Task<long> PeriodAsync() => Keys.PeriodAsync();
 
-        return Know(outcome.Reply);
-    }
+    /// <inheritdoc cref="LedgerClient.LearnAsync"/>
+    public Task<long> LearnAsync() => Keys.LearnAsync();
 
-    /// <summary>Says that a period has passed.</summary>
-    public async Task AdvanceAsync(long from, long count)
-    {
-        var outcome = (await registers.ExecuteAsync(
-            ReceiptLedgerStateMachine.Key, ReceiptLedgerStateMachine.Advance(from, count), default)).Outcome;
-        if (outcome.Kind == OutcomeKind.Done)
-            Know(outcome.Reply);
-    }
+    /// <inheritdoc cref="LedgerClient.AdvanceAsync"/>
+    public Task AdvanceAsync(long from, long count) => Keys.AdvanceAsync(from, count);
 
     /// <summary>Removes a receipt, or what else is kept as long, by its own command.</summary>
     public Task RemoveAsync(RegisterKey receipt, byte[] remove) => registers.ExecuteAsync(receipt, remove, new OperationOptions(ProposeHere: true));
-
-    private long Know(ReadOnlyMemory<byte> reply)
-    {
-        var ledger = ReceiptLedger.Decode(reply.Span);
-        Interlocked.Exchange(ref _counted, ledger.Count);
-        Interlocked.Exchange(ref _period, ledger.Period);
-        return ledger.Period;
-    }
 }

@@ -23,6 +23,9 @@ public sealed record ReceiptSettings(TimeSpan Remember, long MaxReceipts)
     /// <summary>One period.</summary>
     internal TimeSpan Period => Remember / Periods;
 
+    /// <summary>The length of an epoch of short-lived keys. Clients rely on this value.</summary>
+    internal TimeSpan Epoch { get; init; } = TimeSpan.FromMinutes(2);
+
     /// <summary>Reads the settings.</summary>
     /// <exception cref="ConfigurationException">A value is not what its setting takes; the message names both.</exception>
     public static ReceiptSettings From(Config root)

@@ -329,7 +329,10 @@ internal sealed class OperationDesk(
         }
 
         operation.Answer(new ConsensusAnswer(
-            outcome, Since(outcome.KnownCurrentAt, now), operation.Read == ReadMode.Stale ? Since(replica.LastQuorumContact, now) : null));
+            outcome, Since(outcome.KnownCurrentAt, now), operation.Read == ReadMode.Stale ? Since(replica.LastQuorumContact, now) : null)
+        {
+            HasCopyInDoubt = operation is { IsHedged: true, Forwarded: not { Kind: OutcomeKind.Failed } },
+        });
     }
 
     private static TimeSpan? Since(long? moment, long now) => moment is { } at ? TimeSpan.FromMilliseconds(now - at) : null;

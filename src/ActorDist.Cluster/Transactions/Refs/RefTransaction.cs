@@ -20,6 +20,9 @@ internal sealed class RefTransaction(ITransactions transactions, Isolation isola
     /// <summary>Why the run counts for nothing, so that the body runs again; null while it counts.</summary>
     public string? Off { get; private set; }
 
+    /// <summary>Whether its commit ended as unknown.</summary>
+    public bool IsInDoubt { get; private set; }
+
     /// <summary>Whether the body waits until something that it read has changed.</summary>
     public bool IsWaiting { get; private set; }
 
@@ -100,7 +103,7 @@ internal sealed class RefTransaction(ITransactions transactions, Isolation isola
             // Presented again, one that has a name finds itself.
             if (answer.Refusal is not (TransactionRefusal.None or TransactionRefusal.Changed) || answer.Outcome == OutcomeKind.Unknown && name is null)
                 throw new TransactException(answer.Outcome, name, answer.Error!);
-            Off = answer.Error;
+            (Off, IsInDoubt) = (answer.Error, answer.Outcome == OutcomeKind.Unknown);
         }
 
         return null;

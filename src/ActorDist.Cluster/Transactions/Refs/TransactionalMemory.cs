@@ -48,6 +48,7 @@ public static class TransactionalMemory
         // Through an ITransactions of somebody else's, claims reach nobody.
         using var contender = new Contender((transactions as TransactionClient)?.Way ?? new RightOfWay(), [], options.Timeout);
         IReadOnlyCollection<string> contended = [];
+        var isInDoubt = false;
         for (var pause = 1; ; pause = Math.Min(2 * pause, LongestPause))
         {
             cancellation.ThrowIfCancellationRequested();
@@ -61,6 +62,7 @@ public static class TransactionalMemory
             using var run = new RefTransaction(transactions, options.Isolation, contender);
             if (before is null && await RunAsync(run, body, options.Name, cancellation) is (true, var result))
                 return result;
+            isInDoubt |= run.IsInDoubt;
             if (run.IsWaiting)
             {
                 turn.Dispose();
@@ -69,8 +71,9 @@ public static class TransactionalMemory
             }
             else if (contender.IsLate)
             {
+                var (outcome, what) = isInDoubt || before is not null ? (OutcomeKind.Unknown, "confirmed") : (OutcomeKind.Failed, "done");
                 throw new TransactException(
-                    OutcomeKind.Failed, options.Name, $"not done within {options.Timeout.TotalSeconds:0.#} s: {before?.Error ?? run.Off}");
+                    outcome, options.Name, $"not {what} within {options.Timeout.TotalSeconds:0.#} s: {before?.Error ?? run.Off}");
             }
             else
             {

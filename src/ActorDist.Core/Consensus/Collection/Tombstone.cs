@@ -11,4 +11,10 @@ public readonly record struct Tombstone(RegisterKey Key, long Version, OpId Last
     /// <summary>That of a state; null where the state is none.</summary>
     public static Tombstone? Of(RegisterKey key, RegisterState state) =>
         state.IsTombstone ? new Tombstone(key, state.Version, state.Operations.Span is [.., var last] ? last.Id : OpId.None) : null;
+
+    /// <summary>
+    /// Like <see cref="Of"/>, but also for a register that was never written. A rejected change leaves a promise on disk for it.
+    /// </summary>
+    public static Tombstone? OfUnused(RegisterKey key, RegisterState state) =>
+        Of(key, state) ?? (state.Exists || state.Locks is { IsInUse: true } ? null : new Tombstone(key, 0, OpId.None));
 }

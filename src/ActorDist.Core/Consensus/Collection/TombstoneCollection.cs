@@ -1,3 +1,4 @@
+using ActorDist.Core.StateMachines;
 using static ActorDist.Core.Consensus.RegisterProtocol;
 
 namespace ActorDist.Core.Consensus;
@@ -65,11 +66,11 @@ internal sealed class TombstoneCollection(IReplicaPort port, Proposer proposer) 
     {
         if (_phase != CollectionPhase.Confirming || !_confirming.Remove(request.Key))
             return;
-        if (outcome is { Kind: OutcomeKind.Done, State: { } state } && Tombstone.Of(request.Key, state) is { } tombstone && _seen?.Contains(tombstone) != false)
+        if (outcome is { Kind: OutcomeKind.Done, State: { } state } && MayGo(request.Key, state))
         {
             _confirmed.Add(new ChosenBallot(request.Key, outcome.Ballot));
-            // Above 0 in any case: a register made anew must know that it may have had a life before.
-            _floor = Floor.Max(_floor, new Floor(outcome.Ballot.Next(), Math.Max(tombstone.Version, 1)));
+            // Above 0 if it was ever used: a register made anew must know that it may have had a life before.
+            _floor = Floor.Max(_floor, new Floor(outcome.Ballot.Next(), Math.Max(state.Version, state.IsTombstone ? 1 : 0)));
         }
 
         if (_confirming.Count > 0)
@@ -96,6 +97,12 @@ internal sealed class TombstoneCollection(IReplicaPort port, Proposer proposer) 
         _phase = CollectionPhase.Done;
         NextWake = long.MaxValue;
     }
+
+    /// <summary>Writing back a register that was never written gives it the floor's version, which is no use of it.</summary>
+    private bool MayGo(RegisterKey key, RegisterState state) => _seen is null
+        ? state.IsTombstone
+        : Tombstone.OfUnused(key, state) is { } tombstone
+            && (_seen.Contains(tombstone) || state.Operations.IsEmpty && _seen.Contains(tombstone with { Version = 0 }));
 
     private void GiveUp()
     {

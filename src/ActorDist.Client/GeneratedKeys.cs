@@ -1,0 +1,35 @@
+using System.Diagnostics;
+using System.Globalization;
+
+namespace ActorDist.Client;
+
+/// <summary>
+/// Generates the idempotency keys that make the retries of one call safe. A key that contains the cluster's current epoch is kept for
+/// minutes instead of a day and does not count against the cluster's limit. Nodes send the epoch with their answers.
+/// </summary>
+internal sealed class GeneratedKeys
+{
+    public const string EpochHeader = "Idempotency-Epoch";
+
+    /// <summary>The cluster accepts an epoch for at least this long after it sent it.</summary>
+    private static readonly TimeSpan EpochLife = TimeSpan.FromMinutes(8);
+
+    private volatile Heard? _heard;
+
+    public static string Next(int? epoch) => string.Create(CultureInfo.InvariantCulture, $"actordist-auto.{epoch}.{Guid.NewGuid():N}");
+
+    /// <summary>An epoch that stays valid for as long as a call may retry, or null if none is known.</summary>
+    public int? EpochFor(TimeSpan patience) =>
+        _heard is { } heard && patience < EpochLife - Stopwatch.GetElapsedTime(heard.AskedAt) ? heard.Epoch : null;
+
+    /// <summary>Takes the epoch from the answer to a keyed request. A node omits it if part of the cluster runs an older version.</summary>
+    public void Learn(Reply reply, long askedAt)
+    {
+        if (int.TryParse(reply.Headers.GetValueOrDefault(EpochHeader), NumberStyles.None, CultureInfo.InvariantCulture, out var epoch))
+            _heard = new Heard(epoch, askedAt);
+        else if (reply.Outcome == Outcome.Decided)
+            _heard = null;
+    }
+
+    private sealed record Heard(int Epoch, long AskedAt);
+}
