@@ -21,4 +21,10 @@ public sealed record RegisterRequest(RegisterKey Key, RequestPurpose Purpose, Co
 
     /// <summary>For <see cref="RequestPurpose.Restore"/>: whether the state is one of this very cluster, whose versions compare.</summary>
     public bool IsOfThisCluster { get; init; }
+
+    /// <summary>
+    /// For <see cref="RequestPurpose.Restore"/>: replaces only the content, and only at version <c>Expected</c>. The new version is at
+    /// least <c>Min</c>.
+    /// </summary>
+    public (long Expected, long Min)? Replaces { get; init; }
 }

@@ -118,6 +118,17 @@ public sealed class StateEvaluation
         _operations = [.. backup.Operations.Span];
     }
 
+    /// <summary>Replaces the content if the register is unlocked and at the expected version. It keeps its own idempotency records.</summary>
+    internal void Replace(RegisterState with, long expectedVersion, long minVersion)
+    {
+        if (_version != expectedVersion || _locks is { IsLocked: true })
+            return;
+
+        // From 0 on, a keyed operation also looks for a receipt, which the backup may have brought.
+        _forgotten = Math.Max(_forgotten, 0);
+        (_version, _exists, _content) = (Math.Max(minVersion, _version + 1), with.Exists, with.Content);
+    }
+
     /// <summary>What is asked for a transaction: the register's vote, and what follows from all of them.</summary>
     /// <param name="step">The step.</param>
     /// <param name="isFirst">Whether it is presented for the first time: then the register cannot have forgotten that it voted.</param>

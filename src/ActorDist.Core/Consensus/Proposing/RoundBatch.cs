@@ -122,6 +122,8 @@ internal sealed class RoundBatch
     {
         if (item.Request.Command is { } command)
             item.Result = evaluation.ApplyFrom(command, item.Since, item.MinVersion);
+        else if (item.Request is { Restored: { } replacement, Replaces: { } versions })
+            evaluation.Replace(replacement, versions.Expected, versions.Min);
         else if (item.Request.Restored is { } restored)
             evaluation.Restore(restored, item.Request.IsOfThisCluster);
         else
