@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Watching;
+using ActorDist.Cluster.Sharding;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 using Akka.Hosting;
@@ -35,5 +36,6 @@ public static class ScalingRequestRegistration
                 new ScalingRequestExtractor(settings.Shards),
                 new RecordedAllocation(TypeName, events),
                 PoisonPill.Instance));
+            system.KeepShardsAllocated(TypeName, settings.Shards);
         });
 }

@@ -4,6 +4,7 @@ using ActorDist.Autoscale.Doors;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Watching;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Sharding;
 using Akka.Cluster.Sharding;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -80,6 +81,7 @@ public static class ConvergenceRegistration
                     new RecordedAllocation(TypeName, events),
                     Drain.Instance);
                 registry.Register<ConvergerActor>(region);
+                system.KeepShardsAllocated(TypeName, settings.Shards);
                 system.ActorOf(ConvergenceSweep.Props(parts, region), "convergence-sweep");
                 system.ActorOf(HealWalk.Props(parts, region), "heal-walk");
             });

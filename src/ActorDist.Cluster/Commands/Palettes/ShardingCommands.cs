@@ -19,7 +19,8 @@ internal sealed class ShardingCommands : CommandHandlerActor
         {
             var region = arguments.Required("region");
             var unreachable = cluster.State.Unreachable.Select(m => m.UniqueAddress).ToHashSet();
-            Context.ActorOf(RegionReport.Props(Sender, region, result => ShardingRows.RegionStats(result, region, unreachable)));
+            var shards = EagerShards.Of(Context.System, region);
+            Context.ActorOf(RegionReport.Props(Sender, region, result => ShardingRows.RegionStats(result, region, unreachable, shards)));
         });
         Process("list-shards", (_, arguments) =>
         {

@@ -9,7 +9,7 @@ public sealed class ShardingPalette() : CommandPaletteHandler(Definition)
     public static CommandPalette Definition { get; } = new("cluster-sharding", "where shards and entities live",
     [
         new CommandDefinitionBuilder().WithName("list-regions").WithDescription("the region types this node knows").Build(),
-        new CommandDefinitionBuilder().WithName("region-stats").WithDescription("shards and entities of a region type on each node")
+        new CommandDefinitionBuilder().WithName("region-stats").WithDescription("shards and entities of a region type on each node, and unallocated shards")
             .WithArgument(RegionArgument).Build(),
         new CommandDefinitionBuilder().WithName("list-shards").WithDescription("every shard of a region type, its node and entity count")
             .WithArgument(RegionArgument).Build(),

@@ -6,8 +6,9 @@ namespace ActorDist.Cluster.Commands.Palettes;
 /// <summary>Writes a <see cref="RegionSurvey.Result"/> as rows. A node or shard that did not answer has a row that says so.</summary>
 internal static class ShardingRows
 {
-    /// <summary>A row a node: its member row, the coordinator's mark, shards and entities.</summary>
-    public static CommandResponse RegionStats(RegionSurvey.Result result, string region, IReadOnlySet<Akka.Cluster.UniqueAddress> unreachable)
+    /// <summary>One row per node with its shard and entity counts, then one for the shards that no node reported, if any.</summary>
+    public static CommandResponse RegionStats(
+        RegionSurvey.Result result, string region, IReadOnlySet<Akka.Cluster.UniqueAddress> unreachable, IReadOnlyList<string>? allShards)
     {
         var regions = result.Answers.Select(answer => new
         {
@@ -22,7 +23,21 @@ internal static class ShardingRows
             .Select(r => $"{r.Member.Text}{(r.IsCoordinator ? $" [coordinator]({region})" : "")} | shards: {r.Shards} | entities: {r.Entities}"
                 + (r.FailedShards.IsEmpty ? "" : $" | no answer from shards: {string.Join(", ", r.FailedShards)}"))
             .Concat(silent.Select(m => $"{m.Text} | {NoAnswer}"));
-        return new CommandResponse(string.Join('\n', rows), data: new { Region = region, Regions = regions, Silent = silent });
+        var missing = allShards?.Where(shard => !result.Answers.Any(answer => answer.Has(shard))).ToArray();
+        if (missing is { Length: > 0 })
+        {
+            var label = silent.Length == 0 ? "unallocated" : "unallocated or on a node that did not answer";
+            rows = rows.Append($"{label} | {missing.Length} of {allShards!.Count} shards | {string.Join(", ", missing)}");
+        }
+
+        return new CommandResponse(string.Join('\n', rows), data: new
+        {
+            Region = region,
+            Regions = regions,
+            Silent = silent,
+            TotalShards = allShards?.Count,
+            Unallocated = silent.Length == 0 ? missing : null,
+        });
     }
 
     /// <summary>A row a shard in the order of shard ids, then the silent nodes, then the count.</summary>

@@ -1,0 +1,38 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using Akka.Actor;
+
+namespace ActorDist.Cluster.Sharding;
+
+/// <summary>Keeps all shards of an entity type running. By itself, Cluster.Sharding starts a shard only when it gets a message.</summary>
+public static class EagerShards
+{
+    /// <summary>
+    /// Allocates every shard once the cluster has formed, and again after a member is removed. No entity is started.
+    /// Call it once per type on every node, after starting the region. The region must not be restricted to a role.
+    /// </summary>
+    /// <param name="system">The node's actor system.</param>
+    /// <param name="typeName">The entity type.</param>
+    /// <param name="count">The number of shards. Their IDs are 0 to count - 1, as with <c>HashCodeMessageExtractor</c>.</param>
+    public static void KeepShardsAllocated(this ActorSystem system, string typeName, int count)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(count);
+        string[] shards = [.. Enumerable.Range(0, count).Select(shard => shard.ToString(CultureInfo.InvariantCulture))];
+        system.ActorOf(ShardAllocator.Props(typeName, shards), $"shard-allocator-{Uri.EscapeDataString(typeName)}");
+        system.WithExtension<Registry, Provider>().Shards[typeName] = shards;
+    }
+
+    /// <summary>All shard IDs of a type, or null if the type was not registered here.</summary>
+    internal static IReadOnlyList<string>? Of(ActorSystem system, string typeName) =>
+        system.WithExtension<Registry, Provider>().Shards.GetValueOrDefault(typeName);
+
+    private sealed class Registry : IExtension
+    {
+        public ConcurrentDictionary<string, string[]> Shards { get; } = new(StringComparer.Ordinal);
+    }
+
+    private sealed class Provider : ExtensionIdProvider<Registry>
+    {
+        public override Registry CreateExtension(ExtendedActorSystem system) => new();
+    }
+}
