@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Diagnostics;
 using ActorDist.Bench.Commands;
 using ActorDist.Testbed.Processes;
 
@@ -9,14 +10,37 @@ internal static class NodeVerbs
 {
     private const int LogLines = 50;
 
-    public static Command Kill() => Verb(
-        "kill",
-        "SIGKILL: the node dies at once and can do nothing about it.",
-        async (home, name, cancellation) =>
+    public static Command Kill()
+    {
+        var name = NameArgument();
+        var noWait = new Option<bool>("--no-wait") { Description = "Return once the process is dead, without waiting for its shards." };
+        return new Command(
+            "kill",
+            $"Kill a node with SIGKILL, wait up to {ShardFailover.Timeout.TotalSeconds:0} s for its request shards to restart, "
+            + "and show where they went. Example: cluster.sh kill n2")
         {
-            await home.Process(name).KillAsync(cancellation);
-            Console.WriteLine($"{name} is dead. Bring it back with: cluster.sh start {name}");
+            name, noWait,
+        }.WithAction(async (parsed, cancellation) =>
+        {
+            var home = ClusterCommand.OpenHome(parsed);
+            var node = parsed.GetRequiredValue(name);
+            ShardFailover? failover = null;
+            long killedAt;
+            using (home.Lock())
+            {
+                var process = home.Process(node);
+                if (!parsed.GetValue(noWait) && process is NodeProcess victim)
+                    failover = await ShardFailover.BeforeKillAsync(home, victim, cancellation);
+                killedAt = Stopwatch.GetTimestamp();
+                await process.KillAsync(cancellation);
+            }
+
+            Console.WriteLine($"{node} is dead. Bring it back with: cluster.sh start {node}");
+            if (failover is not null)
+                await failover.ReportAsync(killedAt, cancellation);
+            return CommandAction.Done;
         });
+    }
 
     public static Command Stop() => Verb(
         "stop",

@@ -70,6 +70,14 @@ internal static class UpCommand
             }
 
             Console.WriteLine($"  cloud  {home.Cloud!.Spec.Http}");
+            var replicas = (await home.Nodes[0].Client.ReplicasAsync(cancellation)).Replicas;
+            if (home.Nodes.Select(node => node.Name).Except(replicas, StringComparer.Ordinal).ToArray() is { Length: > 0 } others)
+            {
+                await Console.Error.WriteLineAsync(
+                    $"Warning: this cluster has {replicas.Count} {(replicas.Count == 1 ? "replica" : "replicas")} ({Names.Of(replicas)}). "
+                    + $"To store data on the other nodes too, run: pbm replicas add -n {string.Join(" -n ", others)}");
+            }
+
             Console.WriteLine("Look with: cluster.sh status   Break with: cluster.sh kill n2   End with: cluster.sh down");
             return CommandAction.Done;
         });
