@@ -11,6 +11,8 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
     private Dictionary<NodeAddress, PbmConnection> _connections = [];
     private bool _isDrawn;
 
+    public LocalCluster Local { get; init; } = LocalCluster.FromEnvironment();
+
     public TextWriter Output => output;
 
     public TextWriter Errors => errors;
@@ -26,8 +28,16 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
     public async Task<PbmConnection> ConnectAsync(Invocation line, CancellationToken cancel)
     {
         var address = line.Address ?? options.Address ?? FromEnvironment();
-        if (!_connections.TryGetValue(address, out var connection))
-            _connections[address] = connection = await OpenAsync(address, line, cancel);
+
+        // The connection without an address has its own key: a line that names the default address must not get another node.
+        var key = address ?? default;
+        if (!_connections.TryGetValue(key, out var connection))
+        {
+            _connections[key] = connection = address is { } given
+                ? await OpenAsync(given, line, cancel)
+                : await Local.ConnectAsync(candidate => OpenAsync(candidate, line, cancel), errors);
+        }
+
         return connection;
     }
 
@@ -115,8 +125,8 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
         return ExitCode.Ok;
     }
 
-    private static NodeAddress FromEnvironment() =>
-        Environment.GetEnvironmentVariable("PBM_ADDRESS") is not { Length: > 0 } text ? new NodeAddress("127.0.0.1", 9110)
+    private static NodeAddress? FromEnvironment() =>
+        Environment.GetEnvironmentVariable("PBM_ADDRESS") is not { Length: > 0 } text ? null
         : NodeAddress.TryParse(text, out var address) ? address
         : throw new UsageException($"the environment's PBM_ADDRESS is '{text}'; write host:port");
 }

@@ -17,6 +17,8 @@ internal static class HelpText
           pbm help [PALETTE [COMMAND]]                this text, or what the node offers
 
         The node is host:port, else the environment's PBM_ADDRESS, else 127.0.0.1:9110.
+        If you give no address and 127.0.0.1:9110 does not answer, pbm uses another node that cluster.sh started
+        (listed in $ACTORDIST_HOME, else .actordist) and names it. It never sends a command twice.
         The commands are those that the node offers; it sends its list on connecting.
 
         Switches are the command's, each with its value behind it:

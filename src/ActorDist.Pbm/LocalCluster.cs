@@ -1,0 +1,70 @@
+using System.Net;
+using System.Text.Json;
+using ActorDist.Pbm.Protocol;
+
+namespace ActorDist.Pbm;
+
+/// <summary>The nodes that pbm tries if no address is given: the default address, then the nodes that <c>cluster.sh</c> started.</summary>
+/// <param name="DefaultAddress">The address to try first.</param>
+/// <param name="Home">The folder in which <c>cluster.sh</c> keeps <c>cluster.json</c>.</param>
+internal sealed record LocalCluster(NodeAddress DefaultAddress, string Home)
+{
+    public static LocalCluster FromEnvironment() => new(
+        new NodeAddress("127.0.0.1", NodeAddress.UsualPort),
+        Environment.GetEnvironmentVariable("ACTORDIST_HOME") is { Length: > 0 } home ? home : ".actordist");
+
+    /// <summary>Connects to the first node that answers. Only the greeting is repeated: no command has been sent yet.</summary>
+    /// <exception cref="CannotConnectException">No node answered, or one rejected the client.</exception>
+    public async Task<PbmConnection> ConnectAsync(Func<NodeAddress, Task<PbmConnection>> open, TextWriter errors)
+    {
+        var failures = new List<string>();
+        foreach (var address in Addresses(failures))
+        {
+            try
+            {
+                var connection = await open(address);
+                if (address != DefaultAddress)
+                    errors.WriteLine($"note: {DefaultAddress} does not answer; using {connection.Hello.Node} at {address}");
+                return connection;
+            }
+            catch (CannotConnectException e) when (!e.IsRefusal)
+            {
+                failures.Add(address == DefaultAddress ? e.Message : $"(also tried {address})");
+            }
+        }
+
+        throw new CannotConnectException(string.Join(' ', failures));
+    }
+
+    /// <summary>Lazy, so that the file is read only if the default address fails.</summary>
+    private IEnumerable<NodeAddress> Addresses(List<string> failures)
+    {
+        yield return DefaultAddress;
+        foreach (var address in ReadNodes(failures))
+        {
+            // The greeting carries the token, so a file in the working directory must not send it to another machine.
+            if (address != DefaultAddress && IPAddress.TryParse(address.Host, out var host) && IPAddress.IsLoopback(host))
+                yield return address;
+        }
+    }
+
+    private NodeAddress[] ReadNodes(List<string> failures)
+    {
+        var file = Path.Combine(Home, "cluster.json");
+        if (!File.Exists(file))
+            return [];
+        try
+        {
+            using var cluster = JsonDocument.Parse(File.ReadAllText(file));
+            return [.. cluster.RootElement.GetProperty("nodes").EnumerateArray().Select(node => new NodeAddress(
+                node.TryGetProperty("host", out var host) ? host.ToString() : DefaultAddress.Host,
+                node.GetProperty("pbmPort").GetUInt16()))];
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException
+            or JsonException or KeyNotFoundException or InvalidOperationException or FormatException)
+        {
+            failures.Add($"(cannot read the other nodes from {file}: {e.Message})");
+            return [];
+        }
+    }
+}

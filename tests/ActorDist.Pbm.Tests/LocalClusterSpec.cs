@@ -1,0 +1,103 @@
+using System.Net;
+using System.Net.Sockets;
+using ActorDist.Node.Commands;
+using ActorDist.Node.Tests.Commands;
+using ActorDist.Pbm.CommandLine;
+using ActorDist.Pbm.Protocol;
+using Xunit;
+
+namespace ActorDist.Pbm.Tests;
+
+/// <summary>Which node pbm uses if the default address is dead.</summary>
+[Slow]
+public sealed class LocalClusterSpec : IClassFixture<AgainstANode.Host>, IDisposable
+{
+    private readonly TemporaryDirectory _home = new();
+    private readonly StringWriter _output = new();
+    private readonly StringWriter _errors = new();
+
+    /// <summary>Bound but not listening, so connections to it are refused.</summary>
+    private readonly Socket _first = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+    private readonly DoorHost _survivor;
+
+    public LocalClusterSpec(AgainstANode.Host host)
+    {
+        _survivor = host.Door;
+        _first.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        File.WriteAllText(
+            _home["cluster.json"], $$"""{"nodes": [{"pbmPort": {{FirstPort}}}, {"host": "127.0.0.1", "pbmPort": {{_survivor.Port}}}]}""");
+    }
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private int FirstPort => ((IPEndPoint)_first.LocalEndPoint!).Port;
+
+    public void Dispose()
+    {
+        _first.Dispose();
+        _home.Dispose();
+    }
+
+    [Fact]
+    public async Task Only_a_line_without_an_address_goes_to_another_node()
+    {
+        await using var session = Open(FirstPort);
+        Assert.Equal(0, await session.RunAsync(Invocation.ParseLine("cluster show"), Cancel));
+        Assert.EndsWith("Count: 1 nodes\n", _output.ToString(), StringComparison.Ordinal);
+        Assert.Contains($"using n1 at {_survivor.Address}", _errors.ToString(), StringComparison.Ordinal);
+
+        await Assert.ThrowsAsync<CannotConnectException>(
+            () => session.RunAsync(Invocation.ParseLine($"127.0.0.1:{FirstPort} cluster show"), Cancel));
+    }
+
+    [Fact]
+    public async Task A_command_is_not_resent_if_its_node_dies_before_answering()
+    {
+        _first.Listen();
+        var failure = FailureAsync(FirstPort);
+        await using (var stream = new NetworkStream(await _first.AcceptAsync(Cancel), ownsSocket: true))
+        {
+            using var reader = new StreamReader(stream);
+            await reader.ReadLineAsync(Cancel);
+            await stream.WriteAsync("{\"type\":\"hello\"}\n"u8.ToArray(), Cancel);
+            Assert.Contains("show", await reader.ReadLineAsync(Cancel), StringComparison.Ordinal);
+        }
+
+        await failure;
+        Assert.Empty(_output.ToString());
+    }
+
+    [Fact]
+    public async Task A_rejected_token_is_not_tried_on_another_node()
+    {
+        await using var guarded = await DoorHost.StartAsync(new CommandDoorOptions { Token = "secret" });
+        Assert.True((await FailureAsync(guarded.Port)).IsRefusal);
+    }
+
+    [Fact]
+    public async Task Only_loopback_addresses_are_taken_from_the_file()
+    {
+        await File.WriteAllTextAsync(_home["cluster.json"], $$"""{"nodes": [{"host": "localhost", "pbmPort": {{_survivor.Port}}}]}""", Cancel);
+        Assert.DoesNotContain("also tried", (await FailureAsync(FirstPort)).Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("{}")]
+    [InlineData("""{"nodes": 1}""")]
+    [InlineData("""{"nodes": [{"pbmPort": 70000}]}""")]
+    public async Task A_damaged_file_is_named(string content)
+    {
+        await File.WriteAllTextAsync(_home["cluster.json"], content, Cancel);
+        Assert.Contains(_home["cluster.json"], (await FailureAsync(FirstPort)).Message, StringComparison.Ordinal);
+    }
+
+    private async Task<CannotConnectException> FailureAsync(int defaultPort)
+    {
+        await using var session = Open(defaultPort);
+        return await Assert.ThrowsAsync<CannotConnectException>(() => session.RunAsync(Invocation.ParseLine("cluster show"), Cancel));
+    }
+
+    private Session Open(int defaultPort) =>
+        new(new Invocation(), _output, _errors) { Local = new LocalCluster(new NodeAddress("127.0.0.1", defaultPort), _home.Path) };
+}
