@@ -9,7 +9,7 @@ namespace ActorDist.Autoscale.Groups;
 /// <param name="RequestId">The request that it came of.</param>
 /// <param name="From">Servers desired before.</param>
 /// <param name="To">Servers desired after.</param>
-/// <param name="Subject">The policy or webhook; empty where there is none.</param>
+/// <param name="Subject">The policy or webhook, or the <see cref="CommandStamp.Key"/> of a request that hit a limit. Otherwise empty.</param>
 /// <param name="Detail">The server, the number of servers, the error: what the kind calls for.</param>
 public sealed record Activity(
     long AtMs, ActivityKind Kind, GroupOutcome Outcome, Guid RequestId, int From, int To, Guid Subject, string Detail)

@@ -25,7 +25,11 @@ internal static class ExecutionDecisions
         var from = group.Desired;
         if (outcome == GroupOutcome.Done)
             group = group with { Desired = desired, TouchedMs = scale.Stamp.NowMs };
-        return Logged(group, scale.Stamp, ActivityKind.ScaleAsked, from, outcome, Guid.Empty);
+        if (outcome is not (GroupOutcome.Done or GroupOutcome.NoChange) || desired - from == scale.Change)
+            return Logged(group, scale.Stamp, ActivityKind.ScaleAsked, from, outcome, Guid.Empty);
+        var limit = scale.Change > 0 ? "maximum" : "minimum";
+        var detail = $"limited by the {limit} of {desired}: {desired - from:+0;-0;0} of {scale.Change:+0;-0} applied";
+        return Logged(group, scale.Stamp, ActivityKind.ScaleAsked, from, outcome, scale.Stamp.Key, detail);
     }
 
     /// <summary>An occurrence counts as fired even where the policy is refused: it is over.</summary>
@@ -68,10 +72,11 @@ internal static class ExecutionDecisions
         return Logged(group, stamp, kind, from, outcome, subject);
     }
 
-    private static GroupDecision Logged(GroupState group, in CommandStamp stamp, ActivityKind kind, int from, GroupOutcome outcome, Guid subject)
+    private static GroupDecision Logged(
+        GroupState group, in CommandStamp stamp, ActivityKind kind, int from, GroupOutcome outcome, Guid subject, string detail = "")
     {
         if (outcome is GroupOutcome.Done or GroupOutcome.NoChange or GroupOutcome.CooldownNotMet)
             group = group.Dirtied();
-        return new GroupDecision(outcome, group.Logged(stamp, kind, from, outcome, subject));
+        return new GroupDecision(outcome, group.Logged(stamp, kind, from, outcome, subject, detail));
     }
 }

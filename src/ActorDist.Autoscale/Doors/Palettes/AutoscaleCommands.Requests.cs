@@ -1,8 +1,9 @@
+using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Membership.Hurry;
+using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Sharding;
-using Akka.Actor;
 using Akka.Cluster.Sharding;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 
@@ -21,7 +22,7 @@ internal sealed partial class AutoscaleCommands
             var change = arguments.Integer("change", -ScalingRequest.MaxChange, ScalingRequest.MaxChange);
             var request = new ScalingRequest(id, group, change);
             if (effects is null || !group.Contains('/', StringComparison.Ordinal))
-                AnswerReply(requests.SubmitAsync(request, CancellationToken.None));
+                Answer(() => SubmitAsync(requests, request));
             else if (request.Validate() is { } error)
                 throw new CommandRefusedException(error);
             else
@@ -40,23 +41,61 @@ internal sealed partial class AutoscaleCommands
             arguments.Integer("concurrency", 1, RequestLoad.MaxConcurrency))));
     }
 
+    private async Task<CommandResponse> SubmitAsync(ScalingRequestClient requests, ScalingRequest request)
+    {
+        var reply = await requests.SubmitAsync(request, CancellationToken.None);
+        return reply is { Outcome: Outcome.Executed, Effect: { } effect }
+            ? RowOf(reply, await LimitAsync(effect.GroupId, effect.RequestId))
+            : RowOf(reply);
+    }
+
+    /// <summary>Reads from the group's history how its minimum or maximum limited a request. Null if the history has no such entry.</summary>
+    private async Task<Limit?> LimitAsync(string group, string requestId)
+    {
+        var key = CommandStamp.Of(0, Guid.Empty, requestId, []).Key;
+        try
+        {
+            var state = await _groups.FindAsync(group) is { } name ? await _groups.ReadAsync(name) : null;
+            return state?.History.Activities.LastOrDefault(activity => activity.Subject == key) is { } limited
+                ? new Limit(limited.To - limited.From, limited.Detail)
+                : null;
+        }
+        catch (Exception e) when (e is QuorumUnavailableException or AmbiguousNameException)
+        {
+            // The request was executed, so this must not turn its answer into a failure.
+            return new Limit(Applied: null, $"could not check the group's limits: {e.Message}");
+        }
+    }
+
     /// <summary>A group that is named with its tenant answers for itself.</summary>
-    private static async Task<CommandResponse> ScaleAsync(GroupEffectStore effects, ScalingEffect effect)
+    private async Task<CommandResponse> ScaleAsync(GroupEffectStore effects, ScalingEffect effect)
     {
         var (write, answer) = await effects.ScaleAsync(effect);
-        return answer is null ? new ErroredCommandResponse($"{effect.RequestId} | {write.Status} | {write.Error}") : Row(answer, "scaled");
+        if (answer is null)
+            return new ErroredCommandResponse($"{effect.RequestId} | {write.Status} | {write.Error}");
+        var isExecuted = answer.Reply?.Outcome is GroupOutcome.Done or GroupOutcome.NoChange;
+        return Row(answer, "scaled", isExecuted ? await LimitAsync(answer.Group, effect.RequestId) : null);
     }
 
     private static string Checked(string id) =>
         ScalingRequest.ValidateId("the ID", id) is { } error ? throw new CommandRefusedException(error) : id;
 
-    private static CommandResponse RowOf(Reply reply)
+    private static CommandResponse RowOf(Reply reply, Limit? limit = null)
     {
         var outcome = reply.Outcome.ToString().ToLowerInvariant();
         var text = reply.Effect is { } effect
-            ? RowText.Of($"{reply.RequestId} | {outcome} | {effect.GroupId} {effect.Change:+0;-0} | owner {reply.Owner}")
+            ? RowText.Of($"{reply.RequestId} | {outcome} | {effect.GroupId} {effect.Change:+0;-0} | owner {reply.Owner}") + limit?.Column
             : RowText.Of($"{reply.RequestId} | {outcome} | {reply.Error}");
-        var data = new { reply.RequestId, Outcome = outcome, reply.Effect?.GroupId, reply.Effect?.Change, reply.Owner, reply.Error };
+        var data = new
+        {
+            reply.RequestId,
+            Outcome = outcome,
+            reply.Effect?.GroupId,
+            reply.Effect?.Change,
+            reply.Owner,
+            reply.Error,
+            Limit = limit,
+        };
         return reply.Outcome is Outcome.Executed
             ? new CommandResponse(text, data: data)
             : new ErroredCommandResponse(reply.Outcome is Outcome.Absent ? $"{reply.RequestId} | absent | nobody executed it" : text, data: data)
@@ -70,5 +109,10 @@ internal sealed partial class AutoscaleCommands
             };
     }
 
-    private void AnswerReply(Task<Reply> reply) => _ = reply.PipeTo(Sender, Self, RowOf, e => new ErroredCommandResponse(e.Message));
+    private void AnswerReply(Task<Reply> reply) => Answer(async () => RowOf(await reply));
+
+    private sealed record Limit(int? Applied, string Message)
+    {
+        internal string Column => RowText.Of($" | {Message}");
+    }
 }

@@ -14,6 +14,7 @@ namespace ActorDist.Autoscale.Doors.Palettes;
 internal sealed partial class AutoscaleCommands : CommandHandlerActor
 {
     private const int MaxKey = 256;
+    private const int ConcurrentReads = 32;
     private readonly ScalingGroups _groups;
 
     public AutoscaleCommands(
@@ -38,7 +39,7 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
                 Text(arguments, "name")!, arguments.Integer("cooldown", 0, GroupLimits.MaxCooldownSeconds), min, max, DeletionOrder.OldestFirst, []);
             Answer(() => CreateAsync(Text(arguments, "tenant")!, Text(arguments, "key"), configuration));
         });
-        Process("groups", (_, arguments) => Answer(() => ListAsync(Text(arguments, "tenant")!)));
+        Process("groups", (_, arguments) => Answer(() => ListAsync(Text(arguments, "tenant")!, arguments.Has("long"))));
         Process("policy", (_, arguments) =>
         {
             var cron = Text(arguments, "cron");
@@ -118,7 +119,7 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
         var text => text,
     };
 
-    private static CommandResponse Row(GroupAnswer answer, string what)
+    private static CommandResponse Row(GroupAnswer answer, string what, Limit? limit = null)
     {
         var data = new
         {
@@ -128,6 +129,7 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
             answer.Reply?.IsReplay,
             RetryAfterMs = answer.RetryAfter?.TotalMilliseconds,
             answer.Error,
+            Limit = limit,
         };
         if (answer.Reply is not { } reply)
         {
@@ -140,7 +142,7 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
         }
 
         var text = RowText.Of($"{answer.Group} | {what} | {reply.Outcome} | {reply.Desired} desired{(reply.IsReplay ? " | answered before" : "")}"
-            + $"{(answer.RetryAfter is { } left ? $" | again in {DurationText.Format(left)}" : "")}");
+            + $"{(answer.RetryAfter is { } left ? $" | again in {DurationText.Format(left)}" : "")}") + limit?.Column;
         return reply.Outcome is GroupOutcome.Done
             ? new CommandResponse(text, data: data)
             : new ErroredCommandResponse(text, data: data)
@@ -154,10 +156,28 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
     private async Task<CommandResponse> CreateAsync(string tenant, string? key, GroupConfiguration configuration) =>
         Row(await _groups.CreateAsync(tenant, key, configuration, "{}"u8.ToArray(), []), "created");
 
-    private async Task<CommandResponse> ListAsync(string tenant)
+    private async Task<CommandResponse> ListAsync(string tenant, bool isLong)
     {
         var names = await _groups.ListAsync(tenant);
-        return new CommandResponse(string.Join('\n', names.DefaultIfEmpty("no groups")), data: names);
+        if (!isLong)
+            return new CommandResponse(string.Join('\n', names.DefaultIfEmpty("no groups")), data: names);
+        var states = new List<GroupState?>();
+        foreach (var batch in names.Chunk(ConcurrentReads))
+            states.AddRange(await Task.WhenAll(batch.Select(_groups.ReadAsync)));
+
+        // A group can be deleted between the listing and the read.
+        var groups = names.Zip(states).Where(pair => pair.Second is not null).Select(pair => new
+        {
+            Group = pair.First,
+            pair.Second!.Configuration.Name,
+            pair.Second.Desired,
+            Active = pair.Second.Active.Count(),
+            Min = pair.Second.Configuration.MinEntities,
+            Max = pair.Second.Configuration.MaxEntities,
+        }).ToArray();
+        var rows = groups.Select(group => RowText.Of(
+            $"{group.Group} | {group.Name} | {group.Desired} desired | {group.Active} active | min {group.Min} | max {group.Max}"));
+        return new CommandResponse(string.Join('\n', rows.DefaultIfEmpty("no groups")), data: groups);
     }
 
     private void Decide(CommandArguments arguments, Func<CommandStamp, GroupCommand> command) =>

@@ -19,18 +19,27 @@ public sealed class AutoscalePalette(
     RequestTelemetry telemetry,
     GroupEffectStore? effects = null) : CommandPaletteHandler(Definition)
 {
+    /// <summary>A palette that submits every request through the shard region.</summary>
+    public AutoscalePalette(ScalingGroups groups, ConvergenceExplainer explainer, ScalingRequestSettings requests, RequestTelemetry telemetry)
+        : this(groups, explainer, requests, telemetry, effects: null)
+    {
+    }
+
     /// <summary>The commands of <c>autoscale</c>.</summary>
     public static CommandPalette Definition { get; } = new("autoscale", "scaling groups, and requests to scale: how many servers, who changed that and why",
     [
         new CommandDefinitionBuilder().WithName("create")
             .WithDescription("creates a group: autoscale create -t acme -n web --min 2 --max 10")
             .WithArgument(Tenant)
-            .WithArgument(b => b.WithName("name").WithDescription("for people").WithSwitch("-n").WithSwitch("-N").WithSwitch("--name").IsMandatory(true).WithDefaultValue("web"))
+            .WithArgument(b => b.WithName("name").WithDescription("the name of the group").WithSwitch("-n").WithSwitch("-N").WithSwitch("--name").IsMandatory(true).WithDefaultValue("web"))
             .WithArgument(b => b.WithName("min").WithDescription("fewest servers").WithSwitch("--min").WithDefaultValues("0"))
             .WithArgument(b => b.WithName("max").WithDescription("most servers").WithSwitch("--max").WithDefaultValues("1000"))
             .WithArgument(b => b.WithName("cooldown").WithDescription("seconds between executed policies").WithSwitch("--cooldown").WithDefaultValues("0"))
             .WithArgument(Key).Build(),
-        new CommandDefinitionBuilder().WithName("groups").WithDescription("a tenant's groups").WithArgument(Tenant).Build(),
+        new CommandDefinitionBuilder().WithName("groups").WithDescription("lists a tenant's groups: autoscale groups -t default --long")
+            .WithArgument(Tenant)
+            .WithArgument(b => b.WithName("long").WithDescription("also show each group's name, size and limits")
+                .WithSwitch("-l").WithSwitch("-L").WithSwitch("--long").IsFlag()).Build(),
         new CommandDefinitionBuilder().WithName("policy")
             .WithDescription("adds a policy: autoscale policy -g acme/web -n down -c -2, or --cron '0 3 * * *' with it")
             .WithArgument(Group)
@@ -44,14 +53,14 @@ public sealed class AutoscalePalette(
             .WithArgument(b => b.WithName("policy").WithDescription("its name or ID").WithSwitch("-p").WithSwitch("-P").WithSwitch("--policy").IsMandatory(true).WithDefaultValue("up"))
             .WithArgument(Key).Build(),
         new CommandDefinitionBuilder().WithName("submit")
-            .WithDescription("has a request to scale executed once: the same ID again gets the same answer, for good")
+            .WithDescription("scales a group within its limits; repeating the ID does not scale it again")
             .WithArgument(Id)
             .WithArgument(b => b.WithName("group").WithDescription("TENANT/ID, TENANT/NAME or its name; one that does not exist is made for the tenant 'default'")
                 .WithSwitch("-g").WithSwitch("-G").WithSwitch("--group").IsMandatory(true).WithDefaultValue("acme/web"))
             .WithArgument(b => b.WithName("change").WithDescription("servers to add, or to remove if negative")
                 .WithSwitch("-c").WithSwitch("-C").WithSwitch("--change").IsMandatory(true).WithDefaultValues("1", "-1"))
             .Build(),
-        new CommandDefinitionBuilder().WithName("request").WithDescription("what became of a request").WithArgument(Id).Build(),
+        new CommandDefinitionBuilder().WithName("request").WithDescription("shows the outcome of a request").WithArgument(Id).Build(),
         new CommandDefinitionBuilder().WithName("owner").WithDescription("the shard of a request ID and the node that owns it").WithArgument(Id).Build(),
         new CommandDefinitionBuilder().WithName("load").WithDescription("submits many requests and counts how they ended")
             .WithArgument(b => b.WithName("count").WithDescription($"requests, 1 to {RequestLoad.MaxCount}")
@@ -61,16 +70,16 @@ public sealed class AutoscalePalette(
             .WithArgument(b => b.WithName("prefix").WithDescription("first part of the IDs; the same prefix again repeats the same requests")
                 .WithSwitch("-p").WithSwitch("-P"))
             .IsStreaming().Build(),
-        new CommandDefinitionBuilder().WithName("converge").WithDescription("has the group compared with the cloud now").WithArgument(Group).Build(),
+        new CommandDefinitionBuilder().WithName("converge").WithDescription("reconciles the group with the cloud now").WithArgument(Group).Build(),
         new CommandDefinitionBuilder().WithName("pause").WithDescription("nothing is executed or converged until resume").WithArgument(Group).Build(),
-        new CommandDefinitionBuilder().WithName("resume").WithDescription("goes on").WithArgument(Group).Build(),
+        new CommandDefinitionBuilder().WithName("resume").WithDescription("resumes a paused group").WithArgument(Group).Build(),
         new CommandDefinitionBuilder().WithName("state").WithDescription("how many servers are desired and there, and what is wrong").WithArgument(Group).Build(),
         new CommandDefinitionBuilder().WithName("servers").WithDescription("its servers, as last reported").WithArgument(Group).Build(),
         new CommandDefinitionBuilder().WithName("history").WithDescription("what happened to it, with the request that caused it").WithArgument(Group).Build(),
         new CommandDefinitionBuilder().WithName("explain").WithDescription("what its owner would do now, and why; nothing is done").WithArgument(Group).Build(),
-        new CommandDefinitionBuilder().WithName("delete").WithDescription("deletes a group; one that has servers only by force, and these first")
+        new CommandDefinitionBuilder().WithName("delete").WithDescription("deletes a group; requires --force if it has servers")
             .WithArgument(Group)
-            .WithArgument(b => b.WithName("force").WithDescription("its servers too").WithSwitch("--force").IsFlag()).Build(),
+            .WithArgument(b => b.WithName("force").WithDescription("also delete its servers").WithSwitch("--force").IsFlag()).Build(),
     ]);
 
     /// <inheritdoc />
@@ -80,7 +89,7 @@ public sealed class AutoscalePalette(
         argument.WithName("id").WithDescription("the request ID").WithSwitch("-i").WithSwitch("-I").WithSwitch("--id").IsMandatory(true).WithDefaultValue("order-1");
 
     private static void Tenant(ArgumentDefinitionBuilder argument) =>
-        argument.WithName("tenant").WithDescription("whose groups").WithSwitch("-t").WithSwitch("-T").WithSwitch("--tenant").IsMandatory(true).WithDefaultValue("acme");
+        argument.WithName("tenant").WithDescription("the tenant that owns the groups").WithSwitch("-t").WithSwitch("-T").WithSwitch("--tenant").IsMandatory(true).WithDefaultValue("acme");
 
     private static void Group(ArgumentDefinitionBuilder argument) =>
         argument.WithName("group").WithDescription("the group: TENANT/ID, TENANT/NAME or its name").WithSwitch("-g").WithSwitch("-G").WithSwitch("--group").IsMandatory(true).WithDefaultValue("acme/web");
