@@ -1,0 +1,65 @@
+using System.Reflection;
+using Akka.Actor;
+using Akka.Actor.Internal;
+using Akka.Cluster;
+using Akka.Cluster.SBR;
+using Akka.Remote;
+
+namespace ActorDist.Cluster.Membership;
+
+/// <summary>
+/// Akka's split-brain resolver, with <c>stable-after</c> measured on the monotonic clock. Akka uses the wall clock: a step forward
+/// removes a minority that is still running, and a step back postpones downing by the size of the step.
+/// </summary>
+/// <remarks>
+/// The resolver is internal to Akka and cannot be subclassed, so its deadline is bound by name. Its strategies are unchanged.
+/// An upgrade that renames the members fails MonotonicDowningSpec.
+/// </remarks>
+internal class MonotonicDowningProvider(ActorSystem system, Akka.Cluster.Cluster cluster) : IDowningProvider
+{
+    private const BindingFlags Hidden = BindingFlags.Instance | BindingFlags.NonPublic;
+    private static readonly Type Resolver = Type.GetType("Akka.Cluster.SBR.SplitBrainResolverBase, Akka.Cluster", throwOnError: true)!;
+    private static readonly FieldInfo StableDeadline = Resolver.GetField("_stableDeadline", Hidden)!;
+    private static readonly Deadline Passed = new(DateTime.MinValue);
+    private static readonly Deadline NotPassed = new(DateTime.MaxValue);
+    private readonly SplitBrainResolverProvider _akka = new(system, cluster);
+
+    /// <inheritdoc />
+    public TimeSpan DownRemovalMargin => _akka.DownRemovalMargin;
+
+    /// <inheritdoc />
+    public Props DowningActorProps => Props.CreateBy(new Producer(_akka.DowningActorProps, Time));
+
+    /// <summary>The source of monotonic timestamps.</summary>
+    protected virtual TimeProvider Time => TimeProvider.System;
+
+    private sealed class Producer(Props props, TimeProvider time) : IIndirectActorProducer
+    {
+        public Type ActorType => props.Type;
+
+        public ActorBase Produce()
+        {
+            var resolver = (ActorBase)Activator.CreateInstance(props.Type, props.Arguments)!;
+            var receive = Resolver.GetMethod("Receive", Hidden)!.CreateDelegate<Receive>(resolver);
+            var stableAfter = (TimeSpan)Resolver.GetProperty("StableAfter")!.GetValue(resolver)!;
+            var stableSince = time.GetTimestamp();
+            InternalCurrentActorCellKeeper.Current!.Become(new Receive(message =>
+            {
+                var deadline = time.GetElapsedTime(stableSince) >= stableAfter ? Passed : NotPassed;
+                StableDeadline.SetValue(resolver, deadline);
+                var isHandled = receive(message);
+
+                // The resolver replaces its deadline when membership or reachability changes.
+                if (!ReferenceEquals(StableDeadline.GetValue(resolver), deadline))
+                    stableSince = time.GetTimestamp();
+                return isHandled;
+            }));
+            return resolver;
+        }
+
+        public void Release(ActorBase actor)
+        {
+            // The resolver holds nothing beyond what its PostStop releases.
+        }
+    }
+}
