@@ -11,30 +11,38 @@ namespace ActorDist.Cluster.Tls;
 /// </summary>
 public sealed class NodeCertificate
 {
-    private readonly CertificateFiles _files;
-    private readonly WatchedFiles<State> _state;
+    private readonly WatchedFiles<State>? _state;
+    private readonly State? _fixed;
+
+    private NodeCertificate(State state) => _fixed = state;
 
     private NodeCertificate(CertificateFiles files, TimeProvider time)
     {
-        _files = files;
         string[] paths = [files.Certificate, files.Key.Length > 0 ? files.Key : files.Certificate, .. files.Authority.Length > 0 ? (string[])[files.Authority] : []];
-        _state = new WatchedFiles<State>(paths, Load, e => IsUnreadable(e) ? Sentence(files, e) : null, time);
+        _state = new WatchedFiles<State>(paths, content => Load(files, content), e => IsUnreadable(e) ? Sentence(files, e) : null, time);
     }
 
     /// <summary>What a server shows, and a client that is asked.</summary>
-    public SslStreamCertificateContext Context => _state.Value.Context;
+    public SslStreamCertificateContext Context => Current.Context;
 
     /// <summary>The certificate itself.</summary>
-    public X509Certificate2 Certificate => _state.Value.Context.TargetCertificate;
+    public X509Certificate2 Certificate => Current.Context.TargetCertificate;
 
     /// <summary>
     /// Roots of the cluster's own authority: those of its file, else those among the node's own chain. Empty where the certificate comes from
     /// a public authority, which the system knows.
     /// </summary>
-    public X509Certificate2Collection Authority => _state.Value.Authority;
+    public X509Certificate2Collection Authority => Current.Authority;
 
     /// <summary>Why the files that are there cannot be used, while an older certificate is; null where all is well.</summary>
-    public string? Fault => _state.Fault;
+    public string? Fault => _state?.Fault;
+
+    private State Current => _fixed ?? _state!.Value;
+
+    /// <summary>Wraps a certificate that is already loaded, with its private key. It is never renewed.</summary>
+    public static NodeCertificate Of(X509Certificate2 certificate) => new(new State(
+        SslStreamCertificateContext.Create(certificate, additionalCertificates: null, offline: true),
+        Collection(IsRoot(certificate) ? [certificate] : [])));
 
     /// <summary>Reads the files.</summary>
     /// <exception cref="ConfigurationException">They cannot be used; the message says why in one sentence.</exception>
@@ -50,13 +58,13 @@ public sealed class NodeCertificate
         }
     }
 
-    private State Load(byte[][] content)
+    private static State Load(CertificateFiles files, byte[][] content)
     {
-        var (own, others) = CertificateReader.Read(_files, content[0], content[1]);
-        var authority = _files.Authority.Length > 0 ? CertificateReader.ReadAll(content[2]) : Collection([own, .. others]);
+        var (own, others) = CertificateReader.Read(files, content[0], content[1]);
+        var authority = files.Authority.Length > 0 ? CertificateReader.ReadAll(content[2]) : Collection([own, .. others]);
         var roots = Collection([.. authority.Where(IsRoot)]);
-        if (_files.Authority.Length > 0 && roots.Count == 0)
-            throw new CryptographicException($"the authority's file {_files.Authority} has no root, a certificate that is signed by itself");
+        if (files.Authority.Length > 0 && roots.Count == 0)
+            throw new CryptographicException($"the authority's file {files.Authority} has no root, a certificate that is signed by itself");
         return new State(SslStreamCertificateContext.Create(own, others, offline: true), roots);
     }
 

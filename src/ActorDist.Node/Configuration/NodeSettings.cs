@@ -15,6 +15,10 @@ namespace ActorDist.Node.Configuration;
 /// <summary>The settings that the node process itself reads, checked.</summary>
 public sealed partial record NodeSettings
 {
+    // Applied when Peers is read, because an initializer may set them before Config.
+    private readonly IPEndPoint? _remote;
+    private readonly IReadOnlyList<string>? _seeds;
+
     /// <summary>All settings, for those who read their own sections.</summary>
     public required Config Config { get; init; }
 
@@ -24,17 +28,26 @@ public sealed partial record NodeSettings
     /// <summary>The data directory.</summary>
     public required string Data { get; init; }
 
-    /// <summary>How this node and its peers reach each other.</summary>
-    public required PeerSettings Peers { get; init; }
+    /// <summary>How this node and its peers reach each other. If not set, it is read from <see cref="Config"/>.</summary>
+    public PeerSettings Peers
+    {
+        get
+        {
+            var peers = field ?? PeerSettings.From(Config, []);
+            peers = _remote is null ? peers : peers with { Listen = _remote };
+            return _seeds is null ? peers : peers.WithSeeds(_seeds);
+        }
+        init => (field, _remote, _seeds) = (value, null, null);
+    }
 
     /// <summary>The wall clock, which may be set wrong on purpose.</summary>
     public NodeClock Clock { get; init; } = new();
 
     /// <summary>Where connections of peers are taken in.</summary>
-    public IPEndPoint Remote => Peers.Listen;
+    public IPEndPoint Remote { get => Peers.Listen; init => _remote = value; }
 
     /// <summary>The members to join through as host:port, itself where none was given.</summary>
-    public IReadOnlyList<string> Seeds => [.. Peers.Seeds.Select(seed => $"{seed.Host}:{seed.Port}")];
+    public IReadOnlyList<string> Seeds { get => [.. Peers.Seeds.Select(seed => $"{seed.Host}:{seed.Port}")]; init => _seeds = value; }
 
     /// <summary>Where HTTP listens.</summary>
     public required IPEndPoint Http { get; init; }
@@ -43,22 +56,26 @@ public sealed partial record NodeSettings
     public required IPEndPoint Http2 { get; init; }
 
     /// <summary>Where browsers reach the node through a proxy; null for no such place.</summary>
-    public required Uri? PublicUrl { get; init; }
+    public Uri? PublicUrl { get; init; }
 
     /// <summary>Whether and how it is shown to people.</summary>
-    public required StageSettings Stage { get; init; }
+    public StageSettings Stage { get; init; } = new(false, null);
 
     /// <summary>What HTTP speaks TLS with, renewed when its files are; null for none.</summary>
-    public required NodeCertificate? HttpTls { get; init; }
+    public NodeCertificate? HttpTls { get; init; }
 
     /// <summary>The certificate that HTTP speaks TLS with at the moment; null for none.</summary>
-    public X509Certificate2? HttpCertificate => HttpTls?.Certificate;
+    public X509Certificate2? HttpCertificate
+    {
+        get => HttpTls?.Certificate;
+        init => HttpTls = value is null ? null : NodeCertificate.Of(value);
+    }
 
     /// <summary>The token that changing routes want, or empty.</summary>
     public required string HttpToken { get; init; }
 
     /// <summary>The tokens that changing routes take, which may change while the node runs.</summary>
-    public required AccessTokens HttpTokens { get; init; }
+    public AccessTokens HttpTokens { get => field ?? AccessTokens.Of(HttpToken); init; }
 
     /// <summary>Where the command host listens, and its limits.</summary>
     public required CommandDoorOptions Pbm { get; init; }

@@ -91,6 +91,10 @@ public sealed record PeerSettings(IPEndPoint Listen, Address Self, IReadOnlyList
         }
     }
 
+    /// <summary>The same settings with other seeds, each as host:port.</summary>
+    internal PeerSettings WithSeeds(IReadOnlyList<string> seeds) =>
+        this with { Seeds = [.. seeds.Select(seed => Seed(nameof(Seeds), seed, Self.Protocol)).DefaultIfEmpty(Self)] };
+
     private static string Host(Config config, string setting)
     {
         var text = config.GetString(Tcp + setting);

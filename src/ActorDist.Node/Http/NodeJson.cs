@@ -89,7 +89,18 @@ public static class NodeJson
     /// <summary>In /events: the reader lost so many events.</summary>
     /// <param name="Lost">How many are known to be missing.</param>
     /// <param name="Gaps">Where; also where something may be missing that nobody can tell any more.</param>
-    public sealed record LostBody(long Lost, IReadOnlyList<GapBody>? Gaps = null);
+    [method: JsonConstructor]
+    public sealed record LostBody(long Lost, IReadOnlyList<GapBody>? Gaps = null)
+    {
+        /// <summary>A loss without known gaps.</summary>
+        public LostBody(long Lost)
+            : this(Lost, Gaps: null)
+        {
+        }
+
+        /// <summary>Deconstructs without <see cref="Gaps"/>.</summary>
+        public void Deconstruct(out long Lost) => Lost = this.Lost;
+    }
 
     /// <summary>A place where events are missing.</summary>
     /// <param name="After">The ID of the last event before it; absent where the reader had none of the node.</param>

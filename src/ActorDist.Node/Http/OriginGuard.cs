@@ -9,6 +9,9 @@ namespace ActorDist.Node.Http;
 /// </summary>
 public static class OriginGuard
 {
+    /// <summary>Adds the guard to a node that is not behind a proxy.</summary>
+    public static void UseOriginGuard(this IApplicationBuilder app, IPAddress address) => app.UseOriginGuard(address, publicUrl: null);
+
     /// <summary>Guards every route.</summary>
     /// <param name="app">The application.</param>
     /// <param name="address">Where the node listens.</param>

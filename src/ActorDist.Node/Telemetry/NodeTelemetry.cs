@@ -20,6 +20,10 @@ public static class NodeTelemetry
     private const string MetricsEndpoint = "OTEL_EXPORTER_OTLP_METRICS_ENDPOINT";
     private const string TracesEndpoint = "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT";
 
+    /// <summary>Adds telemetry without disk metrics.</summary>
+    public static void AddNodeTelemetry(this WebApplicationBuilder builder, string name, string version) =>
+        builder.AddNodeTelemetry(name, version, data: null);
+
     /// <summary>Adds the meters and the exporters.</summary>
     /// <param name="builder">The node's builder.</param>
     /// <param name="name">The node's name, the instance of the service.</param>

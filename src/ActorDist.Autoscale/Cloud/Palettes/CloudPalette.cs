@@ -11,6 +11,12 @@ public sealed class CloudPalette(CloudConsole console, Func<string, Task<string?
     /// <summary>The most ledger entries that are shown at once.</summary>
     public const int MaxEntries = 10_000;
 
+    /// <summary>A palette that identifies groups by ID only.</summary>
+    public CloudPalette(CloudConsole console)
+        : this(console, find: null)
+    {
+    }
+
     /// <summary>The commands of <c>cloud</c>.</summary>
     public static CommandPalette Definition { get; } = new("cloud", "the simulated cloud: its servers, its ledger, and what it does wrong",
     [

@@ -8,6 +8,12 @@ public sealed class LogPalette(ILogThreshold? threshold = null) : CommandPalette
 {
     private IActorRef _memory = ActorRefs.Nobody;
 
+    /// <summary>A palette that cannot change the log level.</summary>
+    public LogPalette()
+        : this(threshold: null)
+    {
+    }
+
     /// <summary>The commands of <c>log</c>.</summary>
     public static CommandPalette Definition { get; } = new("log", "the log of this node",
     [

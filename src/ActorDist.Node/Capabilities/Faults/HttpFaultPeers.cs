@@ -20,6 +20,12 @@ public sealed class HttpFaultPeers : IFaultPeers, IDisposable
     private readonly AccessTokens _tokens;
     private readonly TimeSpan _patience;
 
+    /// <summary>For nodes that need no cluster CA.</summary>
+    public HttpFaultPeers(string token, TimeSpan patience)
+        : this(token, patience, certificate: null)
+    {
+    }
+
     /// <param name="token">The token of the nodes' doors, or empty.</param>
     /// <param name="patience">How long an answer is waited for. A node that stood still meanwhile must not do later what it was asked.</param>
     /// <param name="certificate">This node's, whose authority counts for the others; null where they speak without TLS.</param>

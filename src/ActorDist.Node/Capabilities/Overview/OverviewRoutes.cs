@@ -11,6 +11,10 @@ public static class OverviewRoutes
     /// <summary>Below it nobody need look.</summary>
     private const double UsualPhi = 1;
 
+    /// <summary>Maps /cluster/overview without a tour.</summary>
+    public static void MapOverviewRoutes(this IEndpointRouteBuilder routes, IReadOnlyList<string> features) =>
+        routes.MapOverviewRoutes(features, tour: null);
+
     /// <summary>
     /// Maps /cluster/overview. A reader that has many nodes to look at may ask for <c>?peers=unusual</c>: what every node says about every other
     /// grows with the square of their number, and is mostly that all is well.

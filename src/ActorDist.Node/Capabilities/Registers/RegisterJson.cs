@@ -43,7 +43,18 @@ public static class RegisterJson
 
     /// <summary>The body of a change of the replicas, by node names; or calls off the one that is under way.</summary>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-    public sealed record ChangeBody(IReadOnlyList<string>? Add = null, IReadOnlyList<string>? Remove = null, bool? Cancel = null);
+    [method: JsonConstructor]
+    public sealed record ChangeBody(IReadOnlyList<string>? Add = null, IReadOnlyList<string>? Remove = null, bool? Cancel = null)
+    {
+        /// <summary>A change that adds and removes replicas.</summary>
+        public ChangeBody(IReadOnlyList<string>? Add, IReadOnlyList<string>? Remove)
+            : this(Add, Remove, Cancel: null)
+        {
+        }
+
+        /// <summary>Deconstructs without <see cref="Cancel"/>.</summary>
+        public void Deconstruct(out IReadOnlyList<string>? Add, out IReadOnlyList<string>? Remove) => (Add, Remove) = (this.Add, this.Remove);
+    }
 
     /// <summary>The replicas: the configuration that this node knows, and the report of every node that answered.</summary>
     public sealed record ReplicasBody(
