@@ -1,0 +1,132 @@
+using System.CommandLine;
+using System.CommandLine.Completions;
+using System.Reflection;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using ActorDist.Autoscale.Doors.Palettes;
+using ActorDist.Cluster.Commands;
+using ActorDist.Node.Configuration;
+using ActorDist.Node.Http;
+using ActorDist.Testing.Http;
+using Akka.Configuration;
+using Akka.Configuration.Hocon;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Routing;
+using Xunit;
+using Command = System.CommandLine.Command;
+
+namespace ActorDist.Architecture.Tests.Compatibility;
+
+/// <summary>Lists the commands, flags, routes and settings of the programs, without starting a node.</summary>
+internal static partial class ProgramSurfaces
+{
+    public static Surface Commands(string program, Command root)
+    {
+        var surface = new Surface();
+        AddCommand(surface, program, root);
+        return surface;
+    }
+
+    public static Surface Pbm()
+    {
+        var surface = new Surface();
+
+        // pbm's own options have no table other than its help.
+        var help = (string)Assembly.Load("pbm").GetType("ActorDist.Pbm.CommandLine.HelpText")!.GetField("General")!.GetValue(null)!;
+        surface.Add("pbm", OptionInHelp().Matches(help).Select(option => option.Value));
+        var palettes = new[] { typeof(CommandPalette), typeof(AutoscalePalette) }.SelectMany(type => type.Assembly.GetTypes())
+            .Where(type => type.IsSubclassOf(typeof(CommandPaletteHandler)))
+            .Select(type => (CommandPalette)type.GetProperty("Definition")!.GetValue(null)!);
+        foreach (var (palette, command) in palettes.SelectMany(palette => palette.Commands.Select(command => (palette, command))))
+        {
+            var item = $"pbm {palette.ModuleName} {command.Name}";
+            surface.Require(item, command.Arguments.Where(argument => argument.IsMandatory).Select(argument => argument.Name));
+            surface.Add(item, command.Arguments.Where(argument => argument.AllowsMultiple).Select(argument => $"repeatable {argument.Name}"));
+            foreach (var argument in command.Arguments)
+                surface.Add(item, argument.Switch.Select(name => argument.TakesValue ? $"{name} <{argument.Name}>" : name));
+        }
+
+        return surface;
+    }
+
+    /// <summary>Every mapped route, with the parameters, status codes and JSON fields of its OpenAPI description.</summary>
+    public static async Task<Surface> RoutesAsync()
+    {
+        await using var app = LoopbackServer.Create().Build();
+        app.UseRouting();
+        app.MapNodeRoutes(hasFaults: true, hasDistributedData: true);
+        using var http = await app.StartWithClientAsync();
+        var document = JsonNode.Parse(await http.GetStringAsync("/openapi.json", TestContext.Current.CancellationToken))!;
+        var surface = new Surface();
+        foreach (var route in ((IEndpointRouteBuilder)app).DataSources.SelectMany(source => source.Endpoints).OfType<RouteEndpoint>())
+        {
+            var path = route.RoutePattern.RawText!;
+            foreach (var method in route.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods ?? ["ANY"])
+                surface.Add($"{method} {path}", Facts("", document["paths"]![path]?[method.ToLowerInvariant()]));
+        }
+
+        surface.Add("components", Facts("", document["components"]));
+        return surface;
+    }
+
+    public static Surface Settings()
+    {
+        var surface = new Surface();
+        var defaults = ConfigurationFactory.ParseString(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "hocon/actordist.conf")));
+        surface.Add("profiles", HoconLayers.Profiles);
+
+        // Akka's settings remain valid whether or not this file overrides them.
+        foreach (var (name, section) in defaults.Root.GetObject().Items.Where(item => item.Key is not "akka"))
+            surface.Add("settings", SettingPaths(name, section));
+        return surface;
+    }
+
+    private static void AddCommand(Surface surface, string item, Command command)
+    {
+        surface.Add(item, command.Aliases.Select(alias => $"alias {alias}"));
+        surface.Require(item, command.Options.Where(option => option.Required).Select(option => option.Name));
+        foreach (var (index, argument) in command.Arguments.Index())
+        {
+            surface.Add(item, Values($"argument {index + 1}", argument, argument.Arity));
+            if (argument.Arity.MinimumNumberOfValues > 0 && !argument.HasDefaultValue)
+                surface.Require(item, $"argument {index + 1}");
+        }
+
+        foreach (var option in command.Options)
+        {
+            var isFlag = option.ValueType == typeof(bool);
+            surface.Add(item, option.Aliases.Append(option.Name).SelectMany(name => isFlag ? [name] : Values(name, option, option.Arity)));
+        }
+
+        foreach (var child in command.Subcommands)
+            AddCommand(surface, $"{item} {child.Name}", child);
+    }
+
+    private static IEnumerable<string> Values(string name, Symbol symbol, ArgumentArity arity) =>
+        symbol.GetCompletions(CompletionContext.Empty).Select(choice => $"{name} {choice.Label}")
+            .Append(arity.MaximumNumberOfValues > 0 ? $"{name} <value>" : name)
+            .Concat(arity.MaximumNumberOfValues > 1 ? [$"repeatable {name}"] : []);
+
+    /// <summary>The leaves of an OpenAPI fragment, without prose and independent of order.</summary>
+    private static IEnumerable<string> Facts(string path, JsonNode? node) => node switch
+    {
+        null => [],
+        JsonArray items => items.SelectMany(item => Facts(path, item)),
+        JsonObject parameter when parameter["in"] is JsonValue place => Facts($"{path} {place} {parameter["name"]}", parameter["schema"]),
+        JsonObject fields => fields.SelectMany(field => field.Key switch
+        {
+            "description" or "summary" or "title" or "tags" or "operationId" or "example" or "examples" or "required" => [],
+            "properties" => field.Value!.AsObject().SelectMany(property => Facts($"{path} .{property.Key}", property.Value)),
+            "content" or "schema" or "application/json" or "type" => Facts(path, field.Value),
+            _ => Facts($"{path} {field.Key}", field.Value),
+        }).DefaultIfEmpty(path.Trim()),
+        _ => [$"{path} {node}".Trim()],
+    };
+
+    private static IEnumerable<string> SettingPaths(string path, HoconValue value) => value.IsObject()
+        ? value.GetObject().Items.SelectMany(item => SettingPaths($"{path}.{item.Key}", item.Value)).Append(path)
+        : [path];
+
+    [GeneratedRegex(@"(?<=^  (?:-\w, )?)--?[a-z]+", RegexOptions.Multiline, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex OptionInHelp();
+}
