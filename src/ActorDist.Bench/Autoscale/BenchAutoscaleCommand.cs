@@ -40,7 +40,7 @@ internal static class BenchAutoscaleCommand
         Profile.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
         return new Command(
             "bench-autoscale",
-            "The autoscaler on three fresh durable nodes: executions of policies a second over HTTP/2, each durable before its 202; many groups "
+            "Measure the autoscaler. On three fresh durable nodes: executions of policies a second over HTTP/2, each durable before its 202; many groups "
             + "that converge at a cloud whose servers are built at once; how long a group has no owner after a SIGKILL of its owner; what a fleet of groups "
             + "costs that need nothing. Exit code 3: something was not done. Example: bench.sh autoscale --gap --kills 5")
         {

@@ -22,7 +22,7 @@ internal static class BenchCrdtCommand
         var warmUp = Number("--warm-up", "Seconds of all types after each start.", 24, 0, 600);
         yield return new Command(
             "bench-crdt-updates",
-            "Updates of our counters and sets beside Akka.DistributedData's own, at the same door of three durable nodes, at the levels local and "
+            "Measure CRDT updates. Runs our counters and sets beside Akka.DistributedData's own, at the same door of three durable nodes, at the levels local and "
             + "majority. Exit code 3: an update failed or is unknown. Example: bench.sh crdt updates --rounds 1")
         {
             seconds, rounds, warmUp, Json,
@@ -36,7 +36,7 @@ internal static class BenchCrdtCommand
         var elements = Number("--elements", "How many elements one more set has.", 100_000, 1, 10_000_000);
         yield return new Command(
             "bench-crdt-spread",
-            "Writes many objects and one large set at three durable nodes, waits until each shows all of it, wipes a node's disk and waits until it "
+            "Measure CRDT replication. Writes many objects and one large set at three durable nodes, waits until each shows all of it, wipes a node's disk and waits until it "
             + "has all of it again; meanwhile it looks for frames that are too large and for heartbeats that came late. Exit code 1: there were "
             + "some, or something did not arrive. Example: bench.sh crdt spread --keys 1000 --elements 10000")
         {

@@ -23,7 +23,7 @@ internal static class BenchCurvesCommand
         var json = new Option<bool>("--json") { Description = "One JSON object instead of a table." };
         return new Command(
             "bench-curves",
-            "What an operation costs durable nodes under 64 clients, as there are more things, more nodes or larger values. Exit code 0: every operation was done, "
+            "Measure CPU time per operation by key count, node count and value size. Uses 64 clients. Exit code 0: every operation was done, "
             + "3: some were not. Example: bench.sh curves --only registers --up-to 1000000 --svg curves.svg")
         {
             upTo, seconds, rounds, warmUp, only, svg, json,

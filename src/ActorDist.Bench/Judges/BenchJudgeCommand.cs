@@ -37,7 +37,7 @@ internal static class BenchJudgeCommand
     /// <summary>The command.</summary>
     public static Command Create() => new Command(
         "bench-judge",
-        "How long the judges take: Porcupine's logs of etcd and of key-value stores by the search, and a made history of one register by the "
+        "Measure the checkers. Checks Porcupine's logs of etcd and of key-value stores by the search, and a made history of one register by the "
         + "near-linear judge of unique writes. Exit code 3: something ended unknown, Porcupine judged otherwise, or the made history was not held. "
         + "Example: bench.sh judge --corpora porcupine/test_data --porcupine porcupine")
     {

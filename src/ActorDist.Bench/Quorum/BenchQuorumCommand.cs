@@ -57,7 +57,7 @@ internal static class BenchQuorumCommand
         Profile.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
         return new Command(
             "bench-quorum",
-            "The quorum store of three fresh durable nodes beside Akka.DistributedData's WriteMajority and ReadMajority with durable keys, "
+            "Measure the quorum store. Runs three fresh durable nodes beside Akka.DistributedData's WriteMajority and ReadMajority with durable keys, "
             + "then vector clocks and the resolution of siblings. Exit code 0: every operation was done, 1: could not run, 3: operations "
             + "failed, are unknown or left something undone. Examples: bench.sh quorum --rounds 1; bench.sh quorum --hints 100000; "
             + "bench.sh quorum --keys 1000000 --json")

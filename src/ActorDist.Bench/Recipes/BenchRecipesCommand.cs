@@ -39,7 +39,7 @@ internal static class BenchRecipesCommand
         var json = new Option<bool>("--json") { Description = "One JSON object instead of a table." };
         return new Command(
             "bench-recipes",
-            "Acquire and release of one lock by 1 and by 16 contenders: three fresh durable nodes over HTTP/2 beside three members of etcd "
+            "Compare locks with etcd and ZooKeeper. Acquire and release of one lock by 1 and by 16 contenders: three fresh durable nodes over HTTP/2 beside three members of etcd "
             + "and its lock service over gRPC, in turns, and then three servers of ZooKeeper and Kazoo's recipe. Exit code 3: a cycle was not done. Example: bench.sh recipes --rounds 5")
         {
             seconds, warmUp, rounds, system, set, contenders, beside, json,

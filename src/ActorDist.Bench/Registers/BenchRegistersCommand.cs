@@ -72,7 +72,7 @@ internal static class BenchRegistersCommand
         Only.AcceptOnlyFromAmong([.. BenchWorkload.All.Select(workload => workload.Name).Distinct(StringComparer.Ordinal)]);
         var command = new Command(
             "bench-registers",
-            "Registers of three fresh durable nodes beside three members of etcd, in turns, each over its own network "
+            "Compare registers with etcd. Registers of three fresh durable nodes beside three members of etcd, in turns, each over its own network "
             + "protocol. Exit code 0: every operation was done, 1: could not run or increments were lost or doubled, 3: operations failed "
             + "or are unknown, 4: slower than the version beside it. Example: bench.sh registers --rounds 3")
         {

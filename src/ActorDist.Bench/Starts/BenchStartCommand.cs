@@ -20,7 +20,7 @@ internal static class BenchStartCommand
         var json = new Option<bool>("--json") { Description = "One JSON object instead of a sentence." };
         return new Command(
             "bench-start",
-            "The processor time of a node until it is ready, and the puts of 64 clients in its first seconds beside those when it is warm. "
+            "Measure start-up CPU time, and cold and warm throughput. Uses 64 clients. "
             + "Exit code 0: every put was done, 3: some were not. Example: bench.sh start --rounds 3")
         {
             rounds, seconds, warmUp, json,

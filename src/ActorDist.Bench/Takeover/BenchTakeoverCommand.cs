@@ -43,7 +43,7 @@ internal static class BenchTakeoverCommand
         Profile.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
         var command = new Command(
             "bench-takeover",
-            "Kills nodes by SIGKILL again and again and measures each stage until every shard answers: by evidence, with the hurry and without, "
+            "Measure failover. Kills nodes by SIGKILL again and again and measures each stage until every shard answers: by evidence, with the hurry and without, "
             + "by the tuned resolver alone and by Akka's defaults, in one run. Exit code 0: every kill was taken over from and nobody living was downed, 3: not so. "
             + "Example: bench.sh takeover --kills 5 --case plain --case oldest --system evidence")
         {

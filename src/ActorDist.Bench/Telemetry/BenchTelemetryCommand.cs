@@ -24,7 +24,7 @@ internal static class BenchTelemetryCommand
         var json = new Option<bool>("--json") { Description = "One JSON object instead of a table." };
         return new Command(
             "bench-telemetry",
-            "What telemetry costs a scaling request: two clusters of three durable nodes at once, one with telemetry, one without, loaded in turns. "
+            "Measure the overhead of telemetry. Runs two clusters of three durable nodes at once, one with telemetry, one without, loaded in turns. "
             + "Exit code 3: a request failed. Example: bench.sh telemetry --rounds 20")
         {
             rounds, seconds, warmUp, clients, json,

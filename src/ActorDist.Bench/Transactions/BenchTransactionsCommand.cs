@@ -30,7 +30,7 @@ internal static class BenchTransactionsCommand
         var json = new Option<bool>("--json") { Description = "One JSON object instead of a table." };
         return new Command(
             "bench-transactions",
-            "Transactions over 1, 2 and 5 keys, apart and on the same keys: three fresh durable nodes beside three members of etcd and its Txn, in turns. "
+            "Compare transactions with etcd. Uses 1, 2 and 5 keys, apart and on the same keys: three fresh durable nodes beside three members of etcd and its Txn, in turns. "
             + "Exit code 0: every one was done, 3: some were not. Example: bench.sh transactions --rounds 3")
         {
             seconds, warmUp, rounds, system, set, only, json,

@@ -19,7 +19,7 @@ internal static class BenchUpkeepCommand
         var json = new Option<bool>("--json") { Description = "One JSON object instead of a table." };
         return new Command(
             "bench-upkeep",
-            "What three durable nodes spend on all that they hold, beside writing it: a backup, a hand-off, a new disk, and rest. "
+            "Measure backup, hand-off, disk replacement and idle cost on three nodes. "
             + "Exit code 0: every step came to its end, 1: one did not. Example: bench.sh upkeep --items 100000 --bytes 256")
         {
             items, bytes, seconds, program, json,

@@ -20,7 +20,7 @@ internal static class CloudCommand
         var quota = new Option<int>("--quota") { Description = "Servers of one group at once.", DefaultValueFactory = _ => CloudOptions.UsualQuota };
         return new Command(
             "cloud",
-            "Run a simulated cloud until Ctrl+C: servers that cost nothing, and a ledger of all that was done. Example: lab.sh cloud --ledger cloud.db")
+            "Run a simulated cloud until Ctrl+C. Its ledger records every change. Example: lab.sh cloud --ledger cloud.db")
         {
             host, port, ledger, build, quota,
         }.WithAction((parsed, cancellation) => RunAsync(

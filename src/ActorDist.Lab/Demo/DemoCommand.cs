@@ -37,7 +37,7 @@ internal static class DemoCommand
         var keep = new Option<bool>("--keep") { Description = "Leave the cluster running at the end." };
         var json = new Option<bool>("--json") { Description = "Only the report, no timeline." };
 
-        var demo = new Command("demo", "Kill a node under load and judge what became of every request. Example: demo.sh --nodes 5 --kill n1")
+        var demo = new Command("demo", "Kill a node under load and check that every request executed once. Example: demo.sh --nodes 5 --kill n1")
         {
             nodes, requests, kill, seed, profile, groups, settings, keep, json,
         };

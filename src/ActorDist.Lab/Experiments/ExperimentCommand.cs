@@ -84,24 +84,24 @@ internal static class ExperimentCommand
     private static readonly Option<string?> World = new("--world")
     {
         Description = $"{Worlds.Simulated}: in this process, without a node. {Worlds.Processes}: links are broken by the nodes' fault switch. "
-            + $"{Worlds.Namespaces}: each node has its own network namespace, and links are cut by iptables; as root, where ip and iptables are "
-            + "installed. The list shows which an experiment has; the first is meant where nothing is said.",
+            + $"{Worlds.Namespaces}: each node has its own network namespace, and links are cut by iptables; this requires root, with ip and iptables "
+            + "installed. The default is the first world that `lab list` shows for the experiment.",
     };
 
-    private static readonly Option<bool> Keep = new("--keep") { Description = "Leave the nodes' logs and data for a look, whatever the verdict." };
-    private static readonly Option<int> Seed = BoundedOption.Number("--seed", "Seed of what is left to chance: what clients do, or all that is simulated; a real network's timing has none.", 1, 0, int.MaxValue);
+    private static readonly Option<bool> Keep = new("--keep") { Description = "Keep the nodes' logs and data, whatever the verdict." };
+    private static readonly Option<int> Seed = BoundedOption.Number("--seed", "The random seed. It does not fix the timing of real processes.", 1, 0, int.MaxValue);
 
     private static readonly Option<int?> Nodes = new("--nodes")
     {
-        Description = "More nodes than it has by itself, where it is not about exactly those.",
+        Description = "Use more nodes, if the experiment allows it.",
     };
 
     private static readonly Option<int> Seconds = BoundedOption.Number(
-        "--seconds", "Do it again and again, each time with the next seed, until so much time has passed or its claim does not hold.", 0, 0, 86_400);
+        "--seconds", "Repeat with new seeds for this long, or until the claim does not hold.", 0, 0, 86_400);
 
     private static readonly Option<string?> Level = new("--isolation")
     {
-        Description = $"Only at this isolation level, where it is about such: {string.Join(", ", IsolationLevels.Names)}.",
+        Description = $"For isolation experiments, run only this level: {string.Join(", ", IsolationLevels.Names)}.",
     };
 
     private static readonly Option<DirectoryInfo?> Report = new("--report")
@@ -123,12 +123,12 @@ internal static class ExperimentCommand
         Level.AcceptOnlyFromAmong([.. IsolationLevels.Names]);
         var name = new Argument<string>("name") { Description = "An experiment of the list." };
         name.AcceptOnlyFromAmong([.. Experiments.Select(experiment => experiment.Name)]);
-        yield return new Command("run", "One experiment. Exit code 0: its claim held, 1: it did not, 3: unknown.")
+        yield return new Command("run", "Run one experiment. Exit code 0: its claim held, 1: it did not, 3: unknown.")
         {
             name, World, Level, Seed, Nodes, Seconds, Report, Keep, Json,
         }.WithAction((parsed, cancellation) => RunAsync(
             Experiments.Single(experiment => string.Equals(experiment.Name, parsed.GetValue(name), StringComparison.Ordinal)), parsed, cancellation));
-        yield return new Command("list", "The experiments, the worlds in which each can happen, and what each claims.").WithAction((_, _) =>
+        yield return new Command("list", "List the experiments with their worlds and claims.").WithAction((_, _) =>
         {
             foreach (var experiment in Experiments)
                 Console.WriteLine($"{experiment.Name,-22} {string.Join('|', Worlds.Of(experiment)),-20} {experiment.Claim}");

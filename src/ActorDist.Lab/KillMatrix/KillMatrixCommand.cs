@@ -28,16 +28,16 @@ internal static class KillMatrixCommand
     /// <summary>The command.</summary>
     public static Command Create()
     {
-        var simulated = new Option<bool>("--simulated") { Description = "Only what needs no node, in seconds." };
-        var control = new Option<bool>("--control") { Description = "Show each experiment on nodes a cluster that breaks no rule, too: its claim must hold there." };
+        var simulated = new Option<bool>("--simulated") { Description = "Only the simulated mutants, which take seconds." };
+        var control = new Option<bool>("--control") { Description = "Also run each experiment on correct nodes, on which its claim must hold." };
         var json = new Option<bool>("--json") { Description = "Only the matrix, one JSON object, as the last line." };
         var mutant = new Option<string[]>("--mutant") { Description = "Only this one; may be repeated.", DefaultValueFactory = _ => [] };
         mutant.AcceptOnlyFromAmong([.. Mutants.Select(each => each.Name)]);
-        var experiment = new Option<string[]>("--experiment") { Description = "Only before this one; may be repeated.", DefaultValueFactory = _ => [] };
+        var experiment = new Option<string[]>("--experiment") { Description = "Only this experiment; may be repeated.", DefaultValueFactory = _ => [] };
         experiment.AcceptOnlyFromAmong([.. Mutants.SelectMany(each => each.Catchers).Distinct(StringComparer.Ordinal)]);
         var command = new Command(
             "killmatrix",
-            "Break one rule at a time, in simulated replicas and in clusters of real nodes, and show which experiment catches it. "
+            "Check that the experiments detect broken nodes. Break one rule at a time, in simulated replicas and in clusters of real nodes, and show which experiment catches it. "
             + "Exit code 0 only if every mutant is caught and every experiment catches one. Example: lab.sh killmatrix --experiment cap")
         {
             simulated, mutant, experiment, control, json,

@@ -9,7 +9,7 @@ internal static class NemesesCommand
 {
     /// <summary>The command.</summary>
     public static Command Create() => new Command(
-        "nemeses", "The faults that can be made, what each does, and why one cannot be made here.").WithAction((_, _) =>
+        "nemeses", "List the faults and whether each works on this machine.").WithAction((_, _) =>
     {
         foreach (var nemesis in KnownNemeses.All)
         {

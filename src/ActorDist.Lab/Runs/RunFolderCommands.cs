@@ -11,14 +11,14 @@ internal static class RunFolderCommands
     public static IEnumerable<Command> Create()
     {
         var folder = new Argument<DirectoryInfo>("folder") { Description = "The folder that a run wrote." };
-        yield return new Command("report", "Writes the report of a run again from what it kept. Example: lab.sh report /tmp/actordist-runs/cap-...")
+        yield return new Command("report", "Regenerate the report of a run. Example: lab.sh report FOLDER")
         {
             folder,
         }.WithAction((parsed, _) => Task.FromResult(Guarded(() => Report(new RunFolder(parsed.GetRequiredValue(folder).FullName)))));
         yield return new Command(
             "rejudge",
-            "Judges a run's histories again and writes its report anew. Exit code 0: every verdict is what it was, 1: one differs, 2: no such run. "
-            + "The experiment's own verdict, which rests on its counts too, stays. Example: lab.sh rejudge /tmp/actordist-runs/cap-...")
+            "Check a run's histories again and regenerate its report. Exit code 0: every verdict is what it was, 1: one differs, 2: no such run. "
+            + "The experiment's own verdict, which rests on its counts too, stays. Example: lab.sh rejudge FOLDER")
         {
             folder,
         }.WithAction((parsed, _) => Task.FromResult(Guarded(() => Rejudge(new RunFolder(parsed.GetRequiredValue(folder).FullName)))));

@@ -15,10 +15,10 @@ internal static class StageCommand
     /// <summary>The command.</summary>
     public static Command Create()
     {
-        var port = BoundedOption.Number("--port", "Where the page is, on loopback.", DefaultPort, 1, ushort.MaxValue);
-        var nodes = BoundedOption.Number("--nodes", "How many nodes people play with; experiments have their own.", DefaultNodes, 3, NodeSpec.MaxNodes);
+        var port = BoundedOption.Number("--port", "The tour's port on loopback.", DefaultPort, 1, ushort.MaxValue);
+        var nodes = BoundedOption.Number("--nodes", "The size of the interactive cluster. Experiments start their own.", DefaultNodes, 3, NodeSpec.MaxNodes);
         var freePorts = new Option<bool>("--free-ports") { Description = "Give the nodes ports that are free instead of the documented ones." };
-        return new Command("stage", "Show the talk live: a cluster to break, and a tour of its claims, on one page. Example: demo.sh --stage")
+        return new Command("stage", "Serve a guided tour with a live cluster. Example: demo.sh --stage")
         {
             port, nodes, freePorts,
         }.WithAction((parsed, cancellation) => RunAsync(parsed.GetValue(port), parsed.GetValue(nodes), parsed.GetValue(freePorts), cancellation));

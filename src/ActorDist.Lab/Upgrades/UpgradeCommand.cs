@@ -22,7 +22,7 @@ internal static class UpgradeCommand
         var json = new Option<bool>("--json") { Description = "Only the report, no timeline." };
         return new Command(
             "upgrade",
-            "Put another version in the place of the one that runs, node by node under load, and back again. "
+            "Test a rolling upgrade and rollback under load. "
             + "Example: lab upgrade --from old/actordist --to new/actordist (scripts/upgrade.sh builds both)")
         {
             from, to, oneWay, keep, json,

@@ -6,7 +6,7 @@ namespace ActorDist.Cluster.Commands.Palettes;
 public sealed class PhiPalette() : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>phi</c>.</summary>
-    public static CommandPalette Definition { get; } = new("phi", "suspicion of each other member, as this node's failure detector has it",
+    public static CommandPalette Definition { get; } = new("phi", "this node's phi accrual failure detector",
     [
         new CommandDefinitionBuilder().WithName("show").WithDescription("phi of every other member now").Build(),
         new CommandDefinitionBuilder().WithName("tail").WithDescription("phi of every other member at an interval, until Ctrl+C")

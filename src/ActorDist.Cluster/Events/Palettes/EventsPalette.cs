@@ -9,17 +9,17 @@ namespace ActorDist.Cluster.Events.Palettes;
 public sealed class EventsPalette(GatheredEvents gathered) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>events</c>.</summary>
-    public static CommandPalette Definition { get; } = new("events", "what happens in the whole cluster, gathered by this node",
+    public static CommandPalette Definition { get; } = new("events", "the event stream of the whole cluster",
     [
         new CommandDefinitionBuilder().WithName("tail").WithDescription("events of all nodes as they happen, until Ctrl+C")
             .WithArgument(b => b.WithName("kinds").WithDescription("only these kinds or families, e.g. member,shard-recovered")
                 .WithSwitch("-k").WithSwitch("-K").WithSwitch("--kinds"))
             .WithArgument(b => b.WithName("since").WithDescription("only events this recent, 0s to 1h; 0s begins now")
                 .WithSwitch("-s").WithSwitch("-S").WithSwitch("--since").WithDefaultValues("0s", "30s"))
-            .WithArgument(b => b.WithName("after").WithDescription("go on after a position, as /events tells it with id")
+            .WithArgument(b => b.WithName("after").WithDescription("resume after this event ID from /events")
                 .WithSwitch("-a").WithSwitch("-A").WithSwitch("--after"))
             .IsStreaming().Build(),
-        new CommandDefinitionBuilder().WithName("kinds").WithDescription("the kinds of events that there are").Build(),
+        new CommandDefinitionBuilder().WithName("kinds").WithDescription("lists the event kinds").Build(),
     ]);
 
     /// <inheritdoc/>

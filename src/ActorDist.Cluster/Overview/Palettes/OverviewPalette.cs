@@ -10,8 +10,8 @@ public sealed class OverviewPalette(ClusterOverview overview) : CommandPaletteHa
     /// <summary>The commands of <c>overview</c>.</summary>
     public static CommandPalette Definition { get; } = new("overview", "every node at a glance; `pbm top` draws it",
     [
-        new CommandDefinitionBuilder().WithName("tail").WithDescription("a row a node at an interval, until Ctrl+C")
-            .WithArgument(b => b.WithName("interval").WithDescription("time between two looks, 500ms to 1m")
+        new CommandDefinitionBuilder().WithName("tail").WithDescription("one row per node at an interval, until Ctrl+C")
+            .WithArgument(b => b.WithName("interval").WithDescription("the refresh interval, 500ms to 1m")
                 .WithSwitch("-i").WithSwitch("-I").WithSwitch("--interval").WithDefaultValues("1s", "500ms"))
             .IsStreaming().Build(),
     ]);

@@ -14,23 +14,23 @@ public sealed class QuorumPalette(IQuorum quorum, IQuorumReplicas replicas) : Co
         Read(new CommandDefinitionBuilder().WithName("get")
             .WithDescription("the values, their clock and the context that replaces them: quorum get -k cart/alice -r 2")).Build(),
         Write(new CommandDefinitionBuilder().WithName("put")
-            .WithDescription("a value in place of what the context saw; without one, beside the others: quorum put -k cart/alice -v milk"))
-            .WithArgument(b => Value(b).IsMandatory(true)).WithArgument(b => Context(b, "of a get: what the value replaces")).Build(),
-        Write(new CommandDefinitionBuilder().WithName("delete").WithDescription("deletes what the context saw; what it did not see stays"))
-            .WithArgument(b => Context(b, "of a get: what is deleted").IsMandatory(true)).Build(),
+            .WithDescription("writes a value; without a context it becomes a sibling: quorum put -k cart/alice -v milk"))
+            .WithArgument(b => Value(b).IsMandatory(true)).WithArgument(b => Context(b, "the context of a get, whose values this put replaces")).Build(),
+        Write(new CommandDefinitionBuilder().WithName("delete").WithDescription("deletes the values in a context; concurrent values remain"))
+            .WithArgument(b => Context(b, "the context of a get, whose values are deleted").IsMandatory(true)).Build(),
         Read(new CommandDefinitionBuilder().WithName("siblings")
             .WithDescription("every sibling with its dot, and what each replica holds")).Build(),
         Write(new CommandDefinitionBuilder().WithName("resolve")
-            .WithDescription("one value in place of all siblings that a get sees now: quorum resolve -k cart/alice --pick 1"))
+            .WithDescription("replaces all current siblings with one value: quorum resolve -k cart/alice --pick 1"))
             .WithArgument(b => Value(b)).WithArgument(b => b.WithName("pick").WithDescription("the sibling that stays, by its number")
                 .WithSwitch("-p").WithSwitch("-P").WithSwitch("--pick"))
             .WithArgument(Replies).Build(),
         new CommandDefinitionBuilder().WithName("repair")
-            .WithDescription("has every replica compare its hash trees with the others' now and exchange what differs").Build(),
-        new CommandDefinitionBuilder().WithName("hints").WithDescription("what fallbacks keep for replicas that were away").Build(),
+            .WithDescription("runs anti-entropy between all replicas now").Build(),
+        new CommandDefinitionBuilder().WithName("hints").WithDescription("shows the writes waiting for hinted hand-off").Build(),
         new CommandDefinitionBuilder().WithName("preflist").WithDescription("the replicas of a key in its order: primaries, then fallbacks")
             .WithArgument(Key).Build(),
-        new CommandDefinitionBuilder().WithName("stat").WithDescription("what each replica does, has repaired and has sent").Build(),
+        new CommandDefinitionBuilder().WithName("stat").WithDescription("shows each replica's activity, repairs and traffic").Build(),
     ]);
 
     /// <inheritdoc />
@@ -45,17 +45,17 @@ public sealed class QuorumPalette(IQuorum quorum, IQuorumReplicas replicas) : Co
     private static CommandDefinitionBuilder Write(CommandDefinitionBuilder command) => Request(command)
         .WithArgument(b => b.WithName("w").WithDescription("replicas that must have it on disk: a number, one, quorum, all")
             .WithSwitch("-w").WithSwitch("-W").WithSwitch("--w"))
-        .WithArgument(b => b.WithName("pw").WithDescription("of these, primaries").WithSwitch("-pw").WithSwitch("--pw"));
+        .WithArgument(b => b.WithName("pw").WithDescription("acknowledgements that must come from primaries").WithSwitch("-pw").WithSwitch("--pw"));
 
     private static CommandDefinitionBuilder Request(CommandDefinitionBuilder command) => command
         .WithArgument(Key)
         .WithArgument(b => b.WithName("n").WithDescription("replicas of the key").WithSwitch("-n").WithSwitch("-N").WithSwitch("--n"))
         .WithArgument(b => b.WithName("sloppy").WithDescription("fallbacks may stand in for primaries").WithSwitch("--sloppy").IsFlag())
-        .WithArgument(b => b.WithName("strict").WithDescription("they may not").WithSwitch("--strict").IsFlag())
+        .WithArgument(b => b.WithName("strict").WithDescription("uses only primaries").WithSwitch("--strict").IsFlag())
         .WithArgument(b => b.WithName("session")
-            .WithDescription("new, or what the last answer for this key gave: a get then shows what it showed and what was put before")
+            .WithDescription("new, or this key's last session token, for read-your-writes and monotonic reads")
             .WithSwitch("-s").WithSwitch("-S").WithSwitch("--session"))
-        .WithArgument(b => b.WithName("timeout").WithDescription("answered by then anyway, such as 500ms")
+        .WithArgument(b => b.WithName("timeout").WithDescription("the timeout, such as 500ms")
             .WithSwitch("-t").WithSwitch("-T").WithSwitch("--timeout"));
 
     private static void Replies(ArgumentDefinitionBuilder argument) =>

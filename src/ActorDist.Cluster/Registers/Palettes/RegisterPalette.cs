@@ -13,7 +13,7 @@ public sealed class RegisterPalette(IRegisters registers, IReplicas replicas) : 
     public static CommandPalette Definition { get; } = new("register", "linearizable registers: any node serves any name",
     [
         new CommandDefinitionBuilder().WithName("get").WithDescription("the value and its version").WithArgument(Key)
-            .WithArgument(b => b.WithName("stale").WithDescription("this replica's copy, at once; says how old it may be")
+            .WithArgument(b => b.WithName("stale").WithDescription("reads the local copy without a quorum and reports its possible age")
                 .WithSwitch("-s").WithSwitch("-S").WithSwitch("--stale").IsFlag())
             .Build(),
         new CommandDefinitionBuilder().WithName("put").WithDescription("replaces the value").WithArgument(Key).WithArgument(Value)
@@ -29,7 +29,7 @@ public sealed class RegisterPalette(IRegisters registers, IReplicas replicas) : 
             .WithArgument(Id).Build(),
         new CommandDefinitionBuilder().WithName("append").WithDescription("adds to the end of the value; an absent register counts as empty")
             .WithArgument(Key).WithArgument(Value).WithArgument(Id).Build(),
-        new CommandDefinitionBuilder().WithName("delete").WithDescription("removes the register; its versions go on rising")
+        new CommandDefinitionBuilder().WithName("delete").WithDescription("removes the register; versions keep increasing if it is created again")
             .WithArgument(Key).WithArgument(IfVersion).WithArgument(Id).Build(),
         new CommandDefinitionBuilder().WithName("stat").WithDescription("what each replica holds: ballots, who accepted what, versions, rounds")
             .WithArgument(Key).Build(),
@@ -48,6 +48,6 @@ public sealed class RegisterPalette(IRegisters registers, IReplicas replicas) : 
         argument.WithName("version").WithDescription("only at this version; 0 means only if the register is absent").WithSwitch("--if-version");
 
     private static void Id(ArgumentDefinitionBuilder argument) =>
-        argument.WithName("id").WithDescription($"a name for it: {ReceiptSettings.Promise}")
+        argument.WithName("id").WithDescription($"the idempotency key: {ReceiptSettings.Promise}")
             .WithSwitch("-i").WithSwitch("-I").WithSwitch("--id");
 }
