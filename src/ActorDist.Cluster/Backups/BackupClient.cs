@@ -1,141 +1,152 @@
 using ActorDist.Cluster.Backups.Parts;
+using ActorDist.Cluster.Backups.Snapshots;
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.CatchUp;
 using ActorDist.Cluster.Registers.Replication;
-using Google.Protobuf;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Cluster.Backups;
 
-/// <summary>Backups by this node, which asks the others for what it lacks.</summary>
-/// <param name="engine">Knows the cluster.</param>
-/// <param name="objects">The quorum store's part.</param>
-/// <param name="floor">What is left of deleted registers.</param>
-/// <param name="notes">Which backups were restored here.</param>
-/// <param name="crdts">Brings this node's replicated objects up to date.</param>
-/// <param name="parts">All parts, in the order in which they are written and restored.</param>
-/// <param name="time">Says of which time a backup is.</param>
+/// <summary>Writes, checks and restores backups of the whole cluster from this node.</summary>
 internal sealed class BackupClient(
-    ReplicaEngine engine, ObjectPart objects, VersionFloor floor, RestoreNotes notes, CrdtCatchUp crdts, IReadOnlyList<IBackupPart> parts, TimeProvider time)
+    ReplicaEngine engine,
+    RegisterSnapshots snapshots,
+    RegisterPart registers,
+    ObjectPart objects,
+    IReadOnlyList<IBackupPart> crdtParts,
+    VersionFloor floor,
+    RestoreNotes notes,
+    CrdtCatchUp crdts,
+    TimeProvider time)
     : IBackups
 {
-    private const long TellEvery = 1000;
+    private readonly IBackupPart[] _parts = [registers, objects, .. crdtParts];
 
     /// <inheritdoc/>
     public async Task<BackupReport> SaveAsync(Stream to, IProgress<BackupProgress>? progress, CancellationToken cancellation)
     {
         RequireReady();
-        var (began, count) = (time.GetUtcNow(), new Count(progress));
-        string[] missing = [.. (await CatchUpAsync(cancellation)).Union(objects.Missing, StringComparer.Ordinal)];
-        await using var file = BackupFile.Write(to);
-        new Schema.Entry
+        await using var file = new BackupWriter(to, engine.Cluster!, time.GetUtcNow(), objects.Missing, progress);
+        var isSnapshot = await snapshots.TryReadAsync(file.Add, cancellation);
+        if (!isSnapshot)
+            await WriteAsync(registers);
+
+        // After the registers, so that the backup has every CRDT change whose idempotency record it has.
+        string[] missing = [.. await CatchUpAsync(cancellation), .. objects.Missing];
+        foreach (var part in crdtParts.Prepend(objects))
+            await WriteAsync(part);
+        return file.End(new Schema.Footer
         {
-            Header = new Schema.Header { Version = BackupFile.Version, Cluster = engine.Cluster, Began = began.ToUnixTimeMilliseconds(), Missing = { missing } },
-        }.WriteDelimitedTo(file);
-        foreach (var part in parts)
+            Ended = time.GetUtcNow().ToUnixTimeMilliseconds(),
+            Floor = await floor.ReadAsync(),
+            Snapshot = isSnapshot,
+            Missing = { missing },
+        });
+
+        async Task WriteAsync(IBackupPart part)
         {
             await foreach (var entry in part.ReadAsync(cancellation))
-            {
-                entry.WriteDelimitedTo(file);
-                count.Add(entry);
-            }
+                file.Add(entry);
         }
-
-        var ended = time.GetUtcNow();
-        new Schema.Entry
-        {
-            Footer = new Schema.Footer
-            {
-                Ended = ended.ToUnixTimeMilliseconds(),
-                Registers = count.Registers,
-                Objects = count.Objects,
-                Replicated = count.Replicated,
-                Floor = await floor.ReadAsync(),
-            },
-        }.WriteDelimitedTo(file);
-        return new BackupReport(engine.Cluster!, began, ended, count.Registers, count.Objects, count.Replicated, missing);
     }
 
     /// <inheritdoc/>
     public async Task<BackupReport> CheckAsync(Stream from, IProgress<BackupProgress>? progress, CancellationToken cancellation) =>
-        (await ReadAsync(from, progress, static (_, _, _) => Task.CompletedTask, cancellation)).Report;
+        (await CheckAsync(from, new RestoreOptions(), progress, cancellation)).Report;
 
     /// <inheritdoc/>
-    public async Task<RestoreReport> RestoreAsync(Stream from, IProgress<BackupProgress>? progress, CancellationToken cancellation)
+    public Task<RestoreReport> RestoreAsync(Stream from, IProgress<BackupProgress>? progress, CancellationToken cancellation) =>
+        RestoreAsync(from, new RestoreOptions(), progress, cancellation);
+
+    /// <inheritdoc/>
+    public async Task<RestoreReport> RestoreAsync(
+        Stream from, RestoreOptions options, IProgress<BackupProgress>? progress, CancellationToken cancellation)
     {
         RequireReady();
 
-        // An object that this node has not heard of yet would be made a second time.
-        await CatchUpAsync(cancellation);
-        RestoreBatch? batch = null;
-        var (backup, itsFloor) = await ReadAsync(
-            from,
-            progress,
-            async (part, entry, header) =>
-            {
-                batch ??= new RestoreBatch(await OriginAsync(header), cancellation);
-                await batch.AddAsync(part, entry);
-            },
-            cancellation);
-        if (batch is not null)
-            await batch.FlushAsync();
-        await objects.SettleAsync(0, cancellation);
+        // The file is read twice, so that nothing is restored from a backup that is damaged near its end.
+        await using var copy = from.CanSeek ? null : await BackupFile.CopyAsync(from, cancellation);
+        from = copy ?? from;
+        var start = from.Position;
+        var (backup, highestVersion, leases) = await CheckAsync(from, options, progress: null, cancellation);
+        from.Position = start;
 
-        // Last, so that registers come back with their own versions.
-        if (!IsThis(backup.Cluster))
+        // A CRDT that this node has not heard of yet would be created a second time.
+        await CatchUpAsync(cancellation);
+        var restored = notes.Restored(backup.Cluster, backup.Began.ToUnixTimeMilliseconds());
+        var origin = string.Equals(backup.Cluster, engine.Cluster, StringComparison.Ordinal) ? BackupOrigin.ThisCluster
+            : await notes.HasAsync(restored) ? BackupOrigin.RestoredBefore
+            : BackupOrigin.OtherCluster;
+        if (origin is BackupOrigin.OtherCluster && !options.DryRun)
         {
-            await floor.RaiseAsync(itsFloor, cancellation);
-            await notes.AddAsync(notes.Restored(backup.Cluster, backup.Began.ToUnixTimeMilliseconds()));
+            var version = VersionFloor.Above(highestVersion, time.GetUtcNow());
+            await floor.RaiseAsync(version, cancellation);
+            await registers.RaiseVersionsAsync(version, cancellation);
         }
 
-        return new RestoreReport(backup, batch?.Restored ?? 0, batch?.Kept ?? 0);
-    }
-
-    private bool IsThis(string cluster) => string.Equals(cluster, engine.Cluster, StringComparison.Ordinal);
-
-    private async Task<BackupOrigin> OriginAsync(Schema.Header header) =>
-        IsThis(header.Cluster) ? BackupOrigin.ThisCluster
-        : await notes.HasAsync(notes.Restored(header.Cluster, header.Began)) ? BackupOrigin.RestoredBefore
-        : BackupOrigin.OtherCluster;
-
-    private async Task<(BackupReport Report, long Floor)> ReadAsync(
-        Stream from, IProgress<BackupProgress>? progress, Func<IBackupPart, Schema.Entry, Schema.Header, Task> doAsync, CancellationToken cancellation)
-    {
-        var count = new Count(progress);
-        Schema.Header? header = null;
+        var (batch, count) = (new RestoreBatch(new RestorePlan(origin, backup.Ended, options), cancellation), new EntryCount(progress));
         await foreach (var entry in BackupFile.ReadAsync(from, cancellation))
         {
-            header ??= entry.Header;
-            if (parts.FirstOrDefault(part => part.Has(entry)) is { } part)
-            {
-                try
-                {
-                    part.Check(entry);
-                }
-                catch (FormatException e)
-                {
-                    throw new BackupException($"The backup has something that this node cannot restore: {e.Message}.", e);
-                }
+            if (PartOf(entry) is not { } part)
+                continue;
+            if (options.Selects(BackupFile.KeyOf(entry)))
+                await batch.AddAsync(part, entry);
+            count.Add(entry);
+        }
 
-                await doAsync(part, entry, header!);
-                count.Add(entry);
-            }
-            else if (entry.Footer is { } footer)
+        await batch.FlushAsync();
+        if (!options.DryRun)
+        {
+            await registers.EvictOrphansAsync(leases, cancellation);
+            await objects.SettleAsync(0, cancellation);
+            if (origin is BackupOrigin.OtherCluster && !options.IsSelective)
+                await notes.AddAsync(restored);
+        }
+
+        return new RestoreReport(backup, batch.Restored, batch.Kept) { Changes = batch.Changes, Unlisted = batch.Unlisted };
+    }
+
+    private IBackupPart? PartOf(Schema.Entry entry) => Array.Find(_parts, part => part.Has(entry));
+
+    private async Task<(BackupReport Report, long HighestVersion, List<(RegisterKey, string)> Leases)> CheckAsync(
+        Stream from, RestoreOptions options, IProgress<BackupProgress>? progress, CancellationToken cancellation)
+    {
+        var (header, footer, count, highest) = (new Schema.Header(), new Schema.Footer(), new EntryCount(progress), 0L);
+        var unmatched = options.Keys.Concat(options.Prefixes).ToHashSet(StringComparer.Ordinal);
+        List<(RegisterKey, string)> leases = [];
+        await foreach (var entry in BackupFile.ReadAsync(from, cancellation))
+        {
+            (header, footer) = (entry.Header ?? header, entry.Footer ?? footer);
+            if (PartOf(entry) is not { } part)
+                continue;
+            count.Add(entry);
+            var key = BackupFile.KeyOf(entry);
+            try
             {
-                if ((footer.Registers, footer.Objects, footer.Replicated) != (count.Registers, count.Objects, count.Replicated))
-                    throw new BackupException("The backup is damaged: it does not hold as much as it says.");
-                var report = new BackupReport(
-                    header!.Cluster,
-                    DateTimeOffset.FromUnixTimeMilliseconds(header.Began),
-                    DateTimeOffset.FromUnixTimeMilliseconds(footer.Ended),
-                    count.Registers,
-                    count.Objects,
-                    count.Replicated,
-                    [.. header.Missing]);
-                return (report, footer.Floor);
+                var state = entry.Register is null ? null : RegisterState.Decode(entry.Register.State.Memory);
+                highest = Math.Max(highest, state?.Version ?? 0);
+                if (!options.Selects(key))
+                    continue;
+                part.Check(entry);
+                if (part.HasValue(entry))
+                    unmatched.ExceptWith(options.Matches(key));
+                if (state is not null)
+                    leases.AddRange(registers.LeasesIn(new RegisterKey(key), state));
+            }
+            catch (FormatException e)
+            {
+                throw new BackupException($"This node cannot restore '{key}': {e.Message}.", e);
             }
         }
 
-        throw new BackupException("The backup ends too early.");
+        if (count.Value != new BackupProgress(footer.Registers, footer.Objects, footer.Replicated))
+            throw new BackupException("The backup is damaged: its entries do not match the counts at its end.");
+        return unmatched.Count == 0
+            ? (BackupFile.ReportOf(header, footer), Math.Max(highest, footer.Floor), leases)
+            : throw new BackupException(
+                $"The backup has no value for '{string.Join("', '", unmatched)}'. Nothing was restored. A key starts with its kind, "
+                + "as in register/town, queue/orders or quorum/cart/alice. If it was already deleted, use an older backup.");
     }
 
     private async Task<IReadOnlyList<string>> CatchUpAsync(CancellationToken cancellation)
@@ -153,28 +164,6 @@ internal sealed class BackupClient(
     private void RequireReady()
     {
         if (engine.WaitingFor is { } reason)
-            throw new BackupException($"The node cannot do that yet: {reason}.");
-    }
-
-    /// <summary>What was done until now.</summary>
-    private sealed class Count(IProgress<BackupProgress>? progress)
-    {
-        public long Registers { get; private set; }
-
-        public long Objects { get; private set; }
-
-        public long Replicated { get; private set; }
-
-        public void Add(Schema.Entry entry)
-        {
-            if (entry.Register is not null)
-                Registers++;
-            else if (entry.Object is not null)
-                Objects++;
-            else
-                Replicated++;
-            if ((Registers + Objects + Replicated) % TellEvery == 0)
-                progress?.Report(new BackupProgress(Registers, Objects, Replicated));
-        }
+            throw new BackupException($"The node is not ready: {reason}.");
     }
 }

@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using System.Runtime.CompilerServices;
+using ActorDist.Cluster.Crdts;
 using Google.Protobuf;
 
 namespace ActorDist.Cluster.Backups;
@@ -15,6 +16,45 @@ internal static class BackupFile
 
     /// <summary>Writes entries; the file is whole when this is disposed.</summary>
     public static Stream Write(Stream to) => new GZipStream(to, CompressionLevel.Fastest, leaveOpen: true);
+
+    /// <summary>Summarizes a file.</summary>
+    public static BackupReport ReportOf(Schema.Header header, Schema.Footer footer) => new(
+        header.Cluster,
+        DateTimeOffset.FromUnixTimeMilliseconds(header.Began),
+        DateTimeOffset.FromUnixTimeMilliseconds(footer.Ended),
+        footer.Registers,
+        footer.Objects,
+        footer.Replicated,
+        [.. header.Missing.Union(footer.Missing, StringComparer.Ordinal)])
+    {
+        IsSnapshot = footer.Snapshot,
+    };
+
+    /// <summary>The key by which an operator selects an entry. All parts of a large set have the key of the set.</summary>
+    public static string KeyOf(Schema.Entry entry) => entry switch
+    {
+        { Register: { } register } => register.Key,
+        { Object: { } stored } => $"quorum/{stored.Key}",
+        { Replicated: { } crdt } => string.Join('/', crdt.Key.Split('/').Take(3)),
+        _ => $"{CrdtName.Prefix}{entry.Operations.Type}/{entry.Operations.Name}",
+    };
+
+    /// <summary>Copies a stream to a private temporary file, which is deleted on disposal.</summary>
+    public static async Task<Stream> CopyAsync(Stream from, CancellationToken cancellation)
+    {
+        var copy = File.Create(Path.GetTempFileName(), bufferSize: 4096, FileOptions.DeleteOnClose);
+        try
+        {
+            await from.CopyToAsync(copy, cancellation);
+            copy.Position = 0;
+            return copy;
+        }
+        catch
+        {
+            await copy.DisposeAsync();
+            throw;
+        }
+    }
 
     /// <summary>Reads a file to its end.</summary>
     /// <exception cref="BackupException">It is none, is damaged or ends too early.</exception>
@@ -36,16 +76,12 @@ internal static class BackupFile
 
             isFirst = false;
             yield return entry;
-            if (entry.Footer is null)
-                continue;
-            // The checksum of the whole is behind the last byte.
-            if (buffered.ReadByte() >= 0)
-                throw new BackupException("The backup goes on behind its end: it is damaged.");
-            yield break;
+            if (entry.Footer is not null)
+                yield break;
         }
     }
 
-    private static BackupException NoBackup(Exception? cause) => new("The file is no backup of a cluster.", cause);
+    private static BackupException NoBackup(Exception? cause) => new("The file is not an ActorDist backup, or is damaged.", cause);
 
     private static Schema.Entry Next(Stream from, bool isFirst)
     {
@@ -66,7 +102,10 @@ internal static class BackupFile
                 throw isFirst ? NoBackup(cause: null) : new BackupException("The backup is damaged: an entry has an impossible length.");
             var bytes = new byte[length];
             from.ReadExactly(bytes);
-            return Schema.Entry.Parser.ParseFrom(bytes);
+            var entry = Schema.Entry.Parser.ParseFrom(bytes);
+
+            // Reading past the footer makes gzip verify its checksum.
+            return entry.Footer is not null && from.ReadByte() >= 0 ? throw new InvalidDataException("data follows its end.") : entry;
         }
         catch (EndOfStreamException e)
         {

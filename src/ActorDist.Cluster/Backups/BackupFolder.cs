@@ -16,7 +16,7 @@ public sealed class BackupFolder(string data)
             return Path.GetFullPath(file);
         return file.Length > 0 && string.Equals(Path.GetFileName(file), file, StringComparison.Ordinal) && file is not ("." or "..")
             ? Path.Combine(data, "backups", file)
-            : throw new BackupException($"'{file}' is neither a name, for a file in the node's folder {Path.Combine(data, "backups")}, nor a whole path.");
+            : throw new BackupException($"'{file}' must be an absolute path, or the name of a file in {Path.Combine(data, "backups")}.");
     }
 
     /// <summary>Has a file written; it has its name only once it is whole and on disk.</summary>
@@ -24,19 +24,25 @@ public sealed class BackupFolder(string data)
     public async Task<T> WriteAsync<T>(string path, Func<Stream, Task<T>> writeAsync)
     {
         if (File.Exists(path))
-            throw new BackupException($"{path} is there already: take another name, or remove it.");
-        var unfinished = path + Unfinished;
+            throw new BackupException($"{path} already exists (written {File.GetLastWriteTimeUtc(path):u}). Use another name, or remove it.");
+        var (unfinished, directory) = (path + Unfinished, Path.GetDirectoryName(path)!);
+        string? incomplete = null;
         try
         {
-            DurableFile.CreateDirectory(Path.GetDirectoryName(path)!);
+            DurableFile.CreateDirectory(directory);
             T result;
-            await using (var file = new FileStream(unfinished, FileMode.Create, FileAccess.Write, FileShare.None))
+            await using (var file = CreatePrivate(unfinished))
             {
+                incomplete = unfinished;
                 result = await writeAsync(file);
-                file.Flush(flushToDisk: true);
+                await file.FlushAsync();
+                DurableFile.Sync(file.SafeFileHandle, unfinished);
             }
 
             File.Move(unfinished, path);
+            incomplete = path;
+            DurableFile.SyncDirectory(directory);
+            incomplete = null;
             return result;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
@@ -45,8 +51,21 @@ public sealed class BackupFolder(string data)
         }
         finally
         {
-            File.Delete(unfinished);
+            if (incomplete is not null)
+                File.Delete(incomplete);
         }
+    }
+
+    /// <summary>A backup contains every value and the secrets of webhooks, so only its owner may read it.</summary>
+    private static FileStream CreatePrivate(string path)
+    {
+        // Removes the leftover of a crash, which may have a wider mode. Fails if another backup is writing the file.
+        if (File.Exists(path))
+            File.OpenHandle(path, FileMode.Open, FileAccess.Write, FileShare.None, FileOptions.DeleteOnClose).Dispose();
+        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write, Share = FileShare.None };
+        if (!OperatingSystem.IsWindows())
+            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        return new FileStream(path, options);
     }
 
     /// <summary>Has a file read.</summary>

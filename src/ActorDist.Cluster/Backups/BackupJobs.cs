@@ -37,8 +37,11 @@ public sealed class BackupJobs(IBackups backups, BackupFolder folder) : IAsyncDi
     {
         lock (_gate)
         {
-            if (_last is not null && string.Equals(_last.Name, name, StringComparison.Ordinal))
+            if (_last is not null && string.Equals(_last.Name, name, StringComparison.Ordinal)
+                && (_last.Stage != BackupStage.Written || File.Exists(folder.PathOf(name))))
+            {
                 return Shown(_last);
+            }
         }
 
         return File.Exists(folder.PathOf(name)) ? new BackupJob(name, BackupStage.Written) : null;

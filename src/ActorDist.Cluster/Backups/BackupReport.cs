@@ -6,18 +6,32 @@ namespace ActorDist.Cluster.Backups;
 /// <param name="Cluster">The cluster that it was made of.</param>
 /// <param name="Began">What was acknowledged before is in it.</param>
 /// <param name="Ended">Nothing in it is later.</param>
-/// <param name="Registers">Registers of all kinds, each as it was at one moment between the two.</param>
+/// <param name="Registers">Registers of all kinds.</param>
 /// <param name="Objects">Objects of the quorum store.</param>
 /// <param name="Replicated">Replicated objects, a large set counted by its parts.</param>
 /// <param name="Missing">Replicas that did not answer: what only they had is missing.</param>
 public sealed record BackupReport(
-    string Cluster, DateTimeOffset Began, DateTimeOffset Ended, long Registers, long Objects, long Replicated, IReadOnlyList<string> Missing);
+    string Cluster, DateTimeOffset Began, DateTimeOffset Ended, long Registers, long Objects, long Replicated, IReadOnlyList<string> Missing)
+{
+    /// <summary>
+    /// Whether registers of all kinds are from one instant. False for an offline backup of one of several replicas, and if the file, or the
+    /// majority that it was read from, predates snapshots.
+    /// </summary>
+    public bool IsSnapshot { get; init; }
+}
 
 /// <summary>What became of a backup that was restored.</summary>
 /// <param name="Backup">The backup.</param>
 /// <param name="Restored">What was taken over.</param>
 /// <param name="Kept">What the cluster has in a later state, or deleted since.</param>
-public sealed record RestoreReport(BackupReport Backup, long Restored, long Kept);
+public sealed record RestoreReport(BackupReport Backup, long Restored, long Kept)
+{
+    /// <summary>The keys that differ, if any <see cref="RestoreOptions"/> are set: 100 per kind and action, and all with effects.</summary>
+    public IReadOnlyList<RestoreChange> Changes { get; init; } = [];
+
+    /// <summary>How many more keys differ.</summary>
+    public long Unlisted { get; init; }
+}
 
 /// <summary>How far a backup, a check or a restore is.</summary>
 /// <param name="Registers">Registers done.</param>

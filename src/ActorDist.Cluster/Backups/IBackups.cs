@@ -19,4 +19,9 @@ public interface IBackups
     /// </summary>
     /// <exception cref="BackupException">The backup is damaged, or something could not be written.</exception>
     Task<RestoreReport> RestoreAsync(Stream from, IProgress<BackupProgress>? progress, CancellationToken cancellation);
+
+    /// <summary>Restores selected keys, overwrites current values, or only reports what would change.</summary>
+    /// <exception cref="BackupException">The backup is damaged or lacks a selected key, or a write failed.</exception>
+    Task<RestoreReport> RestoreAsync(Stream from, RestoreOptions options, IProgress<BackupProgress>? progress, CancellationToken cancellation) =>
+        throw new NotSupportedException($"{GetType().Name} does not support restore options.");
 }

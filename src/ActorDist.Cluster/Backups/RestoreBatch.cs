@@ -3,13 +3,14 @@ using ActorDist.Cluster.Backups.Parts;
 namespace ActorDist.Cluster.Backups;
 
 /// <summary>Restores entries that follow each other together, so that they share syncs and frames. Those of one part have ended before the next part begins.</summary>
-/// <param name="origin">Whose backup it is.</param>
-/// <param name="cancellation">Ends it.</param>
-internal sealed class RestoreBatch(BackupOrigin origin, CancellationToken cancellation)
+internal sealed class RestoreBatch(RestorePlan plan, CancellationToken cancellation)
 {
     /// <summary>A few of the largest values: all are to be written within the time of one operation.</summary>
     private const int MostBytes = 2 * 1024 * 1024;
 
+    private const int MostListed = 100;
+
+    private readonly Dictionary<(string Kind, RestoreAction), long> _differing = [];
     private readonly List<Schema.Entry> _entries = [];
     private IBackupPart? _part;
     private long _bytes;
@@ -19,6 +20,12 @@ internal sealed class RestoreBatch(BackupOrigin origin, CancellationToken cancel
 
     /// <summary>Entries of which the cluster knew better.</summary>
     public long Kept { get; private set; }
+
+    /// <inheritdoc cref="RestoreReport.Changes"/>
+    public List<RestoreChange> Changes { get; } = [];
+
+    /// <inheritdoc cref="RestoreReport.Unlisted"/>
+    public long Unlisted => _differing.Values.Sum() - Changes.Count;
 
     /// <summary>Takes an entry in; it is restored with <see cref="FlushAsync"/> at the latest.</summary>
     /// <exception cref="BackupException">An earlier one could not be written.</exception>
@@ -35,10 +42,32 @@ internal sealed class RestoreBatch(BackupOrigin origin, CancellationToken cancel
     /// <exception cref="BackupException">One could not be written.</exception>
     public async Task FlushAsync()
     {
-        var taken = (await Task.WhenAll(_entries.Select(entry => _part!.RestoreAsync(entry, origin, cancellation)))).Count(isTaken => isTaken);
-        Restored += taken;
-        Kept += _entries.Count - taken;
+        var actions = await Task.WhenAll(_entries.Select(entry => _part!.RestoreAsync(entry, plan, cancellation)));
+        foreach (var (entry, action) in _entries.Zip(actions))
+        {
+            if (action is RestoreAction.Keep)
+                Kept++;
+            else
+                Restored++;
+            if (plan.Options.Compares && action is not RestoreAction.None)
+                await ListAsync(entry, action);
+        }
+
         _entries.Clear();
         _bytes = 0;
+    }
+
+    private async Task ListAsync(Schema.Entry entry, RestoreAction action)
+    {
+        var key = BackupFile.KeyOf(entry);
+
+        // The parts of a large set follow each other.
+        if (Changes is [.., var last] && last.Action == action && string.Equals(last.Key, key, StringComparison.Ordinal))
+            return;
+        var effects = plan.Options.DryRun && action is not RestoreAction.Keep ? await _part!.EffectsAsync(entry, cancellation) : [];
+        var group = (key.Split('/')[0], action);
+        _differing[group] = _differing.GetValueOrDefault(group) + 1;
+        if (_differing[group] <= MostListed || effects.Count > 0)
+            Changes.Add(new RestoreChange(key, action, effects));
     }
 }

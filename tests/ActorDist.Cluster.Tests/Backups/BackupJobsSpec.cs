@@ -49,6 +49,23 @@ public sealed class BackupJobsSpec : IAsyncDisposable
         Assert.Equal(BackupStage.Writing, _jobs.Start("monday").Stage);
     }
 
+    [Fact]
+    public async Task Should_write_a_private_file_and_write_it_again_after_it_was_removed()
+    {
+        var path = new BackupFolder(_directory["n1"]).PathOf("monday");
+        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        await File.WriteAllTextAsync(path + ".unfinished", "left by a crash", TestContext.Current.CancellationToken);
+        _backups.Release(Whole);
+        _jobs.Start("monday");
+        await Eventually.HoldsAsync(() => _jobs.Find("monday")!.Stage == BackupStage.Written);
+        if (!OperatingSystem.IsWindows())
+            Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(path));
+
+        File.Delete(path);
+
+        Assert.Equal(BackupStage.Writing, _jobs.Start("monday").Stage);
+    }
+
     /// <summary>Backups that are whole when the test says so.</summary>
     private sealed class HeldBackups : IBackups
     {

@@ -3,12 +3,15 @@ using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Tests.Registers;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Recipes;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Backups;
 
 public sealed class RegisterPartSpec
 {
+    private static readonly RestorePlan Plan = new(BackupOrigin.OtherCluster, default, new());
+
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
@@ -31,7 +34,7 @@ public sealed class RegisterPartSpec
         }
 
         await using var found = await RegisterNodes.StartAsync(1, Cancellation);
-        await Task.WhenAll(backup.Select(entry => PartOf(found["n1"]).RestoreAsync(entry, BackupOrigin.OtherCluster, Cancellation)));
+        await Task.WhenAll(backup.Select(entry => PartOf(found["n1"]).RestoreAsync(entry, Plan, Cancellation)));
         var again = await found["n1"].Registers.IncrementAsync("sold", idempotencyKey: "order-1");
         Assert.Equal((OutcomeKind.Done, 1), (again.Outcome, again.Number));
         Assert.Equal("301"u8.ToArray(), (await found["n1"].Registers.GetAsync("sold")).Value.ToArray());
@@ -49,7 +52,7 @@ public sealed class RegisterPartSpec
         await lost["n1"].Part<NamedEffects>().ClaimAsync("shop", "order-1", request: default);
 
         await foreach (var entry in PartOf(lost["n1"]).ReadAsync(Cancellation))
-            await PartOf(found["n1"]).RestoreAsync(entry, BackupOrigin.OtherCluster, Cancellation);
+            await PartOf(found["n1"]).RestoreAsync(entry, Plan, Cancellation);
 
         var book = found["n1"].Part<ReceiptBook>();
         Assert.Equal(foundPeriods, await book.LearnAsync());
@@ -61,6 +64,30 @@ public sealed class RegisterPartSpec
                 await node.Part<ReceiptBook>().AdvanceAsync(period, count: 0);
         }
     }
+
+    [Fact]
+    public async Task A_lock_whose_session_is_missing_is_freed()
+    {
+        await using var nodes = await RegisterNodes.StartAsync(1, Cancellation, settings: null, [.. RecipeMachines.All]);
+        var (node, key) = (nodes["n1"], new RegisterKey("lock/deploy"));
+        var (live, _) = await node.Recipes.OpenAsync(TimeSpan.FromHours(1), "live");
+        foreach (var session in (string[])["lost.1", $"{live}"])
+            await node.Consensus.ExecuteAsync(key, new RecipeCommand(RecipeOperation.Acquire) { Session = session }.Encode(), default);
+        var (part, states) = (PartOf(node), new RegisterStates(node.Part<ReplicaEngine>(), RegisterNodes.Settings.OperationTimeout));
+        var leases = part.LeasesIn(key, await states.ReadAsync(key)).ToList();
+        Assert.Equal(2, leases.Count);
+
+        await part.EvictOrphansAsync(leases, Cancellation);
+
+        Assert.Equal((key, $"{live}"), Assert.Single(part.LeasesIn(key, await states.ReadAsync(key))));
+    }
+
+    [Theory]
+    [InlineData(7, 1_800_000_000, 1_800_000_000_000_000)]
+    [InlineData(7, 60, 7 + (1L << 40))]
+    [InlineData(1_800_000_000_000_000, 1_700_000_000, 1_800_000_000_000_000 + (1L << 40))]
+    public void Versions_skip_ahead_even_if_the_clock_is_behind(long highest, long unixSeconds, long expected) =>
+        Assert.Equal(expected, VersionFloor.Above(highest, DateTimeOffset.FromUnixTimeSeconds(unixSeconds)));
 
     private static RegisterPart PartOf(RegisterNode node) =>
         new(node.Consensus, node.Part<ReplicaEngine>(), node.Part<EngineOptions>(), node.Part<ReceiptBook>(), TimeProvider.System);

@@ -8,7 +8,8 @@ namespace ActorDist.Cluster.Tests.Backups;
 
 public sealed class RestoreBatchTests
 {
-    private readonly RestoreBatch _batch = new(BackupOrigin.OtherCluster, TestContext.Current.CancellationToken);
+    private readonly RestoreBatch _batch =
+        new(new RestorePlan(BackupOrigin.OtherCluster, default, new() { DryRun = true }), TestContext.Current.CancellationToken);
     private readonly HeldPart _part = new();
 
     [Theory]
@@ -22,7 +23,7 @@ public sealed class RestoreBatchTests
 
         Assert.Equal(together, _part.Begun.Count);
         for (var i = 0; i < together; i++)
-            _part.Begun[i].SetResult(i > 0);
+            _part.Begun[i].SetResult(i > 0 ? RestoreAction.Create : RestoreAction.Keep);
         await next;
         Assert.Equal((together - 1, 1), (_batch.Restored, _batch.Kept));
     }
@@ -34,7 +35,7 @@ public sealed class RestoreBatchTests
         var next = _batch.AddAsync(new HeldPart(), Entry(1));
 
         Assert.False(next.IsCompleted);
-        Assert.Single(_part.Begun).SetResult(true);
+        Assert.Single(_part.Begun).SetResult(RestoreAction.Create);
         await next;
     }
 
@@ -47,8 +48,22 @@ public sealed class RestoreBatchTests
 
         _part.Begun[0].SetException(new BackupException("no majority"));
         Assert.False(flush.IsCompleted);
-        _part.Begun[1].SetResult(true);
+        _part.Begun[1].SetResult(RestoreAction.Create);
         Assert.Equal("no majority", (await Assert.ThrowsAsync<BackupException>(() => flush)).Message);
+    }
+
+    [Fact]
+    public async Task ADryRun_CountsTheKeysThatItDoesNotList()
+    {
+        foreach (var key in Enumerable.Range(0, 103).Select(i => $"receipt/{i}").Append("register/town"))
+        {
+            await _batch.AddAsync(_part, new Schema.Entry { Register = new Schema.Register { Key = key } });
+            var flush = _batch.FlushAsync();
+            _part.Begun[^1].SetResult(RestoreAction.Create);
+            await flush;
+        }
+
+        Assert.Equal((101, 3, "register/town"), (_batch.Changes.Count, _batch.Unlisted, _batch.Changes[^1].Key));
     }
 
     private static Schema.Entry Entry(int bytes) => new() { Register = new Schema.Register { State = ByteString.CopyFrom(new byte[bytes]) } };
@@ -56,7 +71,7 @@ public sealed class RestoreBatchTests
     /// <summary>Each of its entries is restored when the test says so.</summary>
     private sealed class HeldPart : IBackupPart
     {
-        public List<TaskCompletionSource<bool>> Begun { get; } = [];
+        public List<TaskCompletionSource<RestoreAction>> Begun { get; } = [];
 
         public int RestoresAtOnce => 4;
 
@@ -66,9 +81,9 @@ public sealed class RestoreBatchTests
 
         public void Check(Schema.Entry entry) => Assert.NotNull(entry.Register);
 
-        public Task<bool> RestoreAsync(Schema.Entry entry, BackupOrigin origin, CancellationToken cancellation)
+        public Task<RestoreAction> RestoreAsync(Schema.Entry entry, RestorePlan plan, CancellationToken cancellation)
         {
-            Begun.Add(new TaskCompletionSource<bool>());
+            Begun.Add(new TaskCompletionSource<RestoreAction>());
             return Begun[^1].Task;
         }
     }

@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Membership;
@@ -115,6 +116,7 @@ internal sealed class RegisterNode : IAsyncDisposable
             .AddNodeDirectory(provider.GetRequiredService<NodeDirectory>())
             .AddRegisters(seed is null)
             .AddRecipes()
+            .AddBackups()
             .StartQuorum(quorum is not null)));
         var node = new RegisterNode(directory, storage, builder.Build(), startsAgain.Task);
         await node._host.StartAsync(cancel);

@@ -3,6 +3,7 @@ using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Registers.GivingWay;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
+using ActorDist.Cluster.Tests.Backups;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
@@ -62,6 +63,24 @@ public sealed class DeadCoordinatorSpec(TransactSpec.Nodes nodes) : IClassFixtur
             where transaction.Participants.Any(one => string.Equals(one.Key, entry.Register.Key, StringComparison.Ordinal))
             select Encoding.UTF8.GetString(RegisterState.Decode(entry.Register.State.Memory).Content.Span),
             StringComparer.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(1, 0, "old")]
+    [InlineData(2, 0, "new")]
+    [InlineData(2, 1, "new")]
+    public async Task A_snapshot_has_all_or_nothing_of_its_transaction(int voted, int applied, string expected)
+    {
+        string[] names = [$"a{Guid.NewGuid():N}", $"b{Guid.NewGuid():N}"];
+        foreach (var name in names)
+            await nodes.All["n1"].Registers.PutAsync(name, "old"u8.ToArray());
+        var transaction = await VoteAsync(names, voted);
+        foreach (var participant in transaction.Participants.TakeLast(applied))
+            await nodes.All["n1"].Part<TransactionLocks>().StepAllAsync(StepKind.Commit, transaction, [participant]);
+
+        var snapshot = await SnapshotSpec.TakeAsync(nodes.All["n2"]);
+
+        Assert.All(names, name => Assert.Equal(expected, snapshot[$"register/{name}"]));
     }
 
     [Fact]

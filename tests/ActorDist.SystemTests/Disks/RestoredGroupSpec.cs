@@ -9,54 +9,47 @@ namespace ActorDist.SystemTests.Disks;
 [FullTier]
 public sealed class RestoredGroupSpec : IAsyncLifetime
 {
-    private readonly ClusterHome _lost = new(Directory.CreateTempSubdirectory("actordist-lost-").FullName);
-    private readonly ClusterHome _found = new(Directory.CreateTempSubdirectory("actordist-found-").FullName);
+    private readonly RealCluster _lost = new(RealCluster.Of(1) with { Cloud = CloudSpec.Of(freePort: true, "50ms") });
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    public async ValueTask InitializeAsync()
-    {
-        await new ClusterControl(_lost).StartAllAsync(
-            ClusterSpec.Of(1, "lab", freePorts: true, []) with { Cloud = CloudSpec.Of(freePort: true, "50ms") }, new Progress<string>(), Cancellation);
-        string[] settings = [$"actordist.autoscale.cloud.url=\"{_lost.Cloud!.Spec.Http}\"", "actordist.autoscale.convergence.heal-interval=1s"];
-        await new ClusterControl(_found).StartAllAsync(ClusterSpec.Of(1, "lab", freePorts: true, settings), new Progress<string>(), Cancellation);
-    }
+    private CloudProcess Cloud => _lost.Home.Cloud!;
 
-    public async ValueTask DisposeAsync()
-    {
-        foreach (var home in (ClusterHome[])[_found, _lost])
-        {
-            await new ClusterControl(home).KillAllAsync();
-            Directory.Delete(home.Folder, recursive: true);
-        }
-    }
+    public async ValueTask InitializeAsync() => await _lost.ResetAsync(Cancellation);
+
+    public ValueTask DisposeAsync() => _lost.DisposeAsync();
 
     [Fact]
     public async Task Should_rule_its_servers_again_however_many_owners_it_had_after_the_backup()
     {
-        var file = Path.Combine(_lost.Folder, "groups.backup");
-        var (before, after) = (new GroupClient(_lost.Nodes[0].Spec.Http, "acme"), new GroupClient(_found.Nodes[0].Spec.Http, "acme"));
+        await using var found = new RealCluster(RealCluster.Of(
+            1, Downing.Off, $"actordist.autoscale.cloud.url=\"{Cloud.Spec.Http}\"", "actordist.autoscale.convergence.heal-interval=1s"));
+        await found.ResetAsync(Cancellation);
+        var file = Path.Combine(_lost.Home.Folder, "groups.backup");
+        var (before, after) = (new GroupClient(_lost.Nodes[0].Spec.Http, "acme"), new GroupClient(found.Nodes[0].Spec.Http, "acme"));
         var group = await before.CreateAsync("web", most: 10, [2], "create", Cancellation);
         await GrowAsync(before, group, "first", servers: 2);
-        await BackupAsync(_lost, "create", file);
+        await _lost.PbmAsync(_lost.Nodes[0], "backup", "create", "-f", file);
         await GrowAsync(before, group, "second", servers: 4);
         await _lost.Nodes[0].KillAsync(Cancellation);
         using var http = new HttpClient { Timeout = RealCluster.Deadline };
-        using (var fenced = await http.PutAsJsonAsync(new Uri(_lost.Cloud!.Spec.Http, "v1/fence"), new { group = group.Key, epoch = 10_000 }, Cancellation))
+        using (var fenced = await http.PutAsJsonAsync(new Uri(Cloud.Spec.Http, "v1/fence"), new { group = group.Key, epoch = 10_000 }, Cancellation))
             fenced.EnsureSuccessStatusCode();
 
-        await BackupAsync(_found, "restore", file);
+        var plan = await found.PbmAsync(found.Nodes[0], "backup", "restore", "-f", file, "--dry-run");
+        Assert.Contains("group 'web' has 4 servers, the backup requires 2", plan, StringComparison.Ordinal);
+        var staying = (await ServersAsync(group)).Where(server => !plan.Contains($"delete {server}:", StringComparison.Ordinal));
+
+        await found.PbmAsync(found.Nodes[0], "backup", "restore", "-f", file);
 
         await UntilHasAsync(after, group, servers: 2);
+        Assert.Equal(staying, await ServersAsync(group));
         await GrowAsync(after, group, "first", servers: 2);
         await GrowAsync(after, group, "second", servers: 4);
     }
 
-    private static async Task BackupAsync(ClusterHome home, string command, string file)
-    {
-        var result = await Script.RunAsync("scripts/pbm", home.Folder, $"{NodeSpec.Loopback}:{home.Nodes[0].Spec.PbmPort}", "backup", command, "-f", file);
-        Assert.True(result.ExitCode == 0, $"backup {command}: {result}");
-    }
+    private async Task<string[]> ServersAsync(GroupHandle group) =>
+        [.. (await Cloud.Client.ServersAsync(group.Key, Cancellation)).Select(server => server.Id).Order()];
 
     private async Task GrowAsync(GroupClient door, GroupHandle group, string key, int servers)
     {
@@ -66,6 +59,6 @@ public sealed class RestoredGroupSpec : IAsyncLifetime
     }
 
     private Task UntilHasAsync(GroupClient door, GroupHandle group, int servers) => Eventually.HoldsAsync(
-        async () => (await _lost.Cloud!.Client.ServersAsync(group.Key, Cancellation)).Count == servers && await door.IsConvergedAsync(group, Cancellation),
+        async () => (await Cloud.Client.ServersAsync(group.Key, Cancellation)).Count == servers && await door.IsConvergedAsync(group, Cancellation),
         $"the cloud has {servers} servers");
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorDist.Cluster.Commands;
+using Akka.Actor;
 
 namespace ActorDist.Cluster.Backups.Palettes;
 
@@ -19,30 +20,66 @@ internal sealed class BackupCommands : CommandHandlerActor
             var path = folder.PathOf(arguments.Required("file"));
             return Checked(path, await BackupFolder.ReadAsync(path, file => backups.CheckAsync(file, progress, cancellation)));
         }));
-        Process("restore", (_, arguments) => Run(async (progress, cancellation) =>
+        Process("restore", (_, arguments) =>
         {
-            var path = folder.PathOf(arguments.Required("file"));
-            // Nothing is restored of a backup that turns out to be damaged in the middle.
-            await BackupFolder.ReadAsync(path, file => backups.CheckAsync(file, progress: null, cancellation));
-            return Restored(path, await BackupFolder.ReadAsync(path, file => backups.RestoreAsync(file, progress, cancellation)));
-        }));
+            var (client, options) = (Sender, new RestoreOptions
+            {
+                Keys = arguments.ArgumentValues("key"),
+                Prefixes = arguments.ArgumentValues("prefix"),
+                Overwrite = arguments.Has("overwrite"),
+                DryRun = arguments.Has("dry-run"),
+            });
+            Run(async (progress, cancellation) =>
+            {
+                var path = folder.PathOf(arguments.Required("file"));
+
+                // An implementation of IBackups may predate the options.
+                var report = await BackupFolder.ReadAsync(path, file => options.Compares
+                    ? backups.RestoreAsync(file, options, progress, cancellation)
+                    : backups.RestoreAsync(file, progress, cancellation));
+                foreach (var change in report.Changes)
+                    client.Tell(Changed(change), ActorRefs.NoSender);
+                return Restored(options.DryRun ? "dry-run" : "restored", path, report);
+            });
+        });
     }
 
     private static CommandResponse Written(string path, BackupReport backup) => Row("written", path, backup);
 
     private static CommandResponse Checked(string path, BackupReport backup) => Row("good", path, backup);
 
-    private static CommandResponse Restored(string path, RestoreReport restored) => new(
-        $"restored | {path} | {Holds(restored.Backup)} | {Number(restored.Restored)} as in the backup, {Number(restored.Kept)} known better here and kept",
-        data: new { Outcome = "restored", File = path, restored.Restored, restored.Kept, restored.Backup });
-
-    private static CommandResponse Row(string outcome, string path, BackupReport backup)
+    private static CommandResponse Changed(RestoreChange change)
     {
-        var missing = backup.Missing.Count == 0 ? "" : $" | without {string.Join(", ", backup.Missing)}: what only they had is missing";
+        var action = change.Action.ToString().ToLowerInvariant();
         return new CommandResponse(
-            $"{outcome} | {path} | of {Moment(backup.Began)} to {Moment(backup.Ended)} | {Holds(backup)}{missing}",
-            data: new { Outcome = outcome, File = path, backup.Cluster, backup.Began, backup.Ended, backup.Registers, backup.Objects, backup.Replicated, backup.Missing });
+            string.Join(" | ", [action, change.Key, .. change.Effects]), final: false, data: new { action, change.Key, change.Effects });
     }
+
+    private static CommandResponse Restored(string outcome, string path, RestoreReport report) => new(
+        $"{outcome} | {path} | {Holds(report.Backup)} | {Number(report.Restored)} as in the backup, {Number(report.Kept)} kept as they are"
+            + (report.Unlisted == 0 ? "" : $" | {Number(report.Unlisted)} more keys differ; list them with --dry-run --prefix")
+            + Warnings(report.Backup),
+        data: new { Outcome = outcome, File = path, report.Restored, report.Kept, report.Backup, report.Unlisted });
+
+    private static CommandResponse Row(string outcome, string path, BackupReport backup) => new(
+        $"{outcome} | {path} | of {Moment(backup.Began)} to {Moment(backup.Ended)} | {Holds(backup)}{Warnings(backup)}",
+        data: new
+        {
+            Outcome = outcome,
+            File = path,
+            backup.Cluster,
+            backup.Began,
+            backup.Ended,
+            backup.Registers,
+            backup.Objects,
+            backup.Replicated,
+            backup.Missing,
+            backup.IsSnapshot,
+        });
+
+    private static string Warnings(BackupReport backup) =>
+        (backup.Missing.Count == 0 ? "" : $" | without {string.Join(", ", backup.Missing)}: writes that reached only them are missing")
+        + (backup.IsSnapshot ? "" : " | not a snapshot: transactions may be incomplete");
 
     private static string Holds(BackupReport backup) =>
         $"{Number(backup.Registers)} registers, {Number(backup.Objects)} objects of the quorum store, {Number(backup.Replicated)} replicated objects";

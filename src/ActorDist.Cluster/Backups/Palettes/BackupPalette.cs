@@ -9,21 +9,30 @@ namespace ActorDist.Cluster.Backups.Palettes;
 public sealed class BackupPalette(IBackups backups, BackupFolder folder) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>backup</c>.</summary>
-    public static CommandPalette Definition { get; } = new("backup", "everything that the cluster keeps, in one file on the machine of the node that is asked",
+    public static CommandPalette Definition { get; } = new("backup", "back up and restore the cluster; files are on the node's machine",
     [
-        new CommandDefinitionBuilder().WithName("create").WithDescription("writes a backup of the whole cluster while clients go on")
+        new CommandDefinitionBuilder().WithName("create").WithDescription("writes a backup of the whole cluster while clients keep writing")
             .WithArgument(File).IsStreaming().Build(),
-        new CommandDefinitionBuilder().WithName("check").WithDescription("reads a backup to its end: whether it is whole, of which time it is and what it holds")
+        new CommandDefinitionBuilder().WithName("check").WithDescription("verifies that this node can restore a backup, and shows its time and size")
             .WithArgument(File).IsStreaming().Build(),
         new CommandDefinitionBuilder().WithName("restore")
-            .WithDescription("brings back what the cluster lacks; what it has in a later state, or has deleted since, stays")
-            .WithArgument(File).IsStreaming().Build(),
+            .WithDescription("restores the keys that the cluster lacks; by default, later writes and deletions stay")
+            .WithArgument(File)
+            .WithArgument(key => key.WithName("key").WithSwitch("-k").WithSwitch("-K").WithSwitch("--key").AllowMultiple(true)
+                .WithDescription("restores only this key, even if it was deleted: register/town, queue/orders, quorum/cart/alice"))
+            .WithArgument(prefix => prefix.WithName("prefix").WithSwitch("--prefix").AllowMultiple(true)
+                .WithDescription("like --key, for all keys that start with this text: quorum/cart/"))
+            .WithArgument(overwrite => overwrite.WithName("overwrite").WithSwitch("--overwrite").IsFlag()
+                .WithDescription("also replaces newer values of registers, counters, queues and quorum store objects"))
+            .WithArgument(dry => dry.WithName("dry-run").WithSwitch("--dry-run").IsFlag()
+                .WithDescription("lists the keys and cloud servers that would change, and changes nothing"))
+            .IsStreaming().Build(),
     ]);
 
     /// <inheritdoc />
     public override Props HandlerProps => Props.Create(() => new BackupCommands(backups, folder));
 
     private static void File(ArgumentDefinitionBuilder argument) => argument.WithName("file")
-        .WithDescription("a whole path, or a name in the folder backups of the node's data directory")
+        .WithDescription("an absolute path, or a name in the 'backups' folder of the node's data directory")
         .WithSwitch("-f").WithSwitch("-F").WithSwitch("--file").IsMandatory(true).WithDefaultValue("monday.backup");
 }

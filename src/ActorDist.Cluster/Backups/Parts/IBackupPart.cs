@@ -17,11 +17,13 @@ internal interface IBackupPart
     /// <exception cref="FormatException">It cannot.</exception>
     void Check(Schema.Entry entry);
 
-    /// <summary>Brings an entry back, unless the cluster knows better.</summary>
-    /// <param name="entry">The entry.</param>
-    /// <param name="origin">Whose backup it is.</param>
-    /// <param name="cancellation">Ends it.</param>
-    /// <returns>Whether it was taken over.</returns>
+    /// <summary>False for a tombstone.</summary>
+    bool HasValue(Schema.Entry entry) => true;
+
+    /// <summary>Restores an entry. A dry run only predicts the action.</summary>
     /// <exception cref="BackupException">It could not be written.</exception>
-    Task<bool> RestoreAsync(Schema.Entry entry, BackupOrigin origin, CancellationToken cancellation);
+    Task<RestoreAction> RestoreAsync(Schema.Entry entry, RestorePlan plan, CancellationToken cancellation);
+
+    /// <summary>The effects that restoring an entry would have outside the cluster.</summary>
+    Task<IReadOnlyList<string>> EffectsAsync(Schema.Entry entry, CancellationToken cancellation) => Task.FromResult<IReadOnlyList<string>>([]);
 }

@@ -1,8 +1,11 @@
 using System.Runtime.CompilerServices;
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Quorum;
 using ActorDist.Cluster.Quorum.Replication;
 using ActorDist.Cluster.Quorum.Reports;
+using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Replicas;
+using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
 using Akka.Actor;
@@ -12,16 +15,21 @@ using static ActorDist.Cluster.Quorum.Reports.QuorumReportProtocol;
 namespace ActorDist.Cluster.Backups.Parts;
 
 /// <summary>The quorum store's objects: what all replicas that answer have of each, hints among it, merged.</summary>
-/// <param name="system">The node's actor system.</param>
-/// <param name="engine">The node's engine.</param>
-/// <param name="directory">Tells which address has which disk.</param>
-internal sealed class ObjectPart(ActorSystem system, QuorumEngine engine, NodeDirectory directory) : IBackupPart
+internal sealed class ObjectPart(
+    ActorSystem system, QuorumEngine engine, ReplicaEngine registers, NodeDirectory directory, BucketSet buckets, TimeProvider clock)
+    : IBackupPart
 {
     /// <summary>Objects that this node may hold for those who are to have them, before it takes more.</summary>
     private const long MostWaiting = 5_000;
 
     private const int Attempts = 5;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan StallTimeout = TimeSpan.FromMinutes(1);
+
+    /// <summary>A timestamp this far past the end of its backup is taken for ordinary skew between nodes.</summary>
+    private static readonly TimeSpan OrdinarySkew = TimeSpan.FromSeconds(5);
+
+    private readonly QuorumClient _client = new(engine);
     private readonly NodeSurvey _survey = new(system, QuorumReporter.Name);
 
     /// <summary>Replicas that cannot be asked now.</summary>
@@ -60,33 +68,98 @@ internal sealed class ObjectPart(ActorSystem system, QuorumEngine engine, NodeDi
             VersionedObject? merged = null;
             foreach (var source in heads.Where(source => source.Page.Peek().Key.Equals(key)))
                 merged = VersionedObject.Merge(merged, source.Page.Dequeue().Object);
-            yield return new Schema.Entry { Object = new Schema.Object { Key = key.Text, Value = UnsafeByteOperations.UnsafeWrap(VersionedObjectEncoding.Encode(merged!)) } };
+            yield return EntryOf(key, merged!);
         }
     }
+
+    /// <summary>The entry for an object.</summary>
+    public static Schema.Entry EntryOf(QuorumKey key, VersionedObject value) =>
+        new() { Object = new Schema.Object { Key = key.Text, Value = UnsafeByteOperations.UnsafeWrap(VersionedObjectEncoding.Encode(value)) } };
 
     /// <inheritdoc/>
     public bool Has(Schema.Entry entry) => entry.Object is not null;
 
     /// <inheritdoc/>
-    public void Check(Schema.Entry entry) => Decode(entry);
+    public bool HasValue(Schema.Entry entry) => !Decode(entry).Value.IsDeleted;
 
     /// <inheritdoc/>
-    public async Task<bool> RestoreAsync(Schema.Entry entry, BackupOrigin origin, CancellationToken cancellation)
+    public void Check(Schema.Entry entry)
     {
         var (key, value) = Decode(entry);
+        if (buckets.Of(key).Mode != value.Mode)
+        {
+            throw new FormatException(
+                $"it was written in mode {value.Mode}, but bucket '{key.Bucket}' has mode {buckets.Of(key).Mode} here. "
+                + "Configure the bucket as in the cluster that wrote the backup");
+        }
+    }
+
+    /// <inheritdoc/>
+    public async Task<RestoreAction> RestoreAsync(Schema.Entry entry, RestorePlan plan, CancellationToken cancellation)
+    {
+        var (key, value) = Decode(entry);
+        value = WithPlausibleTime(value, plan.Ended);
+        var action = value.IsDeleted ? RestoreAction.None : RestoreAction.Create;
+        if (plan.Options.Compares && Done(key, await _client.GetAsync(key)) is { Context: { } token } current)
+        {
+            var seen = token.Read(registers.Cluster!, key, value.Mode);
+            var values = value.Siblings.Select(sibling => sibling.Content).Where(content => !content.IsDeleted).ToHashSet();
+            action = values.SetEquals(current.Siblings.Select(sibling => sibling.Content)) ? RestoreAction.None
+                : seen.Covers(value.Context) ? RestoreAction.Keep
+                : RestoreAction.Merge;
+            if (action is not RestoreAction.None && values.Count > 0 && plan.Options.Replaces(current.Siblings.Count > 0))
+            {
+                // New writes under one context: they replace the current values and are siblings of each other.
+                foreach (var content in plan.Options.DryRun ? [] : values)
+                    Done(key, await _client.PutAsync(key, content.Value, token));
+                return current.Siblings.Count > 0 ? RestoreAction.Replace : RestoreAction.Create;
+            }
+
+            // Merging equal values with different histories would turn them into siblings.
+            if (action is not RestoreAction.Merge)
+                return action;
+        }
+
+        if (plan.Options.DryRun)
+            return action;
         var (fault, waiting) = await engine.CallAsync((on, _) => (on.Restore(key, value), on.Hints.Values.Sum()));
         if (fault is not null)
             throw new BackupException($"Object {key} cannot be written: {fault}.");
         if (waiting > MostWaiting)
             await SettleAsync(MostWaiting / 2, cancellation);
-        return true;
+        return action;
     }
 
-    /// <summary>Waits until no more objects than these are on their way to the replicas that can be reached.</summary>
+    /// <summary>Waits until at most this many objects are on their way to reachable replicas.</summary>
+    /// <exception cref="BackupException">The replicas have stopped accepting them.</exception>
     public async Task SettleAsync(long most, CancellationToken cancellation)
     {
-        while (await engine.CallAsync((on, _) => on.Hints.Where(hint => on.IsReachable(hint.Key)).Sum(hint => hint.Value)) > most)
+        var (fewest, since) = (long.MaxValue, 0L);
+        while (await engine.CallAsync((on, _) => on.Hints.Where(hint => on.IsReachable(hint.Key)).Sum(hint => hint.Value)) is var left && left > most)
+        {
+            if (left < fewest)
+                (fewest, since) = (left, clock.GetTimestamp());
+            if (clock.GetElapsedTime(since) > StallTimeout)
+            {
+                throw new BackupException(
+                    $"The other replicas do not accept {left} objects. Check their free space, clocks and bucket modes, then restore again.");
+            }
+
             await Task.Delay(Pause, cancellation);
+        }
+    }
+
+    private static QuorumOutcome Done(QuorumKey key, QuorumOutcome outcome) => outcome.Kind == OutcomeKind.Done
+        ? outcome
+        : throw new BackupException($"Object {key} cannot be restored: {outcome.Reason}. Run the restore again.");
+
+    /// <summary>A timestamp from a clock that ran ahead would win over writes made after the backup.</summary>
+    private VersionedObject WithPlausibleTime(VersionedObject value, DateTimeOffset ended)
+    {
+        var now = clock.GetUtcNow().ToUnixTimeMilliseconds();
+        return value is LatestObject latest && latest.WrittenAt.Milliseconds > Math.Min(now, (ended + OrdinarySkew).ToUnixTimeMilliseconds())
+            ? new LatestObject(new HybridTimestamp(Math.Min(now, ended.ToUnixTimeMilliseconds()), 0), latest.Origin, latest.Content)
+            : value;
     }
 
     private static (QuorumKey Key, VersionedObject Value) Decode(Schema.Entry entry) =>
@@ -107,7 +180,7 @@ internal sealed class ObjectPart(ActorSystem system, QuorumEngine engine, NodeDi
             return;
         }
 
-        throw new BackupException($"{source.Node.Name} does not answer any more. Try again; where it is down, the others do without it.");
+        throw new BackupException($"{source.Node.Name} stopped answering. Start the backup again: it skips nodes that are down.");
     }
 
     /// <summary>What a node keeps for itself or for another replica, page by page.</summary>

@@ -28,18 +28,12 @@ internal sealed class OperationPart(ICrdts crdts, RestoreNotes notes) : IBackupP
     public async IAsyncEnumerable<Schema.Entry> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
     {
         foreach (var name in (await crdts.ListAsync(cancellation)).Where(name => name.Type is OperationType))
-        {
-            yield return new Schema.Entry
-            {
-                Operations = new Schema.Operations
-                {
-                    Type = name.Type.Name,
-                    Name = name.Name,
-                    Value = (await crdts.GetAsync(name, CrdtLevel.Local, cancellation)).Value?.ToJsonString() ?? "null",
-                },
-            };
-        }
+            yield return EntryOf(name, (await crdts.GetAsync(name, CrdtLevel.Local, cancellation)).Value);
     }
+
+    /// <summary>The entry for a CRDT's value.</summary>
+    public static Schema.Entry EntryOf(CrdtName name, JsonNode? value) =>
+        new() { Operations = new Schema.Operations { Type = name.Type.Name, Name = name.Name, Value = value?.ToJsonString() ?? "null" } };
 
     /// <inheritdoc/>
     public bool Has(Schema.Entry entry) => entry.Operations is not null;
@@ -48,27 +42,28 @@ internal sealed class OperationPart(ICrdts crdts, RestoreNotes notes) : IBackupP
     public void Check(Schema.Entry entry) => Decode(entry.Operations);
 
     /// <inheritdoc/>
-    public async Task<bool> RestoreAsync(Schema.Entry entry, BackupOrigin origin, CancellationToken cancellation)
+    public async Task<RestoreAction> RestoreAsync(Schema.Entry entry, RestorePlan plan, CancellationToken cancellation)
     {
         var name = Decode(entry.Operations).Name;
         try
         {
             var shown = await ShownAsync(name, cancellation);
             var (begun, ended) = (notes.Begun($"{name}"), notes.Ended($"{name}"));
-            if (shown is null)
-                await notes.AddAsync(begun);
-            else if (!await notes.HasAsync(begun) || await notes.HasAsync(ended))
-                return false;
+            if (shown is not null && (!await notes.HasAsync(begun) || await notes.HasAsync(ended)))
+                return RestoreAction.Keep;
+            if (plan.Options.DryRun)
+                return RestoreAction.Create;
+            await notes.AddAsync(begun);
             foreach (var changes in Decode(entry.Operations, shown).Changes.Chunk(name.Type.Name is "op-set" ? ElementsAtOnce : 1))
                 await Task.WhenAll(changes.Select(change => DoneAsync(name, crdts.ChangeAsync(name, change with { IsRestored = true }, CrdtLevel.Majority, cancellation))));
             await DoneAsync(name, crdts.CreateAsync(name, CrdtLevel.Majority, cancellation));
             await notes.AddAsync(ended);
-            return true;
+            return RestoreAction.Create;
         }
         catch (CrdtRefusedException e) when (e.Reason == CrdtRefusal.Conflict)
         {
             // It was deleted, which is for good.
-            return false;
+            return RestoreAction.Keep;
         }
         catch (Exception e) when (e is CrdtRefusedException or CrdtUnansweredException)
         {

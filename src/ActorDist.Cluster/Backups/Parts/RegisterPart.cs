@@ -4,8 +4,11 @@ using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Recipes.Counting;
+using ActorDist.Core.Recipes.Queueing;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Registers;
 using ActorDist.Core.Transactions;
 using Google.Protobuf;
 
@@ -21,32 +24,31 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
 {
     private const int Page = 1000;
     private const int AtOnce = 64;
-    private const int Attempts = 5;
+    private const int Attempts = 20;
     private static readonly string ClusterKind = new ConfigurationStateMachine().Kind;
     private readonly RegisterStates _states = new(engine, options.Settings.OperationTimeout);
 
     /// <inheritdoc/>
     public int RestoresAtOnce => 256;
 
-    /// <inheritdoc/>
+    /// <summary>Describe the effects of restored registers for a dry run.</summary>
+    public IEnumerable<IRestorePreview> Previews { get; init; } = [];
+
+    /// <summary>The entry for a register, or null if a backup omits it. A tombstone has a version and idempotency records.</summary>
+    public static Schema.Entry? EntryOf(RegisterKey key, RegisterState state) =>
+        IsOwnToCluster(key.Kind) || state is { Version: 0, Operations.IsEmpty: true }
+            ? null
+            : new() { Register = new Schema.Register { Key = key.Text, State = UnsafeByteOperations.UnsafeWrap(state.Encode()) } };
+
+    /// <summary>Reads key by key, which is not a snapshot. Used during a rolling upgrade, until a majority can take snapshots.</summary>
     public async IAsyncEnumerable<Schema.Entry> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
     {
         // Receipts last: a register forgets a key once its receipt is written, so the one or the other has it.
         var kinds = options.Machines.Kinds.OrderBy(kind => kind is ReceiptStateMachine.KindName).ThenBy(kind => kind, StringComparer.Ordinal);
-        foreach (var kind in kinds.Where(kind => !IsOwnToCluster(kind)))
+        await foreach (var keys in KeysAsync(kinds, cancellation))
         {
-            for (var after = ""; await ListAsync(kind, after) is { Count: > 0 } keys; after = keys[^1].Text[(kind.Length + 1)..])
-            {
-                foreach (var some in keys.Chunk(AtOnce))
-                {
-                    cancellation.ThrowIfCancellationRequested();
-                    var states = await Task.WhenAll(some.Select(ReadSettledAsync));
-
-                    // A deleted one has its last version and its idempotency keys.
-                    foreach (var (key, state) in some.Zip(states).Where(pair => pair.Second is { Version: > 0 } or { Operations.IsEmpty: false }))
-                        yield return new Schema.Entry { Register = new Schema.Register { Key = key.Text, State = UnsafeByteOperations.UnsafeWrap(state!.Encode()) } };
-                }
-            }
+            foreach (var entry in keys.Zip(await Task.WhenAll(keys.Select(ReadSettledAsync)), EntryOf).OfType<Schema.Entry>())
+                yield return entry;
         }
     }
 
@@ -54,31 +56,75 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     public bool Has(Schema.Entry entry) => entry.Register is not null;
 
     /// <inheritdoc/>
+    public bool HasValue(Schema.Entry entry) => Decode(entry).State.Exists;
+
+    /// <inheritdoc/>
     public void Check(Schema.Entry entry)
     {
         var (key, state) = Decode(entry);
-        var machine = MachineOf(key);
-        if (state.Exists)
-            machine.InAnotherCluster(state.Content, nowMs: 0);
+        InThisCluster(MachineOf(key), state, period: 0);
     }
 
     /// <inheritdoc/>
-    public async Task<bool> RestoreAsync(Schema.Entry entry, BackupOrigin origin, CancellationToken cancellation)
+    public async Task<RestoreAction> RestoreAsync(Schema.Entry entry, RestorePlan plan, CancellationToken cancellation)
     {
         var (key, state) = Decode(entry);
+        if (IsOwnToCluster(key.Kind))
+            return RestoreAction.Keep;
 
-        // Another cluster's versions do not compare with this one's: a register that was deleted here since could not be told from one that was never restored.
-        if (origin is BackupOrigin.RestoredBefore || IsOwnToCluster(key.Kind))
-            return false;
-        if (origin is BackupOrigin.OtherCluster && state.Exists)
+        // After a complete restore, a register that was deleted here could not be told from one that was never restored.
+        var mayAdopt = plan.Origin is not BackupOrigin.RestoredBefore;
+        if (!plan.Options.Compares)
+            return mayAdopt && await AdoptAsync(key, state, plan.Origin) ? RestoreAction.Create : RestoreAction.Keep;
+
+        var (current, machine) = (await ReadSettledAsync(key), MachineOf(key));
+        var change = HasSameValue(current, state) ? RestoreAction.None : current.Exists ? RestoreAction.Replace : RestoreAction.Create;
+        var trial = new StateEvaluation(current, machine);
+        trial.Restore(state, plan.Origin is BackupOrigin.ThisCluster);
+        if (mayAdopt && trial.Changed && (plan.Options.DryRun || await AdoptAsync(key, state, plan.Origin)) || change is RestoreAction.None)
+            return change;
+        if (!state.Exists || !plan.Options.Replaces(current.Exists)
+            || machine is not (RegisterStateMachine or CounterMachine or QueueMachine or WorkQueueMachine))
         {
-            state = key.Kind is ReceiptStateMachine.KindName or TransactionResultStateMachine.KindName ? await WrittenNowAsync(key, state)
-                : state.With(MachineOf(key).InAnotherCluster(state.Content, time.GetUtcNow().ToUnixTimeMilliseconds()));
+            return RestoreAction.Keep;
         }
 
-        var chosen = await _states.RestoreAsync(key, state, origin is BackupOrigin.ThisCluster);
-        return chosen is not null && chosen.Exists == state.Exists && chosen.Content.Span.SequenceEqual(state.Content.Span);
+        return plan.Options.DryRun || await OverwriteAsync(key, RestoredLeases.WithoutLeases(machine, state), plan) ? change : RestoreAction.Keep;
     }
+
+    /// <inheritdoc/>
+    public async Task<IReadOnlyList<string>> EffectsAsync(Schema.Entry entry, CancellationToken cancellation)
+    {
+        var (key, state) = Decode(entry);
+        var effects = await Task.WhenAll(Previews.Where(_ => state.Exists).Select(one => one.EffectsAsync(key, state.Content, cancellation)));
+        return [.. effects.SelectMany(lines => lines)];
+    }
+
+    /// <summary>Raises the registers that this cluster wrote before the restore. The version floor covers only new ones.</summary>
+    public async Task RaiseVersionsAsync(long version, CancellationToken cancellation)
+    {
+        await foreach (var keys in KeysAsync(options.Machines.Kinds.Where(kind => !HasPeriod(kind)), cancellation))
+        {
+            await Task.WhenAll(keys.Select(key => UpdateAsync(key, async current =>
+                current.Version >= version || (await _states.ReplaceAsync(key, current, current.Version, version)).Version >= version)));
+        }
+    }
+
+    /// <summary>The sessions in a recipe, for <see cref="EvictOrphansAsync"/>.</summary>
+    public IEnumerable<(RegisterKey, string)> LeasesIn(RegisterKey key, RegisterState state) =>
+        RestoredLeases.SessionsIn(MachineOf(key), state.Content).Select(session => (key, session));
+
+    /// <summary>Runs after all registers are restored.</summary>
+    public Task EvictOrphansAsync(IEnumerable<(RegisterKey Recipe, string Session)> leases, CancellationToken cancellation) =>
+        Parallel.ForEachAsync(
+            leases,
+            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellation },
+            async (lease, _) => await RestoredLeases.EvictIfOrphanedAsync(consensus, _states, lease.Recipe, lease.Session));
+
+    private static bool HasSameValue(RegisterState left, RegisterState right) =>
+        left.Exists == right.Exists && left.Content.Span.SequenceEqual(right.Content.Span);
+
+    private static bool HasPeriod(ReadOnlySpan<char> kind) => kind is ReceiptStateMachine.KindName or TransactionResultStateMachine.KindName;
 
     /// <summary>The set of replicas and the count of periods belong to the cluster and not to what it keeps.</summary>
     private static bool IsOwnToCluster(ReadOnlySpan<char> kind) => kind.SequenceEqual(ClusterKind) || kind is ReceiptLedgerStateMachine.KindName;
@@ -91,15 +137,67 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
         options.Machines.TryGet(key.Kind, out var machine) ? machine : throw new FormatException($"registers of kind '{key.Kind}' are not known to this version");
 
     /// <summary>Each cluster counts periods from its own beginning: by another's, a receipt could be taken for old and be removed at once.</summary>
-    private async Task<RegisterState> WrittenNowAsync(RegisterKey key, RegisterState state)
+    private RegisterState InThisCluster(IStateMachine machine, RegisterState state, long period) => !state.Exists ? state : state.With(
+        machine.Kind switch
+        {
+            ReceiptStateMachine.KindName => (Receipt.Decode(state.Content) with { Period = period }).Encode(),
+            TransactionResultStateMachine.KindName => (TransactionResult.Decode(state.Content) with { Period = period }).Encode(),
+            _ => machine.InAnotherCluster(state.Content, time.GetUtcNow().ToUnixTimeMilliseconds()),
+        });
+
+    /// <summary>Restores a whole state unless the cluster has a newer one. Returns whether the register has its value.</summary>
+    private async Task<bool> AdoptAsync(RegisterKey key, RegisterState state, BackupOrigin origin)
     {
-        var period = await book.PeriodAsync();
-        if (period < 0)
-            throw new BackupException($"Register {key} cannot be written. Try again when a majority of the replicas answers.");
-        book.Wrote(1);
-        return state.With(key.Kind is ReceiptStateMachine.KindName
-            ? (Receipt.Decode(state.Content) with { Period = period }).Encode()
-            : (TransactionResult.Decode(state.Content) with { Period = period }).Encode());
+        if (origin is BackupOrigin.OtherCluster && state.Exists)
+        {
+            var period = await book.PeriodAsync();
+            if (period < 0)
+                throw new BackupException($"Register {key} cannot be written. Try again when a majority of the replicas answers.");
+            if (key.Kind is ReceiptStateMachine.KindName)
+                book.Count(Receipt.Decode(state.Content).Request);
+            else if (key.Kind is TransactionResultStateMachine.KindName)
+                book.Count(TransactionResult.Decode(state.Content).Request);
+            state = InThisCluster(MachineOf(key), state, period);
+        }
+
+        return HasSameValue(await _states.RestoreAsync(key, state, origin is BackupOrigin.ThisCluster), state);
+    }
+
+    /// <summary>Writes the backup's value as a new version. Returns false if a client has just recreated a key that was to be undeleted.</summary>
+    private async Task<bool> OverwriteAsync(RegisterKey key, RegisterState state, RestorePlan plan)
+    {
+        // The register keeps its own idempotency records, so those of the backup become receipts.
+        if (plan.Origin is not BackupOrigin.ThisCluster && (await book.WriteAsync([.. state.Keyed])).Length < state.Keyed.Count())
+            throw new BackupException($"The idempotency records of {key} cannot be written. Check the majority and actordist.idempotency.max-keys.");
+        var isWritten = false;
+        await UpdateAsync(key, async current => !plan.Options.Replaces(current.Exists)
+            || (isWritten = HasSameValue(await _states.ReplaceAsync(key, state, current.Version, state.Version), state)));
+        return isWritten;
+    }
+
+    /// <summary>A compare-and-swap loop.</summary>
+    private async Task UpdateAsync(RegisterKey key, Func<RegisterState, Task<bool>> tryAsync)
+    {
+        for (var attempt = 1; !await tryAsync(await ReadSettledAsync(key)); attempt++)
+        {
+            if (attempt == Attempts)
+                throw new BackupException($"Register {key} keeps changing or is locked. Stop its clients, then restore again.");
+        }
+    }
+
+    private async IAsyncEnumerable<RegisterKey[]> KeysAsync(IEnumerable<string> kinds, [EnumeratorCancellation] CancellationToken cancellation)
+    {
+        foreach (var kind in kinds.Where(kind => !IsOwnToCluster(kind)))
+        {
+            for (var after = ""; await ListAsync(kind, after) is { Count: > 0 } keys; after = keys[^1].Text[(kind.Length + 1)..])
+            {
+                foreach (var some in keys.Chunk(AtOnce))
+                {
+                    cancellation.ThrowIfCancellationRequested();
+                    yield return some;
+                }
+            }
+        }
     }
 
     private async Task<IReadOnlyList<RegisterKey>> ListAsync(string kind, string after)
@@ -118,11 +216,11 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     /// A transaction that is about to change a register may have been acknowledged, and a lock is not restored: the state is one after that transaction. The next one has
     /// voted since the backup began.
     /// </summary>
-    private async Task<RegisterState?> ReadSettledAsync(RegisterKey key)
+    private async Task<RegisterState> ReadSettledAsync(RegisterKey key)
     {
         var state = await _states.ReadAsync(key);
-        var writer = state?.Locks?.Writer?.Transaction;
-        for (var attempt = 0; writer is not null && state?.Locks?.Writer?.Transaction == writer; attempt++)
+        var writer = state.Locks?.Writer?.Transaction;
+        for (var attempt = 0; writer is not null && state.Locks?.Writer?.Transaction == writer; attempt++)
         {
             if (attempt == Attempts)
                 throw new BackupException($"Register {key} is held by a transaction that could not be ended. Try again when a majority of the replicas answers.");

@@ -33,25 +33,28 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings) 
             .Where(key => key.StartsWith(CrdtName.Prefix, StringComparison.Ordinal)).Order(StringComparer.Ordinal);
         foreach (var some in keys.Chunk(AtOnce))
         {
-            var states = await Task.WhenAll(some.Select(key => AskAsync(
-                key, new Get(new ReplicatorKey(key), new ReadMajority(settings.Timeout)), static answer => answer is GetSuccess or NotFound or DataDeleted, cancellation)));
-            foreach (var (key, state) in some.Zip(states))
+            foreach (var (key, state) in some.Zip(await Task.WhenAll(some.Select(key => GetAsync(key, cancellation)))))
             {
-                if (state is not GetSuccess { Data: { } data })
-                    continue;
-                var serializer = system.Serialization.FindSerializerFor(data);
-                yield return new Schema.Entry
-                {
-                    Replicated = new Schema.Replicated
-                    {
-                        Key = key,
-                        Serializer = serializer.Identifier,
-                        Manifest = Akka.Serialization.Serialization.ManifestFor(serializer, data),
-                        State = UnsafeByteOperations.UnsafeWrap(serializer.ToBinary(data)),
-                    },
-                };
+                if (state is GetSuccess { Data: { } data })
+                    yield return EntryOf(system, key, data);
             }
         }
+    }
+
+    /// <summary>The entry for a key of the replicator.</summary>
+    public static Schema.Entry EntryOf(ActorSystem system, string key, IReplicatedData data)
+    {
+        var serializer = system.Serialization.FindSerializerFor(data);
+        return new Schema.Entry
+        {
+            Replicated = new Schema.Replicated
+            {
+                Key = key,
+                Serializer = serializer.Identifier,
+                Manifest = Akka.Serialization.Serialization.ManifestFor(serializer, data),
+                State = UnsafeByteOperations.UnsafeWrap(serializer.ToBinary(data)),
+            },
+        };
     }
 
     /// <inheritdoc/>
@@ -61,9 +64,11 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings) 
     public void Check(Schema.Entry entry) => Decode(entry.Replicated);
 
     /// <inheritdoc/>
-    public async Task<bool> RestoreAsync(Schema.Entry entry, BackupOrigin origin, CancellationToken cancellation)
+    public async Task<RestoreAction> RestoreAsync(Schema.Entry entry, RestorePlan plan, CancellationToken cancellation)
     {
         var (key, restored) = (entry.Replicated.Key, Decode(entry.Replicated));
+        if (plan.Options.DryRun)
+            return await GetAsync(key, cancellation) is NotFound ? RestoreAction.Create : RestoreAction.Keep;
         var isKept = false;
         var answer = await AskAsync(
             key,
@@ -78,8 +83,14 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings) 
                 request: null),
             static answer => answer is UpdateSuccess or DataDeleted,
             cancellation);
-        return answer is UpdateSuccess && !isKept;
+        return answer is UpdateSuccess && !isKept ? RestoreAction.Create : RestoreAction.Keep;
     }
+
+    private Task<object> GetAsync(string key, CancellationToken cancellation) => AskAsync(
+        key,
+        new Get(new ReplicatorKey(key), new ReadMajority(settings.Timeout)),
+        static answer => answer is GetSuccess or NotFound or DataDeleted,
+        cancellation);
 
     private IReplicatedData Decode(Schema.Replicated replicated)
     {

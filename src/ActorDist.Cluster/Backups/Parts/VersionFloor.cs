@@ -14,6 +14,7 @@ namespace ActorDist.Cluster.Backups.Parts;
 internal sealed class VersionFloor(ReplicaEngine engine, TimeSpan timeout)
 {
     private const int Attempts = 3;
+    private const long Gap = 1L << 40;
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(20);
 
     // No idempotency key has such a hash.
@@ -22,20 +23,26 @@ internal sealed class VersionFloor(ReplicaEngine engine, TimeSpan timeout)
     private readonly RegisterStates _states = new(engine, timeout);
 
     /// <summary>The floor as a majority has it.</summary>
-    public async Task<long> ReadAsync() => (await _states.ReadAsync(NeverWritten))?.Version ?? 0;
+    public async Task<long> ReadAsync() => (await _states.ReadAsync(NeverWritten)).Version;
 
-    /// <summary>Raises it to a version, and above 0 in any case, by collecting a mark of that version.</summary>
+    /// <summary>
+    /// A version that the lost cluster cannot have reached after its backup: Unix time in microseconds. No register changes once per
+    /// microsecond, and until the year 2255 the number is exact in JSON. If the clock is behind, 2^40 versions are skipped instead.
+    /// </summary>
+    public static long Above(long highestInBackup, DateTimeOffset now) =>
+        now.ToUnixTimeMilliseconds() * 1000 is var clock && clock > Math.Max(highestInBackup, Gap) ? clock : highestInBackup + Gap;
+
+    /// <summary>Raises it to a version by collecting a tombstone of that version.</summary>
     /// <exception cref="BackupException">A replica does not take part.</exception>
     public async Task RaiseAsync(long version, CancellationToken cancellation)
     {
-        version = Math.Max(version, 1);
         using var timer = new PeriodicTimer(Interval);
         for (var attempt = 0; await ReadAsync() < version; attempt++)
         {
             if (attempt == Attempts)
             {
                 throw new BackupException(
-                    "The values are back, but what deleted registers leave behind (their last fencing tokens and idempotency keys) needs every replica. "
+                    "Nothing was restored: raising the versions above those of the lost cluster requires every replica. "
                     + "Start the one that is down, or replace it, and restore again.");
             }
 

@@ -14,12 +14,16 @@ namespace ActorDist.Cluster.Registers.Replication;
 /// </summary>
 internal sealed class ReplicaEngine : Engine<ReplicaEngine>
 {
+    /// <summary>The longest time for which a snapshot delays writes, in milliseconds.</summary>
+    public const int MaxHoldMs = 750;
+
     private readonly EngineOptions _options;
     private readonly AcceptorStore _store;
     private readonly OutgoingFrames _frames;
     private readonly OperationDesk _desk;
     private readonly ChosenFeed _feed;
     private readonly Outbox _outbox = new();
+    private long _holdUntil;
     private string? _waitingFor = "the registers are being founded";
 
     /// <summary>Does nothing until it is started.</summary>
@@ -55,8 +59,23 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
     protected override long Now => Environment.TickCount64;
 
     /// <inheritdoc/>
-    protected override long NextWake =>
-        _store.Unsynced > 0 ? 0 : Math.Min(Replica?.NextWake ?? long.MaxValue, Math.Min(_desk.NextWake, _frames.NextWake));
+    protected override long NextWake => Math.Min(
+        _store.Unsynced > 0 ? _holdUntil : long.MaxValue,
+        Math.Min(Replica?.NextWake ?? long.MaxValue, Math.Min(_desk.NextWake, _frames.NextWake)));
+
+    /// <summary>
+    /// Delays syncs for at most <see cref="MaxHoldMs"/>, or ends that delay. To the protocol this is a slow disk. Within a turn.
+    /// </summary>
+    /// <returns>The number of the last durable commit.</returns>
+    public long HoldSyncs(bool isHeld, long now)
+    {
+        // Only a sync or a release resets the time, so overlapping snapshots cannot prolong the delay.
+        if (!isHeld)
+            _holdUntil = 0;
+        else if (_holdUntil == 0 || _store.Unsynced == 0)
+            _holdUntil = now + MaxHoldMs;
+        return _store.DurableCommit;
+    }
 
     /// <summary>Says why the registers are not founded yet. May be called on any thread.</summary>
     public void WaitFor(string reason) => Volatile.Write(ref _waitingFor, reason);
@@ -144,8 +163,9 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
         _frames.Flush(now);
         if (_store.Unsynced == 0)
             return true;
-        if (!maySync || PutsOffSync(_store.Unsynced))
+        if (!maySync || now < _holdUntil || PutsOffSync(_store.Unsynced))
             return false;
+        _holdUntil = 0;
         _store.Sync();
         now = Now;
         Replica.Durable(now, _store.DurableCommit, _outbox);

@@ -15,6 +15,9 @@ internal sealed class StateRequest(RegisterKey key, RegisterState? restored, boo
     /// <summary>Whether it changes nothing.</summary>
     public bool IsRead => restored is null;
 
+    /// <inheritdoc cref="RegisterRequest.Replaces"/>
+    public (long Expected, long Min)? Replaces { get; init; }
+
     /// <inheritdoc/>
     public void Handle(ReplicaEngine engine, long now) => engine.Take(this, now);
 
@@ -23,6 +26,7 @@ internal sealed class StateRequest(RegisterKey key, RegisterState? restored, boo
         key, IsRead ? RequestPurpose.Inspect : RequestPurpose.Restore, Command: null, now + (long)timeout.TotalMilliseconds, this)
     {
         Restored = restored,
+        Replaces = Replaces,
         IsOfThisCluster = isOfThisCluster,
     };
 }

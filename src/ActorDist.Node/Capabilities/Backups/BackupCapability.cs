@@ -2,6 +2,7 @@ using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Backups.Palettes;
 using ActorDist.Cluster.Commands;
 using ActorDist.Node.Http;
+using Akka.Hosting;
 
 namespace ActorDist.Node.Capabilities;
 
@@ -10,7 +11,11 @@ internal sealed class BackupCapability : Capability
 {
     /// <inheritdoc/>
     public override void AddServices(IServiceCollection services, NodeFoundation node) =>
-        services.AddBackups().AddSingleton(new BackupFolder(node.Directory.Path)).AddSingleton<BackupJobs>();
+        services.AddBackups().AddSingleton(new BackupFolder(node.Directory.Path)).AddSingleton<BackupJobs>()
+            .AddSingleton<IRestorePreview, GroupRestorePreview>();
+
+    /// <inheritdoc/>
+    public override void AddActors(AkkaConfigurationBuilder akka, IServiceProvider services) => akka.AddBackups();
 
     /// <inheritdoc/>
     public override IEnumerable<CommandPaletteHandler> Palettes(IServiceProvider services) =>

@@ -14,5 +14,15 @@ public static class BackupJson
     /// <param name="Missing">Replicas that did not answer: what only they had is missing.</param>
     /// <param name="Error">Why it failed.</param>
     public sealed record BackupBody(
-        string Name, string State, long Registers, long Objects, long Replicated, DateTimeOffset? Began, DateTimeOffset? Ended, IReadOnlyList<string>? Missing, string? Error);
+        string Name, string State, long Registers, long Objects, long Replicated, DateTimeOffset? Began, DateTimeOffset? Ended, IReadOnlyList<string>? Missing, string? Error)
+    {
+        /// <summary>When the file was written.</summary>
+        public DateTimeOffset? WrittenAt { get; init; }
+
+        /// <summary>Set by PUT. If true, a file of this name already existed and no new backup was started.</summary>
+        public bool? AlreadyExisted { get; init; }
+
+        /// <summary>Whether registers of all kinds are from one instant.</summary>
+        public bool? IsSnapshot { get; init; }
+    }
 }

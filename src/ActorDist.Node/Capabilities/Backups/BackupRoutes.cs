@@ -12,13 +12,13 @@ public static partial class BackupRoutes
     /// <summary>Maps what lies below /v1/backups.</summary>
     public static void MapBackupRoutes(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet(Route, Serve(ShowAsync)).WithMetadata(new RouteDescription("backups", "How a backup of this node stands.")
+        routes.MapGet(Route, Serve(ShowAsync)).WithMetadata(new RouteDescription("backups", "Returns the status of a backup on this node.")
         {
             Answer = typeof(BackupJson.BackupBody),
             Refusals = [404],
         });
         routes.MapPut(Route, Serve(StartAsync)).WithMetadata(new RouteDescription(
-            "backups", "Begins to write a backup of the whole cluster on this node's machine; one of that name is not begun again.")
+            "backups", "Starts a backup of the cluster on this node. If the name exists, returns 200 with alreadyExisted and starts nothing.")
         {
             Answer = typeof(BackupJson.BackupBody),
             Status = StatusCodes.Status202Accepted,
@@ -53,7 +53,14 @@ public static partial class BackupRoutes
         job.Report?.Began,
         job.Report?.Ended,
         job.Report?.Missing,
-        job.Error));
+        job.Error)
+    {
+        WrittenAt = job.Stage == BackupStage.Written
+            ? File.GetLastWriteTimeUtc(http.RequestServices.GetRequiredService<BackupFolder>().PathOf(job.Name))
+            : null,
+        AlreadyExisted = HttpMethods.IsPut(http.Request.Method) ? job.Stage == BackupStage.Written : null,
+        IsSnapshot = job.Report?.IsSnapshot,
+    });
 
     /// <summary>Not a path: whoever may start a backup here may not say where on the machine it is.</summary>
     private static string Name(HttpContext http) => (string)http.Request.RouteValues["name"]! is var name && Word().IsMatch(name)
