@@ -96,6 +96,12 @@ public static class RegisterHosting
     /// <param name="self">What peers know this node by.</param>
     public static IEnumerable<Address> RememberedPeers(this IServiceProvider services, Address self) => services.GetRequiredService<PeerBook>().Of(self);
 
+    /// <summary>Adds the registers' actors, without a list of seeds.</summary>
+    /// <param name="builder">The actor system's builder.</param>
+    /// <param name="isFirstSeed">Whether this node bootstraps the registers of a new cluster.</param>
+    public static AkkaConfigurationBuilder AddRegisters(this AkkaConfigurationBuilder builder, bool isFirstSeed) =>
+        builder.AddRegisters(isFirstSeed, seeds: []);
+
     /// <summary>Starts the engine and the actors that connect it with those of other nodes.</summary>
     /// <param name="builder">The actor system's builder.</param>
     /// <param name="isFirstSeed">Whether this node founds the registers of a new cluster; null where there is no list of seeds, and the oldest member does.</param>
