@@ -85,6 +85,29 @@ public sealed class ReplicaChangeSpec
     }
 
     [Fact]
+    public async Task A_change_without_a_live_majority_is_rejected_before_it_begins()
+    {
+        await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
+        await nodes.StopAsync("n3");
+        nodes.WipeDisk("n3");
+        await nodes.StartAsync("n3", Cancel);
+
+        await AssertRejectedAsync(["n2"], "new replica set (n1, n3) has no live majority: no answer from the disk of n3");
+        Assert.True((await nodes["n1"].Registers.PutAsync("k", Bytes("v"))).IsOk);
+
+        await nodes.StopAsync("n2");
+        await AssertRejectedAsync(["n2", "n3"], "actordist recover");
+
+        async Task AssertRejectedAsync(string[] removed, string reason)
+        {
+            var change = nodes["n1"].Replicas.ChangeAsync(new ReplicaChange([], removed), progress: null, Cancel);
+            await Eventually.HoldsAsync(() => change.IsCompleted || nodes["n1"].Replicas.View.Configuration.IsJoint);
+            Assert.Equal(1, nodes["n1"].Replicas.View.Configuration.Epoch);
+            Assert.Contains(reason, (await Assert.ThrowsAsync<ReplicaChangeException>(() => change)).Message, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
     public async Task A_change_whose_new_node_has_died_is_called_off()
     {
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
@@ -99,6 +122,8 @@ public sealed class ReplicaChangeSpec
         await Eventually.HoldsAsync(() => nodes["n2"].Replicas.View.Configuration.IsJoint);
         await watching.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => change);
+        await Eventually.HoldsAsync(
+            () => nodes["n1"].Replicas.View.Reconfiguration.WaitsFor is "n4 (unreachable); if lost for good, run 'replicas cancel'");
         await AssertRefusedAsync(new ReplicaChange([], ["n2"]), "call it off with replicas cancel");
 
         var view = await nodes["n2"].Replicas.ChangeAsync(ReplicaChange.Cancel, progress: null, Cancel);

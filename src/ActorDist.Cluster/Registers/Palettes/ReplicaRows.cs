@@ -61,8 +61,10 @@ internal static class ReplicaRows
             .ToArray();
         // What was copied before is no news while the other stores follow.
         var parts = status.Phase == ReconfigurationPhase.HandingOver
-            ? status.WaitsFor is { } what ? [$"waits for {what}"] : []
+            ? []
             : copies.Select(copy => $"{copy.Node} {Copied(copy.Copied, copy.Done)}");
+        if (status.WaitsFor is { } what)
+            parts = parts.Append($"waits for {what}");
         return new CommandResponse(
             string.Join(" | ", parts.Prepend(Name(status.Phase))),
             final: false,

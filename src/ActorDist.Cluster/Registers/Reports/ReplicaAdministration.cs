@@ -19,6 +19,7 @@ internal sealed class ReplicaAdministration(
 {
     private static readonly TimeSpan WatchInterval = TimeSpan.FromMilliseconds(200);
     private readonly NodeSurvey _survey = new(system, ReplicaReporter.Name);
+    private readonly ReplicaChangeCheck _check = new(system, directory);
 
     /// <inheritdoc/>
     public ReplicasView View => new(
@@ -68,19 +69,29 @@ internal sealed class ReplicaAdministration(
     {
         if (engine.WaitingFor is { } reason)
             throw new ReplicaChangeException(reason);
-        var target = Target(change);
-        if (engine.Replica!.Configuration is { IsJoint: true } joint && !Configuration.AreSame(target, joint.New) && !Configuration.AreSame(target, joint.Old))
+        var configuration = engine.Replica!.Configuration;
+        var target = Target(change, configuration);
+        if (configuration is { IsJoint: true } joint && !Configuration.AreSame(target, joint.New) && !Configuration.AreSame(target, joint.Old))
         {
             throw new ReplicaChangeException(
                 $"Another change is under way: {joint}. Ask for the same again to see it through, or call it off with replicas cancel.");
         }
 
+        if (!configuration.IsJoint)
+            await _check.RequireMajoritiesAsync(engine.Cluster!, configuration.Members, target, cancellation);
+
         var session = EngineOptions.NewSession();
-        await engine.CallAsync((on, now) =>
+        var hasBegun = await engine.CallAsync((on, now) =>
         {
-            on.Replica!.Reconfigure(now, target, session, on.Outbox);
+            // A target computed from an earlier set would undo the change that came in between.
+            var current = on.Replica!.Configuration;
+            if (!Configuration.AreSame(current.Old, configuration.Old) && !Configuration.AreSame(current.New, target))
+                return false;
+            on.Replica.Reconfigure(now, target, session, on.Outbox);
             return true;
         });
+        if (!hasBegun)
+            throw new ReplicaChangeException($"The replica set has just changed to {View.Configuration}. Check it and try again.");
         using var timer = new PeriodicTimer(WatchInterval);
         while (true)
         {
@@ -99,12 +110,13 @@ internal sealed class ReplicaAdministration(
     }
 
     private ReconfigurationStatus WithWait(ReconfigurationStatus status) =>
-        status.Phase == ReconfigurationPhase.HandingOver ? status with { WaitsFor = board.WaitsFor } : status;
+        status.IsOver ? status
+        : status.Phase == ReconfigurationPhase.HandingOver ? status with { WaitsFor = board.WaitsFor }
+        : status with { WaitsFor = _check.BlockedBy(engine.Replica!.Configuration, status.Phase) };
 
     /// <summary>The set of replicas that a change leads to.</summary>
-    private List<Member> Target(ReplicaChange change)
+    private List<Member> Target(ReplicaChange change, Configuration configuration)
     {
-        var configuration = engine.Replica!.Configuration;
         var old = configuration.Old.ToList();
         if (ReferenceEquals(change, ReplicaChange.Cancel))
             return configuration.IsJoint ? old : throw new ReplicaChangeException($"No change is under way; the replicas are {configuration}.");

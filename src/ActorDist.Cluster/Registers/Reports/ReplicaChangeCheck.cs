@@ -1,0 +1,81 @@
+using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Replicas;
+using ActorDist.Core.Consensus;
+using Akka.Actor;
+using static ActorDist.Cluster.Registers.Reports.ReplicaProtocol;
+using Member = ActorDist.Core.Consensus.Member;
+
+namespace ActorDist.Cluster.Registers.Reports;
+
+/// <summary>
+/// Checks a replica change before it begins. Once the joint configuration is decided, every operation needs a majority of both sets, and
+/// so does cancelling the change. The disks are asked directly, because the failure detector notices a crash only after some seconds.
+/// </summary>
+internal sealed class ReplicaChangeCheck(ActorSystem system, NodeDirectory directory)
+{
+    private const int DirectoryPolls = 20;
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(5);
+
+    private readonly NodeSurvey _survey = new(system, ReplicaReporter.Name);
+
+    /// <exception cref="ReplicaChangeException">The current or the target set has no live majority.</exception>
+    public async Task RequireMajoritiesAsync(
+        string cluster, IReadOnlyList<Member> current, IReadOnlyList<Member> target, CancellationToken cancellation)
+    {
+        await WaitForDirectoryAsync(cancellation);
+        HashSet<string> live = new(StringComparer.Ordinal);
+        var questions = directory.Nodes.Where(node => current.Concat(target).Any(member => member.Id == ReplicaNodes.IdOf(node)))
+            .Select(node => _survey.AskAsync<Report>(node, AskReport.Instance, AnswerTimeout));
+        await foreach (var question in Task.WhenEach(questions).WithCancellation(cancellation))
+        {
+            // A disk of another cluster answers here, but would never vote.
+            if (await question is { Content: var report }
+                && (report.Cluster.Length == 0 || string.Equals(report.Cluster, cluster, StringComparison.Ordinal)))
+            {
+                live.Add(report.Replica);
+            }
+
+            if (HasMajority(current) && HasMajority(target))
+                return;
+        }
+
+        throw new ReplicaChangeException(HasMajority(current)
+            ? $"The new replica set {Describe(target)}. Nothing was changed. Start, replace or remove the missing replicas first."
+            : $"The current replica set {Describe(current)}. Nothing was changed. Start the missing replicas. "
+                + "If their disks are lost, see 'actordist recover --help'.");
+
+        bool IsLive(Member member) => live.Contains(member.Id.ToString());
+
+        bool HasMajority(IReadOnlyList<Member> set) => set.Count(IsLive) > set.Count / 2;
+
+        string Describe(IReadOnlyList<Member> set) =>
+            $"({Names(set)}) has no live majority: no answer from the disk of {Names(set.Where(member => !IsLive(member)))}";
+    }
+
+    /// <summary>The unreachable replicas that hold up a running change, and what to do about them. Null if there are none.</summary>
+    public string? BlockedBy(Configuration configuration, ReconfigurationPhase phase)
+    {
+        var reachable = new ReachableNodes(Akka.Cluster.Cluster.Get(system), directory).ByDisk();
+        var live = reachable.Keys.Select(configuration.IndexOf).Where(index => index >= 0)
+            .Aggregate(0u, (votes, index) => votes | 1u << index);
+        if (!configuration.IsMajority(live))
+            return $"{Missing(configuration.All)} (unreachable, needed for a majority); if lost for good, see 'actordist recover --help'";
+        return phase == ReconfigurationPhase.Copying && (configuration.MustCopy() & ~live) != 0
+            ? $"{Missing(configuration.MustCopy())} (unreachable); if lost for good, run 'replicas cancel'"
+            : null;
+
+        string Missing(uint needed) => Names(configuration.Members.Where((_, index) => ((needed & ~live) >> index & 1) != 0));
+    }
+
+    private static string Names(IEnumerable<Member> members) =>
+        string.Join(", ", members.Select(member => member.Name).Order(StringComparer.Ordinal));
+
+    /// <summary>A node that has just joined learns the other members' disks a moment later.</summary>
+    private async Task WaitForDirectoryAsync(CancellationToken cancellation)
+    {
+        var cluster = Akka.Cluster.Cluster.Get(system);
+        for (var poll = 0; poll < DirectoryPolls && directory.Nodes.Count() < cluster.State.Members.Count; poll++)
+            await Task.Delay(PollInterval, cancellation);
+    }
+}
