@@ -86,8 +86,9 @@ public sealed record QuorumSettings(
     private static BucketOptions BucketFrom(Config section, string path, int planned, int n) => new()
     {
         Mode = ModeOf(section, path),
-        // A cluster planned for fewer nodes than n has as many replicas of a key as it has nodes.
-        N = Math.Min(n, planned),
+        // Placement caps this at the size of the current replica set.
+        N = n,
+        InitialN = planned < n ? planned : null,
         R = SizeOf(section, path, "r", least: 1, n),
         W = SizeOf(section, path, "w", least: 1, n),
         PR = SizeOf(section, path, "pr", least: 0, n),

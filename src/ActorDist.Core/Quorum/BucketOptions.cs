@@ -9,6 +9,12 @@ public sealed record BucketOptions
     /// <summary>Replicas of a key.</summary>
     public int N { get; init; } = 3;
 
+    /// <summary>
+    /// The number of replicas that the cluster was bootstrapped with, if below <see cref="N"/>. Earlier versions wrote only that many copies
+    /// even after the cluster grew, so a get hears every reachable primary before it answers "not found".
+    /// </summary>
+    public int? InitialN { get; init; }
+
     /// <summary>Replies that a get needs.</summary>
     public QuorumSize R { get; init; } = QuorumSize.Quorum;
 

@@ -54,8 +54,13 @@ public sealed class QuorumSettingsTests
     }
 
     [Fact]
-    public void AClusterPlannedForFewerNodes_HasAsManyReplicasOfAKey() =>
-        Assert.Equal(1, Read("actordist.node.replicas = 1").Buckets["any"].N);
+    public void TheBootstrapSize_DoesNotCapTheReplicationFactor()
+    {
+        var bucket = Read("actordist.node.replicas = 1").Buckets["any"];
+
+        Assert.Equal(3, bucket.N);
+        Assert.Equal(1, bucket.InitialN);
+    }
 
     [Theory]
     [InlineData("mode = best", "actordist.quorum.mode must be siblings, last-write-wins or plain-vector-clock; it is 'best'.")]

@@ -85,7 +85,10 @@ internal sealed class QuorumEngine : Engine<QuorumEngine>
             _replica.BeginHandOver(_options.Clock.Moment, _outbox);
         }
 
-        return new StoreReport(_replica.FollowedEpoch, round, _replica.OwedBeforeLeave);
+        var owed = _replica.OwedBeforeLeave;
+        if (owed is not null && _store.Shortage is { } shortage)
+            owed = $"is blocked: {shortage}";
+        return new StoreReport(_replica.FollowedEpoch, round, owed);
     }
 
     /// <summary>Takes in an object of a backup. Within a turn.</summary>

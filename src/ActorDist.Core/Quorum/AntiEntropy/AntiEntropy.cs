@@ -14,6 +14,7 @@ internal sealed class AntiEntropy(
     private const long Patience = 5000;
     private const long AskAgainAfter = 400;
     private readonly Dictionary<ReplicaId, long> _wholes = [];
+    private readonly Dictionary<ReplicaId, string> _rejections = [];
 
     /// <summary>Replicas that compare one leaf at a time only.</summary>
     private readonly HashSet<ReplicaId> _narrow = [];
@@ -41,10 +42,14 @@ internal sealed class AntiEntropy(
     /// </summary>
     public long LastWhole(ReplicaId peer) => _wholes.GetValueOrDefault(peer);
 
+    /// <summary>Why an object of the peer was rejected since the last complete exchange with it, or null.</summary>
+    public string? RejectionOf(ReplicaId peer) => _rejections.GetValueOrDefault(peer);
+
     public void RingChanged()
     {
         _current = null;
         _wholes.Clear();
+        _rejections.Clear();
         _dueAt = port.Now.Elapsed + options.ExchangeEvery;
     }
 
@@ -132,11 +137,10 @@ internal sealed class AntiEntropy(
                     current.Leaves.Enqueue(leaf);
                 break;
             case KeysDiffer differ when differ.Exchange == current.Number:
-                var isAllTaken = Take(current.Peer, differ.Objects);
+                current.HasLeftSome |= !Take(current.Peer, differ.Objects);
                 Give(current.Peer, differ.Wanted);
                 if (differ is { IsPartial: true, Objects: [.., var last] })
                 {
-                    current.HasLeftSome |= !isAllTaken;
                     current.After = last.Key;
                     AskKeys(current);
                     return;
@@ -287,8 +291,9 @@ internal sealed class AntiEntropy(
         var isAllTaken = true;
         foreach (var (key, value) in objects)
         {
-            if (copies.Fault(key, value, port.Now.Wall) is not null)
+            if (copies.AdmitStored(key, value, port.Now.Wall) is { } reason)
             {
+                _rejections[peer] = reason;
                 isAllTaken = false;
                 continue;
             }
@@ -339,7 +344,11 @@ internal sealed class AntiEntropy(
     {
         Completed += isComplete ? 1 : 0;
         if (isComplete && _current is { HasLeftSome: false } whole)
+        {
             _wholes[whole.Peer] = whole.First;
+            _rejections.Remove(whole.Peer);
+        }
+
         _current = null;
     }
 }

@@ -31,6 +31,9 @@ internal abstract class CoordinatedRequest(
 
     protected TargetSet Targets { get; } = new(port, request.Key, settings);
 
+    /// <summary>The first rejection by a replica, as the end of an error message. Empty if there was none.</summary>
+    protected string Rejection { get; private set; } = "";
+
     public bool IsAnswered { get; private set; }
 
     /// <summary>Refuses what cannot be met, else asks the first replicas.</summary>
@@ -65,6 +68,8 @@ internal abstract class CoordinatedRequest(
             return;
         if (target.Kind == ReplicaAnswerKind.Waiting)
             times.Answered(from, port.Now.Elapsed - target.AskedAt);
+        if (message is QuorumProtocol.Refused refused && Rejection.Length == 0)
+            Rejection = $" ({target.Replica.Name}: {refused.Reason})";
         Receive(target, message);
     }
 

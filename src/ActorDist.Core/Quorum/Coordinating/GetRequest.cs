@@ -16,6 +16,7 @@ internal sealed class GetRequest(
     private readonly string _cluster = options.Cluster;
     private VersionedObject? _shown;
     private bool _isWritingBack;
+    private bool _awaitsPrimaries;
 
     protected override (Func<QuorumSizes, int> Least, string Name, Func<QuorumSizes, int> FromPrimaries, string PrimaryName) Needs =>
         (R, "r", PR, "pr");
@@ -65,6 +66,13 @@ internal sealed class GetRequest(
 
     protected override Message MessageTo(Target target) => new Read(Number, Request.Key, target.StandsFor?.Id);
 
+    protected override void Replace(Target target)
+    {
+        base.Replace(target);
+        if (_awaitsPrimaries && !IsAnswered)
+            Decide();
+    }
+
     protected override void TimeOut() => Fail(isTimeout: true);
 
     /// <summary>Asynchronous read repair. A replica that holds nothing is given it too; where nobody holds anything there is none.</summary>
@@ -99,8 +107,16 @@ internal sealed class GetRequest(
     private int TooManyFailures(QuorumSizes sizes) =>
         Settings.BasicQuorum ? Math.Min(WriteBack(sizes), sizes.N / 2 + 1) : WriteBack(sizes);
 
+    /// <summary>See <see cref="BucketOptions.InitialN"/>. A silent primary is awaited until a fallback would replace it.</summary>
+    private bool MayMissOnlyCopy() => Settings.Bucket.InitialN < Settings.Sizes[0].N
+        && Targets.All.All(target => target.Object is null)
+        && Targets.All.Any(target => target is { IsPrimary: true, Kind: ReplicaAnswerKind.Waiting, ReplacedAt: < long.MaxValue });
+
     private void Decide()
     {
+        _awaitsPrimaries = MayMissOnlyCopy();
+        if (_awaitsPrimaries)
+            return;
         if (Targets.Has(HasReplied, R) && Targets.Has(HasRepliedAsPrimary, PR))
         {
             if (IsSessionServed(Merged()))
@@ -172,13 +188,14 @@ internal sealed class GetRequest(
         var (fromPrimaries, primarySizes) = Targets.Weakest(HasRepliedAsPrimary, PR);
         var (holding, holdingSizes) = Targets.Weakest(HoldsShown, WriteBack);
         var when = isTimeout ? $" within {Settings.Timeout} ms" : "";
-        var reason = _isWritingBack
+        var reason = _awaitsPrimaries && ok >= sizes.R ? $"not all primaries answered{when}, and the others do not have the object"
+            : _isWritingBack
             ? $"{holding} of {WriteBack(holdingSizes)} replicas that blocking repair needs hold the object{when}"
             : ok >= sizes.R && fromPrimaries >= primarySizes.PR
                 ? $"session: {ok} replicas answered{when}, but none holds all that the session has seen; ask again, or with a higher r"
             : ok >= sizes.R
                 ? $"pr is {primarySizes.PR}, but {fromPrimaries} primaries answered{when}"
                 : $"r is {sizes.R}, but {ok} replicas answered{when}";
-        Answer(QuorumOutcome.Failed(reason));
+        Answer(QuorumOutcome.Failed(reason + Rejection));
     }
 }

@@ -154,6 +154,6 @@ internal sealed class PutRequest(
             : stored < sizes.W
                 ? $"w is {sizes.W}, but {stored} replicas confirmed the write {when}; it may spread to others yet"
                 : $"pw is {primarySizes.PW}, but {onPrimaries} primaries confirmed the write {when}; it may spread to others yet";
-        Answer(new QuorumOutcome(OutcomeKind.Unknown, reason) { Dot = _dot });
+        Answer(new QuorumOutcome(OutcomeKind.Unknown, reason + Rejection) { Dot = _dot });
     }
 }

@@ -11,12 +11,13 @@ internal sealed class HandOver(
     IQuorumPort port, ReplicaId self, IQuorumStore store, HashForest trees, AntiEntropy antiEntropy, HintedHandOff handOff)
 {
     private const long LookEvery = 20;
+    private const long RetryRejectedAfter = 1000;
 
     /// <summary>The pass that is under way may have begun before a hint was kept; the next one has it.</summary>
     private const int Passes = 2;
 
-    private readonly Dictionary<ReplicaId, long> _passes = [];
     private readonly Dictionary<ReplicaId, long> _tried = [];
+    private Dictionary<ReplicaId, long>? _passes;
     private long? _since;
     private long _dueAt;
 
@@ -24,9 +25,9 @@ internal sealed class HandOver(
 
     /// <summary>What is left to do, for people; null when nothing is or none was begun.</summary>
     public string? Owed => _since is null ? null
-        : !trees.IsBuilt && IsReplica ? "counts its objects"
-        : NextPeer() is { } peer ? $"takes over what {peer.Name} has"
-        : NextHints() is { } target ? $"gives {target.Name} what it kept for it"
+        : _passes is null || !trees.IsBuilt ? "is indexing its objects"
+        : NextPeer() is { } peer ? DescribeCopy(peer)
+        : NextHints(_passes) is { } target ? DescribeHints(target)
         : null;
 
     private bool IsReplica => port.Placement.Contains(self);
@@ -35,10 +36,8 @@ internal sealed class HandOver(
     {
         _since = port.NextNumber();
         _dueAt = port.Now.Elapsed;
-        _passes.Clear();
+        _passes = null;
         _tried.Clear();
-        foreach (var target in store.Hints.Keys)
-            _passes[target] = handOff.PassesTo(target);
     }
 
     /// <summary>The replicas have changed.</summary>
@@ -50,7 +49,14 @@ internal sealed class HandOver(
         if (_since is null || now < _dueAt)
             return;
         _dueAt = now + LookEvery;
+        if (!trees.IsBuilt)
+            return;
+
+        // Building the trees can create hints, so only later passes count.
+        _passes ??= store.Hints.Keys.ToDictionary(target => target, handOff.PassesTo);
         if (antiEntropy.IsUnderWay || NextPeer() is not { } peer)
+            return;
+        if (antiEntropy.RejectionOf(peer.Id) is not null && _tried.TryGetValue(peer.Id, out var at) && now - at < RetryRejectedAfter)
             return;
         _tried[peer.Id] = now;
         antiEntropy.Begin(peer.Id);
@@ -66,9 +72,17 @@ internal sealed class HandOver(
             .Select(member => (Member?)member)
             .FirstOrDefault();
 
-    private Member? NextHints() => port.Placement.New.Members
+    private string DescribeCopy(Member peer) => antiEntropy.RejectionOf(peer.Id) is { } reason
+        ? $"is blocked: {reason}"
+        : $"is copying objects from {peer.Name}";
+
+    private string DescribeHints(Member target) => handOff.RejectedBy(target.Id) is { } key
+        ? $"is blocked: {target.Name} rejects {key}; check actordist.quorum.buckets.{key.Bucket}.mode and the clock on {target.Name}"
+        : $"is delivering hints to {target.Name}";
+
+    private Member? NextHints(Dictionary<ReplicaId, long> passes) => port.Placement.New.Members
         .Where(member => port.IsReachable(member.Id) && store.Hints.ContainsKey(member.Id)
-            && _passes.TryGetValue(member.Id, out var before) && handOff.PassesTo(member.Id) < before + Passes)
+            && passes.TryGetValue(member.Id, out var before) && handOff.PassesTo(member.Id) < before + Passes)
         .Select(member => (Member?)member)
         .FirstOrDefault();
 }

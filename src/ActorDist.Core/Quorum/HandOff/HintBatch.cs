@@ -1,11 +1,8 @@
-using ActorDist.Core.Consensus;
-
 namespace ActorDist.Core.Quorum;
 
-/// <summary>Hints on their way to the replica they are for.</summary>
-/// <param name="Number">The batch's number.</param>
-/// <param name="Target">The replica.</param>
-/// <param name="Sent">What was sent, by key.</param>
-/// <param name="SentAt">When.</param>
-internal sealed record HintBatch(
-    long Number, ReplicaId Target, IReadOnlyDictionary<QuorumKey, VersionedObject> Sent, long SentAt);
+/// <summary>Hints that were sent and are not confirmed yet.</summary>
+/// <param name="Message">Sent again until the replica answers.</param>
+/// <param name="Commit">Must be durable before the message leaves.</param>
+/// <param name="SentAt">When it was last sent.</param>
+/// <param name="Attempts">How often it was sent.</param>
+internal sealed record HintBatch(QuorumProtocol.HandOff Message, long Commit, long SentAt, int Attempts);

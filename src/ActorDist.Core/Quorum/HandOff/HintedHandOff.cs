@@ -10,9 +10,13 @@ namespace ActorDist.Core.Quorum;
 internal sealed class HintedHandOff(
     IQuorumPort port, QuorumReplicaOptions options, IQuorumStore store, LocalCopies copies, ForestBuilder builder)
 {
+    private const int MaxAttempts = 30;
+
     private readonly Dictionary<ReplicaId, HintBatch> _underWay = [];
     private readonly Dictionary<ReplicaId, QuorumKey> _cursors = [];
     private readonly Dictionary<ReplicaId, long> _passes = [];
+    private readonly Dictionary<ReplicaId, QuorumKey> _rejected = [];
+    private readonly HashSet<ReplicaId> _incompletePasses = [];
     private long _dueAt;
 
     public long NextWake => store.Hints.Count == 0 ? long.MaxValue : _dueAt;
@@ -20,8 +24,11 @@ internal sealed class HintedHandOff(
     /// <summary>Hints given to their primaries.</summary>
     public long HandedOff { get; private set; }
 
-    /// <summary>How often all hints for a replica were gone through since the start.</summary>
+    /// <summary>Passes over the hints for a replica in which it confirmed every one.</summary>
     public long PassesTo(ReplicaId target) => _passes.GetValueOrDefault(target);
+
+    /// <summary>A hint that the replica has rejected since the last such pass, or null.</summary>
+    public QuorumKey? RejectedBy(ReplicaId target) => _rejected.TryGetValue(target, out var key) ? key : null;
 
     /// <summary>Looks at once, because a replica has come back or the ring has changed.</summary>
     public void LookSoon() => _dueAt = port.Now.Elapsed;
@@ -36,17 +43,21 @@ internal sealed class HintedHandOff(
         {
             if (port.Placement.Members.Count > 0 && !port.Placement.Contains(target))
                 Reassign(target);
-            else if (port.IsReachable(target) && (!_underWay.TryGetValue(target, out var batch) || now - batch.SentAt >= options.HandOffEvery))
+            else if (!_underWay.TryGetValue(target, out var batch))
                 SendNext(target);
+            else if (port.IsReachable(target) && now - batch.SentAt >= options.HandOffEvery)
+                Resend(target, batch);
         }
     }
 
     public void Receive(ReplicaId from, HandedOff handed)
     {
-        if (!_underWay.TryGetValue(from, out var batch) || batch.Number != handed.Batch)
+        if (!_underWay.TryGetValue(from, out var batch) || batch.Message.Batch != handed.Batch)
             return;
         _underWay.Remove(from);
-        foreach (var (key, sent) in batch.Sent)
+        if (handed.Refused is [var rejected, ..] && _incompletePasses.Add(from))
+            _rejected[from] = rejected;
+        foreach (var (key, sent) in batch.Message.Objects)
         {
             if (handed.Refused.Contains(key) || store.Load(from, key, out _) is not { } hint || hint.Object.Digest != sent.Digest)
                 continue;
@@ -65,7 +76,7 @@ internal sealed class HintedHandOff(
         var after = 0L;
         foreach (var (key, value) in handOff.Objects)
         {
-            if (copies.Fault(key, value, port.Now.Wall) is null)
+            if (copies.AdmitStored(key, value, port.Now.Wall) is null)
                 after = Math.Max(after, copies.Absorb(hintFor: null, key, value));
             else
                 refused.Add(key);
@@ -76,24 +87,45 @@ internal sealed class HintedHandOff(
 
     private void SendNext(ReplicaId target)
     {
-        _underWay.Remove(target);
-        if (!store.Hints.ContainsKey(target) || !port.IsReachable(target))
+        if (!port.IsReachable(target))
             return;
         var page = NextPage(target, out var after);
         if (page.Count == 0)
         {
             // Through; what is left was refused or has grown, and waits for the next look.
+            if (_incompletePasses.Remove(target))
+                return;
+            _rejected.Remove(target);
             _passes[target] = PassesTo(target) + 1;
             return;
         }
 
-        var batch = new HintBatch(port.NextNumber(), target, page.ToDictionary(hint => hint.Key, hint => hint.Value.Object), port.Now.Elapsed);
-        _underWay[target] = batch;
-        port.Reply(target, new QuorumReply(new HandOff(batch.Number, [.. page.Select(hint => new KeyedObject(hint.Key, hint.Value.Object))]), after));
+        Send(target, new HandOff(port.NextNumber(), [.. page.Select(hint => new KeyedObject(hint.Key, hint.Value.Object))]), after);
+    }
+
+    private void Resend(ReplicaId target, HintBatch batch)
+    {
+        if (batch.Attempts < MaxAttempts)
+        {
+            Send(target, batch.Message, batch.Commit, batch.Attempts + 1);
+            return;
+        }
+
+        // A batch that never arrives must not hold up the hints behind it. The next pass tries it again.
+        _underWay.Remove(target);
+        _incompletePasses.Add(target);
+        SendNext(target);
+    }
+
+    private void Send(ReplicaId target, HandOff batch, long commit, int attempt = 1)
+    {
+        _underWay[target] = new HintBatch(batch, commit, port.Now.Elapsed, attempt);
+        port.Reply(target, new QuorumReply(batch, commit));
     }
 
     private void Reassign(ReplicaId target)
     {
+        _underWay.Remove(target);
         foreach (var (key, record) in NextPage(target, out _))
             builder.Move(target, key, record);
         LookSoon();

@@ -1,3 +1,5 @@
+using ActorDist.Core.Clocks;
+
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
@@ -6,6 +8,9 @@ namespace ActorDist.Core.Quorum;
 /// </summary>
 internal static class ObjectLimits
 {
+    /// <summary>A clock past the encoding's limit could be written but not read back. The margin is for merging concurrent writes.</summary>
+    private const int MaxClockEntries = VectorClockEncoding.MaxEntries * 3 / 4;
+
     /// <summary>Why a write is refused, or null. One that makes the object no larger never is.</summary>
     public static string? Refusal(QuorumKey key, VersionedObject? before, VersionedObject after, BucketOptions bucket)
     {
@@ -13,6 +18,8 @@ internal static class ObjectLimits
             return $"{key} would have {after.SiblingCount} siblings, the limit is {bucket.SiblingLimit}: get it, and put with its context";
         if (after.ValueBytes > bucket.ObjectLimit && after.ValueBytes > (before?.ValueBytes ?? 0))
             return $"{key} would be {after.ValueBytes} bytes with its siblings, the limit is {bucket.ObjectLimit}";
+        if (after.Context.Clock.Count > Math.Max(MaxClockEntries, before?.Context.Clock.Count ?? 0))
+            return $"{key} would have {after.Context.Clock.Count} clock entries, the limit is {MaxClockEntries}: use another key";
         return null;
     }
 

@@ -36,7 +36,7 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
         var held = VersionedObject.Merge(own?.Object, hint?.Object);
         if (held is not null && _recent.TryGet(from, mint.Request, out var known))
             return new QuorumReply(new Minted(mint.Request, held, known), commit);
-        if (_clock.Receive(mint.Context.WrittenAt, wall) is { } skew)
+        if (ClockFault(mint.Context.WrittenAt, held, wall) is { } skew)
             return new QuorumReply(new Refused(mint.Request, $"context: {skew}"), 0);
         if (hint is null && hintFor is not null && TooManyHints() is { } full)
             return new QuorumReply(new Refused(mint.Request, full), 0);
@@ -44,10 +44,9 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
         var bucket = options.Buckets.Of(mint.Key);
         var record = hintFor is null ? own : hint;
         var isTimed = bucket.Mode == BucketMode.LastWriteWins;
-        var epoch = isTimed ? 0 : EpochFor(record, held, mint.Context);
+        var (at, epoch) = isTimed ? Stamp(held, mint.Context, wall) : (default, EpochFor(record, held, mint.Context));
         var origin = new Origin(options.Self, epoch);
-        var written = VersionedObject.Write(
-            bucket.Mode, held, mint.Context, mint.Content, origin, isTimed ? _clock.Send(wall) : default);
+        var written = VersionedObject.Write(bucket.Mode, held, mint.Context, mint.Content, origin, at);
         if (ObjectLimits.Refusal(mint.Key, held, written, bucket) is { } refusal)
             return new QuorumReply(new Refused(mint.Request, refusal), 0);
         Dot? dot = isTimed ? null : new Dot(origin, written.Context.Clock[origin]);
@@ -55,7 +54,7 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
         var saved = Save(hintFor, mint.Key, new QuorumRecord(epoch, written), record?.Object);
 
         // A time needs no object on disk to be used only once, so this node's coordinator may have all disks work at the same time.
-        var isEarly = isTimed && from == options.Self;
+        var isEarly = isTimed && epoch == 0 && from == options.Self;
         return new QuorumReply(new Minted(mint.Request, written, dot) { IsEarly = isEarly }, isEarly ? _clock.Commit : saved);
     }
 
@@ -63,19 +62,27 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
     public QuorumReply Store(Store message, long wall)
     {
         var hintFor = NotSelf(message.HintFor);
-        var refusal = Fault(message.Key, message.Object, wall);
-        if (refusal is null && hintFor is not null && store.Load(hintFor, message.Key, out _) is null)
+        var held = store.Load(hintFor, message.Key, out _)?.Object;
+        var refusal = ModeFault(message.Key, message.Object) ?? ModeFault(message.Key, held);
+        if (refusal is null && message.Object is LatestObject latest)
+            refusal = ClockFault(latest.WrittenAt, held, wall);
+        if (refusal is null && hintFor is not null && held is null)
             refusal = TooManyHints();
         return refusal is null
             ? new QuorumReply(new Stored(message.Request), Absorb(hintFor, message.Key, message.Object))
             : new QuorumReply(new Refused(message.Request, refusal), 0);
     }
 
-    /// <summary>Why an object cannot be added, or null.</summary>
-    public string? Fault(QuorumKey key, VersionedObject value, long wall) =>
-        ModeFault(key, value)
-        ?? ModeFault(key, store.Load(hintFor: null, key, out _)?.Object)
-        ?? (value is LatestObject latest ? _clock.Receive(latest.WrittenAt, wall) : null);
+    /// <summary>
+    /// Checks an object that comes from another disk or a backup, and returns why it cannot be merged, or null. This may be its last copy,
+    /// so clocks and limits never reject it. Its timestamp advances the clock only if it is plausible.
+    /// </summary>
+    public string? AdmitStored(QuorumKey key, VersionedObject value, long wall)
+    {
+        if (value is LatestObject latest)
+            _ = _clock.Receive(latest.WrittenAt, wall);
+        return ModeFault(key, value) ?? ModeFault(key, store.Load(hintFor: null, key, out _)?.Object);
+    }
 
     /// <summary>Adds an object without fault; the commit that makes it durable.</summary>
     public long Absorb(ReplicaId? hintFor, QuorumKey key, VersionedObject value)
@@ -106,6 +113,24 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
         if (epoch != 0 && held is not null)
             epoch = Trusted(record!, held.Context.Clock);
         return epoch == 0 ? _epochs.Take() : epoch;
+    }
+
+    /// <summary>
+    /// The timestamp of a last-write-wins write, later than the versions that it replaces. If one of those is ahead of the clock, the
+    /// clock cannot make the timestamp unique, so a new epoch does.
+    /// </summary>
+    private (HybridTimestamp At, ulong Epoch) Stamp(VersionedObject? held, CausalContext context, long wall)
+    {
+        var replaced = HybridTimestamp.Max(context.WrittenAt, (held as LatestObject)?.WrittenAt ?? default);
+        var now = _clock.Send(wall);
+        return now > replaced ? (now, 0UL) : (replaced.Next(), _epochs.Take());
+    }
+
+    /// <summary>Rejects a timestamp too far ahead, unless it only counts on from the stored one: that key must stay writable.</summary>
+    private string? ClockFault(HybridTimestamp at, VersionedObject? held, long wall)
+    {
+        var fault = _clock.Receive(at, wall);
+        return held is LatestObject stored && at.Milliseconds <= stored.WrittenAt.Milliseconds + 1 ? null : fault;
     }
 
     private ulong Trusted(QuorumRecord record, VectorClock seen)
@@ -143,6 +168,9 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
     private string? ModeFault(QuorumKey key, VersionedObject? value)
     {
         var mode = options.Buckets.Of(key).Mode;
-        return value is null || value.Mode == mode ? null : $"{key} was written in mode {value.Mode}, but its bucket is of mode {mode}";
+        return value is null || value.Mode == mode
+            ? null
+            : $"{key} was written in mode {value.Mode}, but its bucket is of mode {mode}; "
+                + $"set actordist.quorum.buckets.{key.Bucket}.mode to the original mode on every node";
     }
 }

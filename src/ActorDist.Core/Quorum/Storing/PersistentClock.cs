@@ -11,11 +11,16 @@ internal sealed class PersistentClock(IQuorumStore store, QuorumReplicaOptions o
     public long Commit { get; private set; }
 
     /// <summary>The time of a write.</summary>
-    public HybridTimestamp Send(long wall) => Take(_clock.Send(wall));
+    public HybridTimestamp Send(long wall)
+    {
+        ResetIfFarAhead(wall);
+        return Take(_clock.Send(wall));
+    }
 
     /// <summary>Takes note of another's time; why not, when it is too far ahead.</summary>
     public string? Receive(HybridTimestamp sent, long wall)
     {
+        ResetIfFarAhead(wall);
         if (sent <= _clock.Last)
             return null;
         if (_clock.Receive(sent, wall) is not { } reading)
@@ -26,6 +31,16 @@ internal sealed class PersistentClock(IQuorumStore store, QuorumReplicaOptions o
 
         Take(reading);
         return null;
+    }
+
+    /// <summary>
+    /// A lead that skew and restarts cannot explain means that the wall clock was set back. Other replicas would reject every timestamp
+    /// until it caught up. Going back keeps the order per key, because a write is always stamped after the version that it replaces.
+    /// </summary>
+    private void ResetIfFarAhead(long wall)
+    {
+        if (_clock.Last.Milliseconds - wall > options.MaxClockSkew + 2 * options.ClockLease)
+            _clock = HybridLogicalClock.Start(ceiling: default, options.MaxClockSkew, options.ClockLease);
     }
 
     private HybridTimestamp Take(HybridReading reading)

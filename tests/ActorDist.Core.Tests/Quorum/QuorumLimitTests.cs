@@ -1,0 +1,111 @@
+using ActorDist.Core.Clocks;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.Quorum;
+using Xunit;
+
+namespace ActorDist.Core.Tests.Quorum;
+
+/// <summary>At each limit nothing stored is lost, the error names the limit, and the store can be emptied again.</summary>
+public sealed class QuorumLimitTests
+{
+    [Fact]
+    public void AFullHintStore_RejectsMore_AndDrains()
+    {
+        var cluster = new QuorumCluster(2, new BucketOptions { N = 1 }, options => options with { MaxHints = 4, BatchObjects = 2 });
+        var keys = Enumerable.Range(0, 100).Select(i => new QuorumKey($"test/{i}")).Where(key => cluster.Order(key)[0] == 2).ToArray();
+        cluster.Believe(isReachable: false, 2);
+        Assert.All(keys[..4], key => Assert.Equal(OutcomeKind.Done, cluster.Put(1, "x", key: key).Kind));
+
+        AssertRejected(cluster.Put(1, "x", key: keys[4]), "the limit is 4");
+
+        cluster.Believe(isReachable: true, 2);
+        cluster.RunUntil(() => cluster[1].Store.Hints.Count == 0);
+        Assert.Equal(4, cluster[2].Store.Own.Count());
+        cluster.Believe(isReachable: false, 2);
+        Assert.Equal(OutcomeKind.Done, cluster.Put(1, "x", key: keys[4]).Kind);
+    }
+
+    [Fact]
+    public void Hints_Drain_IfAnswersTakeLongerThanTheResendInterval()
+    {
+        var cluster = new QuorumCluster(2, new BucketOptions { N = 1 });
+        var order = cluster.Order(QuorumCluster.Key);
+        cluster.Believe(isReachable: false, order[0]);
+        cluster.Put(order[1], "x");
+        cluster.Drop = sent => sent.Message is QuorumProtocol.HandedOff;
+        cluster.Believe(isReachable: true, order[0]);
+        cluster.Pass(3500);
+
+        cluster.Drop = _ => false;
+        cluster.Deliver(cluster.Sent.First(sent => sent.Message is QuorumProtocol.HandedOff));
+
+        Assert.Empty(cluster[order[1]].Store.Hints);
+    }
+
+    [Theory]
+    [InlineData(2, 100, "the limit is 2")]
+    [InlineData(100, 4, "the limit is 4")]
+    public void AMergePastTheLimits_KeepsEverySibling_AndCanBeResolved(int siblings, int bytes, string reason)
+    {
+        var bucket = new BucketOptions { SiblingLimit = siblings, ObjectLimit = bytes, ValueLimit = 2, W = QuorumSize.One };
+        var cluster = new QuorumCluster(2, bucket) { Drop = _ => true };
+        for (var i = 0; i < 4; i++)
+            cluster.Put(1 + i % 2, $"v{i}");
+        cluster.Drop = _ => false;
+        cluster.Exchange(1, 2);
+
+        Assert.Equal(["v0", "v1", "v2", "v3"], cluster.Held(2).Order(StringComparer.Ordinal), StringComparer.Ordinal);
+        AssertRejected(cluster.Put(1, "v4"), reason);
+        cluster.Put(1, "ok", cluster.Get(1).Context);
+        Assert.Equal(["ok"], cluster.Held(2));
+    }
+
+    [Fact]
+    public void AFullRequestTable_EmptiesWithoutAnyAnswer()
+    {
+        var cluster = new QuorumCluster(customize: options => options with { MaxRequests = 1 }) { Drop = _ => true };
+        var waiting = cluster.Begin(1, new QuorumRequest(QuorumCluster.Key, QuorumOperation.Put, Tag: null) { Timeout = 1000 });
+        AssertRejected(cluster.Put(1, "x"), "the limit is 1");
+
+        cluster.RunUntil(() => cluster[1].Replica.Statistics.Requests == 0);
+
+        Assert.Equal(OutcomeKind.Unknown, waiting()?.Kind);
+        cluster.Drop = _ => false;
+        Assert.Equal(OutcomeKind.Done, cluster.Put(1, "x").Kind);
+    }
+
+    [Fact]
+    public void AWrite_WhoseClockCouldNotBeReadBack_IsRejected()
+    {
+        var cluster = new QuorumCluster();
+        var clock = Enumerable.Range(1, VectorClockEncoding.MaxEntries)
+            .Aggregate(VectorClock.Empty, (seen, epoch) => seen.Increment(new Origin(QuorumCluster.Id(2), (ulong)epoch)));
+        var context = ContextToken.Issue(QuorumCluster.Name, QuorumCluster.Key, BucketMode.Siblings, new CausalContext(clock, default));
+
+        AssertRejected(cluster.Put(1, "x", context), "4097 clock entries");
+    }
+
+    [Fact]
+    public void AHintThatNeverArrives_IsKept_AndDoesNotHoldUpTheOthers()
+    {
+        var cluster = new QuorumCluster(2, customize: options => options with { BatchObjects = 1 });
+        cluster.Install(1);
+        var keys = Enumerable.Range(0, 3).Select(i => new QuorumKey($"test/{i}")).Order().ToArray();
+        foreach (var key in keys)
+            cluster.Put(1, "x", key: key);
+        cluster.Drop = sent => sent.Message is QuorumProtocol.HandOff batch && batch.Objects[0].Key == keys[0];
+        cluster.Install(2);
+
+        cluster.Step(cluster[1], cluster[1].Replica.BeginHandOver);
+        cluster.Pass(120_000);
+
+        Assert.Equal((1L, 2), (cluster[1].Store.Hints.Values.Sum(), cluster[2].Store.Own.Count()));
+        Assert.NotNull(cluster[1].Replica.OwedBeforeLeave);
+    }
+
+    private static void AssertRejected(QuorumOutcome outcome, string reason)
+    {
+        Assert.Equal(OutcomeKind.Failed, outcome.Kind);
+        Assert.Contains(reason, outcome.Reason, StringComparison.Ordinal);
+    }
+}
