@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Text.Json.Nodes;
 
 namespace ActorDist.Verification.Histories;
@@ -21,20 +22,20 @@ public static class IndependentHistories
             return null;
         var keyOf = new Dictionary<int, string>();
         var names = new Dictionary<long, string>();
-        return [.. clients.Select(each =>
+        return new Unwrapped(clients.ToList().ConvertAll(each =>
         {
             if (each.Type == EventType.Invoke)
                 keyOf[each.Process] = NameOf(((JsonArray)each.Value!)[0]!, names);
 
             var key = keyOf.GetValueOrDefault(each.Process);
             if (each.Value is JsonArray { Count: 2 } pair && pair[0] is { } found && string.Equals(NameOf(found, names), key, StringComparison.Ordinal))
-                return each with { Key = key, Value = pair[1] };
+                return (each, key, pair[1]);
 
             // An operation that was not done may have lost its value on the way.
             return each.Type == EventType.Ok
                 ? throw new FormatException($"Event {each.Index}: process {each.Process} asked for key {key}, and its reply is no [{key} value].")
-                : each with { Key = key, Value = null };
-        })];
+                : (each, key, default(JsonNode));
+        }));
     }
 
     /// <summary>A pair of scalars that is no key and value is only what a compare-and-swap asks: expected and new value.</summary>
@@ -49,4 +50,16 @@ public static class IndependentHistories
         JsonValue value when value.TryGetValue<string>(out var text) => text,
         _ => key.ToJsonString(),
     };
+
+    /// <summary>A view, because a second copy of a long history's events would double their memory.</summary>
+    private sealed class Unwrapped(List<(HistoryEvent Event, string? Key, JsonNode? Value)> items) : IReadOnlyList<HistoryEvent>
+    {
+        public int Count => items.Count;
+
+        public HistoryEvent this[int index] => items[index].Event with { Key = items[index].Key, Value = items[index].Value };
+
+        public IEnumerator<HistoryEvent> GetEnumerator() => Enumerable.Range(0, Count).Select(index => this[index]).GetEnumerator();
+
+        IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+    }
 }

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorDist.Testbed.Judging;
 using ActorDist.Verification.Histories;
+using ActorDist.Verification.Histories.Formats;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Models.CasRegister;
 using Xunit;
@@ -28,6 +29,25 @@ public sealed class HistoryJudgesSpec
             Assert.NotEmpty(judgement.Sentence);
         }
     }
+
+    [Fact]
+    public void Should_show_text_values_in_the_verdict()
+    {
+        var events = HistoryFile.Read([.. "0 :invoke :write \"red\"\n0 :ok :write \"red\"\n0 :invoke :read nil\n0 :ok :read \"blue\""u8]);
+        var judgement = HistoryJudges.Run("cas-register", events, Reading, TestContext.Current.CancellationToken);
+        Assert.Contains("could only hold \"red\"", judgement.Sentence, StringComparison.Ordinal);
+        Assert.Equal("read returned \"blue\"", judgement.Witness[^1].Text);
+    }
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void Should_not_hold_if_nothing_was_answered(string name) => Assert.All(Enumerable.Range(0, 10), seed => Assert.Equal(
+        Verdict.Unknown,
+        HistoryJudges.Run(name, Of(name, new Random(seed)).FindAll(each => each.Type == EventType.Invoke), Reading, TestContext.Current.CancellationToken).Verdict));
+
+    [Fact]
+    public void Should_not_hold_if_an_echo_was_not_answered() => Assert.Equal(Verdict.Unknown, HistoryJudges.Run(
+        "echo", HistoryFile.Read([.. "0 :invoke :echo 1\n0 :ok :echo 1\n0 :invoke :echo 2"u8]), Reading, TestContext.Current.CancellationToken).Verdict);
 
     /// <summary>A few operations of three processes; more than usual fail, get no reply, or are still open at the end.</summary>
     private static List<HistoryEvent> Of(string name, Random random)
@@ -96,6 +116,9 @@ public sealed class HistoryJudgesSpec
             ("counter" or "counter-bounds" or "eventual-counter", _) => ("add", next.ToString(), next.ToString()),
             ("multi-register" or "rw-register", 0) => ("txn", """[["r","x",null],["r","y",null]]""", $"""[["r","x",{Any()}],["r","y",null]]"""),
             ("multi-register" or "rw-register", _) => Same("txn", $"""[["w","x",{next}],["w","y",{next}]]"""),
+            ("bank", 0) => Same("transfer", """{"from":0,"to":1,"amount":1}"""),
+            ("bank", _) => ("read", null, $$"""{"0":{{Any()}},"1":{{Any()}}}"""),
+            ("long-fork", _) => ("read", """[["r","x",null],["r","y",null]]""", $"""[["r","x",{Any()}],["r","y",null]]"""),
             ("echo", _) => ("echo", Any(), Any()),
             ("unique-ids", _) => ("generate", null, Any()),
             ("log", 0) => ("send", $"""[["send","x",{next}]]""", $"""[["send","x",[{Any()},{next}]]]"""),
