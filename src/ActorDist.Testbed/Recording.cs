@@ -1,4 +1,6 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
+using ActorDist.Testbed.Judging;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Linearizability;
@@ -7,8 +9,13 @@ using ActorDist.Verification.Models;
 namespace ActorDist.Testbed;
 
 /// <summary>
-/// What clients asked and were told, whatever they speak: HTTP, Ask, gRPC. An exception says nothing of whether it was done, unless you say that it does.
+/// Records the requests and replies of any client: HTTP, Ask, gRPC. An exception makes the outcome unknown unless you say otherwise.
 /// </summary>
+/// <remarks>
+/// Prefer <see cref="TestedCluster.Record"/>, which also requires final reads. A recording from this constructor uses the cluster that the
+/// calling method last started or broke. It requires only that the injected faults took effect and that the cluster answered after
+/// healing, if it was asked.
+/// </remarks>
 /// <param name="certainlyNotDone">The errors after which it certainly was not done and will not be; none where null.</param>
 /// <typeparam name="TInput">What is asked.</typeparam>
 /// <typeparam name="TOutput">What is answered.</typeparam>
@@ -17,7 +24,11 @@ public sealed class Recording<TInput, TOutput>(Predicate<Exception>? certainlyNo
     private readonly Lock _lock = new();
     private readonly List<Operation<TInput, TOutput>> _operations = [];
     private readonly List<Exception> _errors = [];
+    private readonly ConcurrentDictionary<int, string> _nodeOfProcess = [];
+    private readonly long _created = Stopwatch.GetTimestamp();
     private int _lastProcess;
+
+    internal TestedCluster? Cluster { get; init; }
 
     /// <summary>All operations; those that are under way may have been done.</summary>
     public IReadOnlyList<Operation<TInput, TOutput>> Operations
@@ -54,13 +65,17 @@ public sealed class Recording<TInput, TOutput>(Predicate<Exception>? certainlyNo
     /// <param name="input">What is asked, as the model has it.</param>
     /// <param name="ask">Asks it.</param>
     /// <returns>Whether there was an answer; else the error is among <see cref="Errors"/>.</returns>
-    public async Task<bool> TryAsync(string key, TInput input, Func<Task<TOutput>> ask)
+    public Task<bool> TryAsync(string key, TInput input, Func<Task<TOutput>> ask) => RecordAsync(node: null, key, input, ask);
+
+    private async Task<bool> RecordAsync(string? node, string key, TInput input, Func<Task<TOutput>> ask)
     {
         ArgumentNullException.ThrowIfNull(ask);
         int place;
         lock (_lock)
         {
             place = _operations.Count;
+            if (node is not null)
+                _nodeOfProcess[_lastProcess] = node;
 
             // Judges order what one process does by its calls; here each operation is a process of its own, ordered by time alone.
             _operations.Add(new Operation<TInput, TOutput>(
@@ -88,13 +103,63 @@ public sealed class Recording<TInput, TOutput>(Predicate<Exception>? certainlyNo
         }
     }
 
+    /// <summary>Records a request to a given node. The verdict then requires a read from every running node after the last fault.</summary>
+    /// <returns>Whether there was an answer.</returns>
+    public Task<bool> TryAsync(TestedNode node, string key, TInput input, Func<Task<TOutput>> ask)
+    {
+        ArgumentNullException.ThrowIfNull(node);
+        return RecordAsync(node.Name, key, input, ask);
+    }
+
+    /// <summary>Runs any checker. Held becomes unknown, with the reason, if the test did not exercise what the verdict would claim.</summary>
+    public Judgement JudgeBy(Func<IReadOnlyList<Operation<TInput, TOutput>>, Judgement> checker)
+    {
+        ArgumentNullException.ThrowIfNull(checker);
+        var operations = Operations;
+        return CoverageOf(operations).Apply(checker(operations));
+    }
+
     /// <summary>Whether each object behaved as one that answers one request after the other: linearizability, by any model.</summary>
     public Judgement Judge<TState>(ISequentialModel<TState, TInput, TOutput> model) =>
-        new LinearizabilityJudge<TState, TInput, TOutput>(model).Judge(Operations).ToJudgement(model);
+        JudgeBy(operations => new LinearizabilityJudge<TState, TInput, TOutput>(model).Judge(operations).ToJudgement(model));
 
     /// <summary>The same, by a model of your own: what a request is answered in a state, and what state it leaves.</summary>
     /// <param name="initial">The state before the first request.</param>
     /// <param name="step">The next state and the answer.</param>
     public Judgement Judge<TState>(TState initial, Func<TState, TInput, (TState Next, TOutput Output)> step) =>
         Judge(new FunctionModel<TState, TInput, TOutput>(initial, step));
+
+    private RunCoverage CoverageOf(IReadOnlyList<Operation<TInput, TOutput>> operations)
+    {
+        var answered = operations.Where(each => each.Outcome == OperationOutcome.Ok).ToArray();
+        var coverage = new RunCoverage().Require(answered.Any(Reads.ShowsState), "No operation returned any state");
+        if (answered.Length == 0 || (Cluster ?? TestedCluster.Current) is not { } cluster)
+            return coverage;
+        cluster.RefreshCounts();
+        foreach (var (fault, why) in cluster.Faults.Since(_created))
+            coverage = coverage.Fault(fault, tookEffect: why is null, why);
+        var healed = Cluster is null
+            ? cluster.Faults.Recoveries.Where(time => time < operations[^1].Call).DefaultIfEmpty().Max()
+            : cluster.Faults.LastChange;
+        var late = Array.FindAll(answered, each => each.Call >= healed);
+        coverage = coverage.AfterHealing(late.Length);
+        if (!_nodeOfProcess.IsEmpty)
+        {
+            coverage = coverage.NodesRead(
+                cluster.Nodes.Where(node => node.IsThere).Select(node => node.Name),
+                late.Where(Reads.ShowsState).Select(each => _nodeOfProcess.GetValueOrDefault(each.Process)).OfType<string>());
+        }
+
+        if (Cluster is null)
+            return coverage;
+        const int Listed = 5;
+        var read = late.Where(Reads.ShowsState).Select(each => each.Key);
+        foreach (var key in operations.Select(each => each.Key).Except(read, StringComparer.Ordinal).Take(Listed))
+            coverage = coverage.Require(met: false, $"The key \"{key}\" was not read after the last fault");
+        foreach (var (nemesis, hasRun) in cluster.Nemeses)
+            coverage = coverage.Fault(nemesis, hasRun, "it was never drawn; use a longer time or another seed");
+        foreach (var node in cluster.Abandoned())
+            coverage = coverage.Require(met: false, $"{node} shut itself down. Call RecoverAsync before the final reads");
+        return coverage;
+    }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Faults;
 using Microsoft.Extensions.DependencyInjection;
@@ -9,11 +10,14 @@ namespace ActorDist.Testbed;
 /// </summary>
 public sealed class TestedCluster : IAsyncDisposable
 {
+    private static readonly AsyncLocal<TestedCluster?> InUse = new();
+
     private readonly Lock _lock = new();
     private readonly Dictionary<Link, LinkRule> _rules = [];
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-testbed-").FullName;
     private IReadOnlyList<TestedNode> _nodes = [];
     private TestLine? _line;
+    private bool _isDisposed;
 
     private TestedCluster()
     {
@@ -31,6 +35,17 @@ public sealed class TestedCluster : IAsyncDisposable
     /// <summary>Frames that were lost on all links until now. A cut that lost nothing has tested nothing.</summary>
     public long Lost => _nodes.Sum(node => node.Lost);
 
+    /// <summary>
+    /// The cluster that the calling test last started or broke, for recordings that name none. The methods that set it are not async,
+    /// because an async method's changes to an AsyncLocal do not reach its caller.
+    /// </summary>
+    internal static TestedCluster? Current => InUse.Value;
+
+    internal FaultLog Faults { get; } = new();
+
+    /// <summary>The nemeses that were requested, and whether each has run.</summary>
+    internal ConcurrentDictionary<string, bool> Nemeses { get; } = new(StringComparer.Ordinal);
+
     /// <summary>A node by its name.</summary>
     public TestedNode this[string name] => _nodes.FirstOrDefault(node => string.Equals(node.Name, name, StringComparison.Ordinal))
         ?? throw new ArgumentException($"There is no node '{name}'; known are {string.Join(", ", Names)}.", nameof(name));
@@ -43,7 +58,8 @@ public sealed class TestedCluster : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(configure);
         var names = new TestedNames();
-        return StartAsync(count, (cluster, name, folder) => new HostedNode(cluster, name, folder, names, configure), cancellation);
+        return Use(new TestedCluster()).StartNodesAsync(
+            count, (cluster, name, folder) => new HostedNode(cluster, name, folder, names, configure), cancellation);
     }
 
     /// <summary>Starts nodes as processes of their own.</summary>
@@ -56,9 +72,17 @@ public sealed class TestedCluster : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(program);
         ArgumentNullException.ThrowIfNull(arguments);
-        return StartAsync(
+        return Use(new TestedCluster()).StartNodesAsync(
             count, (cluster, name, folder) => new ProcessNode(cluster, name, folder, cluster._line ??= new TestLine(cluster.LinksOf), program, arguments), cancellation);
     }
+
+    /// <summary>
+    /// Starts a recording that holds only if the test was complete: every requested fault took effect, no node that shut itself down is
+    /// still down after healing, and every key was read after the last fault.
+    /// </summary>
+    /// <param name="certainlyNotDone">The errors that prove an operation had no effect. By default none do.</param>
+    public Recording<TInput, TOutput> Record<TInput, TOutput>(Predicate<Exception>? certainlyNotDone = null) =>
+        new(certainlyNotDone) { Cluster = this };
 
     /// <summary>Breaks links; those that were broken before stay so.</summary>
     /// <exception cref="ActorDist.Cluster.Faults.FaultRefusedException">It makes no sense on these nodes; the message says why.</exception>
@@ -66,6 +90,10 @@ public sealed class TestedCluster : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(shape);
         var links = shape.On(Names);
+        var broken = links.Select(each => each.Link).ToHashSet();
+        Use(this).Faults.AddLinks(
+            $"{shape.GetType().Name.ToLowerInvariant()} {string.Join(", ", broken)}",
+            () => _nodes.SelectMany(node => node.Seen).Where(seen => broken.Contains(new Link(seen.From, seen.To))).Sum(seen => seen.Dropped + seen.Delayed));
         lock (_lock)
         {
             foreach (var (link, rule) in links)
@@ -85,23 +113,46 @@ public sealed class TestedCluster : IAsyncDisposable
     public Task CutOneWayAsync(string from, string to) => BreakAsync(new FaultShape.Cut(from, to, OneWay: true));
 
     /// <summary>Every link is whole again.</summary>
-    public Task HealAsync()
+    public async Task HealAsync()
     {
         lock (_lock)
             _rules.Clear();
-        return ApplyAsync();
+        await ApplyAsync();
+        Faults.Healed();
     }
 
-    /// <summary>Ends a node at once, as a crash does.</summary>
-    public Task KillAsync(string node) => this[node].KillAsync();
+    /// <summary>Heals every link, resumes paused nodes and restarts stopped ones. Call it before the final reads.</summary>
+    public async Task RecoverAsync(CancellationToken cancellation = default)
+    {
+        await HealAsync();
+        foreach (var node in _nodes)
+            await (node.IsThere ? node.ResumeAsync() : RestartAsync(node, cancellation));
+    }
 
-    /// <summary>Starts a node that was killed, on its port and in its folder.</summary>
+    /// <summary>Ends a node at once, like a crash. <see cref="HostedNode"/> describes the limits of a kill in process.</summary>
+    public Task KillAsync(string node)
+    {
+        var target = this[node];
+        var gracefully = target.ShutdownCode.Count == 0
+            ? null
+            : $"{node} ran the shutdown code of {string.Join(", ", target.ShutdownCode)}, which a crash would skip; use StartProcessesAsync";
+        Use(this).Faults.Add($"kill {node}", target.IsThere ? gracefully : $"{node} was not running");
+        target.WasKilled = true;
+        return target.KillAsync();
+    }
+
+    /// <summary>Restarts a node that was killed or shut itself down, with the same port and folder.</summary>
     public Task StartAsync(string node, CancellationToken cancellation = default) =>
-        this[node].IsThere ? throw new InvalidOperationException($"{node} runs.") : this[node].StartAsync(cancellation);
+        this[node].IsThere ? throw new InvalidOperationException($"{node} is already running.") : RestartAsync(this[node], cancellation);
 
     /// <summary>A process stands still, with all its connections, as in a long collection of garbage.</summary>
     /// <exception cref="NotSupportedException">The nodes are no processes.</exception>
-    public Task PauseAsync(string node) => this[node].PauseAsync();
+    public Task PauseAsync(string node)
+    {
+        var paused = this[node].PauseAsync();
+        Use(this).Faults.Add($"pause {node}", this[node].IsThere ? null : $"{node} was not running");
+        return paused;
+    }
 
     /// <summary>It goes on.</summary>
     public Task ResumeAsync(string node) => this[node].ResumeAsync();
@@ -112,16 +163,24 @@ public sealed class TestedCluster : IAsyncDisposable
     /// <param name="interval">How long something is broken, and then whole, on average.</param>
     /// <param name="nemeses">What may be broken, for example <see cref="Nemesis.Partition"/>.</param>
     /// <returns>What was done, for the message of a test that fails.</returns>
-    public async Task<IReadOnlyList<string>> BreakAtRandomAsync(int seed, TimeSpan time, TimeSpan interval, params Nemesis[] nemeses)
+    public Task<IReadOnlyList<string>> BreakAtRandomAsync(int seed, TimeSpan time, TimeSpan interval, params Nemesis[] nemeses) =>
+        Use(this).RunNemesesAsync(seed, time, interval, nemeses);
+
+    private async Task<IReadOnlyList<string>> RunNemesesAsync(int seed, TimeSpan time, TimeSpan interval, Nemesis[] nemeses)
     {
         ArgumentOutOfRangeException.ThrowIfZero(nemeses?.Length ?? 0, nameof(nemeses));
+        foreach (var nemesis in nemeses!)
+            Nemeses.TryAdd(nemesis.Name, false);
         var (random, done, clock) = (new Random(seed), new List<string>(), System.Diagnostics.Stopwatch.StartNew());
         while (await PassedAsync())
         {
-            var fault = await nemeses![random.Next(nemeses.Length)].Begin(this, random);
+            var nemesis = nemeses[random.Next(nemeses.Length)];
+            var fault = await Faults.RunAsync(nemesis.Name, () => nemesis.Begin(this, random));
+            Nemeses[nemesis.Name] = true;
             done.Add(string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{clock.Elapsed.TotalSeconds:0.0} s: {fault.What}"));
             await PassedAsync();
             await fault.EndAsync();
+            Faults.Recovered();
         }
 
         return done;
@@ -139,6 +198,7 @@ public sealed class TestedCluster : IAsyncDisposable
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
+        _isDisposed = true;
         foreach (var node in _nodes)
             await node.ResumeAsync();
         await Task.WhenAll(_nodes.Select(node => node.KillAsync()));
@@ -156,20 +216,46 @@ public sealed class TestedCluster : IAsyncDisposable
         }
     }
 
-    private static async Task<TestedCluster> StartAsync(int count, Func<TestedCluster, string, string, TestedNode> create, CancellationToken cancellation)
+    /// <summary>Nodes that shut themselves down and were not restarted, although no link is broken.</summary>
+    internal IEnumerable<TestedNode> Abandoned() => _nodes.Where(node => !_isDisposed && !node.IsThere && !node.WasKilled && !Faults.HasBrokenLinks);
+
+    internal void OnStopped(TestedNode node)
     {
-        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(count);
-        var cluster = new TestedCluster();
+        if (!_isDisposed && !node.WasKilled && !node.IsThere)
+            Faults.Recovered();
+    }
+
+    /// <summary>Processes report their frame counts only in reply to an order.</summary>
+    internal void RefreshCounts()
+    {
+        if (_line is not null && Faults.HasBrokenLinks)
+            Task.Run(ApplyAsync).GetAwaiter().GetResult();
+    }
+
+    private static TestedCluster Use(TestedCluster cluster) => InUse.Value = cluster;
+
+    private async Task RestartAsync(TestedNode node, CancellationToken cancellation)
+    {
+        // A node that shut itself down still holds its services.
+        await node.KillAsync();
+        await node.StartAsync(cancellation);
+        node.WasKilled = false;
+        Faults.Recovered();
+    }
+
+    private async Task<TestedCluster> StartNodesAsync(int count, Func<TestedCluster, string, string, TestedNode> create, CancellationToken cancellation)
+    {
         try
         {
-            cluster._nodes = [.. Enumerable.Range(1, count).Select(number => create(cluster, $"n{number}", Path.Combine(cluster._home, $"n{number}")))];
-            foreach (var node in cluster._nodes)
+            ArgumentOutOfRangeException.ThrowIfNegativeOrZero(count);
+            _nodes = [.. Enumerable.Range(1, count).Select(number => create(this, $"n{number}", Path.Combine(_home, $"n{number}")))];
+            foreach (var node in _nodes)
                 await node.StartAsync(cancellation);
-            return cluster;
+            return this;
         }
         catch
         {
-            await cluster.DisposeAsync();
+            await DisposeAsync();
             throw;
         }
     }

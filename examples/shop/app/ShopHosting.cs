@@ -41,7 +41,7 @@ public static class ShopHosting
         .WithShardRegion<Visits>(
             "visits",
             page => options.ForgetsVisits ? Props.Create(() => new Visits()) : Props.Create(() => new SavedVisits(page)),
-            HashCodeMessageExtractor.Create(10, message => message is Visits.Visit visit ? visit.Page : ""),
+            HashCodeMessageExtractor.Create(10, message => message switch { Visits.Visit visit => visit.Page, Visits.Read read => read.Page, _ => "" }),
             new ShardOptions { StateStoreMode = StateStoreMode.DData })
         .WithSingleton<CashDesk>("cash-desk", Props.Create(() => new CashDesk()))
         .WithActors((system, registry) => registry.Register<GuestBook>(

@@ -3,29 +3,42 @@ using Akka.Persistence;
 
 namespace Shop;
 
-/// <summary>Counts the visitors of one page. There is one for each page, on some node of the cluster (Cluster.Sharding).</summary>
+/// <summary>Keeps the visitors of one page in memory. Cluster.Sharding runs one per page.</summary>
 public sealed class Visits : ReceiveActor
 {
     public Visits()
     {
-        var count = 0;
-        Receive<Visit>(_ => Sender.Tell(++count));
+        var visitors = new List<long>();
+        Receive<Visit>(visit =>
+        {
+            visitors.Add(visit.Visitor);
+            Sender.Tell(visitors.Count);
+        });
+        Receive<Read>(_ => Sender.Tell(visitors.ToArray()));
     }
 
-    /// <summary>Somebody visits a page. The answer says how many have.</summary>
-    public sealed record Visit(string Page);
+    /// <summary>Records a visit. The reply is the number of visits so far.</summary>
+    public sealed record Visit(string Page, long Visitor);
+
+    /// <summary>Asks for all visitors of a page.</summary>
+    public sealed record Read(string Page);
 }
 
-/// <summary>The same, on whichever node it wakes up next.</summary>
+/// <summary>Persists each visit, so the list survives a move to another node.</summary>
 public sealed class SavedVisits : ReceivePersistentActor
 {
-    private int _count;
+    private readonly List<long> _visitors = [];
 
     public SavedVisits(string page)
     {
         PersistenceId = $"visits-{page}";
-        Recover<string>(_ => _count++);
-        Command<Visits.Visit>(_ => Persist("visited", _ => Sender.Tell(++_count)));
+        Recover<long>(visitor => _visitors.Add(visitor));
+        Command<Visits.Visit>(visit => Persist(visit.Visitor, visitor =>
+        {
+            _visitors.Add(visitor);
+            Sender.Tell(_visitors.Count);
+        }));
+        Command<Visits.Read>(_ => Sender.Tell(_visitors.ToArray()));
     }
 
     public override string PersistenceId { get; }

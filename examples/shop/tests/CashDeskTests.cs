@@ -8,6 +8,7 @@ using Xunit;
 namespace Shop.Tests;
 
 [Collection("one cluster at a time")]
+[Trait("tier", "full")]
 public sealed class CashDeskTests
 {
     /// <summary>No bill has the number of another, though the cluster is cut in two.</summary>
@@ -17,7 +18,7 @@ public sealed class CashDeskTests
     public async Task Every_bill_has_a_number_of_its_own(bool goesOnAlone)
     {
         await using var shop = await ShopCluster.StartAsync(options => options with { GoesOnAlone = goesOnAlone });
-        var bills = new Recording<string, string>();
+        var bills = shop.Record<string, string>();
 
         // The desk is at n1. Once the others have one too, whatever is wrong shows within a second or two.
         using var over = new CancellationTokenSource(TimeSpan.FromSeconds(60));
@@ -26,14 +27,14 @@ public sealed class CashDeskTests
         await Task.WhenAll(shop.Nodes.Cast<HostedNode>().Select(BillAsync));
 
         Assert.True(shop.Lost > 0);
-        ShopCluster.Expect(goesOnAlone, new UniqueIdJudge().Judge(bills.Operations));
+        ShopCluster.Expect(goesOnAlone, bills.JudgeBy(new UniqueIdJudge().Judge));
 
         async Task BillAsync(HostedNode node)
         {
             var desk = node.Services.GetRequiredService<IRequiredActor<CashDesk>>().ActorRef;
 
-            // A node that finds itself in the minority ends itself.
-            while (!over.IsCancellationRequested && !node.System.WhenTerminated.IsCompleted)
+            // A node that finds itself in the minority shuts down.
+            while (!over.IsCancellationRequested && node.IsThere)
             {
                 var isAnswered = await bills.TryAsync("bill", "bill", () => desk.Ask<string>(new CashDesk.Bill(), ShopCluster.Patience));
                 if (isAnswered && node != shop.First && Interlocked.Exchange(ref hasOtherDesk, 1) == 0)

@@ -4,11 +4,13 @@ using ActorDist.Verification.Models.ValueSet;
 using ActorDist.Verification.Workloads.Sets;
 using Akka.Actor;
 using Akka.Configuration;
+using Microsoft.Data.Sqlite;
 using Xunit;
 
 namespace Shop.Tests;
 
 [Collection("one cluster at a time")]
+[Trait("tier", "full")]
 public sealed class GuestBookTests
 {
     /// <summary>What a guest was thanked for is in the book after a crash. The shop is a process here, so that the crash is one.</summary>
@@ -24,24 +26,36 @@ public sealed class GuestBookTests
             akka { loglevel = OFF, actor.provider = remote, remote.dot-netty.tcp { hostname = "127.0.0.1", port = 0 } }
             """));
         var book = guests.ActorSelection($"{shop.First.Address}/user/guest-book");
-        var entries = new Recording<SetInput, ValueSequence>();
+        var entries = shop.Record<SetInput, ValueSequence>();
 
-        using var bound = new CancellationTokenSource(TimeSpan.FromSeconds(60));
-        var writing = Task.WhenAll(Enumerable.Range(0, 8).Select(WriteAsync));
-        while (entries.Answered < 200)
-            await Task.Delay(10, bound.Token);
-        await shop.KillAsync("n1");
-        await writing;
+        using var bound = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+        var lastEntry = 0;
+        await WriteUntilAsync(() => entries.Answered >= 200);
+
+        // Locking the database stalls the journal, so the crash always finds entries that are not saved yet.
+        await using (var database = new SqliteConnection($"Data Source={Path.Combine(shop.First.Folder, "book.db")};Pooling=false"))
+        {
+            await database.OpenAsync(bound.Token);
+            await using var writeLock = await database.BeginTransactionAsync(bound.Token);
+            var (thanked, sent) = (entries.Answered, lastEntry);
+            await WriteUntilAsync(() => thanksFirst ? entries.Answered > thanked : lastEntry > sent);
+            await shop.KillAsync("n1");
+        }
+
         await shop.StartAsync("n1");
         while (!await entries.TryAsync("book", SetInput.Read(), ReadAsync))
             await Task.Delay(100, bound.Token);
 
-        ShopCluster.Expect(thanksFirst, new SetFullJudge(mustBeImmediate: true).Judge(entries.Operations).Judgement);
+        ShopCluster.Expect(thanksFirst, entries.JudgeBy(operations => new SetFullJudge(mustBeImmediate: true).Judge(operations).Judgement));
 
-        async Task WriteAsync(int guest)
+        Task WriteUntilAsync(Func<bool> isDone) => Task.WhenAll(Enumerable.Range(0, 8).Select(_ => WriteAsync(isDone)));
+
+        async Task WriteAsync(Func<bool> isDone)
         {
-            for (var entry = guest; shop.First.IsThere; entry += 8)
+            while (!isDone())
             {
+                bound.Token.ThrowIfCancellationRequested();
+                var entry = Interlocked.Increment(ref lastEntry);
                 await entries.TryAsync("book", SetInput.Add(entry), async () =>
                 {
                     await book.Ask<GuestBook.Thanks>(new GuestBook.Write(entry), ShopCluster.Patience);

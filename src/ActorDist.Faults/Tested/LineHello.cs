@@ -33,7 +33,7 @@ internal sealed record LineLink(string From, string To, bool Cut, string? Delay,
 }
 
 /// <summary>How many frames passed and were lost on a link, as its sender or its receiver saw it.</summary>
-internal sealed record LineSeen(string From, string To, string By, long Passed, long Dropped)
+internal sealed record LineSeen(string From, string To, string By, long Passed, long Dropped, long Delayed)
 {
-    public static LineSeen Of(LinkObservation seen) => new(seen.From, seen.To, seen.SeenBy, seen.Passed, seen.Dropped);
+    public static LineSeen Of(LinkObservation seen) => new(seen.From, seen.To, seen.SeenBy, seen.Passed, seen.Dropped, seen.Delayed);
 }

@@ -19,6 +19,27 @@ public static class TestedHosting
         if (identity.IsInTest)
             builder.AddHocon("akka.coordinated-shutdown.run-by-actor-system-terminate = off", HoconAddMode.Prepend);
         return FaultTransport.Install(builder, new FaultSetup(identity.Faults))
-            .AddStartup((system, _) => identity.Listens(((ExtendedActorSystem)system).Provider.DefaultAddress));
+            .AddStartup((system, _) =>
+            {
+                RequireFaultTransport((ExtendedActorSystem)system, identity.Name);
+                identity.Listens(((ExtendedActorSystem)system).Provider.DefaultAddress);
+            });
+    }
+
+    /// <summary>Later HOCON can replace the transport or add another. Partitions would then drop nothing, and every test would pass.</summary>
+    private static void RequireFaultTransport(ExtendedActorSystem system, string node)
+    {
+        if (system.Provider.DefaultAddress.Port is null)
+            throw new InvalidOperationException($"The links of {node} cannot be broken: .AddFaults() requires .WithRemoting.");
+        foreach (var transport in system.Settings.Config.GetStringList("akka.remote.enabled-transports"))
+        {
+            var name = system.Settings.Config.GetString($"{transport}.transport-class");
+            if (Type.GetType(name) != typeof(FaultTransport))
+            {
+                throw new InvalidOperationException(
+                    $"The links of {node} cannot be broken: {transport}.transport-class is '{name}'. "
+                    + "Call .AddFaults() after all HOCON that sets the transport, and enable only akka.remote.dot-netty.tcp.");
+            }
+        }
     }
 }

@@ -1,49 +1,64 @@
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Faults;
 using Akka.Actor;
+using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
 namespace ActorDist.Testbed;
 
-/// <summary>A node in the test's own process: quick to start, and the test can reach into it. It can be killed, and not paused.</summary>
+/// <summary>A node in the test's own process. It starts quickly and exposes its services, but cannot be paused.</summary>
+/// <remarks>
+/// A kill skips coordinated shutdown and the PostStop and Dispose of the application's actors. Hosted services and disposable singletons
+/// can only be ended by their own shutdown code, so killing a node that has any makes the verdict unknown. Code that is already running,
+/// and callbacks such as RegisterOnTermination, still complete. Use <see cref="ProcessNode"/> to test durability in those cases.
+/// </remarks>
 public sealed class HostedNode : TestedNode
 {
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(60);
+
     private readonly Action<IServiceCollection, HostedNode> _configure;
     private readonly TestedNames _names;
     private TestedIdentity? _identity;
     private IHost? _host;
-    private long _lostBefore;
+    private ActorSystem? _system;
+    private Task _stopped = Task.CompletedTask;
+    private LineSeen[] _seenBefore = [];
+    private string[] _shutdownCode = [];
 
     internal HostedNode(TestedCluster cluster, string name, string folder, TestedNames names, Action<IServiceCollection, HostedNode> configure)
         : base(cluster, name, folder) => (_names, _configure) = (names, configure);
 
     /// <summary>Its services.</summary>
     /// <exception cref="InvalidOperationException">It was killed.</exception>
-    public IServiceProvider Services => _host?.Services ?? throw new InvalidOperationException($"{Name} is not there.");
+    public IServiceProvider Services => _host?.Services ?? throw new InvalidOperationException($"{Name} was killed. Start it again first.");
 
     /// <summary>Its actor system.</summary>
     /// <exception cref="InvalidOperationException">It was killed.</exception>
     public ActorSystem System => Services.GetRequiredService<ActorSystem>();
 
     /// <inheritdoc/>
-    public override bool IsThere => _host is not null;
+    public override bool IsThere => _host is not null && _system is { WhenTerminated.IsCompleted: false };
 
     /// <inheritdoc/>
-    public override long Lost => _lostBefore + (_identity?.Faults.Observe().Sum(seen => seen.Dropped) ?? 0);
+    public override long Lost => Seen.Sum(seen => seen.Dropped);
+
+    internal override IEnumerable<LineSeen> Seen => _seenBefore.Concat(_identity?.Faults.Observe().Select(LineSeen.Of) ?? []);
+
+    internal override IReadOnlyList<string> ShutdownCode => _shutdownCode;
 
     internal override async Task StartAsync(CancellationToken cancellation)
     {
         var identity = new TestedIdentity(Name, _names, (_, address) => Address = address) { IsInTest = true };
         identity.Faults.Apply(Cluster.LinksOf(Name));
-        (TestedIdentity.Current, _lostBefore, _identity) = (identity, Lost, identity);
+        (TestedIdentity.Current, _identity) = (identity, identity);
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { ApplicationName = Name });
         _configure(builder.Services, this);
         var host = builder.Build();
         try
         {
             await host.StartAsync(cancellation);
-            _ = host.Services.GetService<ActorSystem>() ?? throw new InvalidOperationException($"{Name} has no actor system: its set-up needs services.AddAkka.");
+            _system = host.Services.GetService<ActorSystem>() ?? throw new InvalidOperationException($"{Name} has no actor system: its set-up needs services.AddAkka.");
             if (Address is null)
                 throw new InvalidOperationException($"{Name} has no links that could be broken: its set-up needs .AddFaults() beside .WithRemoting.");
         }
@@ -53,7 +68,14 @@ public sealed class HostedNode : TestedNode
             throw;
         }
 
+        var services = host.Services.GetServices<IHostedService>().ToArray();
+        var disposables = builder.Services.Where(each => each is { Lifetime: ServiceLifetime.Singleton, ImplementationInstance: null })
+            .Select(each => each.ImplementationType ?? each.ServiceType)
+            .Where(type => type.IsAssignableTo(typeof(IDisposable)) || type.IsAssignableTo(typeof(IAsyncDisposable)));
+        _shutdownCode = [.. services.Select(each => each.GetType()).Union(disposables)
+            .Where(type => type.Namespace?.Split('.')[0] is not ("Akka" or "Microsoft" or "System")).Select(type => type.Name)];
         _host = host;
+        _stopped = StopWithSystemAsync(_system, services);
     }
 
     internal override async Task KillAsync()
@@ -61,12 +83,19 @@ public sealed class HostedNode : TestedNode
         if (_host is not { } host)
             return;
 
-        // Nobody may hear it say goodbye.
-        _identity!.Faults.Apply([.. Cluster.LinksOf(Name).Select(link => link with { Rule = LinkRule.Cut })]);
-        var system = System;
-        _host = null;
-        await system.Terminate();
-        host.Dispose();
+        // Peers must not see an orderly shutdown. The frames that this drops are not evidence of a partition.
+        var identity = _identity!;
+        (_seenBefore, _identity, _host) = ([.. Seen], null, null);
+        identity.Faults.Apply([.. Cluster.LinksOf(Name).Select(link => link with { Rule = LinkRule.Cut })]);
+        await using var disposal = (IAsyncDisposable)host;
+
+        // At the end of a test, actors may release their resources.
+        if (WasKilled)
+            KilledActor.ReplaceAll((ExtendedActorSystem)_system!);
+
+        // Terminate() would run coordinated shutdown if the application's HOCON says so.
+        ((ExtendedActorSystem)_system!).Guardian.Stop();
+        await _stopped.WaitAsync(StopTimeout);
     }
 
     internal override Task PauseAsync() => throw new NotSupportedException($"{Name} runs in the test's own process, which cannot pause a part of itself: start the cluster by StartProcessesAsync.");
@@ -76,7 +105,17 @@ public sealed class HostedNode : TestedNode
     internal override Task ApplyAsync(IReadOnlyList<LinkFault> links)
     {
         if (IsThere)
-            _identity!.Faults.Apply(links);
+            _identity?.Faults.Apply(links);
         return Task.CompletedTask;
+    }
+
+    /// <summary>A real process exits with its actor system, so its hosted services must not keep running.</summary>
+    private async Task StopWithSystemAsync(ActorSystem system, IHostedService[] services)
+    {
+        await system.WhenTerminated;
+        Cluster.OnStopped(this);
+        using var timeout = new CancellationTokenSource(StopTimeout);
+        foreach (var service in Enumerable.Reverse(services).Where(each => each is not AkkaHostedService))
+            await service.StopAsync(timeout.Token);
     }
 }

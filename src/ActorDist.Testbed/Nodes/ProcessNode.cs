@@ -27,7 +27,9 @@ public sealed class ProcessNode : TestedNode
     public override bool IsThere => _process is { HasExited: false };
 
     /// <inheritdoc/>
-    public override long Lost => _line.LostAt(Name);
+    public override long Lost => Seen.Sum(seen => seen.Dropped);
+
+    internal override IEnumerable<LineSeen> Seen => _line.SeenBy(Name);
 
     internal override async Task StartAsync(CancellationToken cancellation)
     {
@@ -49,6 +51,7 @@ public sealed class ProcessNode : TestedNode
         }
 
         Address = await listening;
+        _ = ended.ContinueWith(_ => Cluster.OnStopped(this), TaskScheduler.Default);
     }
 
     internal override async Task KillAsync()
@@ -71,6 +74,8 @@ public sealed class ProcessNode : TestedNode
     internal override Task ResumeAsync()
     {
         Send(Signal.Continue);
+        if (_isPaused)
+            Cluster.Faults.Recovered();
         _isPaused = false;
         return Task.CompletedTask;
     }

@@ -18,7 +18,7 @@ internal sealed class TestLine : IDisposable
     private readonly ConcurrentDictionary<string, Caller> _callers = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, TaskCompletionSource<string>> _awaited = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, string> _addresses = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, long> _lost = new(StringComparer.Ordinal);
+    private readonly ConcurrentQueue<(string Node, Caller Caller)> _allCallers = [];
     private readonly ConcurrentDictionary<long, TaskCompletionSource> _orders = new();
     private readonly Func<string, IReadOnlyList<LinkFault>> _linksOf;
     private long _number;
@@ -38,16 +38,15 @@ internal sealed class TestLine : IDisposable
     public Task<string> ListeningAsync(string node) =>
         (_awaited[node] = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
 
-    /// <summary>Frames that a node saw lost.</summary>
-    public long LostAt(string node) => _lost.GetValueOrDefault(node) + (_callers.TryGetValue(node, out var caller) ? caller.Lost : 0);
+    /// <summary>The frame counts that each of a node's processes reported last.</summary>
+    public IEnumerable<LineSeen> SeenBy(string node) =>
+        _allCallers.Where(each => string.Equals(each.Node, node, StringComparison.Ordinal)).SelectMany(each => each.Caller.Seen);
 
     /// <summary>A node is gone.</summary>
     public void Forget(string node)
     {
-        if (!_callers.TryRemove(node, out var caller))
-            return;
-        _lost.AddOrUpdate(node, caller.Lost, (_, before) => before + caller.Lost);
-        caller.Dispose();
+        if (_callers.TryRemove(node, out var caller))
+            caller.Dispose();
     }
 
     /// <summary>Tells a node what its links shall be.</summary>
@@ -94,11 +93,12 @@ internal sealed class TestLine : IDisposable
             if (await caller.HearAsync<LineHello>() is not { } hello || !string.Equals(hello.Secret, _secret, StringComparison.Ordinal))
                 return;
             _callers[hello.Node] = caller;
+            _allCallers.Enqueue((hello.Node, caller));
             while (await caller.HearAsync<LineReport>() is { } report)
             {
                 if (report.Done is { } number)
                 {
-                    caller.Lost = report.Seen.Sum(seen => seen.Dropped);
+                    caller.Seen = report.Seen;
                     if (_orders.TryRemove(number, out var order))
                         order.TrySetResult();
                 }
@@ -126,7 +126,7 @@ internal sealed class TestLine : IDisposable
         private readonly StreamWriter _writer = new(socket.GetStream()) { AutoFlush = true, NewLine = "\n" };
         private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        public long Lost { get; set; }
+        public IReadOnlyList<LineSeen> Seen { get; set; } = [];
 
         public Task Ended => _ended.Task;
 

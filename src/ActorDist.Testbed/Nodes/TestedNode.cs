@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Faults.Links;
+using ActorDist.Faults;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Testbed;
@@ -30,11 +31,20 @@ public abstract class TestedNode
     /// <summary>Where the actor system listens, as <c>akka.tcp://shop@127.0.0.1:4053</c>; null until it first has.</summary>
     public string? Address { get; internal set; }
 
-    /// <summary>Whether it runs, or stands still.</summary>
+    /// <summary>True while the node is running or paused. False once it was killed or has shut itself down.</summary>
     public abstract bool IsThere { get; }
 
     /// <summary>Frames that were lost on its links until now, as it saw them itself: what shows that a cut was one.</summary>
     public abstract long Lost { get; }
+
+    /// <summary>The frame counts of its links, over all its starts.</summary>
+    internal abstract IEnumerable<LineSeen> Seen { get; }
+
+    /// <summary>Whether the test killed it since its last start.</summary>
+    internal bool WasKilled { get; set; }
+
+    /// <summary>The application's services whose shutdown code a kill cannot skip.</summary>
+    internal virtual IReadOnlyList<string> ShutdownCode => [];
 
     /// <summary>The address of a node, this one or another, for an actor system of a name: for seed nodes.</summary>
     public static string AddressOf(string system, TestedNode node)

@@ -1,0 +1,70 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using Akka.Actor;
+
+namespace ActorDist.Testbed;
+
+/// <summary>
+/// Replaces an actor of a killed node. Akka cannot stop an actor without calling its PostStop and Dispose, so the instance in the actor's
+/// cell is swapped for this one before the actor system terminates.
+/// </summary>
+internal sealed class KilledActor : ActorBase
+{
+    private static readonly FieldInfo? Instance =
+        Array.Find(typeof(ActorCell).GetFields(BindingFlags.Instance | BindingFlags.NonPublic), field => field.FieldType == typeof(ActorBase));
+
+    private ActorBase? _original;
+
+    /// <summary>Replaces the application's actors, and those of Akka that would start new ones.</summary>
+    public static void ReplaceAll(ExtendedActorSystem system)
+    {
+        // Further passes find the children of actors that were handling a message during the previous pass.
+        const int MostPasses = 10;
+        for (var pass = 0; pass < MostPasses; pass++)
+        {
+            if (ReplaceChildren(system.Guardian, includeAkka: true) + ReplaceChildren(system.SystemGuardian, includeAkka: false) == 0)
+                return;
+        }
+    }
+
+    /// <summary>Akka's own actors still release their sockets and files, as the operating system would.</summary>
+    public override void AroundPostStop()
+    {
+        if (IsAkkas(_original!))
+            _original!.AroundPostStop();
+    }
+
+    protected override bool AroundReceive(Receive receive, object message) => true;
+
+    protected override bool Receive(object message) => true;
+
+    protected override SupervisorStrategy SupervisorStrategy() => Akka.Actor.SupervisorStrategy.StoppingStrategy;
+
+    private static bool IsAkkas(ActorBase actor) =>
+        actor.GetType().Namespace is { } name and not "Akka.Actor.Dsl" && name.StartsWith("Akka.", StringComparison.Ordinal);
+
+    private static int ReplaceChildren(IActorRef parent, bool includeAkka)
+    {
+        var field = Instance ?? throw new NotSupportedException("Nodes cannot be killed in process with this version of Akka. Use StartProcessesAsync.");
+        var replaced = 0;
+        foreach (var child in ((ActorRefWithCell)parent).Children.OfType<ActorRefWithCell>())
+        {
+            if (child.Underlying is not ActorCell cell)
+                continue;
+            var actor = (ActorBase?)field.GetValue(cell);
+            var isIncluded = includeAkka || actor?.GetType().Namespace is "Akka.Cluster.Sharding" or "Akka.Cluster.Tools.Singleton";
+            if (actor is not (null or KilledActor) && (isIncluded || !IsAkkas(actor)))
+            {
+                // The constructor of an actor only runs inside ActorOf.
+                var killed = (KilledActor)RuntimeHelpers.GetUninitializedObject(typeof(KilledActor));
+                killed._original = actor;
+                field.SetValue(cell, killed);
+                replaced++;
+            }
+
+            replaced += ReplaceChildren(child, isIncluded);
+        }
+
+        return replaced;
+    }
+}
