@@ -14,6 +14,9 @@ public sealed partial class ReaderShell : IAsyncDisposable
 {
     internal const string Up = "./scripts/cluster.sh up ";
 
+    // Collecting a tombstone raises the first version of every new register, so one page would change the output of another.
+    private static readonly string[] Settings = [.. TestProfile.Settings(Downing.OnCrash), "actordist.registers.collect-after=0s"];
+
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-docs-").FullName;
 
     public async ValueTask DisposeAsync()
@@ -43,7 +46,7 @@ public sealed partial class ReaderShell : IAsyncDisposable
     private async Task<(int ExitCode, string Output)> RunAsync(string command)
     {
         if (command.StartsWith(Up, StringComparison.Ordinal))
-            command += " --free-ports" + string.Concat(TestProfile.Settings(Downing.OnCrash).Select(setting => $" --set '{setting}'"));
+            command += " --free-ports" + string.Concat(Settings.Select(setting => $" --set '{setting}'"));
         if (command.Contains("./scripts/pbm", StringComparison.Ordinal))
             command = $"export PBM_ADDRESS=127.0.0.1:9110; {command}";
         var actual = Ports().ToDictionary();
