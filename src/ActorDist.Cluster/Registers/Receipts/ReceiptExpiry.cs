@@ -142,7 +142,8 @@ internal sealed class ReceiptExpiry : ReceiveActor, IWithTimers
         /// <summary>Whether a record stays. Counts it if so.</summary>
         public bool Keeps(int? epoch, long period)
         {
-            var expiresAt = period + ReceiptSettings.Periods + Slack;
+            // A permanent record has the period long.MaxValue.
+            var expiresAt = Math.Min(period, long.MaxValue / 2) + ReceiptSettings.Periods + Slack;
             if (keys.Period - rank >= expiresAt || shortLived.Period - rank > epoch + GeneratedKey.Epochs)
                 return false;
             if (epoch is not null)
