@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds in Release, with progress on standard error. Prints nothing if no source has changed.
-#   build-lab.sh                    the node, the lab, pbm and the mutants
+#   build-lab.sh                    the node, the lab, pbm, the mutants and the simulator
 #   build-lab.sh --demo             only the node and the lab
 #   build-lab.sh --check PROJECT    a project or the solution, with locked packages and analyzers, as test.sh does
 set -euo pipefail
@@ -30,7 +30,7 @@ is_built() {
   for program in "${programs[@]}"; do
     [[ -e artifacts/bin/ActorDist.$program ]] || return 1
   done
-  [[ -e $stamp && -z $(find src hocon build Directory.* global.json -newer "$stamp" -print -quit) ]]
+  [[ -e $stamp && -z $(find src hocon build Directory.* global.json ! -name '*.md' -newer "$stamp" -print -quit) ]]
 }
 
 is_built "$@" && exit 0

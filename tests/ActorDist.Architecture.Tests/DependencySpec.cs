@@ -16,7 +16,8 @@ public sealed class DependencySpec
     private const string Autoscale = "ActorDist.Autoscale";
     private const string Client = "ActorDist.Client";
 
-    private static readonly string[] All = [Core, Faults, Verification, Testbed, Bench, Cluster, Autoscale, Client, "actordist", "pbm", "lab", "actordist-mutant"];
+    private static readonly string[] All = [Core, Faults, Verification, Testbed, Bench, Cluster, Autoscale, Client, "actordist", "pbm", "lab", "actordist-mutant",
+        "ActorDist.Simulation", "actordist-sim"];
 
     /// <summary>A project's assembly, and those that it may see.</summary>
     public static TheoryData<string, string[]> Allowed => new()

@@ -30,7 +30,7 @@ internal static class SimulateCommand
             + "invariants and judge what clients saw. Exit code 0: every seed held, 1: violated, 3: unknown. "
             + "Examples: lab.sh simulate --count 200000; lab.sh simulate --seed 4711")
         {
-            seed, count, json,
+            seed, count, json, new WholeNode.SimulateClusterCommand().Create(),
         };
         return simulate.WithAction((parsed, cancellation) => Task.Run(
             () =>

@@ -1,0 +1,122 @@
+using System.Security.Cryptography;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using ActorDist.Lab.Soak.Workloads;
+
+namespace ActorDist.Lab.Simulation.WholeNode;
+
+/// <summary>Everything that decides a simulated run of whole nodes.</summary>
+/// <param name="Seed">Decides the order of events and every random number during the run.</param>
+/// <param name="Nodes">The number of nodes.</param>
+/// <param name="GrowsFromOne">The cluster bootstraps with one replica, and the operator adds the others.</param>
+/// <param name="Profile">The nodes' profile.</param>
+/// <param name="Settings">Settings on top of the profile, each <c>path=value</c>.</param>
+/// <param name="Workloads">Names from <see cref="SoakWorkloads"/>.</param>
+/// <param name="Faults">The fault schedule. Faults may overlap.</param>
+/// <param name="Mutant">The deliberately broken node to run instead of the real one.</param>
+internal sealed record ClusterPlan(
+    int Seed,
+    int Nodes,
+    bool GrowsFromOne,
+    string Profile,
+    IReadOnlyList<string> Settings,
+    IReadOnlyList<string> Workloads,
+    IReadOnlyList<ScheduledFault> Faults,
+    string? Mutant = null)
+{
+    private const double FaultWindowSeconds = 20;
+
+    /// <summary>Small limits and short intervals, so that eviction, overflow and collection run all the time.</summary>
+    private static readonly string[] Variations =
+    [
+        "actordist.registers.channel=akka",
+        "actordist.registers.spread-proposers=on",
+        "actordist.registers.hedge-after=10ms",
+        "actordist.registers.prepared-bytes=4KiB",
+        "actordist.registers.recent-bytes=4KiB",
+        "actordist.registers.collect-after=12s",
+        "actordist.storage.journal=off",
+        "actordist.quorum.exchange-every=2s",
+        "actordist.quorum.max-hints=4",
+        "actordist.requests.shards=3",
+    ];
+
+    public static JsonSerializerOptions Json { get; } = new(JsonSerializerDefaults.Web)
+    {
+        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower, allowIntegerValues: false) },
+        RespectNullableAnnotations = true,
+        RespectRequiredConstructorParameters = true,
+        UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
+    };
+
+    /// <summary>Draws the plan of a seed.</summary>
+    public static ClusterPlan Of(int seed)
+    {
+        // System.Random gives correlated numbers for consecutive seeds.
+        var random = new Random(BitConverter.ToInt32(SHA256.HashData(BitConverter.GetBytes(seed))));
+        var nodes = random.Next(4) == 0 ? 5 : 3;
+        // A few kinds per run make each of them frequent enough to interact (swarm testing; Groce and others, 2012).
+        var kinds = Some(Enum.GetValues<ClusterFault>(), random.Next(2, 6), random).ToList();
+        List<ScheduledFault> faults = [];
+        for (var count = random.Next(2, 8); faults.Count < count && kinds.Count > 0;)
+        {
+            faults.Add(Draw(kinds[random.Next(kinds.Count)], nodes, random));
+            // A write that two disks acknowledged need not survive the loss of both.
+            if (LosesDisk(faults[^1].Kind))
+                kinds.RemoveAll(LosesDisk);
+        }
+
+        return new ClusterPlan(
+            seed,
+            nodes,
+            GrowsFromOne: random.Next(4) == 0,
+            random.Next(3) == 0 ? "demo" : "production",
+            [.. Variations.Where(_ => random.Next(3) == 0)],
+            Some(SoakWorkloads.Names, random.Next(2, 4), random),
+            [.. faults.OrderBy(fault => fault.At)]);
+
+        static bool LosesDisk(ClusterFault kind) => kind is ClusterFault.LoseDisk or ClusterFault.RemoveWrongReplica;
+    }
+
+    public static string ReplayCommand(string planFile) =>
+        $"./scripts/lab.sh simulate cluster --plan '{planFile.Replace("'", "'\\''", StringComparison.Ordinal)}'";
+
+    /// <summary>Why a plan that was read from a file cannot run, or null.</summary>
+    public string? Problem() =>
+        Nodes is < 3 or > 9 ? $"nodes must be from 3 to 9, but is {Nodes}"
+        : Workloads.Except(SoakWorkloads.Names, StringComparer.Ordinal).FirstOrDefault() is { } name ? $"'{name}' is not a workload"
+        : Faults.FirstOrDefault(fault => fault is not { At: >= 0, For: >= 0, Nodes.Count: > 0 }
+            || fault.Nodes.Except(NamesOf(Nodes), StringComparer.Ordinal).Any()) is { } wrong
+            ? $"the fault '{wrong}' requires times of at least 0 and nodes from n1 to n{Nodes}"
+        : null;
+
+    private static IEnumerable<string> NamesOf(int nodes) => Enumerable.Range(1, nodes).Select(number => $"n{number}");
+
+    private static ScheduledFault Draw(ClusterFault kind, int nodes, Random random)
+    {
+        var count = kind switch
+        {
+            >= ClusterFault.RemoveReplica => 1,
+            ClusterFault.Kill or ClusterFault.PowerLoss when random.Next(3) == 0 => nodes,
+            _ => random.Next(1, (nodes / 2) + 1),
+        };
+        var amount = kind switch
+        {
+            ClusterFault.Delay => LogUniform(0.02, 5),
+            ClusterFault.SlowDisk => LogUniform(0.01, 1),
+            ClusterFault.ClockStep => LogUniform(0.1, 100_000) * (random.Next(2) == 0 ? 1 : -1),
+            _ => 0,
+        };
+        return new ScheduledFault(
+            kind, Math.Round(1 + (random.NextDouble() * FaultWindowSeconds), 3), LogUniform(0.3, 25), Some(NamesOf(nodes), count, random), amount);
+
+        double LogUniform(double least, double most) => Math.Round(least * Math.Pow(most / least, random.NextDouble()), 3);
+    }
+
+    private static T[] Some<T>(IEnumerable<T> all, int count, Random random)
+    {
+        T[] shuffled = [.. all];
+        random.Shuffle(shuffled);
+        return [.. shuffled.Take(count).Order()];
+    }
+}

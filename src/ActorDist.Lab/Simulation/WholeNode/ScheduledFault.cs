@@ -1,0 +1,42 @@
+using System.Text.Json;
+
+namespace ActorDist.Lab.Simulation.WholeNode;
+
+/// <summary>A fault or an operator action in a simulated cluster.</summary>
+/// <param name="Kind">The kind of fault.</param>
+/// <param name="At">Seconds after the workloads start.</param>
+/// <param name="For">Its duration in seconds.</param>
+/// <param name="Nodes">The affected nodes. For a partition, one side.</param>
+/// <param name="Amount">Seconds of delay or of clock error, for the kinds that have one.</param>
+internal sealed record ScheduledFault(ClusterFault Kind, double At, double For, IReadOnlyList<string> Nodes, double Amount = 0)
+{
+    public override string ToString() =>
+        $"at {At:0.0} s for {For:0.0} s: {JsonNamingPolicy.KebabCaseLower.ConvertName($"{Kind}")} {string.Join(',', Nodes)}"
+        + (Amount == 0 ? "" : $" by {Amount:0.###} s");
+}
+
+internal enum ClusterFault
+{
+    Partition,
+    OneWayPartition,
+    Delay,
+    Pause,
+    Kill,
+    Stop,
+    PowerLoss,
+    FullDisk,
+    SlowDisk,
+    ClockStep,
+
+    /// <summary>The operator removes a replica, and adds it again later.</summary>
+    RemoveReplica,
+
+    /// <summary>The operator starts to remove a replica, and cancels the change.</summary>
+    CancelChange,
+
+    /// <summary>A disk is lost for good, and the operator replaces the replica.</summary>
+    LoseDisk,
+
+    /// <summary>A disk is lost for good, and the operator first asks to remove a healthy replica by mistake.</summary>
+    RemoveWrongReplica,
+}

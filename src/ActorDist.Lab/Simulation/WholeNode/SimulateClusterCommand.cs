@@ -1,0 +1,138 @@
+using System.CommandLine;
+using System.Text.Json;
+using ActorDist.Bench.Commands;
+using ActorDist.Lab.Demo;
+using ActorDist.Lab.Soak.Workloads;
+
+namespace ActorDist.Lab.Simulation.WholeNode;
+
+/// <summary><c>lab simulate cluster</c>.</summary>
+internal sealed class SimulateClusterCommand
+{
+    private const int MostSeeds = 1_000_000;
+
+    /// <summary>From this many seeds on, compiling the patched runtime saves more time than it takes.</summary>
+    private const int SeedsWorthCompiling = 10;
+
+    private readonly Option<int> _seed = Number("--seed", "The first seed.", 1, 0, int.MaxValue - MostSeeds);
+    private readonly Option<int> _count = Number("--count", "The number of consecutive seeds.", 1, 1, MostSeeds);
+    private readonly Option<int> _jobs = Number("--jobs", "The number of seeds to run at a time. 0 is one per core.", 0, 0, 1024);
+    private readonly Option<bool> _keepGoing = new("--keep-going") { Description = "Run all seeds, instead of stopping to minimize the first violation." };
+    private readonly Option<string[]> _workloads = new("--workload") { Description = "Run this workload instead of those that the seed draws. Repeatable.", HelpName = "NAME" };
+    private readonly Option<string[]> _settings = new("--set") { Description = "A setting for every node, as path=value. Repeatable." };
+    private readonly Option<string?> _mutant = new("--mutant") { Description = "Run a deliberately broken node, such as syncs-ignored." };
+    private readonly Option<FileInfo> _plan = new("--plan") { Description = "Replay the plan.json of an earlier run instead of drawing a plan." };
+    private readonly Option<DirectoryInfo?> _report = new("--report") { Description = "The folder for reports and node logs. Default: a new temporary folder." };
+    private readonly Option<bool> _json = new("--json") { Description = "Print one JSON object on standard output, and progress on standard error." };
+
+    public Command Create()
+    {
+        _workloads.AcceptOnlyFromAmong([.. SoakWorkloads.Names]);
+        _plan.AcceptExistingOnly();
+        var command = new Command(
+            "cluster",
+            "Run whole nodes, Akka.NET included, in virtual time under random faults and operator actions, and check safety and recovery. "
+            + "A seed replays exactly on the same build. Exit code 0: held, 1: violated, 2: bad options, 3: unknown. "
+            + "Examples: lab.sh simulate cluster --seed 7; lab.sh simulate cluster --count 100 --mutant syncs-ignored")
+        {
+            _seed, _count, _jobs, _keepGoing, _workloads, _settings, _mutant, _plan, _report, _json,
+        };
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(_plan) is not null && (result.GetResult(_seed) is { Implicit: false } || result.GetResult(_count) is { Implicit: false }))
+                result.AddError("A plan has its own seed, so --plan cannot be combined with --seed or --count.");
+            if (result.Parent is System.CommandLine.Parsing.CommandResult parent
+                && parent.Children.OfType<System.CommandLine.Parsing.OptionResult>().Any(option => !option.Implicit))
+            {
+                result.AddError("Put the options after 'cluster', as in: simulate cluster --seed 7");
+            }
+        });
+        return command.WithAction(RunAsync);
+    }
+
+    private static Option<int> Number(string name, string description, int usual, int least, int most) => new(name)
+    {
+        Description = description,
+        DefaultValueFactory = _ => usual,
+        CustomParser = result =>
+        {
+            if (!int.TryParse(result.Tokens[0].Value, out var number) || number < least || number > most)
+                result.AddError($"{name} must be from {least} to {most}, but is '{result.Tokens[0].Value}'.");
+            return number;
+        },
+    };
+
+    private static ClusterPlan Read(FileInfo file)
+    {
+        var plan = JsonSerializer.Deserialize<ClusterPlan>(File.ReadAllText(file.FullName), ClusterPlan.Json) ?? throw new JsonException("it is null.");
+        return plan.Problem() is { } problem ? throw new JsonException($"{problem}.") : plan;
+    }
+
+    private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
+    {
+        ClusterPlan? saved;
+        try
+        {
+            saved = parsed.GetValue(_plan) is { } file ? Read(file) : null;
+        }
+        catch (JsonException e)
+        {
+            await Console.Error.WriteLineAsync($"error: {parsed.GetValue(_plan)} is not a valid plan: {e.Message}");
+            return CommandAction.BadUsage;
+        }
+
+        var (count, keepGoing) = (parsed.GetValue(_count), parsed.GetValue(_keepGoing));
+        var progress = parsed.GetValue(_json) ? Console.Error : Console.Out;
+        await progress.WriteLineAsync("Preparing the simulator's private copy of the .NET runtime. The first time can take a minute.");
+        if (await SimulationHostProcess.PrepareAsync(count >= SeedsWorthCompiling, cancellation) is { } unsupported)
+            return Conclude(parsed, new ClusterOutcome(parsed.GetValue(_seed), Verdict.Unknown, unsupported), [], [], planFile: null);
+
+        var sweep = new ClusterSweep(parsed.GetValue(_report)?.FullName ?? Directory.CreateTempSubdirectory("actordist-simulation-").FullName, progress);
+        var jobs = parsed.GetValue(_jobs) is > 0 and var asked ? asked : Environment.ProcessorCount;
+        await progress.WriteLineAsync("Simulating ...");
+        var outcomes = await sweep.RunAsync(Enumerable.Range(parsed.GetValue(_seed), count).Select(PlanOf), count, jobs, keepGoing, cancellation);
+        var worst = outcomes.OrderBy(each => each.Verdict != Verdict.Violated).ThenBy(each => each.Verdict == Verdict.Held).First();
+        var plan = PlanOf(worst.Seed);
+        if (worst.Verdict == Verdict.Held)
+            return Conclude(parsed, worst, outcomes, [], planFile: null);
+        if (worst.Verdict == Verdict.Unknown || keepGoing || saved is not null)
+            return Conclude(parsed, worst, outcomes, plan.Faults, Path.Combine(sweep.FolderOf(plan), ClusterOutcome.PlanFile));
+        var minimized = await sweep.MinimizeAsync(plan, worst, cancellation);
+        return Conclude(parsed, minimized.Outcome.FailsLike(worst) ? minimized.Outcome : worst, outcomes, minimized.Plan.Faults, sweep.MinimizedPlan);
+
+        ClusterPlan PlanOf(int seed)
+        {
+            var drawn = saved ?? ClusterPlan.Of(seed);
+            return drawn with
+            {
+                Workloads = parsed.GetValue(_workloads) is { Length: > 0 } names ? [.. names.Distinct(StringComparer.Ordinal)] : drawn.Workloads,
+                Settings = [.. drawn.Settings, .. parsed.GetValue(_settings) ?? []],
+                Mutant = parsed.GetValue(_mutant) ?? drawn.Mutant,
+            };
+        }
+    }
+
+    private int Conclude(
+        ParseResult parsed, ClusterOutcome worst, IReadOnlyList<ClusterOutcome> runs, IReadOnlyList<ScheduledFault> faults, string? planFile)
+    {
+        var replay = planFile is null ? null : ClusterPlan.ReplayCommand(planFile);
+        if (parsed.GetValue(_json))
+        {
+            Console.WriteLine(JsonSerializer.Serialize(
+                new { worst.Verdict, worst.Reason, worst.Seed, worst.TraceHash, worst.Report, replay, faults, runs }, ClusterPlan.Json));
+        }
+        else
+        {
+            foreach (var fault in faults)
+                Console.WriteLine($"fault {fault}");
+            if (replay is not null)
+                Console.WriteLine($"replay: {replay}");
+            if (worst.Report is not null)
+                Console.WriteLine($"report: {worst.Report}");
+            Console.WriteLine($"{runs.Count(run => run.Verdict == Verdict.Held)} of {runs.Count} seeds held.");
+            Console.WriteLine($"{worst.Verdict.ToString().ToLowerInvariant()}{(worst.Reason is null ? "" : $": {worst.Reason}")}");
+        }
+
+        return worst.Verdict switch { Verdict.Held => CommandAction.Done, Verdict.Violated => CommandAction.Failed, _ => CommandAction.NotClean };
+    }
+}

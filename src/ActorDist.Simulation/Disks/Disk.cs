@@ -1,0 +1,110 @@
+using ActorDist.Simulation.Scheduling;
+
+namespace ActorDist.Simulation.Disks;
+
+/// <summary>
+/// A machine's disk: a real folder, and a record of the writes that a power loss may take. Creating, renaming and deleting files are
+/// durable at once, and so are the writes of native libraries, which the simulator cannot see.
+/// </summary>
+internal sealed class Disk(string name)
+{
+    public const long Size = 100L << 30;
+
+    private static readonly TimeSpan LeastSyncTime = TimeSpan.FromMicroseconds(200);
+    private static readonly TimeSpan MostSyncTime = TimeSpan.FromMilliseconds(4);
+
+    private readonly Dictionary<string, UnsyncedFile> _unsynced = new(StringComparer.Ordinal);
+    private int _mounts;
+
+    /// <summary>The folder, which changes with each process. The path is the same in every run, as programs may send it to each other.</summary>
+    public string Root { get; private set; } = "";
+
+    /// <summary>Added to the time of each sync.</summary>
+    public TimeSpan SyncDelay { get; set; }
+
+    /// <summary>Reports no free space, and rejects writes that would grow a file.</summary>
+    public bool IsFull => Fillers > 0;
+
+    /// <summary>The number of overlapping faults that fill it.</summary>
+    public int Fillers { get; set; }
+
+    /// <summary>Reports syncs as done without making anything durable.</summary>
+    public bool IgnoresSyncs { get; set; }
+
+    /// <summary>Syncs so far.</summary>
+    public long Syncs { get; private set; }
+
+    /// <summary>How often a program was told that the disk is full.</summary>
+    public long FullReports { get; set; }
+
+    /// <summary>Moves the files to a new folder, away from the locks, descriptors and native threads of a killed process.</summary>
+    public void Remount()
+    {
+        var (old, detached) = (Root, $"{Root}.old");
+        Root = $"/proc/self/cwd/{name}-{++_mounts}";
+        Directory.CreateDirectory(Root);
+        if (!Directory.Exists(old))
+            return;
+
+        // After the rename, a native thread can only finish the files that it has open.
+        Directory.Move(old, detached);
+        do
+            Folders.Copy(detached, Root);
+        while (BytesIn(detached) != BytesIn(Root));
+        Directory.Delete(detached, recursive: true);
+
+        static long BytesIn(string folder) => new DirectoryInfo(folder).EnumerateFiles("*", SearchOption.AllDirectories).Sum(file => file.Length);
+    }
+
+    /// <summary>Replaces the disk of a machine that is not running with an empty one.</summary>
+    public void Wipe()
+    {
+        Remount();
+        Directory.Delete(Root, recursive: true);
+        _unsynced.Clear();
+    }
+
+    public int LoseUnsyncedWrites()
+    {
+        // A stream for each file: the size of one file, such as a log with stack traces, must not affect the others.
+        var seed = Scheduler.Random.Next();
+        var lost = _unsynced.Where(file => File.Exists(Root + file.Key)).ToList()
+            .Sum(file => file.Value.Lose(Root + file.Key, new SplitMix(seed + (ulong)StringComparer.Ordinal.GetHashCode(file.Key))));
+        _unsynced.Clear();
+        return lost;
+    }
+
+    public void BeforeWrite(string? path, long offset, int length)
+    {
+        if (Relative(path) is not { } key || new FileInfo(path!) is not { Exists: true } file)
+            return;
+        if (IsFull && offset + length > file.Length)
+        {
+            FullReports++;
+            throw new IOException($"No space left on device : '{path}'", hresult: 28);
+        }
+
+        if (!_unsynced.TryGetValue(key, out var unsynced))
+            _unsynced[key] = unsynced = new UnsyncedFile(file.Length);
+        unsynced.BeforeWrite(path!, offset, length);
+    }
+
+    public void Sync(string? path)
+    {
+        Syncs++;
+        Scheduler.Block(on: null, SyncDelay + Scheduler.Random.Between(LeastSyncTime, MostSyncTime));
+        if (!IgnoresSyncs)
+            Forget(path);
+    }
+
+    public void Rename(string from, string to)
+    {
+        Forget(to);
+        if (Forget(from) is { } unsynced && Relative(to) is { } key)
+            _unsynced[key] = unsynced;
+    }
+
+    public UnsyncedFile? Forget(string? path) => Relative(path) is { } key && _unsynced.Remove(key, out var unsynced) ? unsynced : null;
+
+    private string? Relative(string? path) => path?.StartsWith($"{Root}/", StringComparison.Ordinal) == true ? path[Root.Length..] : null;
+}

@@ -1,0 +1,45 @@
+using System.Runtime.CompilerServices;
+using ActorDist.Simulation.Runtime;
+using Microsoft.Win32.SafeHandles;
+
+namespace ActorDist.Simulation.Disks;
+
+/// <summary>Reports file operations to the disk of the current machine.</summary>
+internal static class FileHooks
+{
+    private const string Drives = "System.IO.FileSystem.DriveInfo";
+
+    private static Disk Disk => Machine.Current.Disk;
+
+    [Hook("System.IO.RandomAccess::WriteAtOffset", Before = true)]
+    public static void Write(SafeFileHandle file, ReadOnlySpan<byte> bytes, long offset) => Disk.BeforeWrite(PathOf(file), offset, bytes.Length);
+
+    [Hook("System.IO.RandomAccess::WriteGatherAtOffset", Before = true)]
+    public static void WriteGather(SafeFileHandle file, IReadOnlyList<ReadOnlyMemory<byte>> buffers, long offset) =>
+        Disk.BeforeWrite(PathOf(file), offset, buffers.Sum(buffer => buffer.Length));
+
+    [Hook("System.IO.Strategies.FileStreamHelpers::FlushToDisk")]
+    public static void Sync(SafeFileHandle file) => Disk.Sync(PathOf(file));
+
+    [Hook("System.IO.FileSystem::MoveFile", Before = true)]
+    public static void Move(string from, string to) => Disk.Rename(from, to);
+
+    [Hook("System.IO.FileSystem::DeleteFile", Before = true)]
+    public static void Delete(string path) => Disk.Forget(path);
+
+    [Hook("System.IO.DriveInfo::get_AvailableFreeSpace", Drives)]
+    [Hook("System.IO.DriveInfo::get_TotalFreeSpace", Drives)]
+    public static long FreeSpace()
+    {
+        if (!Disk.IsFull)
+            return Disk.Size;
+        Disk.FullReports++;
+        return 0;
+    }
+
+    [Hook("System.IO.DriveInfo::get_TotalSize", Drives)]
+    public static long TotalSize() => Disk.Size;
+
+    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "get_Path")]
+    private static extern string? PathOf(SafeFileHandle file);
+}

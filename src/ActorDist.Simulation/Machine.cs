@@ -1,0 +1,90 @@
+using ActorDist.Simulation.Disks;
+using ActorDist.Simulation.Networking;
+using ActorDist.Simulation.Scheduling;
+
+namespace ActorDist.Simulation;
+
+/// <summary>A simulated computer with a wall clock, a disk and at most one running process.</summary>
+internal sealed class Machine(string name)
+{
+    private SimulatedProcess? _process;
+
+    /// <summary>An unhandled exception has ended the process.</summary>
+    public Action<Exception> Crashed { get; init; } = e => Simulator.Stop($"Unhandled exception on {name}: {e}");
+
+    /// <summary>The machine that runs the calling code.</summary>
+    public static Machine Current => Scheduler.Current.Machine;
+
+    public string Name => name;
+
+    public Disk Disk { get; } = new(name);
+
+    /// <summary>The error of the wall clock. Monotonic clocks and timers do not see it.</summary>
+    public TimeSpan ClockOffset { get; set; }
+
+    /// <summary>How often the wall clock was read.</summary>
+    public long ClockReads { get; set; }
+
+    public bool IsRunning => _process is { HasEnded: false };
+
+    public bool HasPower { get; private set; } = true;
+
+    /// <summary>Powers the machine on and starts a process, which ends with its main function.</summary>
+    public void Start(Func<Task> main)
+    {
+        if (IsRunning)
+            throw new InvalidOperationException($"{name} is already running a process.");
+        Disk.Remount();
+        HasPower = true;
+        Network.Retransmit();
+        _process = new SimulatedProcess(this);
+        Scheduler.After(TimeSpan.Zero, _process, new Action(() => _ = RunAsync(main)));
+    }
+
+    /// <summary>Runs an action in the process, as a signal handler would.</summary>
+    public void Signal(Action handler) => Scheduler.After(TimeSpan.Zero, _process!, handler);
+
+    /// <summary>Stops the process for a while, like SIGSTOP. Its sockets still accept connections and data.</summary>
+    public void Pause(TimeSpan duration)
+    {
+        if (_process!.PausedUntil < Scheduler.Now + duration)
+            _process.PausedUntil = Scheduler.Now + duration;
+    }
+
+    /// <summary>Ends the process like SIGKILL. Its sockets close, and its unsynced writes stay in the page cache.</summary>
+    public void Kill()
+    {
+        if (!IsRunning)
+            return;
+        Scheduler.End(_process!);
+        Network.CloseSockets(_process!);
+    }
+
+    /// <summary>Ends the process and drops or tears unsynced writes. Peers hear nothing until the next start.</summary>
+    /// <returns>The number of written sectors that were lost.</returns>
+    public int LosePower()
+    {
+        HasPower = false;
+        Kill();
+        return Disk.LoseUnsyncedWrites();
+    }
+
+    public void Crash(Exception exception)
+    {
+        Kill();
+        Crashed(exception);
+    }
+
+    private async Task RunAsync(Func<Task> main)
+    {
+        try
+        {
+            await main();
+            Kill();
+        }
+        catch (Exception e)
+        {
+            Crash(e);
+        }
+    }
+}

@@ -1,0 +1,109 @@
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+using System.Security.Cryptography;
+using System.Text;
+
+namespace ActorDist.Simulation.Runtime;
+
+/// <summary>A cached, patched copy of the running .NET runtime. The installed runtime is only read.</summary>
+internal sealed class PrivateRuntime
+{
+    private static readonly string Framework = Path.TrimEndingDirectorySeparator(RuntimeEnvironment.GetRuntimeDirectory());
+    private static readonly string Installed = Path.GetFullPath(Path.Combine(Framework, "../../.."));
+    private static readonly TimeSpan CompileTimeout = TimeSpan.FromMinutes(10);
+
+    private readonly string _root;
+
+    private PrivateRuntime(string root) => _root = root;
+
+    /// <summary>Finds the copy in a cache folder, or creates it there.</summary>
+    /// <param name="cache">The folder. A copy takes about 110 MB.</param>
+    /// <param name="crossgen">The crossgen2 program, to compile the patched assemblies to machine code. Null leaves them as IL.</param>
+    /// <exception cref="PlatformNotSupportedException">The message says what is not supported.</exception>
+    public static PrivateRuntime Prepare(string cache, string? crossgen = null)
+    {
+        if (!OperatingSystem.IsLinux() || RuntimeInformation.ProcessArchitecture != Architecture.X64 || Environment.Version.Major != 10)
+        {
+            throw new PlatformNotSupportedException(
+                $"The simulator requires .NET 10 on Linux x64. This is .NET {Environment.Version} on {RuntimeInformation.RuntimeIdentifier}.");
+        }
+
+        var plain = Path.GetFullPath(Path.Combine(cache, $"{Environment.Version}-{Fingerprint()}"));
+        var compiled = $"{plain}-compiled";
+        var root = crossgen is not null || Directory.Exists(compiled) ? compiled : plain;
+        if (!Directory.Exists(root))
+            Create(root, crossgen);
+        return new PrivateRuntime(root);
+    }
+
+    /// <summary>Describes a process that runs one simulation. Static fields outlive a run, so each run needs a new process.</summary>
+    /// <param name="seed">The seed that the program will pass to <see cref="Simulator.Run"/>.</param>
+    /// <param name="arguments">The program's assembly, followed by its arguments.</param>
+    public ProcessStartInfo StartInfo(long seed, params IEnumerable<string> arguments) => new(Path.Combine(_root, "dotnet"), arguments)
+    {
+        UseShellExecute = false,
+        Environment =
+        {
+            [Patcher.HashSeedVariable] = $"{seed}",
+            // Libraries size their thread pools and spin counts by the number of processors.
+            ["DOTNET_PROCESSOR_COUNT"] = "1",
+            ["DOTNET_SYSTEM_IO_DISABLEFILELOCKING"] = "1",
+            ["DOTNET_EnableDiagnostics"] = "0",
+            ["DOTNET_EnableWriteXorExecute"] = "0",
+            ["TZ"] = "UTC",
+        },
+    };
+
+    private static string Fingerprint()
+    {
+        var hooks = Hooks.All.Select(each => (each.Hook.Target, each.Hook.Before, each.Hook.Guarded, each.Method.GetParameters().Length));
+        var text = $"{Patcher.Version} {typeof(object).Module.ModuleVersionId} {string.Join(' ', hooks)}";
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, 6);
+    }
+
+    private static void Create(string root, string? crossgen)
+    {
+        var staging = $"{root}.{Guid.NewGuid():N}";
+        try
+        {
+            Folders.Copy(Path.Combine(Installed, "host"), Path.Combine(staging, "host"));
+            File.Copy(Path.Combine(Installed, "dotnet"), Path.Combine(staging, "dotnet"));
+            // Only the running version: the host would prefer a newer, unpatched one.
+            foreach (var folder in Directory.GetDirectories(Path.Combine(Installed, "shared"))
+                .Select(shared => Path.Combine(shared, Path.GetFileName(Framework))).Where(Directory.Exists))
+            {
+                Folders.Copy(folder, Path.Combine(staging, Path.GetRelativePath(Installed, folder)));
+            }
+
+            var copy = Path.Combine(staging, Path.GetRelativePath(Installed, Framework));
+            var patched = Patcher.Patch(Framework, Directory.CreateDirectory(Path.Combine(staging, "patched")).FullName);
+            foreach (var file in patched)
+                File.Move(file, Path.Combine(copy, Path.GetFileName(file)), overwrite: true);
+            foreach (var file in crossgen is null ? [] : patched)
+                Compile(crossgen!, Path.Combine(copy, Path.GetFileName(file)), file);
+            Directory.Move(staging, root);
+        }
+        catch (IOException) when (Directory.Exists(root))
+        {
+            // Another process finished the same copy first.
+        }
+        finally
+        {
+            if (Directory.Exists(staging))
+                Directory.Delete(staging, recursive: true);
+        }
+    }
+
+    private static void Compile(string crossgen, string assembly, string temporary)
+    {
+        string[] arguments = [assembly, "-O", "-r", Path.Combine(Path.GetDirectoryName(assembly)!, "*.dll"), "-o", temporary];
+        using var process = Process.Start(new ProcessStartInfo(crossgen, arguments) { UseShellExecute = false, RedirectStandardOutput = true })!;
+        var output = process.StandardOutput.ReadToEndAsync();
+        if (!process.WaitForExit(CompileTimeout))
+            process.Kill();
+        process.WaitForExit();
+        if (process.ExitCode != 0)
+            throw new IOException($"{crossgen} could not compile {assembly} (exit code {process.ExitCode}): {output.Result}");
+        File.Move(temporary, assembly, overwrite: true);
+    }
+}

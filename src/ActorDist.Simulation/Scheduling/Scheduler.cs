@@ -1,0 +1,213 @@
+using System.Runtime.CompilerServices;
+using ActorDist.Simulation.Runtime;
+
+namespace ActorDist.Simulation.Scheduling;
+
+/// <summary>
+/// Runs steps one at a time in the order of their virtual times. A step runs until it ends or blocks, and takes no virtual time. Only the
+/// thread with the baton calls this class, so it needs no locks.
+/// </summary>
+internal static class Scheduler
+{
+    private const uint LongDelayOdds = 200;
+
+    private static readonly TimeSpan ShortDelay = TimeSpan.FromMicroseconds(50);
+    private static readonly TimeSpan LongDelay = TimeSpan.FromMilliseconds(5);
+    private static readonly PriorityQueue<Step, (long Ticks, long Sequence)> Queue = new();
+    private static readonly Stack<Baton> IdleWorkers = new();
+    private static readonly List<Waiter> Waiters = [];
+    private static long Sequence;
+
+    [ThreadStatic]
+    private static Baton? OwnBaton;
+
+    public static TimeSpan Now { get; private set; }
+
+    public static long Steps { get; private set; }
+
+    public static SimulatedProcess Current { get; private set; } = null!;
+
+    /// <summary>Decides the order of steps and the latencies of the hardware.</summary>
+    public static SplitMix Random { get; set; } = null!;
+
+    /// <summary>Starts to run the queue on a new thread.</summary>
+    public static void Start() => NewWorker().Give();
+
+    /// <summary>Schedules work a little after a delay. The random part is how different seeds explore different orders.</summary>
+    public static Step After(TimeSpan delay, SimulatedProcess process, object work) =>
+        Add(Now + delay + Random.Between(new TimeSpan(1), Random.OneIn(LongDelayOdds) ? LongDelay : ShortDelay), new Step(process, work));
+
+    /// <summary>Schedules a step of the hardware at an exact time.</summary>
+    public static void At(TimeSpan time, Action action) => Add(time, new Step(process: null, action));
+
+    /// <summary>Blocks the calling thread until <see cref="Wake"/> is called for an object. A negative timeout is infinite.</summary>
+    /// <returns>False if the wait timed out.</returns>
+    public static bool Block(object? on, TimeSpan timeout)
+    {
+        var waiter = new Waiter(on, Current, OwnBaton!, timeout < TimeSpan.Zero ? null : After(timeout, Current, OwnBaton!));
+        Waiters.Add(waiter);
+        var next = NextThread();
+        if (next != OwnBaton)
+        {
+            next.Give();
+            OwnBaton!.Wait();
+        }
+
+        return !Waiters.Remove(waiter);
+    }
+
+    public static void Wake(object on, bool all = true)
+    {
+        for (var i = 0; i < Waiters.Count; i++)
+        {
+            var waiter = Waiters[i];
+            if (waiter.On != on)
+                continue;
+            Waiters.RemoveAt(i--);
+            waiter.Timeout?.Cancel();
+            After(TimeSpan.Zero, waiter.Process, waiter.Baton);
+            if (!all)
+                return;
+        }
+    }
+
+    /// <summary>No step of the process runs again, not even a <c>finally</c> block.</summary>
+    public static void End(SimulatedProcess process)
+    {
+        process.HasEnded = true;
+        Waiters.RemoveAll(waiter => waiter.Process == process);
+    }
+
+    /// <summary>Runs the body of a new real thread as a simulated thread, once it gets its baton.</summary>
+    public static void RunThread(Baton baton, Action body)
+    {
+        baton.Wait();
+        OwnBaton = baton;
+        Hooks.Enable(true);
+        Execute(body);
+        var next = NextThread();
+        Hooks.Enable(false);
+        next.Give();
+    }
+
+    private static Step Add(TimeSpan time, Step step)
+    {
+        Queue.Enqueue(step, (time.Ticks, Sequence++));
+        return step;
+    }
+
+    private static Baton NextThread()
+    {
+        if (Peek().Work is Baton)
+            return (Baton)Take();
+        if (IdleWorkers.TryPop(out var worker))
+            return worker;
+        Hooks.Enable(false);
+        worker = NewWorker();
+        Hooks.Enable(true);
+        return worker;
+    }
+
+    private static Baton NewWorker()
+    {
+        var baton = new Baton();
+        new Thread(() => RunThread(baton, Work)) { IsBackground = true }.UnsafeStart();
+        return baton;
+    }
+
+    private static void Work()
+    {
+        while (true)
+        {
+            var work = Take();
+            if (work is Baton thread)
+            {
+                IdleWorkers.Push(OwnBaton!);
+                thread.Give();
+                OwnBaton!.Wait();
+            }
+            else
+            {
+                Execute(work);
+            }
+        }
+    }
+
+    /// <summary>Advances to the next step of a running process, and leaves it in the queue.</summary>
+    private static Step Peek()
+    {
+        while (true)
+        {
+            if (!Queue.TryPeek(out var step, out var due))
+                Simulator.Stop("Deadlock: every thread is blocked and no timer is set.");
+            if (step.Work is null || step.Process is { HasEnded: true })
+            {
+                Queue.Dequeue();
+                continue;
+            }
+
+            Now = new TimeSpan(due.Ticks);
+            if (step.Process is null)
+                ((Action)Queue.Dequeue().Work!)();
+            else if (Now < step.Process.PausedUntil)
+                Add(step.Process.PausedUntil, Queue.Dequeue());
+            else
+                return step;
+        }
+    }
+
+    private static object Take()
+    {
+        var step = Peek();
+        Queue.Dequeue();
+        Current = step.Process!;
+        Steps++;
+        Trace.Step(Now, Current, step.Work!);
+        return step.Work!;
+    }
+
+    private static void Execute(object work)
+    {
+        var thread = Thread.CurrentThread;
+        try
+        {
+            if (work is Action action)
+            {
+                action();
+            }
+            else
+            {
+                Current.QueuedWorkItems--;
+                if (work is Task task)
+                    ExecuteFromThreadPool(task, thread);
+                else
+                    ((IThreadPoolWorkItem)work).Execute();
+            }
+        }
+        catch (Exception e)
+        {
+            Current.Machine.Crash(e);
+        }
+
+        // As the real thread pool does between work items.
+        ExecutionContextOf(thread) = null;
+        SynchronizationContext.SetSynchronizationContext(null);
+    }
+
+    [UnsafeAccessor(UnsafeAccessorKind.Method)]
+    private static extern void ExecuteFromThreadPool(Task task, Thread thread);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_executionContext")]
+    private static extern ref ExecutionContext? ExecutionContextOf(Thread thread);
+
+    private sealed class Waiter(object? on, SimulatedProcess process, Baton baton, Step? timeout)
+    {
+        public object? On => on;
+
+        public SimulatedProcess Process => process;
+
+        public Baton Baton => baton;
+
+        public Step? Timeout => timeout;
+    }
+}

@@ -1,0 +1,140 @@
+using ActorDist.Lab.Cloud;
+using ActorDist.Lab.Demo;
+using ActorDist.Lab.Runs;
+using ActorDist.Lab.Simulation.WholeNode;
+using ActorDist.Lab.Soak;
+using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Simulation;
+using ActorDist.Simulation.Scheduling;
+using ActorDist.Testbed.Processes;
+using Checked = ActorDist.Verification.Judgements.Verdict;
+using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
+
+namespace ActorDist.SimulationHost;
+
+/// <summary>One run: bootstrap, the soak's workloads under the plan's faults, recovery, final reads and the checkers.</summary>
+internal sealed class Scenario
+{
+    private const string Claim = "No acknowledged operation is lost, repeated or reordered, and the cluster serves again after the faults end.";
+
+    private static readonly TimeSpan RecoveryTimeout = TimeSpan.FromSeconds(180);
+    private static readonly TimeSpan BootstrapTimeout = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
+
+    private readonly RunRecorder _run = new(new DemoTimeline(silent: true));
+    private readonly ClusterHome _home = new(Machine.Current.Disk.Root);
+    private readonly DateTimeOffset _began = DateTimeOffset.UtcNow;
+    private readonly ClusterPlan _plan;
+    private readonly string _folder;
+    private readonly List<SimulatedNode> _nodes;
+    private readonly Operator _operator;
+    private readonly List<(string Name, ISoakWorkload Clients)> _workloads;
+
+    public Scenario(ClusterPlan plan, string folder, MachineLog log)
+    {
+        (_plan, _folder) = (plan, folder);
+        // The workloads take their addresses from a cluster home. Nothing is started through it.
+        _home.Save(ClusterSpec.Of(plan.Nodes, plan.Profile, freePorts: false, plan.Settings) with { Cloud = CloudSpec.Of(freePort: false) });
+        _nodes = [.. _home.Spec.Nodes.Select(node => new SimulatedNode(node, _home.Spec, plan))];
+        _operator = new Operator(_nodes, log);
+        _workloads = [.. plan.Workloads.Select(name => (name, SoakWorkloads.All[name](new WorkloadPlace(_home.Nodes, _home.Cloud, _run, name, plan.Seed))))];
+    }
+
+    public async Task<ClusterOutcome> RunAsync()
+    {
+        new Machine(CloudSpec.Name).Start(RunCloudAsync);
+        var exercise = ExerciseAsync();
+        // A supervisor ends only by throwing.
+        await await Task.WhenAny([exercise, .. _nodes.Select(node => node.SuperviseAsync())]);
+        var (problem, traceHash) = (await exercise, Trace.Hash);
+
+        _run.Phase(RunRecorder.Judging);
+        _nodes.ForEach(node => node.HeldDown++);
+        _nodes.ForEach(node => node.Machine.Kill());
+        var results = _workloads.ConvertAll(each => WorkloadResult.Of(each.Name, each.Clients, _run));
+        var (verdict, reason) = Decide(results, problem);
+        var report = new RunFolder(_folder);
+        report.Write(
+            new RunRecord(
+                "simulate cluster", Claim, "simulated", _plan.Seed, ClusterPlan.ReplayCommand(Path.Combine(_folder, ClusterOutcome.PlanFile)), _began,
+                [.. _nodes.Select(node => node.Name)], _plan.Settings, verdict, reason,
+                results.ToDictionary(each => $"operations of {each.Name}", each => (long)each.Operations.Count, StringComparer.Ordinal),
+                _run.Events, _run.Phases, _run.Faults, Availability: []),
+            [.. results.Select(each => each.History!)]);
+        return new ClusterOutcome(_plan.Seed, verdict, reason)
+        {
+            TraceHash = traceHash,
+            Operations = results.Sum(each => each.Operations.Count),
+            Faults = _run.Faults.Count(fault => fault.Evidence.Count > 0),
+            Report = report.Report,
+        };
+    }
+
+    private static async Task RunCloudAsync()
+    {
+        var options = new CloudOptions(
+            CloudSpec.DefaultPort, Path.Combine(Machine.Current.Disk.Root, "cloud.db"), TimeSpan.FromMilliseconds(200), CloudOptions.UsualQuota);
+        await using var cloud = await CloudHost.StartAsync(options, TimeProvider.System, CancellationToken.None);
+        await cloud.WaitAsync(CancellationToken.None);
+    }
+
+    /// <summary>Returns what kept the run from reaching its end, or null.</summary>
+    private async Task<(Verdict, string)?> ExerciseAsync()
+    {
+        if (await _operator.RepairAsync(BootstrapTimeout) is { } notStarted)
+            return (Verdict.Unknown, $"bootstrap: {notStarted}");
+        try
+        {
+            await Task.WhenAll(_workloads.Select(each => each.Clients.StartAsync(CancellationToken.None))).WaitAsync(RecoveryTimeout);
+            using var stop = new CancellationTokenSource();
+            var working = Task.WhenAll(_workloads.Select(each => each.Clients.RunAsync(stop.Token)));
+
+            _run.Phase("faults");
+            await Task.WhenAll(_plan.Faults.Select(new FaultInjector(_nodes, _operator, _run).InjectAsync));
+
+            _run.Phase("recovery");
+            var stuck = await _operator.RepairAsync(RecoveryTimeout) ?? await UnansweredAsync();
+            await stop.CancelAsync();
+            if (stuck is null)
+            {
+                await working.WaitAsync(RecoveryTimeout, CancellationToken.None);
+                // A node that was downed during the last fault may have learned of it only now.
+                stuck = await _operator.RepairAsync(RecoveryTimeout);
+            }
+
+            if (stuck is not null)
+                return (Verdict.Violated, $"liveness: {RecoveryTimeout.TotalSeconds:0} s after the last fault, {stuck}");
+
+            _run.Phase("final reads");
+            await Task.WhenAll(_workloads.Select(each => each.Clients.FinishAsync(CancellationToken.None))).WaitAsync(RecoveryTimeout, CancellationToken.None);
+            return null;
+        }
+        catch (Exception e) when (e is HttpRequestException or ClusterException or TimeoutException)
+        {
+            return (Verdict.Unknown, $"{_run.CurrentPhase}: a workload could not finish: {e.Message}");
+        }
+    }
+
+    /// <summary>Waits until each kind of operation has succeeded again. Returns one that has not, or null.</summary>
+    private async Task<string?> UnansweredAsync()
+    {
+        var before = _workloads.SelectMany(each => each.Clients.Kinds, (each, kind) => (each.Name, each.Clients, Kind: kind, Count: each.Clients.AnsweredOf(kind))).ToList();
+        var unanswered = before.Where(each => each.Clients.AnsweredOf(each.Kind) == each.Count).Select(each => $"no {each.Kind} of {each.Name} has succeeded");
+        await Polling.UntilAsync(_ => Task.FromResult(!unanswered.Any()), RecoveryTimeout, Interval, CancellationToken.None);
+        return unanswered.FirstOrDefault();
+    }
+
+    private (Verdict Verdict, string? Reason) Decide(List<WorkloadResult> results, (Verdict, string)? problem)
+    {
+        var worst = _run.Faults
+            .Aggregate(new RunCoverage(), (coverage, fault) => coverage.Fault(fault.What, fault.Evidence.Count > 0, fault.NotMade))
+            .Apply(results.SelectMany(each => each.Judgements, (each, judgement) => judgement with { Sentence = $"{each.Name}: {judgement.Sentence}" }));
+        if (worst.Verdict == Checked.Violated)
+            return (Verdict.Violated, worst.Sentence);
+        if (_nodes.Find(node => node.Crash is not null) is { Crash: { } crash } crashed)
+            return (Verdict.Violated, $"crash: {crashed.Name} ended with an unhandled {crash.GetType().Name}: {crash.Message}");
+        if (problem is not null)
+            return problem.Value;
+        return worst.Verdict == Checked.Held ? (Verdict.Held, null) : (Verdict.Unknown, worst.Sentence);
+    }
+}

@@ -1,0 +1,23 @@
+using Xunit;
+
+namespace ActorDist.SystemTests.Simulation;
+
+/// <summary>A test that needs the simulator. On an unsupported runtime or platform it is skipped, except in CI, where it fails.</summary>
+public abstract class SimulationTest : IAsyncLifetime
+{
+    private protected TemporaryDirectory Folder { get; } = new();
+
+    public async ValueTask InitializeAsync()
+    {
+        var prepared = await Script.RunAsync("artifacts/bin/ActorDist.SimulationHost/release/actordist-sim", Folder.Path, "--prepare");
+        Assert.SkipWhen(prepared.ExitCode == 2 && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("CI")), prepared.Error);
+        Assert.True(prepared.ExitCode == 0, prepared.Error);
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        GC.SuppressFinalize(this);
+        Folder.Dispose();
+        return ValueTask.CompletedTask;
+    }
+}
