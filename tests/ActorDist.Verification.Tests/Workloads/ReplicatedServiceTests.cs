@@ -1,9 +1,13 @@
+using System.Text.Json.Nodes;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
+using ActorDist.Verification.Models;
 using ActorDist.Verification.Models.Counter;
+using ActorDist.Verification.Models.ValueSet;
 using ActorDist.Verification.Workloads.Counters;
 using ActorDist.Verification.Workloads.Logs;
 using ActorDist.Verification.Workloads.Replies;
+using ActorDist.Verification.Workloads.Sets;
 using Xunit;
 using static ActorDist.Verification.Tests.Linearizability.Notation;
 
@@ -61,7 +65,10 @@ public sealed class ReplicatedServiceTests
     [InlineData("0s5@0 0s6@4 1p5@0 1p6@4", null)]
     [InlineData("0s5@0 0s6@1 1p5@0 1a 1p5@0,6@1", null)]
     [InlineData("0?5 1p5@0", null)]
-    [InlineData("0s5@0 1s6@1 2p5@0", null)]
+    [InlineData("0s5@0 2p5@0 2p 1s6@1 2p6@1", null)]
+    [InlineData("0s5@0 1s6@1 2p5@0 2p", "unseen")]
+    [InlineData("0s5@0 2p", "unseen")]
+    [InlineData("1p5@0 0s5@0", "garbage-read")]
     [InlineData("0s5@0 1p5@0,7@1", "garbage-read")]
     [InlineData("0!5 1p5@0", "aborted-read")]
     [InlineData("0s5@0 0?6 1p5@0,6@0", "inconsistent-offsets")]
@@ -76,6 +83,69 @@ public sealed class ReplicatedServiceTests
     [Fact]
     public void A_message_sent_twice_cannot_be_judged() =>
         Assert.Equal(UnknownReason.NotJudgeable, new LogJudge().Judge([Step("0s5@0", 0), Step("1s5@1", 2)]).Reason);
+
+    [Theory]
+    [InlineData("0s5@0 1s6@1 2p5@0")]
+    [InlineData("0s5@0 2p5@0 2p 1s6@1")]
+    public void A_log_that_was_not_polled_to_its_end_is_unknown(string text) => Assert.Equal(
+        UnknownReason.NothingTested, new LogJudge().Judge([.. text.Split(' ').Select((each, index) => Step(each, 2 * index))]).Reason);
+
+    [Fact]
+    public void Null_in_a_poll_reply_is_an_empty_list()
+    {
+        new LogCodec().ReadOutput(Reply("""[["poll", {"a": null, "b": [[0, 7]]}]]"""), new LogInput(LogFunction.Poll), out var output);
+
+        Assert.Equal([new LogEntry("b", 0, 7)], output.Entries);
+    }
+
+    [Theory]
+    [InlineData("""{"type":"echo_ok","in_reply_to":1,"echo":4}""", null)]
+    [InlineData("""{"type":"echo_ok","in_reply_to":1,"echo":"4"}""", "other-reply")]
+    [InlineData("""{"echo":4}""", "other-reply")]
+    [InlineData("{4", "other-reply")]
+    public void An_echo_history_may_record_the_whole_reply(string reply, string? anomaly) =>
+        Expect(anomaly, new EchoJudge().Judge([Ok(0, 1, 2, "4", reply)]));
+
+    [Fact]
+    public void The_order_of_fields_does_not_make_an_id_unique() => Assert.Equal(
+        new ReplyCodec().ReadInput(Reply("""[{"a": 1, "b": 2}]""")), new ReplyCodec().ReadInput(Reply("""[{"b": 2, "a": 1}]""")));
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void The_final_read_of_every_process_must_have_the_whole_set(int behind)
+    {
+        Operation<SetInput, ValueSequence>[] history =
+        [
+            Ok(3, 1, 2, SetInput.Add(7), ValueSequence.Empty),
+            .. Enumerable.Range(0, 3).Select(process =>
+                Ok(process, 10 + process, 20, SetInput.Read(), process == behind ? ValueSequence.Empty : ValueSequence.Of([7]))),
+        ];
+        var judge = new SetFullJudge(mustBeImmediate: false);
+
+        Expect("lost", judge.Judge(history).Judgement);
+        Expect(anomaly: null, judge.Judge([.. history, Ok(behind, 30, 31, SetInput.Read(), ValueSequence.Of([7]))]).Judgement);
+    }
+
+    [Fact]
+    public void A_stale_read_before_a_failed_final_read_is_unknown()
+    {
+        var counter = new EventualCounterJudge().Judge(
+        [
+            Ok<CounterInput, long?>(0, 1, 2, CounterInput.Add(5), null), Read(1, 3, 0),
+            Failed<CounterInput, long?>(1, 10, 11, CounterInput.Read()), Read(0, 10, 5),
+        ]);
+        var set = new SetFullJudge(mustBeImmediate: false).Judge(
+        [
+            Ok(0, 1, 2, SetInput.Add(7), ValueSequence.Empty), Ok(1, 3, 4, SetInput.Read(), ValueSequence.Empty),
+            Failed<SetInput, ValueSequence>(1, 10, 11, SetInput.Read()), Ok(0, 10, 11, SetInput.Read(), ValueSequence.Of([7])),
+        ]);
+
+        Assert.Equal((Verdict.Unknown, Verdict.Unknown), (counter.Verdict, set.Judgement.Verdict));
+    }
+
+    private static HistoryEvent Reply(string json) => new(0, 0, 0, EventType.Ok, "reply", Key: null, JsonNode.Parse(json), Error: null);
 
     private static Operation<LogInput, LogOutput> Step(string text, int at)
     {

@@ -22,19 +22,16 @@ public sealed class EventualCounterJudge
         ArgumentNullException.ThrowIfNull(operations);
         var size = HistorySize.Of(operations);
         Operation[] adds = [.. operations.Where(each => each.Input.Amount is not null && each.Outcome != OperationOutcome.Failed)];
-        var quiet = adds.Select(add => add.Return == Operation.Never ? add.Call : add.Return).DefaultIfEmpty(long.MinValue).Max();
         var sums = new ReachableSums(adds.Where(add => add.Outcome == OperationOutcome.Ok).Aggregate(Int128.Zero, (sum, add) => sum + add.Input.Amount!.Value));
         foreach (var add in adds.Where(add => add.Outcome == OperationOutcome.Unknown))
             sums.Perhaps(add.Input.Amount!.Value);
-        Operation[] reads =
-        [
-            .. operations.Where(each => each.Input.Amount is null && each.Outcome == OperationOutcome.Ok && each.Call >= quiet)
-                .GroupBy(read => read.Process).Select(process => process.MaxBy(read => read.Call)).OrderBy(read => read.Call),
-        ];
-        foreach (var read in reads)
+        var reads = FinalReads.Of(operations, input => input.Amount is null);
+        foreach (var (read, isLastAttempt) in reads.OrderByDescending(each => each.IsLastAttempt))
         {
             if (read.Output is not { } sum || sums.Contains(sum))
                 continue;
+            if (!isLastAttempt)
+                return Judgement.Undecided(Property, UnknownReason.NothingTested, FinalReads.Unconfirmed(read.Process), size);
             return Judgement.Violated(
                 Property,
                 "impossible-sum",
@@ -44,8 +41,8 @@ public sealed class EventualCounterJudge
                 size);
         }
 
-        return reads.Length == 0 || adds.Length == 0
+        return Array.TrueForAll(reads, each => each.Read.Output is null) || adds.Length == 0
             ? Judgement.Undecided(Property, UnknownReason.NothingTested, "Undecided: nobody read the counter after adds that had all ended.", size)
-            : Judgement.Held(Property, $"{reads.Length} processes read in the end what {adds.Length} adds make: {sums}.", size);
+            : Judgement.Held(Property, $"All {reads.Length} final reads match the sum of {adds.Length} adds: {sums}.", size);
     }
 }

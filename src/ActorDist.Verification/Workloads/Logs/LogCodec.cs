@@ -42,7 +42,7 @@ public sealed class LogCodec : IOperationCodec<LogInput, LogOutput>
         }
         else if (input.Function == LogFunction.Poll && Only(completion.Value) is { Count: > 1 } poll)
         {
-            output = new LogOutput([.. Map(poll[1]).SelectMany(log => Array(log.Value).Select(pair => Entry(log.Key, pair)))]);
+            output = new LogOutput([.. Map(poll[1]).SelectMany(log => Array(log.Value ?? new JsonArray()).Select(pair => Entry(log.Key, pair)))]);
         }
 
         return OperationOutcome.Ok;

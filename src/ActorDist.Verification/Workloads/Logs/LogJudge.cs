@@ -9,7 +9,8 @@ namespace ActorDist.Verification.Workloads.Logs;
 
 /// <summary>
 /// Logs that only grow: each message has one place, and whoever reads goes forward and leaves out nothing that is known to be there. After the
-/// anomalies of Jepsen's Kafka workload. A message that nobody has read yet is no violation, one that readers went past is.
+/// anomalies of Jepsen's Kafka workload. An acknowledged message that no poll returned is a violation if consumers skipped it or
+/// the final poll was empty. Otherwise the verdict is unknown.
 /// </summary>
 public sealed class LogJudge
 {
@@ -32,13 +33,22 @@ public sealed class LogJudge
         }
 
         var places = new LogPlaces();
-        var found = FindMisplaced(inOrder, sends, places) ?? FindWrongOrder(inOrder, places) ?? FindLost(inOrder, places);
+        var polled = inOrder.Where(IsAnsweredPoll).SelectMany(poll => poll.Output.Entries).ToHashSet();
+        Operation[] unseen = [.. sends.Values.Where(send => send.Outcome == OperationOutcome.Ok && !send.Output.Entries.All(polled.Contains))];
+        var found = FindMisplaced(inOrder, sends, places) ?? FindWrongOrder(inOrder, places) ?? FindLost(inOrder, places)
+            ?? FindUnseen(inOrder, unseen);
         if (found is { } wrong)
             return Judgement.Violated(Property, wrong.Anomaly, $"Process {wrong.Witness[^1].Process} got an impossible reply: {wrong.Why}.", [.. wrong.Witness.Distinct().Select(Shown)], size);
+        if (unseen.Length > 0)
+        {
+            return Judgement.Undecided(
+                Property, UnknownReason.NothingTested, $"Undecided: {unseen.Length} acknowledged messages were never polled. Poll every log to its end.", size);
+        }
+
         var read = inOrder.Where(IsAnsweredPoll).Sum(poll => poll.Output.Entries.Count);
         return read == 0
             ? Judgement.Undecided(Property, UnknownReason.NothingTested, "Undecided: no message was read.", size)
-            : Judgement.Held(Property, $"{read} messages were read in order, and none that was gone past is missing.", size);
+            : Judgement.Held(Property, $"Polls returned {read} messages in order, including every acknowledged one.", size);
     }
 
     /// <summary>A message that nobody sent, one with two places, or a place with two messages.</summary>
@@ -48,7 +58,7 @@ public sealed class LogJudge
         {
             foreach (var entry in operation.Output.Entries)
             {
-                if (!sends.TryGetValue((entry.Key, entry.Value), out var send))
+                if (!sends.TryGetValue((entry.Key, entry.Value), out var send) || send.Call > operation.Return)
                     return new Finding("garbage-read", [operation], $"it read {entry}, which nobody had sent");
                 if (send.Outcome == OperationOutcome.Failed)
                     return new Finding("aborted-read", [send, operation], $"it read {entry}, whose sending certainly failed");
@@ -104,6 +114,12 @@ public sealed class LogJudge
         return null;
     }
 
+    /// <summary>The history ends with an empty poll, although an acknowledged message was never returned.</summary>
+    private static Finding? FindUnseen(Operation[] operations, Operation[] unseen) =>
+        unseen is [var send, ..] && operations[^1] is var last && IsAnsweredPoll(last) && last.Output.Entries.Count == 0 && last.Call > send.Return
+            ? new Finding("unseen", [send, last], $"its final poll was empty, but no poll ever returned {send.Output.Entries[0]}, which was acknowledged")
+            : null;
+
     private static bool IsAnsweredPoll(Operation operation) => operation is { Outcome: OperationOutcome.Ok, Input.Function: LogFunction.Poll };
 
     private static WitnessOperation Shown(Operation operation)
@@ -114,7 +130,7 @@ public sealed class LogJudge
         var text = function switch
         {
             LogFunction.Send => $"send {operation.Input.Value} to \"{operation.Input.Key}\"{(operation.Outcome == OperationOutcome.Ok ? $" was put at {operation.Output!.Entries[0].Offset}" : " without a reply")}",
-            _ => $"poll returned {entries}{(operation.Output?.Entries.Count > MostShown ? " ..." : "")}",
+            _ => $"poll returned {(entries.Length == 0 ? "nothing" : entries)}{(operation.Output?.Entries.Count > MostShown ? " ..." : "")}",
         };
         return WitnessOperation.From(operation, text);
     }

@@ -1,3 +1,5 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using Operation = ActorDist.Verification.Histories.Operation<string, string>;
@@ -15,7 +17,7 @@ public sealed class EchoJudge
         ArgumentNullException.ThrowIfNull(operations);
         var size = HistorySize.Of(operations);
         Operation[] answered = [.. operations.Where(each => each.Outcome == OperationOutcome.Ok)];
-        foreach (var wrong in answered.Where(each => !string.Equals(each.Input, each.Output, StringComparison.Ordinal)))
+        foreach (var wrong in answered.Where(each => !string.Equals(each.Input, each.Output, StringComparison.Ordinal) && !IsWholeReply(each)))
         {
             return Judgement.Violated(
                 Property,
@@ -28,5 +30,20 @@ public sealed class EchoJudge
         return answered.Length == 0
             ? Judgement.Undecided(Property, UnknownReason.NothingTested, "Undecided: nothing came back.", size)
             : Judgement.Held(Property, $"Each of {answered.Length} replies is what was sent.", size);
+    }
+
+    /// <summary>Maelstrom records the whole <c>echo_ok</c> body as the result.</summary>
+    private static bool IsWholeReply(Operation operation)
+    {
+        try
+        {
+            return JsonNode.Parse(operation.Output ?? "null") is JsonObject body && body["type"]?.ToString() is "echo_ok"
+                && body.TryGetPropertyValue("echo", out var echo) && JsonNode.DeepEquals(echo, JsonNode.Parse(operation.Input));
+        }
+        catch (JsonException)
+        {
+            // Callers may pass plain text, which is compared as it is.
+            return false;
+        }
     }
 }

@@ -29,5 +29,14 @@ public sealed class ReplyCodec : IOperationCodec<string, string>
     /// <inheritdoc/>
     public (EventType Type, JsonNode? Value) WriteOutput(in string input, in string output) => (EventType.Ok, JsonNode.Parse(output));
 
-    private static string Text(JsonNode? value) => value?.ToJsonString() ?? Nothing;
+    private static string Text(JsonNode? value) => Sorted(value)?.ToJsonString() ?? Nothing;
+
+    /// <summary>Equal objects must give equal text, whatever the order of their fields.</summary>
+    private static JsonNode? Sorted(JsonNode? value) => value switch
+    {
+        JsonObject map => new JsonObject(
+            map.OrderBy(each => each.Key, StringComparer.Ordinal).Select(each => KeyValuePair.Create(each.Key, Sorted(each.Value)))),
+        JsonArray list => new JsonArray([.. list.Select(Sorted)]),
+        _ => value?.DeepClone(),
+    };
 }

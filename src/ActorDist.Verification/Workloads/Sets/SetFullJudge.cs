@@ -9,7 +9,8 @@ namespace ActorDist.Verification.Workloads.Sets;
 
 /// <summary>
 /// What became of every element of a set that grows: Jepsen's set-full. An element is lost where a read that began after it was known to
-/// be there misses it and no later read has it; stale where later reads have it again.
+/// be there misses it and no later read has it; stale where later reads have it again. In an eventually consistent set it is also
+/// lost if any process misses it in its last read after all adds have ended, because another replica's read says nothing about this one.
 /// </summary>
 /// <param name="mustBeImmediate">Whether a stale element is a violation too, as in a linearizable set, or only a lost one.</param>
 public sealed class SetFullJudge(bool mustBeImmediate)
@@ -40,6 +41,10 @@ public sealed class SetFullJudge(bool mustBeImmediate)
             return new SetFullResult(unexpected);
         var result = new SetFullResult(Judgement.Held(Property, "", size));
         Judgement? worst = null;
+        Judgement? diverged = null;
+        Judgement? unconfirmed = null;
+        var finalReads = (mustBeImmediate ? [] : FinalReads.Of(operations, input => input.Function == SetFunction.Read))
+            .ToLookup(each => (each.Read.Process, each.Read.Call), each => each.IsLastAttempt);
         var delays = new List<long>();
         foreach (var element in adds)
         {
@@ -64,6 +69,16 @@ public sealed class SetFullJudge(bool mustBeImmediate)
 
             var lastMiss = reads[misses[^1]];
             var isLost = lastMiss.Call > lastSeen;
+            var finalMisses = misses.Select(read => reads[read]).Where(read => finalReads.Contains((read.Process, read.Call))).ToArray();
+            if (!isLost && Array.FindAll(finalMisses, read => finalReads[(read.Process, read.Call)].First()) is [var final, ..])
+            {
+                diverged ??= Missing(element, final, isLost: true, known.Value, size, " by this process");
+                result = result with { Lost = result.Lost + 1 };
+                continue;
+            }
+
+            if (finalMisses is [var stale, ..])
+                unconfirmed ??= Judgement.Undecided(Property, UnknownReason.NothingTested, FinalReads.Unconfirmed(stale.Process), size);
             if (!isLost)
                 delays.Add(lastMiss.Call - known.Value);
             result = isLost
@@ -74,7 +89,7 @@ public sealed class SetFullJudge(bool mustBeImmediate)
         }
 
         var tested = result.Stable + result.Lost + result.Stale;
-        var judgement = worst ?? (tested == 0
+        var judgement = worst ?? diverged ?? unconfirmed ?? (tested == 0
             ? Judgement.Undecided(
                 Property, UnknownReason.NothingTested, "Undecided: no read began after an element was known to be there.", size)
             : Judgement.Held(
@@ -125,14 +140,14 @@ public sealed class SetFullJudge(bool mustBeImmediate)
         return null;
     }
 
-    private static Judgement Missing(IGrouping<long, Operation> element, Operation miss, bool isLost, long known, HistorySize size)
+    private static Judgement Missing(IGrouping<long, Operation> element, Operation miss, bool isLost, long known, HistorySize size, string by = "")
     {
         var add = element.First(each => each.Outcome != OperationOutcome.Failed);
         return Judgement.Violated(
             Property,
             isLost ? "lost" : "stale",
             $"Process {miss.Process} got an impossible reply: its read (called at {miss.Call}, returned at {miss.Return}) misses {element.Key}, "
-            + $"which was known to be there at {known}{(isLost ? ", and no later read has it" : "")}.",
+            + $"which was known to be there at {known}{(isLost ? $", and no later read{by} has it" : "")}.",
             [WitnessOperation.From(add, Words.DescribeOperation(add)), WitnessOperation.From(miss, Words.DescribeOperation(miss))],
             size);
     }
