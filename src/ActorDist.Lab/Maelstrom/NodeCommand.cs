@@ -15,53 +15,53 @@ internal static class NodeCommand
     private const int MostClients = 1000;
 
     private static readonly Option<string> Workload = OneOf(
-        AllWorkloads.Names, new("--workload", "-w") { Description = "What the nodes are asked, and judged for.", DefaultValueFactory = _ => "lin-kv" });
+        AllWorkloads.Names, new("--workload", "-w") { Description = "The requests to send and the properties to check.", DefaultValueFactory = _ => "lin-kv" });
 
-    private static readonly Option<string> Program = new("--bin") { Description = "The program that is one node; it is started once for each. Or its source: a project of .NET, or a C# file.", Required = true, HelpName = "file" };
+    private static readonly Option<string> Program = new("--bin") { Description = "The node program, started once per node: an executable, a .NET project or a C# file.", Required = true, HelpName = "file" };
     private static readonly Argument<string[]> Arguments = new("arguments") { Description = "The program's own arguments, after --.", Arity = ArgumentArity.ZeroOrMore };
     private static readonly Option<int?> NodeCount = BoundedOption.Optional("--node-count", "How many nodes; they are called n0, n1 and so on.", 1, MostNodes);
 
-    private static readonly Option<string> NodeNames = Named("--nodes", "The nodes' names, with commas between them.", "n1,n2,n3,n4,n5", IsName, "begin with a letter other than c, and go on with letters, digits and hyphens");
+    private static readonly Option<string> NodeNames = Named("--nodes", "Comma-separated node names.", "n1,n2,n3,n4,n5", IsName, "start with a letter other than c and contain only letters, digits and hyphens");
 
     private static readonly Option<string> Concurrency = Checked(
         new Option<string>("--concurrency")
         {
-            Description = "How many clients; with an n after it, so many for each node. lin-kv wants two a node at least.",
+            Description = "Number of concurrent clients. 4n means four per node.",
             DefaultValueFactory = _ => "1n",
             HelpName = "number[n]",
         },
         text => Clients(text, nodes: 1) is null ? $"--concurrency is a number from 1 to {MostClients}, or such a number and an n, as in 4n." : null);
 
-    private static readonly Option<double> Rate = Real("--rate", "Operations a second, of all clients.", 5, 0, 100_000);
-    private static readonly Option<double> TimeLimit = Real("--time-limit", "For how many seconds clients work.", 60, 0.1, 86_400);
-    private static readonly Option<double> MeanLatency = Real("--latency", "How many milliseconds a message between nodes takes, on average. Clients are as near as can be: their latency would hide mistakes.", 0, 0, 60_000);
+    private static readonly Option<double> Rate = Real("--rate", "Total operations per second.", 5, 0, 100_000);
+    private static readonly Option<double> TimeLimit = Real("--time-limit", "Duration of the workload in seconds.", 60, 0.1, 86_400);
+    private static readonly Option<double> MeanLatency = Real("--latency", "Mean latency between nodes in milliseconds. Clients have no latency.", 0, 0, 60_000);
 
-    private static readonly Option<LatencyShape> LatencyDist = new("--latency-dist") { Description = "How latencies differ.", DefaultValueFactory = _ => LatencyShape.Constant };
+    private static readonly Option<LatencyShape> LatencyDist = new("--latency-dist") { Description = "Latency distribution.", DefaultValueFactory = _ => LatencyShape.Constant };
 
     private static readonly Option<string> Nemesis = Named(
-        "--nemesis", $"What is broken, with commas between: {string.Join("; ", TestFaults.Known.Select(fault => $"{fault.Key} ({fault.Value})"))}.", "", TestFaults.Known.ContainsKey,
+        "--nemesis", $"Comma-separated faults to inject: {string.Join("; ", TestFaults.Known.Select(fault => $"{fault.Key} ({fault.Value})"))}.", "", TestFaults.Known.ContainsKey,
         $"are {string.Join(", ", TestFaults.Known.Keys)}");
 
-    private static readonly Option<double> NemesisInterval = Real("--nemesis-interval", "For how many seconds something is broken, and then whole, on average.", 10, 0.1, 3600);
-    private static readonly Option<double> Recovery = Real("--recovery", "How many seconds nodes have, when all is whole again, until reads must be right: sets, counters, logs. It ends as soon as they are.", 10, 0, 600);
+    private static readonly Option<double> NemesisInterval = Real("--nemesis-interval", "Mean duration of a fault, and of the gap between faults, in seconds.", 10, 0.1, 3600);
+    private static readonly Option<double> Recovery = Real("--recovery", "Seconds to wait before the final reads of sets, counters and logs. A failed final read is retried for as long.", 10, 0, 600);
 
     private static readonly Option<string> ConsistencyModels = Named(
-        "--consistency-models", $"What transactions must keep, with commas between: {string.Join(", ", IsolationLevels.All)}.", "strict-serializable",
+        "--consistency-models", $"Comma-separated models to check transactions against: {string.Join(", ", IsolationLevels.All)}.", "strict-serializable",
         name => IsolationLevels.All.Contains(name, StringComparer.Ordinal), $"are {string.Join(", ", IsolationLevels.All)}");
 
     private static readonly Option<string?> Availability = Checked(
-        new Option<string?>("--availability") { Description = "The least part of operations that must be done: total, or a number from 0 to 1.", HelpName = "part" },
+        new Option<string?>("--availability") { Description = "The fraction of operations that must succeed: total, or a number from 0 to 1.", HelpName = "part" },
         text => text is not null && Part(text) is null ? "--availability is total, or a number from 0 to 1." : null);
 
     private static readonly Option<string> Topology = OneOf(
-        Network.Topology.Names, new("--topology") { Description = "Which nodes are told to be neighbours, for broadcast.", DefaultValueFactory = _ => "grid" });
+        Network.Topology.Names, new("--topology") { Description = "The topology sent to broadcast nodes.", DefaultValueFactory = _ => "grid" });
 
-    private static readonly Option<int?> KeyCount = BoundedOption.Optional("--key-count", "On how many keys transactions, or kafka, work at a time (default: 10).", 1, 10_000);
+    private static readonly Option<int?> KeyCount = BoundedOption.Optional("--key-count", "Number of active keys for transactions and kafka (default: 10).", 1, 10_000);
     private static readonly Option<int> MaxTransactionLength = BoundedOption.Number("--max-txn-length", "How many steps a transaction has at most.", 4, 1, 1000);
     private static readonly Option<int> MaxWritesPerKey = BoundedOption.Number("--max-writes-per-key", "How often a key is written, by transactions or kafka.", 16, 1, 1_000_000);
-    private static readonly Option<int> TestCount = BoundedOption.Number("--test-count", "How many tests, one after the other, each with the next seed; the first that does not hold is the last.", 1, 1, 10_000);
-    private static readonly Option<int> Seed = BoundedOption.Number("--seed", "Seed of what is asked, of latencies and of faults; when processes answer has none.", 1, 0, int.MaxValue - 10_000);
-    private static readonly Option<bool> LogStderr = new("--log-stderr") { Description = "Show what nodes say on standard error." };
+    private static readonly Option<int> TestCount = BoundedOption.Number("--test-count", "Number of runs, with consecutive seeds. Stops at the first that is not held.", 1, 1, 10_000);
+    private static readonly Option<int> Seed = BoundedOption.Number("--seed", "Random seed for requests, latencies and faults. Process timing still varies.", 1, 0, int.MaxValue - 10_000);
+    private static readonly Option<bool> LogStderr = new("--log-stderr") { Description = "Show the nodes' standard error." };
     private static readonly Option<bool> LogNetSend = new("--log-net-send") { Description = "Show every message when it is sent." };
     private static readonly Option<bool> LogNetReceive = new("--log-net-recv") { Description = "Show every message when it arrives." };
     private static readonly Option<DirectoryInfo?> Report = new("--report") { Description = "Where the history, the nodes' standard errors and report.html go (default: actordist-runs/node-WORKLOAD-TIME in the folder for temporary files)." };
@@ -72,18 +72,18 @@ internal static class NodeCommand
     {
         var test = new Command(
             "test",
-            "Test a program of yours, in any language, that speaks Maelstrom's protocol: JSON lines on standard input and output. Exit code 0: held, 1: violated, 3: unknown, 2: it cannot be "
-            + "started. Examples: lab.sh node test -w echo --bin ./echo.py --time-limit 5; lab.sh node test -w lin-kv --bin ./kv --node-count 5 --concurrency 4n --rate 100 --time-limit 30 "
+            "Test a program of yours, in any language, that speaks Maelstrom's protocol: JSON lines on standard input and output. Exit code 0: held, 1: violated, 3: unknown, 2: bad usage or the program cannot "
+            + "start. Examples: lab.sh node test -w echo --bin ./echo.py --time-limit 5; lab.sh node test -w lin-kv --bin ./kv --node-count 5 --concurrency 4n --rate 100 --time-limit 30 "
             + "--nemesis partition,kill; lab.sh node test -w broadcast --bin dotnet -- node.dll --verbose")
         {
             Workload, Program, NodeCount, NodeNames, Concurrency, Rate, TimeLimit, MeanLatency, LatencyDist, Nemesis, NemesisInterval, Recovery, ConsistencyModels, Availability, Topology,
             KeyCount, MaxTransactionLength, MaxWritesPerKey, TestCount, Seed, LogStderr, LogNetSend, LogNetReceive, Report, Json, Arguments,
-        }.WithAction((parsed, cancellation) => new NodeTestSession(
-            Options(parsed), parsed.GetValue(TestCount), parsed.GetValue(Report)?.FullName, parsed.GetValue(Json), $"./scripts/lab.sh {string.Join(' ', parsed.Tokens)}").RunAsync(cancellation));
-        return new Command("node", "Your own nodes under faults.") { test };
+        }.WithAction(RunAsync);
+        return new Command("node", "Test your own nodes under faults.") { test };
     }
 
-    private static NodeTestOptions Options(ParseResult parsed)
+    /// <summary>The options of a parsed command line.</summary>
+    public static NodeTestOptions Options(ParseResult parsed)
     {
         string[] nodes = parsed.GetValue(NodeCount) is { } count ? [.. Enumerable.Range(0, count).Select(node => $"n{node}")] : Split(parsed.GetRequiredValue(NodeNames));
         return new NodeTestOptions(
@@ -113,6 +113,19 @@ internal static class NodeCommand
         };
     }
 
+    private static async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
+    {
+        if (StrayOptions.Find(parsed, Arguments) is { } error)
+        {
+            await parsed.InvocationConfiguration.Error.WriteLineAsync($"error: {error}");
+            return CommandAction.BadUsage;
+        }
+
+        var command = $"./scripts/lab.sh {string.Join(' ', parsed.Tokens)}";
+        return await new NodeTestSession(Options(parsed), parsed.GetValue(TestCount), parsed.GetValue(Report)?.FullName, parsed.GetValue(Json), command)
+            .RunAsync(cancellation);
+    }
+
     private static string[] Split(string names) => names.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 
     private static bool IsName(string name) => char.IsAsciiLetter(name[0]) && !Protocol.Message.IsClient(name) && name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-');
@@ -132,8 +145,9 @@ internal static class NodeCommand
         Checked(new Option<string>(name) { Description = description, DefaultValueFactory = _ => otherwise, HelpName = "names" }, text =>
         {
             var names = Split(text ?? "");
-            return Array.Find(names, each => !isKnown(each)) is { } wrong ? $"{name}: '{wrong}' is none; they {rule}."
-                : names.Distinct(StringComparer.Ordinal).Count() < names.Length ? $"{name}: a name stands there twice."
+            return Array.Find(names, each => !isKnown(each)) is { } wrong ? $"{name}: '{wrong}' is not valid. Names {rule}."
+                : names.Length == 0 && otherwise.Length > 0 ? $"{name} requires at least one name, for example {otherwise}."
+                : names.Distinct(StringComparer.Ordinal).Count() < names.Length ? $"{name}: a name is listed twice."
                 : null;
         });
 

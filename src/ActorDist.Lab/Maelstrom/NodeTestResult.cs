@@ -24,6 +24,9 @@ internal sealed record NodeTestResult(
     /// <summary>That every kind of operation was done once.</summary>
     public const string Answering = "answering";
 
+    /// <summary>That every node returned all acknowledged data at the end.</summary>
+    public const string FinalReads = "final-reads";
+
     /// <summary>That enough operations were done.</summary>
     public const string Availability = "availability";
 

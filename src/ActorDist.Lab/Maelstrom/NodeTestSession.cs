@@ -64,7 +64,8 @@ internal sealed class NodeTestSession(NodeTestOptions options, int count, string
             Directory.Delete(logs, recursive: true);
         Directory.CreateDirectory(logs);
         var run = new RunRecorder(timeline);
-        var result = await new NodeTest(test, program, run, logs).RunAsync(cancellation);
+        NodeLauncher launch = (output, readErrors) => Nodes.NodeProcess.Start(program, test.Arguments, output, readErrors);
+        var result = await new NodeTest(test, launch, run, logs, TimeProvider.System).RunAsync(cancellation);
         var folder = new RunFolder(place);
         NodeTestReport.Write(folder, test, run, result, began, command);
         if (json)

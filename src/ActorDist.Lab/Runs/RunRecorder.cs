@@ -7,7 +7,8 @@ namespace ActorDist.Lab.Runs;
 
 /// <summary>Keeps what happens in a run, for its report. Every time is read from the one clock of the timeline. Thread-safe.</summary>
 /// <param name="timeline">Shows it to people at once.</param>
-internal sealed class RunRecorder(DemoTimeline timeline)
+/// <param name="clock">Replaces the timeline's clock.</param>
+internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock = null)
 {
     /// <summary>Where operations are counted that began in one phase and ended in another.</summary>
     public const string AcrossPhases = "across phases";
@@ -30,7 +31,7 @@ internal sealed class RunRecorder(DemoTimeline timeline)
     public Action<SeenOperation>? Seen { get; set; }
 
     /// <summary>The time of histories: nanoseconds since the run's start.</summary>
-    public long Now => (long)timeline.Clock.Elapsed.TotalNanoseconds;
+    public long Now => (long)Elapsed.TotalNanoseconds;
 
     /// <summary>The phase that the run is in.</summary>
     public string CurrentPhase
@@ -95,7 +96,9 @@ internal sealed class RunRecorder(DemoTimeline timeline)
         }
     }
 
-    private double Seconds => timeline.Clock.Elapsed.TotalSeconds;
+    private TimeSpan Elapsed => clock?.Invoke() ?? timeline.Clock.Elapsed;
+
+    private double Seconds => Elapsed.TotalSeconds;
 
     /// <summary>Something happened.</summary>
     public void Say(string what, string detail)
@@ -161,6 +164,20 @@ internal sealed class RunRecorder(DemoTimeline timeline)
                     fault.Evidence.Add(evidence);
             }
         }
+    }
+
+    /// <summary>Whether a fault on this target is active.</summary>
+    public bool IsBroken(string on)
+    {
+        lock (_lock)
+            return Lasting(on).Any();
+    }
+
+    /// <summary>Whether an active fault on this target has had no observed effect yet.</summary>
+    public bool LacksEvidence(string on)
+    {
+        lock (_lock)
+            return Lasting(on).Any(fault => fault.Evidence.Count == 0);
     }
 
     /// <summary>Everything is whole again.</summary>

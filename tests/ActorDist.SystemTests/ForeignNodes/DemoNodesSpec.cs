@@ -17,7 +17,7 @@ public sealed class DemoNodesSpec : IDisposable
         var demos = Find("python", "python3");
         var found = await Task.WhenAll(
             TestAsync("-w echo --node-count 2 --time-limit 2 --rate 50", Path.Combine(demos, "echo.py")),
-            TestAsync("-w broadcast --node-count 3 --time-limit 3 --rate 50 --nemesis isolate --nemesis-interval 0.5", Path.Combine(demos, "broadcast.py")));
+            TestAsync("-w broadcast --node-count 3 --time-limit 3 --rate 50 --nemesis isolate --nemesis-interval 0.5 --recovery 5", Path.Combine(demos, "broadcast.py")));
 
         Assert.Equal(["held", "held"], found);
     }

@@ -83,7 +83,7 @@ public sealed partial class LearnSpec : IDisposable
     /// </summary>
     private static string Shape(string text) => Number().Replace(Varying().Split(text)[0], "N");
 
-    [GeneratedRegex(@" \((append|read)|(?<= on key ""\d+""): | hold |; they make", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@" \((append|read)|(?<= on key ""\d+""): | hold |; they make|(?<=no later read) ", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
     private static partial Regex Varying();
 
     [GeneratedRegex(@"-?\d+(\.\d+)?", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]

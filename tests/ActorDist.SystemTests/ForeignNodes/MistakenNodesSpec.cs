@@ -25,7 +25,7 @@ public sealed class MistakenNodesSpec : IDisposable
     [InlineData("say ok; sleep 9", "and not with init_ok")]
     [InlineData("say init_ok; hear; say echo_ok; sleep 9", "\"echo\" is missing")]
     [InlineData("say init_ok; hear; say echo; sleep 9", "the type must be echo_ok")]
-    [InlineData("say init_ok; while hear; do say error; done", "times was echo done", "error without a code")]
+    [InlineData("say init_ok; while hear; do say error; done", "echo requests succeeded", "error without a code")]
     public async Task Should_say_what_a_node_does_wrong(string rest, params string[] sentences)
     {
         var found = await RunAsync(rest);
@@ -51,6 +51,6 @@ public sealed class MistakenNodesSpec : IDisposable
     {
         var program = Path.Combine(_home, "node");
         await File.WriteAllTextAsync(program, Beginning + rest + "\n", TestContext.Current.CancellationToken);
-        return await NodeTestRun.RunAsync(_home, "-w", "echo", "--bin", "bash", "--node-count", "1", "--time-limit", "1", "--rate", "20", "--", program);
+        return await NodeTestRun.RunAsync(_home, "-w", "echo", "--bin", "bash", "--node-count", "1", "--time-limit", "1", "--rate", "20", "--recovery", "0", "--", program);
     }
 }

@@ -25,6 +25,9 @@ internal sealed class MessageNetwork(Latency latency, SeededRandom random)
     /// <summary>How much longer than usual such a message takes, in nanoseconds.</summary>
     public long Delay { get; set; }
 
+    /// <summary>How many messages faults have dropped or delayed.</summary>
+    public long Affected { get; private set; }
+
     /// <summary>What one sends to another is lost from now on, and what is under way.</summary>
     public void Cut(string from, string to) => _cut.Add((from, to));
 
@@ -43,8 +46,10 @@ internal sealed class MessageNetwork(Latency latency, SeededRandom random)
     {
         message = message with { Id = _next++ };
         var isNear = message.IsOfClient;
+        var isLost = !isNear && random.Chance(LossPerMille);
+        Affected += isLost || (!isNear && Delay > 0) ? 1 : 0;
         _underWay.Enqueue(
-            new Delivery(message, now, IsLost: !isNear && random.Chance(LossPerMille)),
+            new Delivery(message, now, isLost),
             (isNear ? now : now + Delay + latency.Draw(random), message.Id));
     }
 
@@ -54,7 +59,9 @@ internal sealed class MessageNetwork(Latency latency, SeededRandom random)
         if (!_underWay.TryPeek(out var first, out var place) || place.At > now)
             return null;
         _underWay.Dequeue();
-        return first with { IsLost = first.IsLost || _cut.Contains((first.Message.Source, first.Message.Destination)) };
+        var isCut = _cut.Contains((first.Message.Source, first.Message.Destination));
+        Affected += isCut ? 1 : 0;
+        return first with { IsLost = first.IsLost || isCut };
     }
 }
 

@@ -6,31 +6,42 @@ using ActorDist.Lab.Maelstrom.Services;
 namespace ActorDist.Lab.Maelstrom.Nodes;
 
 /// <summary>
-/// Carries messages through the simulated network on a real clock, answers for the services, and lets clients wait for their answers. Thread-safe.
+/// Carries messages through the simulated network, answers for the services, and lets clients wait for their answers. Thread-safe.
 /// </summary>
 /// <param name="network">The network.</param>
 /// <param name="services">The services by their names.</param>
 /// <param name="clock">Nanoseconds since the run's start.</param>
 /// <param name="journal">Keeps what was delivered and lost.</param>
-internal sealed class Exchange(MessageNetwork network, IReadOnlyDictionary<string, IService> services, Func<long> clock, MessageJournal journal)
+/// <param name="time">Provides the timers.</param>
+internal sealed class Exchange(
+    MessageNetwork network, IReadOnlyDictionary<string, IService> services, Func<long> clock, MessageJournal journal, TimeProvider time)
+    : IDisposable
 {
-    private static readonly TimeSpan Longest = TimeSpan.FromMilliseconds(100);
-
     private readonly Lock _lock = new();
-    private readonly SemaphoreSlim _earlier = new(0);
-    private readonly Dictionary<string, Action<Message>> _nodes = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, Action<Message>> _starting = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Connection> _nodes = new(StringComparer.Ordinal);
     private readonly Dictionary<(string Client, long Number), (string Node, TaskCompletionSource<JsonObject?> Answer)> _waiting = [];
     private long _clients;
+    private ITimer? _nextDelivery;
+    private bool _isDisposed;
 
     /// <summary>A name for another client.</summary>
     public string NewClient() => $"c{Interlocked.Increment(ref _clients) - 1}";
 
-    /// <summary>A node is there once it gets its init, which is the first that it hears: what others send it before is lost.</summary>
+    /// <summary>Adds a node that is starting. Messages from its peers are queued until it has processed init.</summary>
     public void Connect(string node, Action<Message> receive)
     {
         lock (_lock)
-            _starting[node] = receive;
+            _nodes[node] = new Connection(receive);
+    }
+
+    /// <summary>Lets the workload's clients reach a node.</summary>
+    public void AdmitClients(string node)
+    {
+        lock (_lock)
+        {
+            if (_nodes.TryGetValue(node, out var connection))
+                connection.ServesClients = true;
+        }
     }
 
     /// <summary>A node is gone: nobody gets an answer from it any more.</summary>
@@ -39,7 +50,6 @@ internal sealed class Exchange(MessageNetwork network, IReadOnlyDictionary<strin
         lock (_lock)
         {
             _nodes.Remove(node);
-            _starting.Remove(node);
             foreach (var (_, answer) in _waiting.Values.Where(each => string.Equals(each.Node, node, StringComparison.Ordinal)))
                 answer.TrySetResult(null);
         }
@@ -54,66 +64,59 @@ internal sealed class Exchange(MessageNetwork network, IReadOnlyDictionary<strin
 
     /// <summary>Takes a message from a node.</summary>
     /// <returns>Whether there is anybody of the name that it is for.</returns>
-    public bool Send(Message message)
+    public bool Send(string sender, Message message)
     {
         lock (_lock)
         {
+            // A node that calls its peers from its init handler needs their messages before it can send init_ok.
+            if (message.Type is "init_ok" || journal.Knows(message.Destination))
+                _nodes.GetValueOrDefault(sender)?.AdmitPeers();
             Put(message);
             Deliver();
-            if (network.NextAt is not null)
-                _earlier.Release();
             return Message.IsClient(message.Destination) || services.ContainsKey(message.Destination) || journal.Knows(message.Destination);
         }
     }
 
     /// <summary>A client asks a node and waits.</summary>
-    /// <returns>The answer's body. Null where none came, or the node went away.</returns>
+    /// <returns>The answer's body. Null after a timeout, a cancellation or the node's exit.</returns>
     /// <exception cref="NodeAwayException">The node is not there, so that it certainly got no request.</exception>
     public async Task<JsonObject?> AskAsync(string client, string node, long number, JsonObject request, TimeSpan patience, CancellationToken cancellation)
     {
         var answer = new TaskCompletionSource<JsonObject?>(TaskCreationOptions.RunContinuationsAsynchronously);
-        request["msg_id"] = number;
+        var message = new Message(client, node, request.DeepClone().AsObject());
+        message.Body["msg_id"] = number;
         lock (_lock)
         {
-            if (request["type"]?.ToString() is "init" && _starting.Remove(node, out var receive))
-                _nodes[node] = receive;
-            if (!_nodes.ContainsKey(node))
+            if (!_nodes.TryGetValue(node, out var connection) || !(connection.ServesClients || message.Type is "init" or "topology"))
                 throw new NodeAwayException();
+            connection.HasInit = true;
             _waiting.Add((client, number), (node, answer));
-            Put(new Message(client, node, request));
+            Put(message);
             Deliver();
         }
 
-        try
+        await using var timeout = time.CreateTimer(_ => answer.TrySetResult(null), state: null, patience, Timeout.InfiniteTimeSpan);
+        await using var cancelled = cancellation.Register(() => answer.TrySetResult(null));
+        var reply = await answer.Task;
+        lock (_lock)
+            _waiting.Remove((client, number));
+        return reply;
+    }
+
+    /// <inheritdoc/>
+    public void Dispose()
+    {
+        lock (_lock)
         {
-            return await answer.Task.WaitAsync(patience, cancellation);
-        }
-        catch (TimeoutException)
-        {
-            return null;
-        }
-        finally
-        {
-            lock (_lock)
-                _waiting.Remove((client, number));
+            _isDisposed = true;
+            _nextDelivery?.Dispose();
         }
     }
 
-    /// <summary>Delivers what takes its time, until it is cancelled.</summary>
-    public async Task CarryAsync(CancellationToken cancellation)
+    private void OnTimer(object? state)
     {
-        while (!cancellation.IsCancellationRequested)
-        {
-            TimeSpan wait;
-            lock (_lock)
-            {
-                Deliver();
-                wait = network.NextAt is { } next ? TimeSpan.FromMilliseconds(Math.Max(1, (next - clock()) / 1e6)) : Longest;
-            }
-
-            Task change = _earlier.WaitAsync(wait < Longest ? wait : Longest, cancellation);
-            await change.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
+        lock (_lock)
+            Deliver();
     }
 
     private void Put(Message message)
@@ -127,10 +130,10 @@ internal sealed class Exchange(MessageNetwork network, IReadOnlyDictionary<strin
         while (network.Take(clock()) is { } delivery)
         {
             var message = delivery.Message;
-            var receive = _nodes.GetValueOrDefault(message.Destination);
+            var node = _nodes.GetValueOrDefault(message.Destination);
             var service = services.GetValueOrDefault(message.Destination);
             var isClient = Message.IsClient(message.Destination);
-            var isLost = delivery.IsLost || (receive is null && service is null && !isClient);
+            var isLost = delivery.IsLost || (node is null && service is null && !isClient);
             journal.Arrived(message, delivery.Sent, isLost ? null : clock());
             if (isLost)
                 continue;
@@ -139,7 +142,13 @@ internal sealed class Exchange(MessageNetwork network, IReadOnlyDictionary<strin
             else if (service is not null)
                 Put(Reply(message, service.Handle(message.Source, message.Body)));
             else
-                receive!(message);
+                node!.Receive(message, isFromPeer: journal.Knows(message.Source));
+        }
+
+        if (!_isDisposed && network.NextAt is { } next)
+        {
+            _nextDelivery ??= time.CreateTimer(OnTimer, state: null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+            _nextDelivery.Change(TimeSpan.FromMilliseconds(Math.Max(1, (next - clock()) / 1e6)), Timeout.InfiniteTimeSpan);
         }
     }
 
@@ -154,6 +163,29 @@ internal sealed class Exchange(MessageNetwork network, IReadOnlyDictionary<strin
     {
         answer["in_reply_to"] = request.Number;
         return new Message(request.Destination, request.Source, answer);
+    }
+
+    private sealed class Connection(Action<Message> receive)
+    {
+        private List<Message>? _queued = [];
+
+        public bool HasInit { get; set; }
+
+        public bool ServesClients { get; set; }
+
+        public void Receive(Message message, bool isFromPeer)
+        {
+            if (_queued is not null && (isFromPeer || !HasInit))
+                _queued.Add(message);
+            else
+                receive(message);
+        }
+
+        public void AdmitPeers()
+        {
+            _queued?.ForEach(receive);
+            _queued = null;
+        }
     }
 }
 

@@ -20,6 +20,9 @@ internal sealed class MessageJournal(IReadOnlyList<string> nodes, Action<Message
     /// <summary>How many were lost, on links that were cut, by chance or because their receiver was away.</summary>
     public long Lost { get; private set; }
 
+    /// <summary>How many were sent from one node to another.</summary>
+    public long BetweenNodes { get; private set; }
+
     /// <summary>How many there were.</summary>
     public MessageCounts Counts
     {
@@ -34,7 +37,12 @@ internal sealed class MessageJournal(IReadOnlyList<string> nodes, Action<Message
     public bool Knows(string name) => nodes.Contains(name, StringComparer.Ordinal);
 
     /// <summary>A message was sent.</summary>
-    public void Sent(Message message) => showSent?.Invoke(message);
+    public void Sent(Message message)
+    {
+        if (Knows(message.Source) && Knows(message.Destination) && !string.Equals(message.Source, message.Destination, StringComparison.Ordinal))
+            BetweenNodes++;
+        showSent?.Invoke(message);
+    }
 
     /// <summary>A message came to the end of its way.</summary>
     /// <param name="message">The message.</param>

@@ -11,7 +11,7 @@ namespace ActorDist.Lab.Maelstrom.Nodes;
 /// A program under test, one start of it: reads messages on its standard input, and writes them to its standard output. It has a process group of its own,
 /// so that what it starts itself is broken and ended with it.
 /// </summary>
-internal sealed class NodeProcess
+internal sealed class NodeProcess : INodeProcess
 {
     private const string SessionTool = "/usr/bin/setsid";
     private static readonly TimeSpan SignalTimeout = TimeSpan.FromSeconds(10);
@@ -22,11 +22,11 @@ internal sealed class NodeProcess
     private readonly Channel<Message> _input = Channel.CreateUnbounded<Message>(new UnboundedChannelOptions { SingleReader = true });
     private readonly Task _reading;
 
-    private NodeProcess(Process process, Func<LineReader, Task> read, Func<LineReader, Task> readErrors)
+    private NodeProcess(Process process, Action<string> read, Func<LineReader, Task> readErrors)
     {
         _process = process;
         _identity = ProcessIdentity.Of(process.Id);
-        _reading = Task.WhenAll(read(new LineReader(process.StandardOutput)), readErrors(new LineReader(process.StandardError)));
+        _reading = Task.WhenAll(ReadAsync(new LineReader(process.StandardOutput), read), readErrors(new LineReader(process.StandardError)));
         Ended = EndAsync();
         _ = WriteAsync();
     }
@@ -37,9 +37,9 @@ internal sealed class NodeProcess
     /// <summary>Starts it.</summary>
     /// <param name="program">Its path.</param>
     /// <param name="arguments">Its arguments.</param>
-    /// <param name="read">Reads its standard output to the end.</param>
+    /// <param name="read">Receives each line of its standard output.</param>
     /// <param name="readErrors">Reads its standard error to the end.</param>
-    public static NodeProcess Start(string program, IReadOnlyList<string> arguments, Func<LineReader, Task> read, Func<LineReader, Task> readErrors)
+    public static NodeProcess Start(string program, IReadOnlyList<string> arguments, Action<string> read, Func<LineReader, Task> readErrors)
     {
         string[] words = [.. File.Exists(SessionTool) ? [SessionTool] : Array.Empty<string>(), program, .. arguments];
         var start = new ProcessStartInfo(words[0], words[1..])
@@ -84,6 +84,12 @@ internal sealed class NodeProcess
         // It is no group yet in its first moment.
         if (_identity is { IsAlive: true } own && !(File.Exists(SessionTool) && Signals.Send(-own.Pid, signal)))
             Signals.Send(own.Pid, signal);
+    }
+
+    private static async Task ReadAsync(LineReader output, Action<string> read)
+    {
+        while (await output.ReadAsync() is { } line)
+            read(line);
     }
 
     private async Task<int> EndAsync()

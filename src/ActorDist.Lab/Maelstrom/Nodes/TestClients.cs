@@ -5,29 +5,34 @@ using ActorDist.Lab.Maelstrom.Workloads;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Simulation;
 using ActorDist.Verification.Histories;
+using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Maelstrom.Nodes;
 
 /// <summary>The clients: each asks one node, one operation after the other, and all that they ask and are told is their history.</summary>
 /// <param name="workload">What they ask.</param>
-/// <param name="nodes">The nodes; client 0 asks the first, and so on, in turn.</param>
-/// <param name="count">How many clients there are.</param>
-/// <param name="patience">How long they wait for an answer.</param>
+/// <param name="options">The nodes, the concurrency and the timeouts.</param>
 /// <param name="exchange">Carries what they say.</param>
 /// <param name="complaints">Of answers that have not the form of the protocol.</param>
 /// <param name="run">The run.</param>
+/// <param name="time">Provides the timers.</param>
 internal sealed class TestClients(
-    Workload workload, IReadOnlyList<string> nodes, int count, TimeSpan patience, Exchange exchange, Complaints complaints, RunRecorder run)
+    Workload workload, NodeTestOptions options, Exchange exchange, Complaints complaints, RunRecorder run, TimeProvider time)
 {
     /// <summary>How an event says that its node was not there.</summary>
     public const string Away = " is away";
 
+    private const int MinRetries = 2;
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(200);
+
     private readonly Lock _lock = new();
     private readonly List<HistoryEvent> _events = [];
     private readonly Dictionary<(string Phase, string Node), int[]> _ends = [];
-    private readonly int[] _processOf = [.. Enumerable.Range(0, count)];
-    private readonly string[] _names = [.. Enumerable.Range(0, count).Select(_ => exchange.NewClient())];
-    private readonly long[] _numbers = new long[count];
+    private readonly int[] _processOf = [.. Enumerable.Range(0, options.Work.Clients)];
+    private readonly string[] _names = [.. Enumerable.Range(0, options.Work.Clients).Select(_ => exchange.NewClient())];
+    private readonly long[] _numbers = new long[options.Work.Clients];
+    private readonly int[] _finalSuccesses = new int[options.Work.Clients];
+    private readonly bool[] _isFinished = new bool[options.Work.Clients];
 
     /// <summary>What was asked and told until now.</summary>
     public IReadOnlyList<HistoryEvent> Events
@@ -43,7 +48,7 @@ internal sealed class TestClients(
     public IReadOnlyList<Availability> Availability(string store)
     {
         lock (_lock)
-            return [.. _ends.Select(each => new Availability(store, each.Key.Phase, each.Key.Node, each.Value[0], each.Value[1], each.Value[2])).OrderBy(each => nodes.Index().First(node => string.Equals(node.Item, each.Side, StringComparison.Ordinal)).Index)];
+            return [.. _ends.Select(each => new Availability(store, each.Key.Phase, each.Key.Node, each.Value[0], each.Value[1], each.Value[2])).OrderBy(each => options.Work.Nodes.Index().First(node => string.Equals(node.Item, each.Side, StringComparison.Ordinal)).Index)];
     }
 
     /// <summary>Asks at a rate, whichever client is free, until it is cancelled; returns when every operation has ended.</summary>
@@ -52,21 +57,24 @@ internal sealed class TestClients(
     /// <param name="cancellation">The end.</param>
     public async Task WorkAsync(double rate, SeededRandom random, CancellationToken cancellation)
     {
-        var (free, working) = (Enumerable.Range(0, count).ToList(), new Dictionary<Task, int>());
+        var (free, working) = (Enumerable.Range(0, options.Work.Clients).ToList(), new Dictionary<Task, int>());
         for (var next = (double)run.Now; !cancellation.IsCancellationRequested; next = Math.Max(next, run.Now - 1e9) + (2e9 * random.Unit() / rate))
         {
             if (rate == 0 || next > run.Now)
-                await Task.Delay(rate == 0 ? Timeout.InfiniteTimeSpan : TimeSpan.FromMilliseconds(Math.Max(1, (next - run.Now) / 1e6)), cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await time.WaitAsync(rate == 0 ? Timeout.InfiniteTimeSpan : TimeSpan.FromMilliseconds(Math.Max(1, (next - run.Now) / 1e6)), cancellation);
             foreach (var done in working.Keys.Where(task => task.IsCompleted).ToArray())
                 await FreeAsync(done);
-            while (free.Count == 0)
+            while (working.Count >= options.Work.Concurrency)
                 await FreeAsync(await Task.WhenAny(working.Keys));
             if (cancellation.IsCancellationRequested)
                 break;
             var place = random.Below(free.Count);
             var client = free[place];
             free.RemoveAt(place);
-            working.Add(DoAsync(client, workload.Next), client);
+            Call call;
+            lock (workload)
+                call = workload.Next(client, _processOf[client]);
+            working.Add(DoAsync(client, call), client);
         }
 
         await Task.WhenAll(working.Keys);
@@ -79,20 +87,65 @@ internal sealed class TestClients(
         }
     }
 
-    /// <summary>Every client reads once more.</summary>
-    public Task ReadInTheEndAsync() => Task.WhenAll(Enumerable.Range(0, count).Select(client => DoAsync(client, workload.Last)));
+    /// <summary>Runs every client's final operations. Only an operation without a successful reply is retried.</summary>
+    public Task FinishAsync(CancellationToken cancellation) =>
+        Task.WhenAll(Enumerable.Range(0, options.Work.Clients).Select(client => FinishAsync(client, cancellation)));
 
-    private async Task DoAsync(int client, Func<int, int, Call> choose)
+    /// <summary>Requires that every node answered the final operations.</summary>
+    public RunCoverage Cover(RunCoverage coverage)
     {
-        var (node, process, phase) = (nodes[client % nodes.Count], _processOf[client], run.CurrentPhase);
-        Call call;
-        lock (workload)
-            call = choose(client, process);
+        var clientsOf = Enumerable.Range(0, options.Work.Clients).ToLookup(options.Work.NodeOf, StringComparer.Ordinal);
+        foreach (var node in clientsOf)
+        {
+            if (options.Faults.Count > 0)
+                coverage = coverage.AfterHealing(node.Sum(client => _finalSuccesses[client]), node.Key);
+        }
+
+        string[] unread = [.. clientsOf.Where(node => !node.Any(client => _isFinished[client])).Select(node => node.Key)];
+        return coverage.Require(unread.Length == 0, $"The final reads did not succeed on {string.Join(", ", unread)}");
+    }
+
+    private async Task FinishAsync(int client, CancellationToken cancellation)
+    {
+        using var calls = workload.FinalCalls(client, Math.Max(MinRetries, (int)(options.Recovery / RetryInterval))).GetEnumerator();
+        while (Next() is { } call)
+        {
+            if (!await RetryAsync(client, call, cancellation))
+                return;
+            _finalSuccesses[client]++;
+        }
+
+        _isFinished[client] = true;
+
+        Call? Next()
+        {
+            lock (workload)
+                return calls.MoveNext() ? calls.Current : null;
+        }
+    }
+
+    private async Task<bool> RetryAsync(int client, Call call, CancellationToken cancellation)
+    {
+        var deadline = run.Now + options.Recovery.TotalNanoseconds;
+        for (var retry = 0; retry <= MinRetries || run.Now < deadline; retry++)
+        {
+            if (!await time.WaitAsync(retry > 0 || call.IsRetry ? RetryInterval : TimeSpan.Zero, cancellation))
+                return false;
+            if (await DoAsync(client, call))
+                return true;
+        }
+
+        return false;
+    }
+
+    private async Task<bool> DoAsync(int client, Call call)
+    {
+        var (node, process, phase) = (options.Work.NodeOf(client), _processOf[client], run.CurrentPhase);
         Record(process, EventType.Invoke, call, call.Value, error: null);
         var (type, value, error) = await AskAsync(client, node, call);
         Record(process, type, call, value, error);
-        if (type == EventType.Info)
-            _processOf[client] += count;
+        if (type == EventType.Info || (type == EventType.Ok && call.EndsProcess))
+            _processOf[client] += options.Work.Clients;
 
         // What was asked before a fault, or answered after it, says nothing about who is available meanwhile.
         phase = string.Equals(phase, run.CurrentPhase, StringComparison.Ordinal) ? phase : RunRecorder.AcrossPhases;
@@ -102,17 +155,20 @@ internal sealed class TestClients(
             ends ??= new int[3];
             ends[(int)type - 1]++;
         }
+
+        return type == EventType.Ok;
     }
 
     private async Task<(EventType Type, JsonNode? Value, string? Error)> AskAsync(int client, string node, Call call)
     {
         var unanswered = call.OnlyReads ? EventType.Fail : EventType.Info;
+        var timeout = workload.Patience(options.Latency);
         for (var step = call; ;)
         {
             JsonObject? reply;
             try
             {
-                reply = await exchange.AskAsync(_names[client], node, ++_numbers[client], step.Request, patience, CancellationToken.None);
+                reply = await exchange.AskAsync(_names[client], node, ++_numbers[client], step.Request, timeout, CancellationToken.None);
             }
             catch (NodeAwayException)
             {

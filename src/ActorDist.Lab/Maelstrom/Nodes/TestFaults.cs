@@ -2,6 +2,7 @@ using System.Globalization;
 using ActorDist.Lab.Nemeses.Links;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Processes;
+using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Maelstrom.Nodes;
 
@@ -11,7 +12,9 @@ namespace ActorDist.Lab.Maelstrom.Nodes;
 /// <param name="journal">Counts what is lost.</param>
 /// <param name="run">The run.</param>
 /// <param name="random">Chance.</param>
-internal sealed class TestFaults(IReadOnlyList<TestedNode> nodes, Exchange exchange, MessageJournal journal, RunRecorder run, Random random)
+/// <param name="time">Provides the timers.</param>
+internal sealed class TestFaults(
+    IReadOnlyList<TestedNode> nodes, Exchange exchange, MessageJournal journal, RunRecorder run, Random random, TimeProvider time)
 {
     /// <summary>The phase in which nothing is broken.</summary>
     public const string Whole = "nothing broken";
@@ -32,19 +35,31 @@ internal sealed class TestFaults(IReadOnlyList<TestedNode> nodes, Exchange excha
     };
 
     private readonly Lock _lock = new();
+    private readonly Dictionary<string, Effect> _effects = new(StringComparer.Ordinal);
+    private readonly List<(string Node, long From, long To)> _downtime = [];
+    private (long BetweenNodes, long Servers) _atStart;
     private int _broken;
+
+    /// <summary>The most that any injection of a fault achieved.</summary>
+    private enum Effect
+    {
+        NotInjected,
+        None,
+        ClientsWereActive,
+        Observed,
+    }
 
     /// <summary>What can be broken, with what becomes of it.</summary>
     public static IReadOnlyDictionary<string, string> Known { get; } = new Dictionary<string, string>(StringComparer.Ordinal)
     {
-        ["partition"] = "cut, isolate or ring, by chance",
-        ["kill"] = "SIGKILL to one node or more, which start again later, without what they had in memory",
-        ["pause"] = "SIGSTOP, and SIGCONT later",
-        ["cut"] = "a minority and the others do not hear each other",
-        ["isolate"] = "one node and the others do not hear each other",
-        ["ring"] = "each node hears a majority, and no two the same",
-        ["bridge"] = "two sides hear one node in common, and not each other",
-        ["one-way"] = "what a minority sends is lost, and not what it is sent",
+        ["partition"] = "cut, isolate or ring, at random",
+        ["kill"] = "SIGKILL one or more nodes and restart them later",
+        ["pause"] = "SIGSTOP one or more nodes and SIGCONT them later",
+        ["cut"] = "partition a minority from the majority",
+        ["isolate"] = "partition one node from the others",
+        ["ring"] = "each node reaches a different majority",
+        ["bridge"] = "two sides share one node and cannot reach each other",
+        ["one-way"] = "a minority can receive but not send",
         ["loss"] = "half of all messages are lost",
         ["slow"] = "every message takes 100 ms longer",
     };
@@ -52,39 +67,75 @@ internal sealed class TestFaults(IReadOnlyList<TestedNode> nodes, Exchange excha
     /// <summary>Breaks things until it is cancelled, and makes them whole.</summary>
     /// <param name="faults">Of <see cref="Known"/>.</param>
     /// <param name="interval">How long something is broken, and then whole, on average.</param>
-    /// <param name="first">The first fault comes no later.</param>
+    /// <param name="timeLimit">The length of the test. Every fault is injected within it.</param>
     /// <param name="cancellation">The end.</param>
-    public Task MakeAsync(IReadOnlyList<string> faults, TimeSpan interval, TimeSpan first, CancellationToken cancellation)
+    public Task MakeAsync(IReadOnlyList<string> faults, TimeSpan interval, TimeSpan timeLimit, CancellationToken cancellation)
     {
+        _atStart = (journal.BetweenNodes, journal.Counts.Servers);
+        foreach (var fault in faults)
+            _effects[fault] = Effect.NotInjected;
         string[] ofNodes = [.. faults.Where(fault => fault is "kill" or "pause")];
         string[] ofLinks = [.. faults.Except(ofNodes, StringComparer.Ordinal)];
-        return Task.WhenAll(
-            ofNodes.Length == 0 ? Task.CompletedTask : TakeTurnsAsync(() => BreakNodesAsync(ofNodes[random.Next(ofNodes.Length)])),
-            ofLinks.Length == 0 ? Task.CompletedTask : TakeTurnsAsync(() => BreakLinksAsync(ofLinks[random.Next(ofLinks.Length)])));
+        return Task.WhenAll(TakeTurnsAsync(ofNodes, BreakNodesAsync), TakeTurnsAsync(ofLinks, BreakLinksAsync));
 
-        async Task TakeTurnsAsync(Func<Task<Func<Task>>> begin)
+        async Task TakeTurnsAsync(string[] kinds, Func<string, Task<Func<Task>>> begin)
         {
-            for (var wait = Draw() is var drawn && drawn < first ? drawn : first; await PassedAsync(wait); wait = Draw())
+            for (var turn = 0; kinds.Length > 0; turn++)
             {
+                // Faults that have had no effect yet go first, on a schedule that leaves time for all of them.
+                var pending = Array.FindAll(kinds, kind => !TookEffect(kind));
+                var share = timeLimit / (2 * kinds.Length);
+                if (!await time.WaitAsync(Draw(pending.Length > 0 ? share / 2 : timeLimit), cancellation))
+                    return;
                 Count(1);
-                var end = await begin();
-                await PassedAsync(Draw());
+                var end = await begin(pending.Length > 0 ? pending[turn % pending.Length] : kinds[turn % kinds.Length]);
+                await time.WaitAsync(Draw(pending.Length > 1 ? share : timeLimit), cancellation);
                 await end();
                 Count(-1);
             }
         }
 
-        TimeSpan Draw()
+        TimeSpan Draw(TimeSpan most)
         {
             lock (_lock)
-                return 2 * random.NextDouble() * interval;
+                return TimeSpan.FromTicks(Math.Min((2 * random.NextDouble() * interval).Ticks, most.Ticks));
+        }
+    }
+
+    /// <summary>Requires that every requested fault took effect at least once.</summary>
+    public RunCoverage Cover(RunCoverage coverage)
+    {
+        foreach (var (fault, effect) in _effects)
+        {
+            var why = fault is "kill" or "pause" ? "no process was stopped. Raise --time-limit"
+                : nodes.Count < 2 ? "a single node has no links. Raise --node-count"
+                : effect == Effect.NotInjected ? "the test ended first. Raise --time-limit"
+                : "it dropped or delayed no message. Raise --rate or --time-limit";
+            coverage = coverage.Fault(fault, TookEffect(fault), why);
         }
 
-        async Task<bool> PassedAsync(TimeSpan time)
-        {
-            await Task.Delay(time, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            return !cancellation.IsCancellationRequested;
-        }
+        return coverage;
+    }
+
+    /// <summary>Whether a node was killed or paused at any time between two instants.</summary>
+    public bool WasDown(string node, long from, long to) =>
+        _downtime.Exists(down => string.Equals(down.Node, node, StringComparison.Ordinal) && down.From <= to && from <= down.To);
+
+    /// <summary>
+    /// Nodes that never use the faulty links, such as ID generators, have no message to lose. For them it is enough that clients were
+    /// active during the fault.
+    /// </summary>
+    private bool TookEffect(string fault)
+    {
+        var usesLinks = fault is "loss" or "slow" ? journal.Counts.Servers > _atStart.Servers : journal.BetweenNodes > _atStart.BetweenNodes;
+        lock (_lock)
+            return _effects[fault] >= (usesLinks ? Effect.Observed : Effect.ClientsWereActive);
+    }
+
+    private void Record(string fault, Effect effect)
+    {
+        lock (_lock)
+            _effects[fault] = effect > _effects[fault] ? effect : _effects[fault];
     }
 
     private void Count(int change)
@@ -109,6 +160,8 @@ internal sealed class TestFaults(IReadOnlyList<TestedNode> nodes, Exchange excha
         }
 
         string what;
+        var affected = 0L;
+        exchange.Change(network => affected = network.Affected);
         if (fault is "loss" or "slow")
         {
             what = Known[fault];
@@ -127,15 +180,19 @@ internal sealed class TestFaults(IReadOnlyList<TestedNode> nodes, Exchange excha
             });
         }
 
-        var (lost, sent) = (journal.Lost, journal.Counts.Servers);
+        var ofClients = journal.Counts.Clients;
         run.FaultBegan(Links, what);
         run.Say("fault", what);
         return Task.FromResult<Func<Task>>(() =>
         {
-            exchange.Change(network => network.Heal());
-            var (lostNow, sentNow) = (journal.Lost - lost, journal.Counts.Servers - sent);
-            run.FaultsEnded(Links, fault is "slow" && sentNow > 0 ? $"{sentNow} messages were late" : lostNow > 0 ? $"{lostNow} of {sentNow} messages between nodes were lost" : null);
-            run.Say("whole", "every link");
+            exchange.Change(network =>
+            {
+                network.Heal();
+                affected = network.Affected - affected;
+            });
+            Record(fault, affected > 0 ? Effect.Observed : journal.Counts.Clients > ofClients ? Effect.ClientsWereActive : Effect.None);
+            run.FaultsEnded(Links, affected > 0 ? $"{affected} messages were {(fault is "slow" ? "delayed" : "dropped")}" : null);
+            run.Say("healed", "every link");
             return Task.CompletedTask;
         });
     }
@@ -155,27 +212,31 @@ internal sealed class TestFaults(IReadOnlyList<TestedNode> nodes, Exchange excha
         var (what, on) = (fault is "kill" ? $"SIGKILL to {names}" : $"SIGSTOP to {names}", $"nodes {fault}");
         run.FaultBegan(on, what);
         run.Say("fault", what);
-        if (fault is "kill")
+        var from = run.Now;
+        var stopped = (await Task.WhenAll(drawn.Select(StopAsync))).Count(each => each);
+        if (stopped > 0)
         {
-            await Task.WhenAll(drawn.Select(node => node.KillAsync()));
-            run.Observed(on, string.Create(CultureInfo.InvariantCulture, $"{drawn.Count(node => !node.IsThere)} processes were gone"));
-            return async () =>
-            {
-                await Task.WhenAll(drawn.Select(node => node.StartAsync(CancellationToken.None)));
-                run.FaultsEnded(on, evidence: null);
-                run.Say("started", names);
-            };
+            Record(fault, Effect.Observed);
+            run.Observed(on, string.Create(CultureInfo.InvariantCulture, $"{stopped} processes {(fault is "kill" ? "exited" : "were paused")}"));
         }
 
-        var stood = await Task.WhenAll(drawn.Select(node => node.PauseAsync(CancellationToken.None)));
-        run.Observed(on, string.Create(CultureInfo.InvariantCulture, $"{stood.Count(each => each)} processes stood still"));
-        return () =>
+        return async () =>
         {
-            foreach (var node in drawn)
-                node.Resume();
+            if (fault is "kill")
+                await TestedNode.StartAsync(drawn, CancellationToken.None);
+            else
+                Array.ForEach(drawn, node => node.Resume());
+            _downtime.AddRange(drawn.Select(node => (node.Name, from, run.Now)));
             run.FaultsEnded(on, evidence: null);
-            run.Say("resumed", names);
-            return Task.CompletedTask;
+            run.Say(fault is "kill" ? "started" : "resumed", names);
         };
+
+        async Task<bool> StopAsync(TestedNode node)
+        {
+            if (fault is "pause")
+                return await node.PauseAsync(CancellationToken.None);
+            await node.KillAsync();
+            return !node.IsThere;
+        }
     }
 }

@@ -12,7 +12,7 @@ internal sealed class TestedNode(string name, NodePlace place)
     private static readonly TimeSpan InitTimeout = TimeSpan.FromSeconds(10);
 
     private readonly Queue<string> _lastErrors = new();
-    private NodeProcess? _process;
+    private INodeProcess? _process;
     private Life _life = new();
 
     /// <summary>Its name.</summary>
@@ -21,43 +21,13 @@ internal sealed class TestedNode(string name, NodePlace place)
     /// <summary>Whether it runs, or stands still.</summary>
     public bool IsThere => _process is { Ended.IsCompleted: false };
 
-    /// <summary>Starts it, and waits until it has answered init and what else it is told.</summary>
-    public async Task StartAsync(CancellationToken cancellation)
+    /// <summary>Starts nodes together. Every init is answered before any node gets the workload's first message.</summary>
+    public static async Task StartAsync(IReadOnlyList<TestedNode> nodes, CancellationToken cancellation)
     {
-        var life = _life = new Life();
-        var lines = 0;
-        var process = _process = NodeProcess.Start(
-            place.Program, place.Arguments,
-            async output =>
-            {
-                while (await output.ReadAsync() is { } line)
-                    Hear(line, ++lines, life);
-            },
-            KeepErrorsAsync);
-        place.Exchange.Connect(name, process.Write);
-        _ = WatchAsync(process, life);
-        var client = place.Exchange.NewClient();
-        var init = new JsonObject
-        {
-            ["type"] = "init",
-            ["node_id"] = name,
-            ["node_ids"] = new JsonArray([.. place.Nodes.Select(node => JsonValue.Create(node))]),
-        };
-        if (!await TellAsync(client, 1, init, cancellation))
-        {
-            place.Complaints.Raise(
-                NodeTestResult.Running,
-                $"{name} did not answer init within {InitTimeout.TotalSeconds:0} s; it printed {(lines == 0 ? "nothing" : $"{lines} lines")} on standard output. A node reads a message a line from "
-                + "standard input and answers {\"type\": \"init\", \"msg_id\": 1, ...} with {\"type\": \"init_ok\", \"in_reply_to\": 1} as the body, on a line that is flushed at once."
-                + LastErrors());
-            return;
-        }
-
-        if (place.Introduction() is { } introduction && !await TellAsync(client, 2, introduction, cancellation))
-        {
-            place.Complaints.Raise(
-                NodeTestResult.Running, $"{name} did not answer {introduction["type"]} within {InitTimeout.TotalSeconds:0} s; {introduction["type"]}_ok is all it needs to say.{LastErrors()}");
-        }
+        foreach (var node in nodes)
+            node.Launch();
+        await Task.WhenAll(nodes.Select(node => node.InitAsync(cancellation)));
+        await Task.WhenAll(nodes.Select(node => node.IntroduceAsync(cancellation)));
     }
 
     /// <summary>SIGKILL: whoever waits for an answer of it waits no more.</summary>
@@ -75,16 +45,54 @@ internal sealed class TestedNode(string name, NodePlace place)
     /// <summary>SIGCONT.</summary>
     public void Resume() => _process?.Resume();
 
+    private void Launch()
+    {
+        var life = _life = new Life();
+        _process = place.Launch(line => Hear(line, ++life.Lines, life), KeepErrorsAsync);
+        place.Exchange.Connect(name, _process.Write);
+        _ = WatchAsync(_process, life);
+    }
+
+    private async Task InitAsync(CancellationToken cancellation)
+    {
+        var init = new JsonObject
+        {
+            ["type"] = "init",
+            ["node_id"] = name,
+            ["node_ids"] = new JsonArray([.. place.Nodes.Select(node => JsonValue.Create(node))]),
+        };
+        if (!await TellAsync(init, cancellation))
+        {
+            place.Complaints.Raise(
+                NodeTestResult.Running,
+                $"{name} did not answer init within {InitTimeout.TotalSeconds:0} s. It printed {_life.Lines} lines on standard output. "
+                + "A node reads one message per line from standard input. It must answer {\"type\": \"init\", \"msg_id\": 1, ...} with the body "
+                + "{\"type\": \"init_ok\", \"in_reply_to\": 1} and flush that line." + LastErrors());
+        }
+    }
+
+    private async Task IntroduceAsync(CancellationToken cancellation)
+    {
+        if (place.Complaints.First is null && place.Introduction() is { } introduction && !await TellAsync(introduction, cancellation))
+        {
+            var type = introduction["type"];
+            place.Complaints.Raise(
+                NodeTestResult.Running, $"{name} did not answer {type} with {type}_ok within {InitTimeout.TotalSeconds:0} s.{LastErrors()}");
+        }
+
+        place.Exchange.AdmitClients(name);
+    }
+
     /// <summary>Asks for something that only has to be confirmed. True too where the node has ended, or confirmed something else: others complain of that.</summary>
-    private async Task<bool> TellAsync(string client, long number, JsonObject request, CancellationToken cancellation)
+    private async Task<bool> TellAsync(JsonObject request, CancellationToken cancellation)
     {
         try
         {
-            var answer = await place.Exchange.AskAsync(client, name, number, request, InitTimeout, cancellation);
+            var answer = await place.Exchange.AskAsync(place.Exchange.NewClient(), name, 1, request, InitTimeout, cancellation);
             var expected = $"{request["type"]}_ok";
             if (answer is not null && !string.Equals(answer["type"]?.ToString(), expected, StringComparison.Ordinal))
                 place.Complaints.Raise(NodeTestResult.Protocol, $"{name} answered {request["type"]} with {Message.Shown(answer.ToJsonString())}, and not with {expected}.");
-            return answer is not null || !IsThere || _life.MayEnd;
+            return answer is not null || !IsThere || _life.MayEnd || cancellation.IsCancellationRequested;
         }
         catch (NodeAwayException)
         {
@@ -99,17 +107,17 @@ internal sealed class TestedNode(string name, NodePlace place)
         try
         {
             var message = Message.Parse(line.TrimStart('\uFEFF'));
-            if (!place.Exchange.Send(message))
+            if (!place.Exchange.Send(name, message))
             {
                 place.Complaints.Raise(
-                    NodeTestResult.Protocol, $"{name} sent a message to \"{message.Destination}\" in line {number} of its standard output, and there is nobody of that name.");
+                    NodeTestResult.Protocol, $"{name} sent a message to \"{message.Destination}\" in line {number} of its standard output, but no node, client or service has that name.");
             }
         }
         catch (FormatException wrong)
         {
             // What it was killed in the middle of is no message.
             if (!life.MayEnd)
-                place.Complaints.Raise(NodeTestResult.Protocol, $"{name} does not keep the protocol: line {number} of its standard output {wrong.Message}.");
+                place.Complaints.Raise(NodeTestResult.Protocol, $"{name} violated the protocol: line {number} of its standard output {wrong.Message}.");
         }
     }
 
@@ -130,13 +138,13 @@ internal sealed class TestedNode(string name, NodePlace place)
         }
     }
 
-    private async Task WatchAsync(NodeProcess process, Life life)
+    private async Task WatchAsync(INodeProcess process, Life life)
     {
         var code = await process.Ended;
         if (life.MayEnd)
             return;
         place.Exchange.Disconnect(name);
-        place.Complaints.Raise(NodeTestResult.Running, $"{name} ended by itself with exit code {code}; a node goes on until it is killed.{LastErrors()}");
+        place.Complaints.Raise(NodeTestResult.Running, $"{name} ended by itself with exit code {code}. A node must run until it is killed.{LastErrors()}");
     }
 
     private string LastErrors()
@@ -144,8 +152,8 @@ internal sealed class TestedNode(string name, NodePlace place)
         lock (_lastErrors)
         {
             return _lastErrors.Count == 0
-                ? " It said nothing on standard error."
-                : $" The last it said on standard error, all of which is in {Path.Combine(place.LogFolder, $"{name}.log")}:\n  {string.Join("\n  ", _lastErrors)}";
+                ? " Its standard error was empty."
+                : $" The last lines of its standard error, from {Path.Combine(place.LogFolder, $"{name}.log")}:\n  {string.Join("\n  ", _lastErrors)}";
         }
     }
 
@@ -154,12 +162,14 @@ internal sealed class TestedNode(string name, NodePlace place)
     {
         /// <summary>Whether it was killed by the test.</summary>
         public volatile bool MayEnd;
+
+        /// <summary>How many lines it has printed on standard output.</summary>
+        public int Lines { get; set; }
     }
 }
 
 /// <summary>What all nodes of a test have in common.</summary>
-/// <param name="Program">The program.</param>
-/// <param name="Arguments">Its arguments.</param>
+/// <param name="Launch">Starts the program.</param>
 /// <param name="Nodes">The names of all.</param>
 /// <param name="Introduction">What each is told after its init.</param>
 /// <param name="Exchange">Carries what they say.</param>
@@ -167,8 +177,7 @@ internal sealed class TestedNode(string name, NodePlace place)
 /// <param name="LogFolder">Where their standard errors go.</param>
 /// <param name="ShowError">Shows people a line of a node's standard error; null where they did not ask.</param>
 internal sealed record NodePlace(
-    string Program,
-    IReadOnlyList<string> Arguments,
+    NodeLauncher Launch,
     IReadOnlyList<string> Nodes,
     Func<JsonObject?> Introduction,
     Exchange Exchange,

@@ -18,7 +18,7 @@ internal static class AllWorkloads
         ["lin-kv"] = (options, random) => new LinearizableKeys(random, options.Nodes.Count, options.Clients),
         ["txn-list-append"] = (options, random) => OfTransactions(options, random, "append"),
         ["txn-rw-register"] = (options, random) => OfTransactions(options, random, "w"),
-        ["kafka"] = (options, random) => new Logs(random, Pool(options, random)),
+        ["kafka"] = (options, random) => new Logs(random, Pool(options, random), options),
     };
 
     /// <summary>All names.</summary>

@@ -17,6 +17,12 @@ internal sealed record Call(string Function, JsonNode? Value, JsonObject Request
     /// <summary>Whether it changes nothing: without an answer it was as good as not done.</summary>
     public bool OnlyReads { get; init; }
 
+    /// <summary>Whether it repeats a request that made no progress, so that the client pauses first.</summary>
+    public bool IsRetry { get; init; }
+
+    /// <summary>Whether the client continues as a new process after it succeeds.</summary>
+    public bool EndsProcess { get; init; }
+
     /// <summary>An error that is a result: there is nothing.</summary>
     public int? NothingThere { get; init; }
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using ActorDist.Lab.Maelstrom.Protocol;
 using ActorDist.Lab.Simulation;
-using ActorDist.Verification.Models;
 
 namespace ActorDist.Lab.Maelstrom.Workloads;
 
@@ -11,8 +11,11 @@ internal sealed class Counter(SeededRandom random, bool onlyGrows) : Workload
 {
     private const int Most = 4;
 
+    /// <summary>A single number can be right by luck. Each final read is the last of its process, so all of them are checked.</summary>
+    private const int FinalReads = 3;
+
     /// <inheritdoc/>
-    public override string Claim => "Every node shows the sum of all that was added at any, in the end.";
+    public override string Claim => "Every node eventually returns the sum of all additions.";
 
     /// <inheritdoc/>
     public override IReadOnlyList<string> Judges => ["eventual-counter"];
@@ -21,18 +24,26 @@ internal sealed class Counter(SeededRandom random, bool onlyGrows) : Workload
     public override IReadOnlyList<string> Functions => ["add", "read"];
 
     /// <inheritdoc/>
-    public override bool ReadsInTheEnd => true;
+    public override bool IsEventuallyConsistent => true;
 
     /// <inheritdoc/>
     public override Call Next(int client, int process)
     {
-        if (random.Below(2) == 0)
-            return Last(client, process);
-        long amount = random.Between(onlyGrows ? 0 : -Most - 1, Most);
+        long amount;
+        do
+        {
+            if (random.Below(2) == 0)
+                return Read();
+            amount = random.Between(-Most - 1, Most);
+        }
+        while (onlyGrows && amount < 0); // Maelstrom discards these, which leaves two reads for each add.
+
         return Call.Do("add", amount, new JsonObject { ["type"] = "add", ["delta"] = amount });
     }
 
     /// <inheritdoc/>
-    public override Call Last(int client, int process) =>
-        Call.Ask("read", null, new JsonObject { ["type"] = "read" }, "value", value => EventValues.Integer(value)) with { OnlyReads = true };
+    public override IEnumerable<Call> FinalCalls(int client, int retries) => Enumerable.Repeat(Read() with { EndsProcess = true }, FinalReads);
+
+    private static Call Read() =>
+        Call.Ask("read", null, new JsonObject { ["type"] = "read" }, "value", value => ReplyValues.Integer(value)) with { OnlyReads = true };
 }

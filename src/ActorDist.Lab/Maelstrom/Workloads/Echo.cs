@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using ActorDist.Lab.Maelstrom.Protocol;
 using ActorDist.Lab.Simulation;
 
 namespace ActorDist.Lab.Maelstrom.Workloads;
@@ -18,9 +19,17 @@ internal sealed class Echo(SeededRandom random) : Workload
     public override IReadOnlyList<string> Functions => ["echo"];
 
     /// <inheritdoc/>
+    public override bool RequiresEveryReply => true;
+
+    /// <inheritdoc/>
     public override Call Next(int client, int process)
     {
         var text = $"Please echo {random.Below(Texts)}";
-        return Call.Ask("echo", text, new JsonObject { ["type"] = "echo", ["echo"] = text }, "echo");
+        return Call.Ask("echo", text, new JsonObject { ["type"] = "echo", ["echo"] = text }, "echo", echo =>
+        {
+            // The checker would take an object for a whole reply, as Maelstrom records it.
+            if (echo is JsonObject)
+                throw ReplyValues.Expected("a string", echo);
+        });
     }
 }

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using ActorDist.Lab.Maelstrom.Protocol;
 using ActorDist.Lab.Simulation;
-using ActorDist.Verification.Models;
 
 namespace ActorDist.Lab.Maelstrom.Workloads;
 
@@ -17,8 +17,8 @@ internal sealed class GrowingSet(SeededRandom random, IReadOnlyDictionary<string
 
     /// <inheritdoc/>
     public override string Claim => topology is null
-        ? "What was added to the set at one node is there at every node in the end."
-        : "What one node was told, every node knows in the end.";
+        ? "Every acknowledged element eventually reaches every node."
+        : "Every acknowledged broadcast eventually reaches every node.";
 
     /// <inheritdoc/>
     public override IReadOnlyList<string> Judges => ["eventual-set"];
@@ -27,7 +27,7 @@ internal sealed class GrowingSet(SeededRandom random, IReadOnlyDictionary<string
     public override IReadOnlyList<string> Functions => [_add, "read"];
 
     /// <inheritdoc/>
-    public override bool ReadsInTheEnd => true;
+    public override bool IsEventuallyConsistent => true;
 
     /// <inheritdoc/>
     public override JsonObject? Introduction() => topology is null ? null : new JsonObject
@@ -41,12 +41,14 @@ internal sealed class GrowingSet(SeededRandom random, IReadOnlyDictionary<string
     public override Call Next(int client, int process)
     {
         if (random.Below(2) == 0)
-            return Last(client, process);
+            return Read();
         var value = _next++;
         return Call.Do(_add, value, new JsonObject { ["type"] = _add, [topology is null ? "element" : "message"] = value });
     }
 
     /// <inheritdoc/>
-    public override Call Last(int client, int process) =>
-        Call.Ask("read", null, new JsonObject { ["type"] = "read" }, topology is null ? "value" : "messages", value => EventValues.Integers(value)) with { OnlyReads = true };
+    public override IEnumerable<Call> FinalCalls(int client, int retries) => [Read()];
+
+    private Call Read() =>
+        Call.Ask("read", null, new JsonObject { ["type"] = "read" }, topology is null ? "value" : "messages", value => ReplyValues.Integers(value)) with { OnlyReads = true };
 }

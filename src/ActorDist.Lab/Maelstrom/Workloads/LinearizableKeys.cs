@@ -2,13 +2,12 @@ using System.Text.Json.Nodes;
 using ActorDist.Lab.Maelstrom.Network;
 using ActorDist.Lab.Maelstrom.Protocol;
 using ActorDist.Lab.Simulation;
-using ActorDist.Verification.Models;
 
 namespace ActorDist.Lab.Maelstrom.Workloads;
 
 /// <summary>
-/// <c>lin-kv</c>: every operation on a key seems to happen at one instant. Clients work in groups, each on a key of its own; one half of a group reads,
-/// the other writes and compares.
+/// <c>lin-kv</c>: every operation on a key seems to happen at one instant. Clients work in groups, each on a key of its own. A group has a reader and a
+/// writer on every node. With fewer clients than that, each client does both.
 /// </summary>
 internal sealed class LinearizableKeys : Workload
 {
@@ -23,7 +22,8 @@ internal sealed class LinearizableKeys : Workload
     private const int MostOperations = 500;
 
     private readonly SeededRandom _random;
-    private readonly int _groupSize;
+    private readonly int _nodes;
+    private readonly bool _hasReaders;
     private readonly Group[] _groups;
     private int _keys;
 
@@ -31,7 +31,7 @@ internal sealed class LinearizableKeys : Workload
     public LinearizableKeys(SeededRandom random, int nodes, int clients)
     {
         var groups = Math.Max(1, clients / (2 * nodes));
-        (_random, _groupSize) = (random, (clients + groups - 1) / groups);
+        (_random, _nodes, _hasReaders) = (random, nodes, clients >= 2 * nodes);
         _groups = [.. Enumerable.Range(0, groups).Select(_ => new Group(_keys++))];
     }
 
@@ -50,16 +50,22 @@ internal sealed class LinearizableKeys : Workload
     /// <inheritdoc/>
     public override Call Next(int client, int process)
     {
-        var group = _groups[client / _groupSize];
+        var group = _groups[GroupOf(client)];
         group.Processes.Add(process);
         if (group.Processes.Count > MostProcesses || ++group.Operations > MostOperations)
         {
-            group = _groups[client / _groupSize] = new Group(_keys++);
+            group = _groups[GroupOf(client)] = new Group(_keys++);
             group.Processes.Add(process);
         }
 
-        return (_groupSize == 1 ? _random.Below(2) == 0 : client % _groupSize < _groupSize / 2) ? Read(group.Key) : _random.Below(3) == 0 ? Write(group.Key) : Swap(group.Key);
+        var reads = _hasReaders ? client / _nodes % 2 == 0 : _random.Below(2) == 0;
+        return reads ? Read(group.Key) : _random.Below(3) == 0 ? Write(group.Key) : Swap(group.Key);
     }
+
+    /// <inheritdoc/>
+    public override IEnumerable<Call> FinalCalls(int client, int retries) => [Read(_groups[GroupOf(client)].Key)];
+
+    private int GroupOf(int client) => Math.Min(client / (2 * _nodes), _groups.Length - 1);
 
     /// <summary>A key that does not exist has no value; what was written cannot be gone again.</summary>
     private static Call Read(int key) => Call.Ask("read", null, Request("read", key), "value", Check) with
@@ -72,7 +78,7 @@ internal sealed class LinearizableKeys : Workload
     private static void Check(JsonNode? value)
     {
         if (value is not null)
-            EventValues.Integer(value);
+            ReplyValues.Integer(value);
     }
 
     private Call Write(int key)

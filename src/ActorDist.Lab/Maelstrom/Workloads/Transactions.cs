@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
+using ActorDist.Lab.Maelstrom.Protocol;
 using ActorDist.Lab.Simulation;
-using ActorDist.Verification.Histories;
-using ActorDist.Verification.Transactions;
 
 namespace ActorDist.Lab.Maelstrom.Workloads;
 
@@ -13,8 +12,6 @@ namespace ActorDist.Lab.Maelstrom.Workloads;
 /// <param name="models">The models.</param>
 internal sealed class Transactions(SeededRandom random, KeyPool keys, string write, int mostSteps, IReadOnlyList<string> models) : Workload
 {
-    private static readonly TransactionCodec Form = new();
-
     /// <inheritdoc/>
     public override string Claim => $"Transactions are {string.Join(" and ", models)}.";
 
@@ -25,9 +22,15 @@ internal sealed class Transactions(SeededRandom random, KeyPool keys, string wri
     public override IReadOnlyList<string> Functions => ["txn"];
 
     /// <inheritdoc/>
-    public override Call Next(int client, int process)
+    public override Call Next(int client, int process) => Transact(Enumerable.Range(0, random.Between(1, mostSteps)).Select(_ => Step()));
+
+    /// <summary>Reads the most frequently written keys.</summary>
+    public override IEnumerable<Call> FinalCalls(int client, int retries) =>
+        [Transact(keys.Present.TakeLast(mostSteps).Select(key => new JsonArray("r", key, null)))];
+
+    private Call Transact(IEnumerable<JsonArray> operations)
     {
-        var steps = new JsonArray([.. Enumerable.Range(0, random.Between(1, mostSteps)).Select(_ => Step())]);
+        var steps = new JsonArray([.. operations]);
         return Call.Ask("txn", steps, new JsonObject { ["type"] = "txn", ["txn"] = steps.DeepClone() }, "txn", done => Check(steps, done));
     }
 
@@ -39,11 +42,25 @@ internal sealed class Transactions(SeededRandom random, KeyPool keys, string wri
         return new JsonArray(write, key, value);
     }
 
-    private static void Check(JsonArray asked, JsonNode? done)
+    /// <summary>The reply must repeat the request, with the values of the reads filled in.</summary>
+    private void Check(JsonArray asked, JsonNode? done)
     {
-        var input = Form.ReadInput(Event(EventType.Invoke, asked));
-        Form.ReadOutput(Event(EventType.Ok, done), input, out _);
-    }
+        if (done is not JsonArray steps || steps.Count != asked.Count)
+            throw ReplyValues.Expected($"a list of {asked.Count} steps", done);
+        foreach (var (request, reply) in asked.Zip(steps))
+        {
+            if (reply is not (JsonArray and [var function, var key, var value])
+                || !JsonNode.DeepEquals(function, request![0])
+                || ReplyValues.Integer(key) != (long)request[1]!
+                || (request[2] is { } written && ReplyValues.Integer(value) != (long)written))
+            {
+                throw ReplyValues.Expected($"the step {request!.ToJsonString()}", reply);
+            }
 
-    private static HistoryEvent Event(EventType type, JsonNode? value) => new(0, null, 0, type, "txn", null, value, null);
+            if (request[2] is null && write is "append")
+                ReplyValues.Integers(value);
+            else if (value is not null)
+                ReplyValues.Integer(value);
+        }
+    }
 }

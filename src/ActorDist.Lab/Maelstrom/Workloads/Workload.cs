@@ -17,11 +17,14 @@ internal abstract class Workload
     /// <summary>The functions of which each must be done once, or nothing is shown.</summary>
     public abstract IReadOnlyList<string> Functions { get; }
 
-    /// <summary>Whether clients read in the end, when every link is whole again and the nodes had time.</summary>
-    public virtual bool ReadsInTheEnd => false;
+    /// <summary>Whether the nodes get time to converge before the final reads.</summary>
+    public virtual bool IsEventuallyConsistent => false;
 
-    /// <summary>Whether those who read in the end have seen all that they will.</summary>
-    public virtual bool HasReadAll => true;
+    /// <summary>Whether a running node must answer every request successfully.</summary>
+    public virtual bool RequiresEveryReply => false;
+
+    /// <summary>A violation that the final reads found and the history alone does not show, or null.</summary>
+    public string? FinalViolation { get; protected set; }
 
     /// <summary>How long a client waits for an answer.</summary>
     public virtual TimeSpan Patience(Latency latency) => TimeSpan.FromSeconds(5);
@@ -34,6 +37,8 @@ internal abstract class Workload
     /// <param name="process">Its number in the history, which changes after an operation whose outcome is unknown.</param>
     public abstract Call Next(int client, int process);
 
-    /// <summary>What a client reads in the end; called again and again until the answers are right or the time is over.</summary>
-    public virtual Call Last(int client, int process) => throw new NotSupportedException("This workload reads nothing in the end.");
+    /// <summary>A client's operations after healing. The next one is requested only after the previous one has succeeded.</summary>
+    /// <param name="client">The client, from 0.</param>
+    /// <param name="retries">How many replies in a row may show no progress.</param>
+    public virtual IEnumerable<Call> FinalCalls(int client, int retries) => [Next(client, client)];
 }
