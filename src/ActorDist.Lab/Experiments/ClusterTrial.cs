@@ -42,8 +42,9 @@ internal sealed class ClusterTrial(IClusterExperiment experiment, DemoTimeline t
                     await timeline.StartingAsync(progress => control.StartAllAsync(spec, progress, cancellation));
                     recorder.Say("up", Names.Of(home.Nodes.Select(node => node.Name)));
                     Shown?.Invoke(home);
-                    return await experiment.RunAsync(
-                        new ExperimentCluster(home, (ILinks?)namespaces ?? new FaultSwitchLinks(() => home.Nodes), recorder, seed), cancellation);
+                    var cluster = new ExperimentCluster(home, (ILinks?)namespaces ?? new FaultSwitchLinks(() => home.Nodes), recorder, seed);
+                    var found = await experiment.RunAsync(cluster, cancellation);
+                    return found.Verdict == Verdict.Held ? found.Given(await cluster.CoverageAsync(cancellation)) : found;
                 },
                 cancellation);
         }

@@ -7,6 +7,7 @@ using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
+using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
 
 namespace ActorDist.Lab.Experiments;
 
@@ -27,6 +28,7 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
     ];
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan EvidenceTimeout = TimeSpan.FromSeconds(20);
     private readonly FaultyCluster _faults = new(home, links, run);
     private readonly Dictionary<string, QuorumHttpClient> _quorum = new(StringComparer.Ordinal);
 
@@ -120,8 +122,32 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
     /// <summary>Makes every link whole.</summary>
     public async Task HealAsync(CancellationToken cancellation)
     {
+        await UntilLinkFaultShowsAsync(cancellation);
         var lost = await _faults.EndAsync(new BrokenLinks([], "links are broken"), cancellation);
         Say("healed", $"every link is whole{(lost is null ? "" : "; " + lost)}");
+    }
+
+    /// <summary>
+    /// What the finished experiment exercised. Every fault must have had an effect. If the links are healed, every running node without
+    /// an active fault must answer a read.
+    /// </summary>
+    public async Task<RunCoverage> CoverageAsync(CancellationToken cancellation)
+    {
+        await UntilLinkFaultShowsAsync(cancellation);
+        var coverage = run.Faults.Count == 0 || run.IsBroken(BrokenLinks.AllLinks)
+            ? new RunCoverage()
+            : await NodeProbe.ReadAsync([.. Nodes.Where(node => node.State == NodeState.Running && !run.IsBroken(node.Name))], cancellation);
+        return coverage.Faults(run.Faults);
+    }
+
+    /// <summary>A brief partition may end before any frame crosses it, so keep it until one has.</summary>
+    private async Task UntilLinkFaultShowsAsync(CancellationToken cancellation)
+    {
+        string? lost = null;
+        if (run.LacksEvidence(BrokenLinks.AllLinks))
+            await Polling.UntilAsync(async token => (lost = await links.LookAsync(token)) is not null, EvidenceTimeout, Interval, cancellation);
+        if (lost is not null)
+            Observed("the links dropped or delayed traffic");
     }
 
     /// <summary>Sets a node's clock wrong while it runs.</summary>

@@ -1,4 +1,6 @@
 using ActorDist.Lab.Demo;
+using ActorDist.Lab.Runs;
+using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
 
 namespace ActorDist.Lab.Experiments;
 
@@ -19,6 +21,13 @@ internal sealed record Finding(Verdict Verdict, string? Reason, IReadOnlyDiction
 
     /// <summary>The run did not show it.</summary>
     public static Finding Unknown(string reason, params (string Name, long Count)[] counts) => new(Verdict.Unknown, reason, Named(counts));
+
+    /// <summary>The same finding, but unknown instead of held if the run has a gap.</summary>
+    public Finding Given(RunCoverage coverage)
+    {
+        var (verdict, reason) = coverage.Conclude();
+        return Verdict == Verdict.Held ? this with { Verdict = verdict, Reason = reason } : this;
+    }
 
     private static Dictionary<string, long> Named((string Name, long Count)[] counts) =>
         counts.ToDictionary(count => count.Name, count => count.Count, StringComparer.Ordinal);

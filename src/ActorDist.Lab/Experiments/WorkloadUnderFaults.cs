@@ -30,12 +30,18 @@ internal sealed class WorkloadUnderFaults(string name, string claim, Func<Worklo
     {
         var work = workload(new WorkloadPlace(cluster.Nodes, Cloud: null, cluster.Run, name, cluster.Seed) { Think = Think });
         await work.StartAsync(cancellation);
+        var coverage = new RunCoverage();
         using (var end = new CancellationTokenSource())
         {
             var working = work.RunAsync(end.Token);
             try
             {
                 await BreakAsync(cluster, cancellation);
+
+                // Each client may still have one operation in flight that started before the heal.
+                var before = work.Answered + work.History.Clients;
+                await Polling.UntilAsync(() => work.Answered > before, ExperimentCluster.Patience, cancellation);
+                coverage = coverage.AfterHealing(work.Answered - before);
             }
             finally
             {
@@ -49,10 +55,14 @@ internal sealed class WorkloadUnderFaults(string name, string claim, Func<Worklo
         var judged = work.Judge().ToList();
         foreach (var judgement in judged)
             cluster.Say(judgement.Property, judgement.Sentence);
-        (string, long)[] counts = [.. work.Kinds.Select(kind => ($"{kind} answered", work.AnsweredOf(kind)))];
-        return judged.Find(each => each.Verdict == Verdict.Violated) is { } wrong ? Finding.Violated(wrong.Sentence, counts)
-            : judged.Find(each => each.Verdict == Verdict.Unknown) is { } open ? Finding.Unknown(open.Sentence, counts)
-            : Finding.Held(counts);
+        (string Name, long Count)[] counts = [.. work.Kinds.Select(kind => ($"{kind} answered", work.AnsweredOf(kind)))];
+        var result = counts.Aggregate(coverage, (covered, kind) => covered.Require(kind.Count > 0, $"No {kind.Name}")).Apply(judged);
+        return result.Verdict switch
+        {
+            Verdict.Held => Finding.Held(counts),
+            Verdict.Violated => Finding.Violated(result.Sentence, counts),
+            _ => Finding.Unknown(result.Sentence, counts),
+        };
     }
 
     /// <summary>Whoever is stopped then leaves votes behind, which others end; and goes on with what it knew, late.</summary>

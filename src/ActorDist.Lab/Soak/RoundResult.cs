@@ -1,6 +1,7 @@
 using ActorDist.Lab.Demo;
 using ActorDist.Lab.Runs;
 using Judged = ActorDist.Verification.Judgements.Verdict;
+using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
 
 namespace ActorDist.Lab.Soak;
 
@@ -21,43 +22,61 @@ internal sealed record RoundResult(
     /// <summary>What the laboratory itself could not do; null where nothing.</summary>
     public string? Trouble { get; init; }
 
+    /// <summary>The result of reading every node after healing.</summary>
+    public RunCoverage Probed { get; init; } = new();
+
+    /// <summary>The nemeses that had an observed effect. Faults are recorded in plan order, and one that fails ends its group.</summary>
+    public IEnumerable<string> EffectiveNemeses()
+    {
+        var recorded = new Queue<RunFault>(Faults);
+        foreach (var group in Plan.Faults)
+        {
+            foreach (var nemesis in group.Nemeses)
+            {
+                if (!recorded.TryDequeue(out var fault) || fault.NotMade is not null)
+                    break;
+                if (fault.Evidence.Count > 0)
+                    yield return nemesis;
+            }
+        }
+    }
+
     /// <summary>The verdict, and why it is not held.</summary>
     public (Verdict Verdict, string? Reason) Decide()
     {
         if (Violation() is { } violation)
             return (Verdict.Violated, violation);
-        return Gap() is { } gap ? (Verdict.Unknown, gap) : (Verdict.Held, null);
+        return Coverage().Conclude();
     }
 
     private string? Violation() => Workloads
         .SelectMany(workload => workload.Judgements.Where(each => each.Verdict == Judged.Violated).Select(each => $"{workload.Name}: {each.Sentence}"))
         .FirstOrDefault() ?? Stuck;
 
-    /// <summary>Why a round without a violation proves nothing.</summary>
-    private string? Gap()
+    private RunCoverage Coverage()
     {
-        if (Trouble is not null)
-            return Trouble;
+        var coverage = Trouble is null ? Probed : Probed.Require(met: false, Trouble);
         foreach (var workload in Workloads)
         {
-            if (workload.Judgements.FirstOrDefault(each => each.Verdict == Judged.Unknown) is { } open)
-                return $"{workload.Name}, {open.Property}: {open.Sentence}";
-            if (workload.Kinds.FirstOrDefault(kind => !workload.WasAnswered(kind, Main.From, Main.To)) is { } silent)
-                return $"{workload.Name}: no {silent} was answered while faults were made";
+            coverage = coverage.Require(workload.Judgements.Count > 0, $"{workload.Name}: no checker ran");
+            foreach (var each in workload.Judgements)
+                coverage = coverage.Require(each.Verdict == Judged.Held, $"{workload.Name}, {each.Property}: {each.Sentence}");
+            coverage = Answered(coverage, workload, Main, "while faults were made");
         }
 
-        var proven = Faults.Where(fault => fault is { NotMade: null, Evidence.Count: > 0 }).ToList();
-        return Workloads.Count == 0 ? "there was no workload"
-            : Faults.FirstOrDefault(fault => fault is { NotMade: null, Evidence.Count: 0 }) is { } unproven ? $"nothing was observed of a fault: {unproven.What}"
-            : proven.Count == 0 ? "no fault was made"
-            : proven.Select(Silence).FirstOrDefault(silence => silence is not null);
+        // A randomly drawn fault that could not be injected is reported but not claimed. SoakVerdict checks those that the user named.
+        RunFault[] injected = [.. Faults.Where(fault => fault.NotMade is null)];
+        coverage = coverage.Require(Workloads.Count > 0, "there was no workload").Faults(injected).Require(injected.Length > 0, "no fault was made");
+        foreach (var fault in injected)
+        {
+            foreach (var workload in Workloads.Where(each => each.NeedsMajorityOnly))
+                coverage = Answered(coverage, workload, (fault.From, fault.To), $"during a fault: {fault.What}");
+        }
+
+        return coverage;
     }
 
-    /// <summary>What was not answered during a fault that leaves a majority; null where everything was.</summary>
-    private string? Silence(RunFault fault) => (
-        from workload in Workloads
-        where workload.NeedsMajorityOnly
-        from kind in workload.Kinds
-        where !workload.WasAnswered(kind, fault.From, fault.To)
-        select $"{workload.Name}: no {kind} was answered during a fault: {fault.What}").FirstOrDefault();
+    private static RunCoverage Answered(RunCoverage coverage, WorkloadResult workload, (double From, double To) time, string when) =>
+        workload.Kinds.Aggregate(coverage, (covered, kind) =>
+            covered.Require(workload.WasAnswered(kind, time.From, time.To), $"{workload.Name}: no {kind} was answered {when}"));
 }

@@ -32,7 +32,7 @@ internal static class SoakCommand
             "--seed", "Seed of the first round: its workloads, its faults and what clients do; each gives the next.", 1, 0, int.MaxValue - 1);
         var nodes = BoundedOption.Number("--nodes", "How many nodes.", 5, 3, 9);
         var workloads = Of("--workload", "Only these workloads; may be repeated.", SoakWorkloads.Names, all: true);
-        var nemeses = Of("--nemesis", $"Only these nemeses; may be repeated. All that can be made here where none is named: lab.sh nemeses.", KnownNemeses.Names, all: false);
+        var nemeses = Of("--nemesis", $"Use only these nemeses, and require each to take effect. Repeatable. Default: all that work here (lab.sh nemeses).", KnownNemeses.Names, all: false);
         var world = new Option<string>("--world")
         {
             Description = $"{Worlds.Processes}: links are broken by the nodes' fault switch. {Worlds.Namespaces}: each node has its own network namespace, and "
@@ -79,7 +79,7 @@ internal static class SoakCommand
         if (string.Equals(options.World, Worlds.Namespaces, StringComparison.Ordinal) && !OwnNamespace.IsEntered)
             return await OwnNamespace.RunAgainAsync(cancellation);
         var progress = new SoakProgress(onlyReport: json);
-        options = options with { Nemeses = Possible(options, progress) };
+        options = options with { Nemeses = Possible(options, progress), RequiredNemeses = options.Nemeses };
         var soak = new SoakRun(
             options,
             report ?? Path.Combine(

@@ -21,4 +21,8 @@ internal sealed record SoakOptions(
     IReadOnlyList<string> Workloads,
     IReadOnlyList<string> Nemeses,
     string World,
-    IReadOnlyList<string> Settings);
+    IReadOnlyList<string> Settings)
+{
+    /// <summary>The nemeses that the user named. Each must take effect in some round.</summary>
+    public IReadOnlyList<string> RequiredNemeses { get; init; } = [];
+}

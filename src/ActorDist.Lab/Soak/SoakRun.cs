@@ -19,6 +19,7 @@ internal sealed class SoakRun(SoakOptions options, string folder, SoakProgress p
 
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private readonly List<SoakRow> _rows = [];
+    private readonly List<string> _effectiveNemeses = [];
 
     /// <summary>The rounds so far.</summary>
     public IReadOnlyList<SoakRow> Rounds => _rows;
@@ -41,7 +42,7 @@ internal sealed class SoakRun(SoakOptions options, string folder, SoakProgress p
         {
             for (var seed = options.Seed; IsGoingOn(stop); seed = SoakSeeds.Next(seed))
                 await RoundAsync(cluster, seed, stop);
-            verdict = SoakVerdict.Of(_rows, stop.IsCancellationRequested);
+            verdict = SoakVerdict.Of(_rows, stop.IsCancellationRequested, options.RequiredNemeses.Except(_effectiveNemeses, StringComparer.Ordinal));
         }
         finally
         {
@@ -83,6 +84,8 @@ internal sealed class SoakRun(SoakOptions options, string folder, SoakProgress p
             await cluster.UseAsync(plan.NobodyLeaves, stop);
             progress.Doing($"round {_rows.Count + 1}, seed {seed}: {Names.Of(plan.Workloads)}");
             result = await new SoakRound(cluster, plan, run, progress).RunAsync(stop);
+            if (result.Decide().Verdict == Verdict.Held)
+                result = result with { Probed = await NodeProbe.ReadAsync(cluster.Home.Nodes, stop) };
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
@@ -95,6 +98,7 @@ internal sealed class SoakRun(SoakOptions options, string folder, SoakProgress p
 
         var row = SoakRow.Of(_rows.Count + 1, result);
         _rows.Add(row);
+        _effectiveNemeses.AddRange(result.EffectiveNemeses());
         Report = SoakReport.Write(folder, run, result, _rows, began, cluster, Again(seed));
         Show(row, result);
     }

@@ -1,4 +1,6 @@
 using ActorDist.Lab.Demo;
+using ActorDist.Lab.Runs;
+using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
 
 namespace ActorDist.Lab.Soak;
 
@@ -8,17 +10,23 @@ internal static class SoakVerdict
     /// <summary>Decides.</summary>
     /// <param name="rounds">The rounds.</param>
     /// <param name="wasStopped">Whether somebody ended the soak before its time.</param>
-    public static (Verdict Verdict, string? Reason) Of(IReadOnlyList<SoakRow> rounds, bool wasStopped)
+    /// <param name="missedNemeses">The nemeses that the user named and that had no effect in any round.</param>
+    public static (Verdict Verdict, string? Reason) Of(IReadOnlyList<SoakRow> rounds, bool wasStopped, params IEnumerable<string> missedNemeses)
     {
         if (rounds.FirstOrDefault(round => round.Verdict == Verdict.Violated) is { } violated)
             return (Verdict.Violated, $"round {violated.Round}, seed {violated.Seed}: {violated.Reason}");
-        if (rounds.Count == 0)
-            return (Verdict.Unknown, "there was no round");
         var unknown = rounds.Where(round => round.Verdict == Verdict.Unknown).ToList();
-        return wasStopped
-                ? (Verdict.Unknown, $"it was stopped before its end; {rounds.Count - unknown.Count} of {rounds.Count} rounds held until then")
-            : unknown.Count > 0
-                ? (Verdict.Unknown, $"{unknown.Count} of {rounds.Count} rounds are unknown; the first is {unknown[0].Round}, seed {unknown[0].Seed}: {unknown[0].Reason}")
-            : (Verdict.Held, null);
+        var coverage = new RunCoverage()
+            .Require(rounds.Count > 0, "there was no round")
+            .Require(!wasStopped, $"it was stopped before its end; {rounds.Count - unknown.Count} of {rounds.Count} rounds held until then");
+        if (unknown is [var first, ..])
+        {
+            coverage = coverage.Require(
+                met: false, $"{unknown.Count} of {rounds.Count} rounds are unknown; the first is {first.Round}, seed {first.Seed}: {first.Reason}");
+        }
+
+        foreach (var nemesis in missedNemeses)
+            coverage = coverage.Fault(nemesis, tookEffect: false, "no round injected it. Raise --minutes, --rounds or --fault-seconds");
+        return coverage.Conclude();
     }
 }

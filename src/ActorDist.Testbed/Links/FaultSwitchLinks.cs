@@ -19,10 +19,11 @@ internal sealed class FaultSwitchLinks(Func<IReadOnlyList<NodeProcess>> nodes) :
     }
 
     /// <inheritdoc/>
-    public async Task LookAsync(CancellationToken cancellation)
+    public async Task<string?> LookAsync(CancellationToken cancellation)
     {
         var seen = await Task.WhenAll(nodes().Where(node => node.State == NodeState.Running).Select(LookOneAsync));
         _losses?.Look(seen.SelectMany(links => links));
+        return _losses?.InWords;
 
         async Task<IReadOnlyList<LinkSight>> LookOneAsync(NodeProcess node)
         {

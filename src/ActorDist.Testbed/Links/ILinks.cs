@@ -10,7 +10,8 @@ internal interface ILinks
     Task BreakAsync(LinkFault fault, CancellationToken cancellation);
 
     /// <summary>Counts what was lost until now, for who ends while links are broken takes its count with it.</summary>
-    Task LookAsync(CancellationToken cancellation);
+    /// <returns>What was lost or delayed so far, in words; null if nothing was.</returns>
+    Task<string?> LookAsync(CancellationToken cancellation);
 
     /// <summary>Makes every link whole.</summary>
     /// <returns>What was lost or delayed since links were broken, in words; null where nothing was.</returns>

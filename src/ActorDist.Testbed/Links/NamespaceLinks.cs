@@ -67,10 +67,16 @@ internal sealed class NamespaceLinks : ILinks, IAsyncDisposable
     }
 
     /// <inheritdoc/>
-    public Task LookAsync(CancellationToken cancellation) => Task.CompletedTask;
+    public async Task<string?> HealAsync(CancellationToken cancellation)
+    {
+        var lost = await LookAsync(cancellation);
+        foreach (var name in _made)
+            await RunAsync($"ip netns exec {name} iptables -w -F INPUT", cancellation);
+        return lost;
+    }
 
     /// <inheritdoc/>
-    public async Task<string?> HealAsync(CancellationToken cancellation)
+    public async Task<string?> LookAsync(CancellationToken cancellation)
     {
         var lost = 0L;
         foreach (var name in _made)
@@ -78,7 +84,6 @@ internal sealed class NamespaceLinks : ILinks, IAsyncDisposable
             lost += (await RunAsync($"ip netns exec {name} iptables -w -L INPUT -v -x -n", cancellation)).Split('\n')
                 .Where(line => line.Contains(" DROP ", StringComparison.Ordinal) && line.Contains("127.1.0.", StringComparison.Ordinal))
                 .Sum(line => long.Parse(line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[0], CultureInfo.InvariantCulture));
-            await RunAsync($"ip netns exec {name} iptables -w -F INPUT", cancellation);
         }
 
         return lost == 0 ? null : $"{lost} packets were dropped on their way";

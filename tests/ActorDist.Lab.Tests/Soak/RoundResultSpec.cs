@@ -34,7 +34,7 @@ public sealed class RoundResultSpec
     public void Should_be_unknown_where_a_judge_is()
     {
         var open = Judgement.Undecided("fencing", UnknownReason.TimeBudget, "Undecided: the time is over.", Size);
-        Unknown("lock, fencing: Undecided: the time is over.", Round(judgements: [open]));
+        Unknown("lock, fencing: Undecided: the time is over", Round(judgements: [open]));
     }
 
     [Fact]
@@ -59,13 +59,30 @@ public sealed class RoundResultSpec
     {
         Unknown("no fault was made", Round(faults: []));
         Unknown("no fault was made", Round(faults: [Kill with { NotMade = "no rights" }]));
-        Unknown("nothing was observed of a fault: n1 killed", Round(faults: [Kill with { Evidence = [] }]));
+        Unknown("The fault 'n1 killed' had no observed effect", Round(faults: [Kill with { Evidence = [] }]));
         Assert.Equal(Verdict.Held, Round(faults: [Kill, Kill with { NotMade = "no rights" }]).Decide().Verdict);
     }
 
     [Fact]
     public void Should_be_unknown_where_the_laboratory_failed() =>
         Unknown("a workload could not begin", Round() with { Trouble = "a workload could not begin" });
+
+    [Fact]
+    public void Should_be_unknown_if_a_node_was_not_read_or_no_checker_ran()
+    {
+        Unknown("No read succeeded on n2", Round() with { Probed = new RunCoverage().NodesRead(["n1", "n2"], ["n1"]) });
+        Unknown("lock: no checker ran", Round(judgements: []));
+    }
+
+    [Fact]
+    public void Should_name_the_nemeses_that_took_effect()
+    {
+        string[][] groups = [["kill"], ["torn-log", "cut"], ["pause", "slow"], ["wipe"]];
+        var round = Round(faults: [Kill, Kill with { NotMade = "no log" }, Kill, Kill with { Evidence = [] }]);
+        var plan = round.Plan with { Faults = [.. groups.Select(group => new PlannedFault(group, TimeSpan.Zero, TimeSpan.Zero, 1))] };
+
+        Assert.Equal(["kill", "pause"], (round with { Plan = plan }).EffectiveNemeses(), StringComparer.Ordinal);
+    }
 
     private static void Unknown(string reason, RoundResult round) => Assert.Equal((Verdict.Unknown, reason), round.Decide());
 

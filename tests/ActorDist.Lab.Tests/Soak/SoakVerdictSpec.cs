@@ -26,6 +26,11 @@ public sealed class SoakVerdictSpec
         (Verdict.Unknown, "it was stopped before its end; 2 of 3 rounds held until then"),
         SoakVerdict.Of([Row(1, Verdict.Held), Row(2, Verdict.Held), Row(3, Verdict.Unknown, "stopped")], wasStopped: true));
 
+    [Fact]
+    public void Should_not_hold_if_a_requested_nemesis_never_took_effect() => Assert.Equal(
+        (Verdict.Unknown, "The fault 'kill' had no observed effect: no round injected it. Raise --minutes, --rounds or --fault-seconds"),
+        SoakVerdict.Of([Row(1, Verdict.Held)], wasStopped: false, "kill"));
+
     private static SoakRow Row(int round, Verdict verdict, string? reason = null) =>
         new(round, round * 10, ["lock"], 1, 0, 100, 1, 1, 300, verdict, reason);
 }

@@ -35,6 +35,8 @@ internal sealed class Flapping : SplitExperiment
             await cluster.BreakAsync(
                 new LinkFault.Partition(left, living), $"{i} of {Times}, for {Held.TotalSeconds:0} s: {Names.Of(left)} and {Names.Of(living)}", cancellation);
             await Task.Delay(Held, cancellation);
+            foreach (var ended in living.Where(name => cluster.Node(name).State == NodeState.Ended))
+                cluster.Observed($"{ended} shut down");
             await cluster.HealAsync(cancellation);
             await Task.Delay(Whole, cancellation);
         }

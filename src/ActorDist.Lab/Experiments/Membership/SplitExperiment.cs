@@ -65,6 +65,9 @@ internal abstract class SplitExperiment : IClusterExperiment
             await watching;
         }
 
+        // A node that shuts down takes its count of dropped frames with it.
+        if (watch.Ended.Count > 0)
+            cluster.Observed($"{Names.Of(watch.Ended.Select(node => node.Name))} shut down");
         foreach (var node in watch.Ended)
             cluster.Say("ended", $"{node.Name}, by itself, after {watch.EndOf(node)!.Value.TotalSeconds:0.0} s");
         if (watch.Margin is { } gap)
