@@ -8,7 +8,9 @@ namespace ActorDist.SystemTests;
 [FullTier]
 public sealed class ClusterScriptSpec : IAsyncLifetime
 {
-    private const string Patience = "akka.cluster.failure-detector.acceptable-heartbeat-pause=3s";
+    private static readonly string[] Options =
+        ["--free-ports", "--profile", "lab", .. TestProfile.Settings(Downing.OnCrash).SelectMany(setting => new[] { "--set", setting })];
+
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-script-").FullName;
 
     private ClusterHome Home => new(_home);
@@ -18,13 +20,13 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
     public async ValueTask DisposeAsync()
     {
         await new ClusterControl(Home).KillAllAsync();
-        Directory.Delete(_home, recursive: true);
+        NodeLogs.KeepAndDelete(_home);
     }
 
     [Fact]
     public async Task Should_start_break_mend_and_end_a_cluster()
     {
-        await DoneAsync("3 nodes are up", "up", "3", "--free-ports", "--profile", "lab", "--set", Patience);
+        await DoneAsync("3 nodes are up", ["up", "3", .. Options]);
         var started = Home.Nodes.Select(node => node.Identity!.Value).ToArray();
         Assert.All(started, process => Assert.True(process.IsAlive));
 
@@ -61,7 +63,11 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
         await RefusedAsync("holds a cluster of 3 replicas, n1, n2, n3, and more than half of them must run; n1 would. Start them all: cluster.sh up 3", "up", "1", "--free-ports");
         await RefusedAsync("n2 would. Start them all: cluster.sh up 3", "start", "n2");
         Assert.Empty(Home.Alive);
-        await DoneAsync("2 nodes are up", "up", "2", "--free-ports", "--profile", "lab", "--set", Patience);
+        await DoneAsync("2 nodes are up", ["up", "2", .. Options]);
+
+        await DoneAsync("Not waiting for its shards: no majority is left (1 of 2 members)", "kill", "n2");
+        var unreported = await Script.RunAsync("scripts/cluster.sh", _home, "kill", "n1", "--no-wait");
+        Assert.Equal((0, "n1 is dead. Bring it back with: cluster.sh start n1"), (unreported.ExitCode, unreported.LastLine));
     }
 
     [Theory]
