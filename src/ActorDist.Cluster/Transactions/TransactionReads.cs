@@ -30,7 +30,7 @@ internal sealed class TransactionReads(ConsensusClient registers, TransactionLoc
             if (state is var (now, before))
             {
                 found.Add(key.Text, now);
-                isOfOneMoment &= before is { Locks: null or { Writer: null } } && before.Version == now.Version;
+                isOfOneMoment &= before is { Locks: null or { Writer: null } } && IsSame(before, now);
                 continue;
             }
 
@@ -66,7 +66,7 @@ internal sealed class TransactionReads(ConsensusClient registers, TransactionLoc
     {
         RegisterKey[] loose = read.Count == 1 ? [] : [.. read.Keys.Where(key => !without.Contains(key)).Select(key => new RegisterKey(key))];
         return loose.Length == 0
-            || (await ReadAsync(loose, contender)).Read is { } again && again.All(one => one.Value.Version == read[one.Key].Version);
+            || (await ReadAsync(loose, contender)).Read is { } again && again.All(one => IsSame(read[one.Key], one.Value));
     }
 
     /// <summary>These registers as they stood at one moment, not long ago; null where this node has not read them together since.</summary>
@@ -104,6 +104,9 @@ internal sealed class TransactionReads(ConsensusClient registers, TransactionLoc
                 _past.Remove(stale);
         }
     }
+
+    /// <summary>An absent register shows a replica's version floor, which a value written later can have as its version.</summary>
+    private static bool IsSame(RegisterState before, RegisterState now) => before.Version == now.Version && before.Exists == now.Exists;
 
     private static string Together(IReadOnlyCollection<RegisterKey> keys) => string.Join('\n', keys.Select(key => key.Text));
 }

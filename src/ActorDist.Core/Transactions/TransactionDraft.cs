@@ -49,7 +49,8 @@ public sealed class TransactionDraft(IReadOnlyDictionary<string, RegisterState> 
         StringComparer.Ordinal);
 
     /// <summary>A register's stamp.</summary>
-    public static Stamp StampOf(RegisterState state) => new(state.Version, state.Locks?.Fence ?? 0);
+    public static Stamp StampOf(RegisterState state) =>
+        new(state.Version, state.Locks?.Fence ?? 0) { WasAbsent = !state.Exists && state.Version > 0 };
 
     /// <summary>Carries a command of kind <c>register</c> out on the draft.</summary>
     public RegisterReply Apply(string key, ReadOnlyMemory<byte> command)

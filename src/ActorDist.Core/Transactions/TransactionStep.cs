@@ -15,6 +15,9 @@ public sealed record TransactionStep(StepKind Kind, TransactionLock Lock, Stamp 
 {
     private const byte Mark = 0xFF;
 
+    /// <summary>Carries <see cref="Stamp.WasAbsent"/> among the spent IDs, where older nodes ignore it. Real IDs have odd sessions.</summary>
+    private static readonly OpId AbsentMark = new(ulong.MaxValue - 1, 1);
+
     /// <summary>Transactions that are over everywhere, which the register forgets along with this step.</summary>
     public IReadOnlyList<OpId> Spent { get; init; } = [];
 
@@ -32,7 +35,8 @@ public sealed record TransactionStep(StepKind Kind, TransactionLock Lock, Stamp 
             throw new FormatException($"step {(byte)kind} is not known to transactions");
         var stamp = new Stamp(reader.NonNegative("version"), reader.NonNegative("fence"));
         var held = LockEncoding.Read(ref reader, encoded);
-        var step = new TransactionStep(kind, held, stamp) { Spent = reader.Remaining == 0 ? [] : ReadSpent(ref reader) };
+        var spent = ReadSpent(ref reader);
+        var step = new TransactionStep(kind, held, stamp with { WasAbsent = spent.Remove(AbsentMark) }) { Spent = spent };
         reader.End("step");
         return step;
     }
@@ -48,6 +52,8 @@ public sealed record TransactionStep(StepKind Kind, TransactionLock Lock, Stamp 
         LockEncoding.Write(buffer, Lock);
         foreach (var transaction in Spent)
             LockEncoding.Write(buffer, transaction);
+        if (Stamp.WasAbsent)
+            LockEncoding.Write(buffer, AbsentMark);
         return buffer.WrittenSpan.ToArray();
     }
 

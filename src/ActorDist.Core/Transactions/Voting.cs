@@ -36,27 +36,37 @@ internal static class Voting
 
         if (register.HasVotedFor)
             return new Voted(new Vote(VoteKind.Voted), locks);
-        if (locks.Fence != step.Stamp.Fence || register.Version > step.Stamp.Version)
-        {
-            // It is not here and cannot come any more. Whether it once was, only a register that remembers all since then can tell.
-            return new Voted(new Vote(register.Forgotten > step.Stamp.Version ? VoteKind.Forgotten : VoteKind.Never), locks);
-        }
+        var stamp = step.Stamp;
+        var isOutdated = locks.Fence != stamp.Fence || register.Version > stamp.Version;
+        var wasCreated = stamp.WasAbsent && register.Exists && register.Version == stamp.Version;
+        if (step.Kind == StepKind.Lock && !isOutdated && !wasCreated)
+            return Lock(register with { Locks = locks }, step.Lock, stamp);
+        if (!isOutdated || (!register.Exists && register.Version < stamp.Version))
+            return Deny(register, stamp);
 
-        return step.Kind == StepKind.Deny ? Deny(register) : Lock(register with { Locks = locks }, step.Lock, step.Stamp);
+        // The version of an absent register may be a floor that only one replica has. The copy of the locks makes this step a write,
+        // so that every later majority refuses too. Only a register that remembers all since the stamp knows that it never voted.
+        var refusal = new Vote(register.Forgotten > stamp.Version ? VoteKind.Forgotten : VoteKind.Never);
+        return new Voted(refusal, register.Exists || locks.IsInUse ? locks : locks with { });
     }
 
     /// <summary>
-    /// With a deleted register its fence would be collected; its versions go on. Not under a lock, for whoever holds it tells its client which version
-    /// it makes.
+    /// An absent register denies by moving its version past the stamp, because tombstone collection would lose a fence. The stamp may be
+    /// ahead if it was read from a higher version floor. A locked register has promised its next version, so it keeps the distance in
+    /// its fence until it is unlocked.
     /// </summary>
-    private static Voted Deny(in Voter register) => register.Exists || register.Locks.IsLocked
-        ? new Voted(new Vote(VoteKind.Never), register.Locks with { Fence = register.Locks.Fence + 1 })
-        : new Voted(new Vote(VoteKind.Never), register.Locks) { Versions = 1 };
+    private static Voted Deny(in Voter register, Stamp stamp)
+    {
+        var distance = register.Exists ? 1 : stamp.Version + 1 - register.Version;
+        return register.Exists || register.Locks.IsLocked
+            ? new Voted(new Vote(VoteKind.Never), register.Locks with { Fence = Math.Max(register.Locks.Fence + 1, distance) })
+            : new Voted(new Vote(VoteKind.Never), register.Locks) { Versions = distance };
+    }
 
     /// <summary>Where the fence may be collected, what it has denied under the last lock is denied by a version from here on.</summary>
     private static Voted Unlock(in Voter register, RegisterLocks locks) => register.Exists || locks.IsLocked || locks.Fence == 0
         ? new Voted(new Vote(VoteKind.Settled), locks)
-        : new Voted(new Vote(VoteKind.Settled), locks with { Fence = 0 }) { Versions = 1 };
+        : new Voted(new Vote(VoteKind.Settled), locks with { Fence = 0 }) { Versions = locks.Fence };
 
     private static Voted Lock(in Voter register, TransactionLock wanted, Stamp stamp)
     {
