@@ -1,3 +1,4 @@
+using System.Text;
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Membership;
 using Akka.Actor;
@@ -10,6 +11,10 @@ public sealed class ExistingNames
 {
     /// <summary>The kind of <c>lock/deploy</c> and <c>register/color</c>: a kind, and a name of it.</summary>
     public const string AnyKey = "key";
+
+    /// <summary>The order of keys on disk. It differs from the ordinal order above U+FFFF.</summary>
+    private static readonly Comparer<string> ByteOrder =
+        Comparer<string>.Create((left, right) => Encoding.UTF8.GetBytes(left).AsSpan().SequenceCompareTo(Encoding.UTF8.GetBytes(right)));
 
     private readonly Dictionary<string, NameLister> _listers = new(StringComparer.Ordinal);
     private readonly KeyNames _keys;
@@ -39,18 +44,30 @@ public sealed class ExistingNames
     /// <param name="begins">What they begin with; empty for all.</param>
     /// <param name="limit">At most so many.</param>
     /// <exception cref="FormatException">There is no such kind, or no name can begin so.</exception>
-    public async Task<IReadOnlyList<string>> ListAsync(string kind, string begins, int limit)
+    public Task<IReadOnlyList<string>> ListAsync(string kind, string begins, int limit) => ListAsync(kind, begins, after: "", limit);
+
+    /// <summary>Continues a list after a name. Fewer names than the limit means that there are no more.</summary>
+    internal async Task<IReadOnlyList<string>> ListAsync(string kind, string begins, string after, int limit)
     {
         var colon = kind.IndexOf(':', StringComparison.Ordinal);
         var (what, owner) = colon < 0 ? (kind, "") : (kind[..colon], kind[(colon + 1)..]);
         if (!_listers.TryGetValue(what, out var lister))
             throw new FormatException($"there are no names of the kind '{what}'; kinds: {string.Join(", ", _listers.Keys.Order(StringComparer.Ordinal))}");
-        var names = await lister(owner, begins, limit);
-        return
-        [
-            .. names.Where(name => name.StartsWith(begins, StringComparison.Ordinal))
-                .Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).Take(limit),
-        ];
+        if (after.Length > 0 && KeyNames.Kinds.Contains(what, StringComparer.Ordinal))
+            return await _keys.ListAsync(what, begins, after, limit);
+
+        // A lister always starts at the first name, so it is asked for more until the page is full or it has no more.
+        for (var asked = limit; ; asked *= 4)
+        {
+            var names = await lister(owner, begins, asked);
+            string[] page =
+            [
+                .. names.Where(name => name.StartsWith(begins, StringComparison.Ordinal) && ByteOrder.Compare(name, after) > 0)
+                    .Distinct(StringComparer.Ordinal).Order(ByteOrder).Take(limit),
+            ];
+            if (page.Length >= limit || names.Count != asked)
+                return page;
+        }
     }
 
     private static Task<IReadOnlyList<string>> Listed(IEnumerable<string> names) => Task.FromResult<IReadOnlyList<string>>([.. names]);

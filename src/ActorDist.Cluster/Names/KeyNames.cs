@@ -1,3 +1,4 @@
+using System.Text;
 using ActorDist.Cluster.Recipes;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
@@ -13,9 +14,6 @@ public sealed class KeyNames(IConsensus consensus, IRecipes recipes)
 {
     private const int Page = 100;
 
-    /// <summary>Beyond so many pages of deleted keys nobody looks on.</summary>
-    private const int MostPages = 20;
-
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
 
     /// <summary>The kinds whose names people use.</summary>
@@ -27,11 +25,15 @@ public sealed class KeyNames(IConsensus consensus, IRecipes recipes)
     /// <param name="limit">At most so many.</param>
     /// <exception cref="FormatException">No name can begin so.</exception>
     /// <exception cref="QuorumUnavailableException">No majority answered.</exception>
-    public async Task<IReadOnlyList<string>> ListAsync(string kind, string begins, int limit)
+    public Task<IReadOnlyList<string>> ListAsync(string kind, string begins, int limit) => ListAsync(kind, begins, after: "", limit);
+
+    /// <summary>Continues a list after a name. Fewer names than the limit means that there are no more.</summary>
+    internal async Task<IReadOnlyList<string>> ListAsync(string kind, string begins, string after, int limit)
     {
         var names = new List<string>();
-        var after = Before(begins);
-        for (var page = 0; page < MostPages && names.Count < limit; page++)
+        if (begins.Length > 0 && (after.Length == 0 || new RegisterKey(kind, after) < new RegisterKey(kind, begins)))
+            after = Before(kind, begins);
+        while (names.Count < limit)
         {
             var keys = await consensus.ListAsync(kind, after, Page);
             var found = keys.Select(key => key.Text[(kind.Length + 1)..]).ToArray();
@@ -45,12 +47,13 @@ public sealed class KeyNames(IConsensus consensus, IRecipes recipes)
     }
 
     /// <summary>A name shortly before all that begin so, since lists go on behind a name.</summary>
-    private static string Before(string begins) => begins switch
+    private static string Before(string kind, string begins)
     {
-        "" => "",
-        [.. var first, > '!' and <= '~' and var last] => $"{first}{(char)(last - 1)}~",
-        _ => begins[..^1],
-    };
+        Rune.DecodeLastFromUtf16(new RegisterKey(kind, begins).Text, out var last, out var length);
+        var stem = begins[..^length];
+        var closer = Rune.TryCreate(last.Value - 1, out var previous) ? $"{stem}{previous}\U0010FFFF" : stem;
+        return RegisterKey.TryParse($"{kind}/{closer}", out _, out _) ? closer : stem;
+    }
 
     private async Task<IEnumerable<string>> ThoseThereAsync(string kind, IEnumerable<string> names)
     {

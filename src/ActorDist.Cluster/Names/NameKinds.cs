@@ -4,7 +4,7 @@ namespace ActorDist.Cluster.Names;
 public static class NameKinds
 {
     /// <summary>
-    /// The kind of names that an argument takes, for <see cref="ExistingNames.ListAsync"/>; null where its value is none that exists. In braces
+    /// The kind of names that an argument takes, for <see cref="ExistingNames"/>; null where its value is none that exists. In braces
     /// stands the argument of the same command whose value belongs there.
     /// </summary>
     /// <param name="palette">The palette.</param>

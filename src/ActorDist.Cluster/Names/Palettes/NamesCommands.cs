@@ -14,13 +14,21 @@ internal sealed class NamesCommands : CommandHandlerActor
     {
         _names = names;
         Process("list", (_, arguments) => List(
-            arguments.Required("kind"), arguments.ArgumentValue("begins") ?? "", arguments.Integer("count", 1, NamesPalette.MaxNames)));
+            arguments.Required("kind"), arguments.ArgumentValue("begins") ?? "", arguments.ArgumentValue("after") ?? "",
+            arguments.Integer("count", 1, NamesPalette.MaxNames)));
     }
 
-    private void List(string kind, string begins, int count) => _ = _names.ListAsync(kind, begins, count).PipeTo(
+    /// <summary>Asks for one more name than it shows, to learn whether the list goes on.</summary>
+    private void List(string kind, string begins, string after, int count) => _ = _names.ListAsync(kind, begins, after, count + 1).PipeTo(
         Sender,
         Self,
-        found => new CommandResponse(
-            found.Count == 0 ? "none" : string.Join('\n', found.Select(TerminalText.Escape)), data: new { Kind = kind, Names = found }),
+        found => Page(kind, [.. found.Take(count)], found.Count > count ? found[count - 1] : null),
         e => new ErroredCommandResponse(e.Message));
+
+    private static CommandResponse Page(string kind, string[] names, string? next)
+    {
+        string[] rows = next is null ? names : [.. names, $"(more names follow; continue with --after \"{next}\")"];
+        return new CommandResponse(
+            rows.Length == 0 ? "none" : string.Join('\n', rows.Select(TerminalText.Escape)), data: new { Kind = kind, Names = names, Next = next });
+    }
 }

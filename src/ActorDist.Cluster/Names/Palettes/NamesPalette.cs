@@ -14,11 +14,13 @@ public sealed class NamesPalette(ExistingNames names) : CommandPaletteHandler(De
     public static CommandPalette Definition { get; } = new("names", "the names that exist, which Tab offers at the prompt",
     [
         new CommandDefinitionBuilder().WithName("list").WithDescription("names of a kind: names list -k lock -b dep")
-            .WithArgument(b => b.WithName("kind").WithDescription("what they are names of").WithSwitch("-k").WithSwitch("-K").WithSwitch("--kind").IsMandatory(true)
+            .WithArgument(b => b.WithName("kind").WithDescription("the kind of object to list").WithSwitch("-k").WithSwitch("-K").WithSwitch("--kind").IsMandatory(true)
                 .WithDefaultValues(
                     [.. KeyNames.Kinds, ExistingNames.AnyKey, "crdt", "scaling-group", "policy:acme/web", "tenant", "request", "node", "address", "region"]))
-            .WithArgument(b => b.WithName("begins").WithDescription("only those that begin so").WithSwitch("-b").WithSwitch("-B").WithSwitch("--begins"))
-            .WithArgument(b => b.WithName("count").WithDescription($"at most so many, 1 to {MaxNames}")
+            .WithArgument(b => b.WithName("begins").WithDescription("only names with this prefix").WithSwitch("-b").WithSwitch("-B").WithSwitch("--begins"))
+            .WithArgument(b => b.WithName("after").WithDescription("continue after this name, the last of the previous page")
+                .WithSwitch("-a").WithSwitch("-A").WithSwitch("--after"))
+            .WithArgument(b => b.WithName("count").WithDescription($"page size, 1 to {MaxNames}")
                 .WithSwitch("-n").WithSwitch("-N").WithSwitch("--count").WithDefaultValues("100")).Build(),
     ]);
 
