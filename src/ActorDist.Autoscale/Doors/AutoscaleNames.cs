@@ -8,8 +8,6 @@ namespace ActorDist.Autoscale.Doors;
 /// <summary>What the application has names of: groups, their policies, tenants, requests.</summary>
 public static class AutoscaleNames
 {
-    private const int MostGroups = 1000;
-
     /// <summary>Each kind with its names.</summary>
     /// <param name="groups">The groups.</param>
     /// <param name="keys">Lists tenants and requests.</param>
@@ -17,7 +15,7 @@ public static class AutoscaleNames
     [
         new("scaling-group", async (_, _, _) =>
         [
-            .. (await groups.SurveyAsync(MostGroups)).Where(group => group.Value.Status is not GroupStatus.Deleting)
+            .. (await groups.SurveyAsync(int.MaxValue)).Where(group => group.Value.Status is not GroupStatus.Deleting)
                 .Select(group => $"{group.Key[..group.Key.IndexOf('/', StringComparison.Ordinal)]}/{group.Value.Configuration.Name}"),
         ]),
         new("policy", async (owner, _, _) => await groups.FindAsync(owner) is { } name && await groups.ReadAsync(name) is { } group

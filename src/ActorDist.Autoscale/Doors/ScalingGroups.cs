@@ -140,10 +140,13 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
     public async Task<IReadOnlyList<KeyValuePair<string, GroupState>>> SurveyAsync(int limit)
     {
         var groups = new List<KeyValuePair<string, GroupState>>();
-        foreach (var group in await _reads.ListAsync("", limit))
+        for (var after = ""; groups.Count < limit && await _reads.ListAsync(after, limit - groups.Count) is [.., var last] page; after = last)
         {
-            if (await _reads.PeekAsync(group) is { } state)
-                groups.Add(new(group, state));
+            foreach (var group in page)
+            {
+                if (await _reads.PeekAsync(group) is { } state)
+                    groups.Add(new(group, state));
+            }
         }
 
         return groups;

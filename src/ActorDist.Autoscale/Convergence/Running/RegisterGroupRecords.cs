@@ -60,7 +60,7 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
     public async Task<RecordReply> RecordVictimsAsync(string group, ConvergerOutput.RecordVictims command)
     {
         // The register lets only servers that it knows be chosen.
-        var reported = await ReportAsync(group, command.Epoch, command.Version, command.Servers, []);
+        var reported = await ReportAsync(group, command.Epoch, command.Version, command.Servers, [], command.Victims);
         return reported.Outcome is RecordOutcome.Done
             ? await ThenReadAsync(
                 group, await ExecuteAsync(group, new GroupCommand.RecordVictims(Stamp(), command.Epoch, command.Version, command.Victims)))
@@ -70,7 +70,7 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
     /// <inheritdoc/>
     public async Task<RecordReply> SettleAsync(string group, ConvergerOutput.Settle command)
     {
-        var reported = await ReportAsync(group, command.Epoch, command.Version, command.Servers, command.Errors);
+        var reported = await ReportAsync(group, command.Epoch, command.Version, command.Servers, command.Errors, victims: []);
         if (reported.Outcome is not RecordOutcome.Done || !command.IsConverged)
         {
             return await ThenReadAsync(group, reported);
@@ -158,16 +158,24 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
         _ => new RecordReply(RecordOutcome.Unknown, Error: outcome.Reason ?? "the register did not answer"),
     };
 
-    private Task<RecordReply> ReportAsync(
-        string group, long epoch, long version, IReadOnlyList<CloudServer> servers, IReadOnlyList<string> errors) => ExecuteAsync(
-        group,
-        new GroupCommand.ReportServers(
-            Stamp(),
-            epoch,
-            version,
-            ServerSet.Of(servers.Where(server => ServerDestinies.Of(server.Status) is not ServerDestiny.Gone).Take(GroupLimits.MaxServers)
-                .Select(server => new GroupServer(server.Id, server.CreatedMs, PhaseOf(server), server.LaunchVersion))),
-            [.. errors.Take(GroupLimits.MaxErrors)]));
+    private async Task<RecordReply> ReportAsync(
+        string group, long epoch, long version, IReadOnlyList<CloudServer> servers, IReadOnlyList<string> errors, IReadOnlyList<string> victims)
+    {
+        var present = servers.Where(server => ServerDestinies.Of(server.Status) is not ServerDestiny.Gone).ToArray();
+        if (present.Length > GroupLimits.MaxServers)
+        {
+            // A server that is left out of the report loses its protection, and cannot be chosen for deletion.
+            var read = await ReadAsync(group);
+            if (read.Goal is not { } goal)
+                return read;
+            var marked = goal.Protected.Concat(goal.Disowned).Concat(goal.Victims).ToHashSet(StringComparer.Ordinal);
+            var chosen = victims.ToHashSet(StringComparer.Ordinal);
+            present = [.. present.OrderBy(server => (!marked.Contains(server.Id), !chosen.Contains(server.Id))).Take(GroupLimits.MaxServers)];
+        }
+
+        var reported = ServerSet.Of(present.Select(server => new GroupServer(server.Id, server.CreatedMs, PhaseOf(server), server.LaunchVersion)));
+        return await ExecuteAsync(group, new GroupCommand.ReportServers(Stamp(), epoch, version, reported, [.. errors.Take(GroupLimits.MaxErrors)]));
+    }
 
     private async Task<RecordReply> ThenReadAsync(string group, RecordReply reply) =>
         reply.Outcome is RecordOutcome.Done ? await ReadAsync(group) : reply;

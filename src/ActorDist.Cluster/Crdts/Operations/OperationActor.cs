@@ -22,8 +22,11 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
     /// <summary>The actor's name under /user, the same on every node: peers are found by it.</summary>
     public const string Name = "crdt-operations";
 
-    /// <summary>Most objects of a node.</summary>
+    /// <summary>Clients cannot create objects beyond this number. Objects that other replicas have accepted are always stored.</summary>
     private const int MaxObjects = 1024;
+
+    /// <summary>The same with tombstones, which are kept for ever. The clocks of all objects must fit into one message.</summary>
+    private const int MaxWithDeleted = 3 * MaxObjects;
 
     /// <summary>How often the configuration is looked at; every fifth time all is told what this replica has.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
@@ -55,7 +58,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
             (crdt, commit, failure) => self.Tell(new Committed(crdt, commit, failure)));
         Receive<Create>(create => Answer(() =>
         {
-            if (Get(create.Name).IsDeleted)
+            if (GetForClient(create.Name).IsDeleted)
                 throw CrdtRefusedException.Deleted(create.Name);
             Sender.Tell(CrdtOutcome.Done);
         }));
@@ -65,8 +68,8 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
             _objects.TryGetValue(show.Name, out var crdt)
                 ? new Shown(crdt.Value, crdt.Raw())
                 : throw new CrdtRefusedException(CrdtRefusal.NotFound, $"there is no {show.Name}"))));
-        Receive<Follow>(follow => Get(follow.Name).Follow(follow.Views));
-        Receive<Unfollow>(unfollow => Get(unfollow.Name).Unfollow(unfollow.Views));
+        Receive<Follow>(OnFollow);
+        Receive<Unfollow>(unfollow => _objects.GetValueOrDefault(unfollow.Name)?.Unfollow(unfollow.Views));
         Receive<HandOver>(order => Sender.Tell(OnHandOver(order)));
         Receive<OperationFrame>(frame => frame.Items.IsEmpty, _ => Sender.Tell(Delivered()));
         Receive<OperationFrame>(Take);
@@ -108,7 +111,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
 
     private void Make(CrdtName name, Action<OperationObject> make)
     {
-        var crdt = Get(name);
+        var crdt = GetForClient(name);
         make(crdt);
         Done(crdt);
     }
@@ -241,14 +244,35 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
 
     private void Flush() => _shared.Flush(replica => _peers.TryGet(replica, out var peer) ? peer : null);
 
+    private void OnFollow(Follow follow)
+    {
+        try
+        {
+            GetForClient(follow.Name).Follow(follow.Views);
+        }
+        catch (CrdtRefusedException refused)
+        {
+            follow.Views.TryComplete(refused);
+        }
+    }
+
+    private OperationObject GetForClient(CrdtName name)
+    {
+        if (_objects.Count < MaxObjects || _objects.ContainsKey(name))
+            return Get(name);
+        var live = _objects.Values.Count(crdt => !crdt.IsDeleted);
+        return live < MaxObjects && _objects.Count < MaxWithDeleted ? Get(name) : throw new CrdtRefusedException(
+            CrdtRefusal.TooLarge,
+            $"{name} was not created: there are {live} operation-based CRDTs (limit {MaxObjects}), {_objects.Count} with deleted ones "
+            + $"(limit {MaxWithDeleted}). Delete one, or use a state-based type");
+    }
+
     private OperationObject Get(CrdtName name)
     {
         if (_objects.TryGetValue(name, out var crdt))
             return crdt;
         if (name.Type is not OperationType)
             throw new CrdtRefusedException(CrdtRefusal.Malformed, $"{name} is not replicated by operations");
-        if (_objects.Count >= MaxObjects)
-            throw new CrdtRefusedException(CrdtRefusal.TooLarge, $"this node has {MaxObjects} objects by operations, which is the limit");
         return Add(new OperationObject(name, _shared, BroadcastCheckpoint.None, [], place: 0));
     }
 
