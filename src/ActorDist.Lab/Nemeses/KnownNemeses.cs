@@ -17,6 +17,7 @@ internal static class KnownNemeses
         OfNode("kill", "A node is ended by SIGKILL, and started later.", name => new KilledNode(name)),
         OfNode("restart", "A node is ended by SIGKILL, and started at once, while the others still believe in its last start.", name => new RestartedNode(name)),
         OfNode("pause", "A node stands still by SIGSTOP, with its connections open, and goes on later.", name => new PausedNode(name)),
+        OfNode("stutter", "A node is paused repeatedly for 0.5 s, as by long garbage collections.", name => new StutteringNode(name)),
         OfNode("wipe", "A node is killed and its disk lost; it comes back with an empty one, as another replica.", name => new WipedDisk(name)) with
         {
             LosesDisk = true,
