@@ -4,100 +4,140 @@ using System.Text.Json.Nodes;
 
 namespace ActorDist.Client;
 
-/// <summary>What a program holds is lost with its session, which lives for as long as it is renewed.</summary>
+/// <summary>A lock session that is renewed in the background until it is disposed or lost.</summary>
 internal sealed class LiveSession : IAsyncDisposable
 {
-    private readonly CancellationTokenSource _ended = new();
+    /// <summary>A renewal is due after a third of the lease. That leaves time to try eight nodes at this rate.</summary>
+    private const int AttemptsPerLease = 12;
+
+    private static readonly TimeSpan LongestAttemptInterval = TimeSpan.FromSeconds(1);
+
     private readonly CancellationTokenSource _lost = new();
+    private readonly CancellationTokenSource _ended;
     private readonly NodeRequests _nodes;
     private readonly TimeSpan _lease;
     private readonly Task _renewing;
+    private readonly Lazy<Task> _closed;
 
-    private LiveSession(NodeRequests nodes, string id, TimeSpan lease)
+    private LiveSession(NodeRequests nodes, string id, TimeSpan lease, long renewedAt)
     {
         (_nodes, Id, _lease, Lost) = (nodes, id, lease, _lost.Token);
-        _renewing = RenewAsync();
+        _ended = CancellationTokenSource.CreateLinkedTokenSource(Lost);
+        _closed = new Lazy<Task>(CloseAsync);
+        _renewing = KeepAliveAsync(renewedAt);
     }
 
     public string Id { get; }
 
-    /// <summary>Cancelled when it may have ended: the cluster could not be reached for the length of the lease.</summary>
+    /// <summary>Cancelled when the session has ended in the cluster, or could not be renewed within its lease.</summary>
     public CancellationToken Lost { get; }
 
-    /// <summary>Opens one; it is renewed from then on, since waiting may take longer than the lease.</summary>
+    /// <summary>Opens a session. That needs no idempotency key, because an unused session expires.</summary>
     public static async Task<LiveSession> OpenAsync(NodeRequests nodes, TimeSpan lease, CancellationToken cancellation)
     {
-        var reply = await KeepAsync(nodes, "sessions", new JsonObject { ["leaseMs"] = (long)lease.TotalMilliseconds, ["owner"] = Environment.MachineName }, cancellation);
-        return new LiveSession(nodes, reply.Expect().Text("session")!, lease);
+        var sentAt = Stopwatch.GetTimestamp();
+        var body = Bytes(new JsonObject { ["leaseMs"] = (long)lease.TotalMilliseconds, ["owner"] = Environment.MachineName });
+        var id = (await nodes.SendAsync(HttpMethod.Post, "v1/recipes/sessions", body, Repetition.Harmless, cancellation)).Expect().Text("session")!;
+        if (Stopwatch.GetElapsedTime(sentAt) < lease / 3)
+            return new LiveSession(nodes, id, lease, sentAt);
+
+        // The lease counts from before the request, and a failover has used up much of it.
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        limit.CancelAfter(lease);
+        var renewedAt = await RenewAsync(nodes, id, lease, limit.Token);
+        cancellation.ThrowIfCancellationRequested();
+        return new LiveSession(nodes, id, lease, renewedAt ?? throw NotRenewed(id));
     }
 
-    /// <summary>Has a recipe do something under this session.</summary>
+    /// <summary>The route of a recipe, below /v1/recipes.</summary>
+    /// <exception cref="RefusedException">The name cannot be part of a URL.</exception>
+    public static string RouteOf(string kind, string name) => name is "" or "." or ".."
+        ? throw new RefusedException(400, $"'{name}' cannot be the name of a {kind} over HTTP. Choose another name.")
+        : $"{kind}/{Uri.EscapeDataString(name)}";
+
+    /// <summary>Sends a recipe command that needs no session.</summary>
+    public static Task<Reply> SendAsync(NodeRequests nodes, string route, JsonObject body, CancellationToken cancellation) =>
+        nodes.SendAsync(HttpMethod.Post, $"v1/recipes/{route}", Bytes(body), cancellation);
+
+    /// <summary>Sends a recipe command under this session.</summary>
     public Task<Reply> DoAsync(string recipe, string operation, JsonObject command, CancellationToken cancellation)
     {
         command["session"] = Id;
         return SendAsync(_nodes, $"{recipe}/{operation}", command, cancellation);
     }
 
-    /// <summary>Ends it, and gives up what is held under it.</summary>
-    public async ValueTask DisposeAsync()
+    /// <summary>A grant to a lost session may already belong to another client, so it must not reach the caller.</summary>
+    public void ThrowIfLost()
     {
-        if (_ended.IsCancellationRequested)
-            return;
+        if (Lost.IsCancellationRequested)
+            throw NotRenewed(Id);
+    }
+
+    /// <summary>Ends the session and releases its grants. Concurrent calls wait for the same request.</summary>
+    public ValueTask DisposeAsync() => new(_closed.Value);
+
+    private static byte[] Bytes(JsonObject body) => Encoding.UTF8.GetBytes(body.ToJsonString());
+
+    private static NotDoneException NotRenewed(string id) =>
+        new($"lock session {id} could not be renewed within its lease; retry, or use a longer lease", mayBeDone: false);
+
+    private static TimeSpan Left(TimeSpan span, long since) => TimeSpan.FromTicks(Math.Max((span - Stopwatch.GetElapsedTime(since)).Ticks, 0));
+
+    /// <summary>Tries one node after another without abandoning earlier attempts, so neither a paused node nor a slow cluster ends it.</summary>
+    /// <returns>When the successful attempt was sent, or null if the session has ended or the renewal was cancelled.</returns>
+    private static async Task<long?> RenewAsync(NodeRequests nodes, string id, TimeSpan lease, CancellationToken cancellation)
+    {
+        var interval = lease / AttemptsPerLease < LongestAttemptInterval ? lease / AttemptsPerLease : LongestAttemptInterval;
+        var (order, body) = (nodes.InPreferredOrder(), Bytes(new JsonObject { ["sessions"] = new JsonArray(id) }));
+        var renewed = new TaskCompletionSource<long?>(TaskCreationOptions.RunContinuationsAsynchronously);
+        using var attempts = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        for (var attempt = 1; !renewed.Task.IsCompleted && !cancellation.IsCancellationRequested; attempt++)
+        {
+            var (sent, pause) = (AttemptAsync(order[(attempt - 1) % order.Count]), Task.Delay(interval, attempts.Token));
+            // After a failure the next node is tried at once, unless all have been tried.
+            await Task.WhenAny(renewed.Task, pause, attempt % order.Count == 0 ? pause : sent);
+        }
+
+        await attempts.CancelAsync();
+        return renewed.Task.IsCompleted ? await renewed.Task : null;
+
+        async Task AttemptAsync(Uri node)
+        {
+            var sentAt = Stopwatch.GetTimestamp();
+            var reply = await nodes.PostOnceAsync(node, "v1/recipes/sessions/renew", body, attempts.Token);
+            if (reply.IsDone)
+                renewed.TrySetResult(reply.Json["lost"] is JsonArray { Count: 0 } ? sentAt : null);
+        }
+    }
+
+    /// <summary>A timer fires <see cref="Lost"/>, so it is on time whatever happens to the renewals, even if the client is disposed.</summary>
+    private async Task KeepAliveAsync(long openedAt)
+    {
+        for (long? renewedAt = openedAt; renewedAt is { } at; renewedAt = await RenewAsync(_nodes, Id, _lease, _ended.Token))
+        {
+            _lost.CancelAfter(Left(_lease, at));
+            await Task.Delay(Left(_lease / 3, at), _ended.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        _lost.CancelAfter(_ended.IsCancellationRequested ? Timeout.InfiniteTimeSpan : TimeSpan.Zero);
+    }
+
+    private async Task CloseAsync()
+    {
         await _ended.CancelAsync();
         await _renewing;
         try
         {
             (await _nodes.SendAsync(HttpMethod.Delete, $"v1/recipes/sessions/{Uri.EscapeDataString(Id)}", body: null, CancellationToken.None)).Expect(404, 410);
         }
-        catch (NotDoneException)
+        catch (Exception e) when (e is NotDoneException or ObjectDisposedException)
         {
-            // It ends by itself with its lease.
+            // The cluster is unreachable or the client was disposed first. The session expires with its lease.
         }
         finally
         {
             _ended.Dispose();
             _lost.Dispose();
         }
-    }
-
-    /// <summary>Has a recipe do something.</summary>
-    internal static Task<Reply> SendAsync(NodeRequests nodes, string route, JsonObject body, CancellationToken cancellation) =>
-        nodes.SendAsync(HttpMethod.Post, $"v1/recipes/{route}", Encoding.UTF8.GetBytes(body.ToJsonString()), cancellation);
-
-    /// <summary>Opens or renews, which needs no name: a session that was opened and never used expires.</summary>
-    private static Task<Reply> KeepAsync(NodeRequests nodes, string route, JsonObject body, CancellationToken cancellation) =>
-        nodes.SendAsync(HttpMethod.Post, $"v1/recipes/{route}", Encoding.UTF8.GetBytes(body.ToJsonString()), Repetition.Harmless, cancellation);
-
-    private async Task RenewAsync()
-    {
-        var renewedAt = Stopwatch.GetTimestamp();
-        try
-        {
-            while (true)
-            {
-                await Task.Delay(_lease / 3, _ended.Token);
-                using var bound = CancellationTokenSource.CreateLinkedTokenSource(_ended.Token);
-                var left = _lease - Stopwatch.GetElapsedTime(renewedAt);
-                if (left <= TimeSpan.Zero)
-                    break;
-                bound.CancelAfter(left);
-                var sentAt = Stopwatch.GetTimestamp();
-                var reply = await KeepAsync(_nodes, "sessions/renew", new JsonObject { ["sessions"] = new JsonArray(Id) }, bound.Token);
-                if (reply.Expect().Json["lost"] is not JsonArray { Count: 0 })
-                    break;
-                // The lease runs from before it was asked for.
-                renewedAt = sentAt;
-            }
-        }
-        catch (OperationCanceledException) when (_ended.IsCancellationRequested)
-        {
-            return;
-        }
-        catch (Exception e) when (e is OperationCanceledException or NotDoneException or RefusedException)
-        {
-            // Nobody renewed it in time.
-        }
-
-        await _lost.CancelAsync();
     }
 }

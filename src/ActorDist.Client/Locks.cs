@@ -6,7 +6,6 @@ namespace ActorDist.Client;
 public sealed class Locks
 {
     private static readonly TimeSpan UsualLease = TimeSpan.FromSeconds(15);
-    private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(5);
     private readonly NodeRequests _nodes;
 
     internal Locks(NodeRequests nodes) => _nodes = nodes;
@@ -39,13 +38,14 @@ public sealed class Locks
 
     private async Task<HeldLock> AcquireAsync(string kind, string name, Func<JsonObject> command, TimeSpan? lease, CancellationToken cancellation)
     {
+        var recipe = LiveSession.RouteOf(kind, name);
         var session = await LiveSession.OpenAsync(_nodes, lease ?? UsualLease, cancellation);
-        var recipe = $"{kind}/{Uri.EscapeDataString(name)}";
         try
         {
             while (true)
             {
                 var reply = (await session.DoAsync(recipe, "acquire", command(), cancellation)).Expect(409);
+                session.ThrowIfLost();
                 if (reply.Status != 202)
                 {
                     // Its turn came while it waited.
@@ -56,7 +56,7 @@ public sealed class Locks
 
                 // It has a place in the queue now, and keeps it: it looks again when something has changed.
                 (await _nodes.SendAsync(
-                    HttpMethod.Get, $"v1/recipes/{recipe}?after={reply.Text("version")}&waitMs={LongestWait.TotalMilliseconds:0}", body: null, cancellation)).Expect(304);
+                    HttpMethod.Get, $"v1/recipes/{recipe}?after={reply.Text("version")}&waitMs={_nodes.LongPollMilliseconds}", body: null, cancellation)).Expect(304);
             }
         }
         catch

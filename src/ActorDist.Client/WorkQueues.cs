@@ -6,7 +6,6 @@ namespace ActorDist.Client;
 public sealed class WorkQueues
 {
     private static readonly TimeSpan UsualLease = TimeSpan.FromSeconds(15);
-    private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(5);
     private readonly NodeRequests _nodes;
 
     internal WorkQueues(NodeRequests nodes) => _nodes = nodes;
@@ -32,7 +31,8 @@ public sealed class WorkQueues
         {
             while (true)
             {
-                var taken = (await session.DoAsync(Recipe(queue), "take", new JsonObject { ["waitMs"] = (long)LongestWait.TotalMilliseconds }, cancellation)).Expect(404);
+                var taken = (await session.DoAsync(Recipe(queue), "take", new JsonObject { ["waitMs"] = _nodes.LongPollMilliseconds }, cancellation)).Expect(404);
+                session.ThrowIfLost();
                 if (taken.Status == 200)
                     return new WorkItem(session, Recipe(queue), taken.Text("value") ?? "", (long)taken.Json["token"]!);
             }
@@ -44,7 +44,7 @@ public sealed class WorkQueues
         }
     }
 
-    private static string Recipe(string queue) => $"work-queue/{Uri.EscapeDataString(queue)}";
+    private static string Recipe(string queue) => LiveSession.RouteOf("work-queue", queue);
 }
 
 /// <summary>An item that this program has taken. Disposed of without <see cref="DoneAsync"/> it is delivered again.</summary>
