@@ -9,9 +9,11 @@ public sealed class Grant : IAsyncDisposable
     private readonly string _kind;
     private readonly string _name;
     private readonly RecipeCommand _acquired;
+    private readonly Func<Task<RecipeResult>> _release;
 
-    internal Grant(IRecipes recipes, string kind, string name, RecipeCommand acquired, long token, CancellationToken lost) =>
-        (_recipes, _kind, _name, _acquired, Token, Lost) = (recipes, kind, name, acquired, token, lost);
+    internal Grant(
+        IRecipes recipes, string kind, string name, RecipeCommand acquired, long token, Func<Task<RecipeResult>> release, CancellationToken lost) =>
+        (_recipes, _kind, _name, _acquired, Token, _release, Lost) = (recipes, kind, name, acquired, token, release, lost);
 
     /// <summary>The fencing token: hand it to the resource with every change, and let that refuse a lower one than it has seen.</summary>
     public long Token { get; }
@@ -19,10 +21,9 @@ public sealed class Grant : IAsyncDisposable
     /// <summary>Fires when the session has ended: stop. It cannot fire while the process is paused, so the token is needed all the same.</summary>
     public CancellationToken Lost { get; }
 
-    /// <summary>Gives it back.</summary>
-    /// <returns>How that ended; an unknown one may be tried again.</returns>
-    public Task<RecipeResult> ReleaseAsync() => _recipes.ExecuteAsync(
-        _kind, _name, _acquired with { Operation = RecipeOperation.Release, Token = Token, Data = default });
+    /// <summary>Releases this grant. Calling it again, or disposing afterwards, never releases another grant.</summary>
+    /// <returns>The outcome. If the cluster could not be reached, the session completes the release in the background.</returns>
+    public Task<RecipeResult> ReleaseAsync() => _release();
 
     /// <summary>Leader: says something of itself.</summary>
     public Task<RecipeResult> ProclaimAsync(ReadOnlyMemory<byte> value) => _recipes.ExecuteAsync(

@@ -3,6 +3,7 @@ using System.Globalization;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Recipes.Sessions;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Cluster.Telemetry;
 using ActorDist.Core.Consensus;
@@ -30,10 +31,13 @@ internal sealed class RecipeClient(
     /// <summary>How often a command that is harmless to repeat is sent while whether it was done is unknown.</summary>
     public const int Attempts = 3;
 
+    /// <summary>Sessions per renewal command. This many numbers fit into its reply however long they are.</summary>
+    private const int RenewalBatch = 50;
+
     private static readonly OperationTimes Times = new("recipe", "kind");
     private static readonly byte[] Read = new RecipeCommand(RecipeOperation.Get).Encode();
     private readonly ActorSelection _keeper = system.ActorSelection($"/user/{SessionKeeper.Name}");
-    private readonly WaitingPlaces _places = new();
+    private readonly SharedEntries<(string Kind, string Name, string Session, string Contender), WaitingPlace> _places = new();
     private int _waits;
 
     /// <inheritdoc/>
@@ -76,7 +80,7 @@ internal sealed class RecipeClient(
         var sentAt = Stopwatch.GetTimestamp();
         foreach (var group in sessions.GroupBy(session => session.Group, StringComparer.Ordinal))
         {
-            foreach (var batch in group.Chunk(RecipeLimits.MaxRenewals))
+            foreach (var batch in group.Chunk(RenewalBatch))
             {
                 var numbers = batch.Select(session => session.Number.ToString(CultureInfo.InvariantCulture)).ToArray();
                 last = await ExecuteAsync(
@@ -99,7 +103,7 @@ internal sealed class RecipeClient(
             SessionMachine.KindName, session.Group, new RecipeCommand(RecipeOperation.Close) { Number = session.Number });
         known.Ended(session);
         if (result.IsOk)
-            await end.EvictAsync(session);
+            await end.EvictClosedAsync(session);
         return result;
     }
 
@@ -115,7 +119,8 @@ internal sealed class RecipeClient(
         var options = new OperationOptions(isRead ? ReadMode.Linearizable : null, idempotencyKey)
         {
             // Who comes again after a crash has another session, and asks for the same.
-            Request = idempotencyKey is null ? null : (command with { Session = "" }).Encode(),
+            // Earlier releases stored withdrawals without a token.
+            Request = idempotencyKey is null ? null : (command with { Session = "", Token = Math.Max(command.Token, 0) }).Encode(),
         };
         var answer = HoldsUnderSession(command) ? HoldAsync(key, command, body, options) : SendAsync(key, body, options);
         return await Times.MeasureAsync(kind, answer, static result => result.Outcome);
@@ -146,10 +151,12 @@ internal sealed class RecipeClient(
         if (Interlocked.Increment(ref _waits) > settings.MaxWaits)
         {
             Interlocked.Decrement(ref _waits);
-            return new RecipeResult(
-                OutcomeKind.Failed, default, Error: $"{settings.MaxWaits} callers wait at this node, which is the limit; try again");
+            var error = $"{settings.MaxWaits} callers wait at this node, which is the limit; try again";
+            return NotSent(new RecipeResult(OutcomeKind.Failed, default, Error: error), idempotencyKey);
         }
 
+        var contender = (kind, name, command.Session, command.Name);
+        var place = _places.Enter(contender);
         try
         {
             var result = await DoAsync(kind, name, command, idempotencyKey);
@@ -157,13 +164,14 @@ internal sealed class RecipeClient(
             {
                 var key = new RegisterKey(kind, name);
                 var waiter = new RecipeWaiter(key, command, idempotencyKey, WaitingSessionOf(command, key), watch, (next, once) => DoAsync(kind, name, next, once));
-                result = await waiter.WaitInPlaceAsync(result, patience, keepsPlace, _places, ends, cancellation);
+                result = await waiter.WaitInPlaceAsync(result, patience, keepsPlace, place, ends, cancellation);
             }
 
             return Recorded(kind, name, command, result);
         }
         finally
         {
+            _places.Leave(contender);
             Interlocked.Decrement(ref _waits);
         }
     }
@@ -200,6 +208,10 @@ internal sealed class RecipeClient(
         var lease = session is { } id ? known.LeaseOf(id, key) ?? settings.DefaultLease : default;
         return new WaitingSession(this, known, session, lease);
     }
+
+    /// <summary>This attempt was not sent, but an earlier one with the same idempotency key may have succeeded.</summary>
+    private static RecipeResult NotSent(RecipeResult result, string? key) =>
+        result.Outcome == OutcomeKind.Failed && key is not null ? result with { Outcome = GeneratedKey.OutcomeWithoutLookup(key) } : result;
 
     private static bool HoldsUnderSession(RecipeCommand command) =>
         command.Session.Length > 0 && command.Operation is RecipeOperation.Acquire or RecipeOperation.Join or RecipeOperation.Take;
@@ -245,7 +257,7 @@ internal sealed class RecipeClient(
         {
             (sentAt, bound) = (Stopwatch.GetTimestamp(), registers.OperationTimeout);
             if (await AttachAsync(session, key) is { } refused)
-                return refused;
+                return NotSent(refused, options.IdempotencyKey);
         }
 
         var result = await SendAsync(key, body, options);

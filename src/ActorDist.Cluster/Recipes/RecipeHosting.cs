@@ -16,7 +16,8 @@ public static class RecipeHosting
     /// <param name="settings">Leases and limits.</param>
     public static IServiceCollection AddRecipes(this IServiceCollection services, NodeIdentity identity, RecipeSettings settings) => services
         .AddSingleton(settings)
-        .AddSingleton(new SessionGroups(identity.Name, identity.Incarnation))
+        // The disk ID keeps a new cluster with the same node names from issuing the session IDs of a lost one.
+        .AddSingleton(new SessionGroups($"{identity.Name}-{identity.DiskId.ToString()[..8]}", identity.Incarnation))
         .AddSingleton<KnownSessions>()
         .AddSingleton<SessionEnd>()
         .AddSingleton<WaitEnds>()

@@ -1,4 +1,6 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
+using ActorDist.Cluster.Recipes.Sessions;
 using ActorDist.Core.Recipes;
 using ActorDist.Core.Recipes.Gathering;
 using ActorDist.Core.Recipes.Granting;
@@ -17,12 +19,14 @@ public sealed class RecipeSession : IAsyncDisposable
 
     private readonly CancellationTokenSource _lost = new();
     private readonly IRecipes _recipes;
+    private readonly SessionGrants _grants;
     private long _renewedAt;
 
     internal RecipeSession(IRecipes recipes, SessionId id, TimeSpan lease, long openedAt)
     {
         (_recipes, Id, Lease) = (recipes, id, lease);
         Lost = _lost.Token;
+        _grants = new SessionGrants(recipes, id, Lost);
         Renewed(openedAt);
     }
 
@@ -38,27 +42,32 @@ public sealed class RecipeSession : IAsyncDisposable
     /// <summary>Whether it is time to renew it.</summary>
     internal bool IsDue => Stopwatch.GetElapsedTime(Volatile.Read(ref _renewedAt)) >= Lease / RenewalsPerLease;
 
+    /// <summary>The partition members that have a running partitioner.</summary>
+    internal ConcurrentDictionary<(string Partition, string Member), bool> Partitioners { get; } = new();
+
     /// <summary>Waits for a lock.</summary>
     /// <param name="name">The lock.</param>
-    /// <param name="patience">How long to wait; then it is withdrawn.</param>
-    /// <param name="cancellation">Ends the wait.</param>
-    /// <param name="contender">Which of several contenders of this session.</param>
-    /// <param name="reentrant">Whether a contender that holds it goes in once more.</param>
-    /// <returns>The grant; null where it did not come in time.</returns>
-    /// <exception cref="RecipeException">It cannot be had, or whether it was granted is unknown; the session's end gives it back.</exception>
+    /// <param name="patience">The timeout, or <see cref="Timeout.InfiniteTimeSpan"/>.</param>
+    /// <param name="cancellation">Ends the wait. A grant that came first is still returned.</param>
+    /// <param name="contender">Identifies the holder within this session. Tasks that should wait for each other need different names.</param>
+    /// <param name="reentrant">Whether a contender that holds the lock may acquire it again.</param>
+    /// <returns>The grant, or null after the timeout.</returns>
+    /// <exception cref="RecipeException">
+    /// The contender already holds it, the request was rejected, the session has ended, or no majority answered. Existing grants stay.
+    /// </exception>
     public Task<Grant?> LockAsync(
         string name, TimeSpan patience, CancellationToken cancellation, string contender = "", bool reentrant = false) =>
-        AcquireAsync(LockMachine.KindName, name, Acquire(contender) with { Reentrant = reentrant }, patience, cancellation);
+        _grants.AcquireAsync(LockMachine.KindName, name, Acquire(contender) with { Reentrant = reentrant }, patience, cancellation);
 
     /// <summary>Waits to read under a read-write lock.</summary>
     /// <inheritdoc cref="LockAsync"/>
     public Task<Grant?> ReadLockAsync(string name, TimeSpan patience, CancellationToken cancellation, string contender = "") =>
-        AcquireAsync(ReadWriteLockMachine.KindName, name, Acquire(contender), patience, cancellation);
+        _grants.AcquireAsync(ReadWriteLockMachine.KindName, name, Acquire(contender), patience, cancellation);
 
     /// <summary>Waits to write under a read-write lock.</summary>
     /// <inheritdoc cref="LockAsync"/>
     public Task<Grant?> WriteLockAsync(string name, TimeSpan patience, CancellationToken cancellation, string contender = "") =>
-        AcquireAsync(ReadWriteLockMachine.KindName, name, Acquire(contender) with { Number = 1 }, patience, cancellation);
+        _grants.AcquireAsync(ReadWriteLockMachine.KindName, name, Acquire(contender) with { Number = 1 }, patience, cancellation);
 
     /// <summary>Waits for permits of a semaphore.</summary>
     /// <inheritdoc cref="LockAsync"/>
@@ -67,7 +76,7 @@ public sealed class RecipeSession : IAsyncDisposable
 #pragma warning disable CS1573 // The other parameters are LockAsync's.
     public Task<Grant?> PermitsAsync(
         string name, int limit, int permits, TimeSpan patience, CancellationToken cancellation, string contender = "") =>
-        AcquireAsync(
+        _grants.AcquireAsync(
             SemaphoreMachine.KindName, name, Acquire(contender) with { Limit = limit, Number = permits }, patience, cancellation);
 
     /// <summary>Waits to lead; the token is the term.</summary>
@@ -75,7 +84,7 @@ public sealed class RecipeSession : IAsyncDisposable
     /// <param name="value">What the leader says of itself.</param>
     public Task<Grant?> CampaignAsync(
         string name, ReadOnlyMemory<byte> value, TimeSpan patience, CancellationToken cancellation, string contender = "") =>
-        AcquireAsync(ElectionMachine.KindName, name, Acquire(contender) with { Data = value }, patience, cancellation);
+        _grants.AcquireAsync(ElectionMachine.KindName, name, Acquire(contender) with { Data = value }, patience, cancellation);
 #pragma warning restore CS1573
 
     /// <summary>Joins a group.</summary>
@@ -132,8 +141,14 @@ public sealed class RecipeSession : IAsyncDisposable
     /// <summary>Ends the session and gives up what is held under it.</summary>
     public async ValueTask DisposeAsync()
     {
-        End();
-        await _recipes.CloseAsync(Id);
+        try
+        {
+            await _lost.CancelAsync();
+        }
+        finally
+        {
+            await _recipes.CloseAsync(Id);
+        }
     }
 
     /// <summary>A renewal was answered; the lease counts from before it was sent.</summary>
@@ -147,31 +162,9 @@ public sealed class RecipeSession : IAsyncDisposable
             End();
     }
 
-    /// <summary>The session has ended.</summary>
-    internal void End() => _lost.Cancel();
+    /// <summary>The session has ended. Callbacks run on the thread pool, so that one cannot stop the renewal of other sessions.</summary>
+    internal void End() => _ = _lost.CancelAsync();
 
     private RecipeCommand Acquire(string contender) =>
         new(RecipeOperation.Acquire) { Session = Id.ToString(), Name = contender };
-
-    private async Task<Grant?> AcquireAsync(
-        string kind, string name, RecipeCommand command, TimeSpan patience, CancellationToken cancellation)
-    {
-        var isSettled = false;
-        try
-        {
-            var result = await _recipes.ExecuteAsync(kind, name, command, idempotencyKey: null, patience, cancellation);
-            isSettled = result.Is(RecipeStatus.Waiting);
-            if (isSettled)
-                return null;
-            if (!result.IsOk)
-                throw new RecipeException($"{kind} {name}", result);
-            isSettled = true;
-            return new Grant(_recipes, kind, name, command, result.Reply.Token, Lost);
-        }
-        finally
-        {
-            if (!isSettled)
-                await _recipes.ExecuteAsync(kind, name, command with { Operation = RecipeOperation.Release });
-        }
-    }
 }

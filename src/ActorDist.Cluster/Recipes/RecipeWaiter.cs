@@ -18,6 +18,9 @@ namespace ActorDist.Cluster.Recipes;
 internal sealed class RecipeWaiter(
     RegisterKey recipe, RecipeCommand command, string? key, WaitingSession session, IRegisterWatch watch, Func<RecipeCommand, string?, Task<RecipeResult>> send)
 {
+    /// <summary>No grant has this token. A release with it withdraws a waiter, and tells a holder its token without releasing.</summary>
+    public const long WithdrawOnly = -1;
+
     private static readonly byte[] Read = new RecipeCommand(RecipeOperation.Get).Encode();
     private static readonly RecipeReply NotServed = new(RecipeStatus.Waiting);
 
@@ -28,7 +31,8 @@ internal sealed class RecipeWaiter(
     /// <summary>What gives the caller's place up; null where waiting takes none.</summary>
     private RecipeCommand? GiveUp => command.Operation switch
     {
-        RecipeOperation.Acquire when !command.NoWait => new RecipeCommand(RecipeOperation.Release) { Session = command.Session, Name = command.Name },
+        RecipeOperation.Acquire when !command.NoWait =>
+            new RecipeCommand(RecipeOperation.Release) { Session = command.Session, Name = command.Name, Token = WithdrawOnly },
         RecipeOperation.Join when recipe.Kind.SequenceEqual(DoubleBarrierMachine.KindName) =>
             new RecipeCommand(RecipeOperation.Leave) { Session = command.Session, Name = command.Name, NoWait = true },
         _ => null,
@@ -38,11 +42,11 @@ internal sealed class RecipeWaiter(
     /// <param name="standing">What the command was answered.</param>
     /// <param name="patience">For how long.</param>
     /// <param name="keepsPlace">Whether it stays in the queue after that.</param>
-    /// <param name="places">Who else waits at this node.</param>
+    /// <param name="place">Shared with the other calls of this contender on this node.</param>
     /// <param name="ends">How waits with a key ended.</param>
     /// <param name="cancellation">The caller has gone.</param>
     public async Task<RecipeResult> WaitInPlaceAsync(
-        RecipeResult standing, TimeSpan patience, bool keepsPlace, WaitingPlaces places, WaitEnds ends, CancellationToken cancellation)
+        RecipeResult standing, TimeSpan patience, bool keepsPlace, WaitingPlace place, WaitEnds ends, CancellationToken cancellation)
     {
         // A taker is served by an attempt of its own, which the queue remembers.
         var endsUnder = standing.Is(RecipeStatus.Waiting) ? key : null;
@@ -50,21 +54,33 @@ internal sealed class RecipeWaiter(
         if (endsUnder is not null && await ends.FindAsync(recipe, endsUnder) is { } before)
             return await session.FaultAsync() ?? await WithdrawAsync(before, giveUp, isOnce: true);
 
-        places.Enter(recipe, command);
+        place.BeginWait();
         var result = standing with { Reply = NotServed };
         try
         {
-            result = await WaitAsync(standing, patience, cancellation);
+            result = Claim(await WaitAsync(standing, patience == Timeout.InfiniteTimeSpan ? TimeSpan.MaxValue : patience, cancellation));
         }
-        finally
+        catch
         {
-            giveUp = places.Leave(recipe, command) ? giveUp : null;
-            var isOver = result.IsOk || (giveUp is not null && result.Is(RecipeStatus.Waiting));
-            var ended = isOver && endsUnder is not null ? await ends.SettleAsync(recipe, endsUnder, result) : null;
-            result = await WithdrawAsync(ended ?? result, giveUp, isOnce: ended is not null);
+            // A cancellation that comes after the grant is too late: the caller must learn what it holds.
+            if (await FinishAsync() is { IsOk: true } served)
+                return served;
+            throw;
         }
 
-        return result;
+        return await FinishAsync();
+
+        RecipeResult Claim(RecipeResult end) =>
+            end.IsOk && command.Operation == RecipeOperation.Acquire && !keepsPlace ? place.Claim(end, key) : end;
+
+        async Task<RecipeResult> FinishAsync()
+        {
+            giveUp = place.EndWait() ? giveUp : null;
+            var isOver = result.IsOk || result.Is(RecipeStatus.AlreadyHeld) || (giveUp is not null && result.Is(RecipeStatus.Waiting));
+            var ended = isOver && endsUnder is not null ? await ends.SettleAsync(recipe, endsUnder, result) : null;
+            var end = ended ?? result;
+            return end.IsOk ? end : Claim(await WithdrawAsync(end, giveUp, isOnce: ended is not null));
+        }
     }
 
     /// <summary>Gives up the place of one who was not served; the answer is that, or that it was at the last moment.</summary>
@@ -82,8 +98,10 @@ internal sealed class RecipeWaiter(
         return gone switch
         {
             { Outcome: not OutcomeKind.Done } => new RecipeResult(
-                OutcomeKind.Unknown, default, gone.Version, $"it was not served in time, and may wait until its session ends: {gone.Error}"),
+                OutcomeKind.Unknown, default, gone.Version, $"the wait ended, but the session may still be queued: {gone.Error}"),
             { IsOk: true, Reply.Token: not 0 } when giveUp.Operation == RecipeOperation.Leave => gone,
+            // A retry at another node may already be using this grant, so it is never released here.
+            { Reply.Status: RecipeStatus.Stale } => await EndAsync(gone.Reply with { Status = RecipeStatus.Ok, Number = 1 }, gone.Version),
             _ => gone with { Reply = NotServed },
         };
     }

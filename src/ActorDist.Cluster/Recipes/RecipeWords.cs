@@ -21,7 +21,7 @@ public static class RecipeWords
         RecipeStatus.NotFound => "there is no such thing",
         RecipeStatus.Empty => "empty",
         RecipeStatus.Mismatch => $"in use with other parameters (there: {reply.Number})",
-        RecipeStatus.Duplicate => "the name belongs to another session",
+        RecipeStatus.Duplicate => "the name belongs to another session or partitioner",
         RecipeStatus.Full => $"full, the limit is {reply.Number}",
         RecipeStatus.Stale => $"stale, what stands is {reply.Token}",
         RecipeStatus.Expired => "the session has ended",

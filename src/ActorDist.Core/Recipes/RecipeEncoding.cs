@@ -8,6 +8,9 @@ namespace ActorDist.Core.Recipes;
 /// <summary>What the encodings of all recipes share: texts, and writing something whose size is known only afterwards.</summary>
 internal static class RecipeEncoding
 {
+    /// <summary>The longest encoding of a token, epoch or ID.</summary>
+    public const int MaxTokenBytes = 9;
+
     /// <summary>A state at its limit and a command on top of it.</summary>
     private const int ScratchBytes = RegisterState.MaxContentBytes + 3 * RecipeLimits.MaxCommandBytes;
 

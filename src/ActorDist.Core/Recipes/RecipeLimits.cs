@@ -27,7 +27,7 @@ public static class RecipeLimits
     /// <summary>Most sessions of one group of sessions.</summary>
     public const int MaxSessions = 128;
 
-    /// <summary>Most recipes that one session may use.</summary>
+    /// <summary>Most recipes that a session's record lists. A session may use more; see <see cref="Sessions.Session.HasUnlistedKeys"/>.</summary>
     public const int MaxAttachments = 256;
 
     /// <summary>Most sessions that one renewal may name.</summary>

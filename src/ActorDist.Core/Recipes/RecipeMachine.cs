@@ -58,12 +58,9 @@ public abstract class RecipeMachine<TState>(string kind, params RecipeOperation[
             return Transition.Unchanged(reply.Encode());
         if (state.IsEmpty)
             return Transition.Deleted(reply.Encode());
-        var content = RecipeEncoding.Encode(state, static (TState value, ref SpanWriter writer) =>
-        {
-            writer.Byte(Format);
-            value.Write(ref writer);
-        });
-        return content.Length <= RegisterState.MaxContentBytes
+        var content = ContentOf(state);
+        var reserve = content.Length > current.Content.Length ? ReserveAfter(command.Operation, state) : 0;
+        return content.Length + reserve <= RegisterState.MaxContentBytes
             ? Transition.Changed(content, reply.Encode()) with { Sequels = SequelsOf(state, current.Version + 1) }
             : Transition.Unchanged(new RecipeReply(RecipeStatus.Full) { Number = RegisterState.MaxContentBytes }.Encode());
     }
@@ -81,6 +78,18 @@ public abstract class RecipeMachine<TState>(string kind, params RecipeOperation[
 
     /// <summary>The <see cref="Transition.Sequels"/> of the change that made a state and its version.</summary>
     private protected virtual int? SequelsOf(TState state, long version) => null;
+
+    /// <summary>
+    /// Bytes that an operation must leave free. Draining a recipe can make its state grow, for example when waiters get their tokens,
+    /// so operations that add entries reserve the space for it.
+    /// </summary>
+    private protected virtual int ReserveAfter(RecipeOperation operation, TState state) => 0;
+
+    private protected static byte[] ContentOf(TState state) => RecipeEncoding.Encode(state, static (TState value, ref SpanWriter writer) =>
+    {
+        writer.Byte(Format);
+        value.Write(ref writer);
+    });
 
     /// <summary>A session and a name are there, and well-formed.</summary>
     protected static void CheckContender(RecipeCommand command, bool isNamed = false)

@@ -20,9 +20,11 @@ public readonly record struct SessionId(string Group, long Number)
     {
         var dot = text.LastIndexOf('.');
         if (dot <= 0 || Encoding.UTF8.GetByteCount(text) > MaxBytes
-            || !long.TryParse(text.AsSpan(dot + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var number) || number == 0)
+            || !long.TryParse(text.AsSpan(dot + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            || text[dot + 1] == '0')
         {
-            throw new FormatException($"'{text}' is no session; one is written group.number, in at most {MaxBytes} bytes");
+            throw new FormatException(
+                $"'{text}' is no session ID. Expected group.number, without leading zeros, in at most {MaxBytes} bytes");
         }
 
         return new SessionId(text[..dot], number);

@@ -93,6 +93,7 @@ public sealed class SessionTests
     [InlineData("a")]
     [InlineData(".1")]
     [InlineData("a.0")]
+    [InlineData("a.07")]
     [InlineData("a.-1")]
     [InlineData("a.1x")]
     public void What_is_no_session_is_refused(string text) => Assert.Contains(

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Core.Recipes;
 using ActorDist.Core.Recipes.Partitioning;
 
@@ -24,6 +25,7 @@ public sealed class SetPartitioner : IAsyncDisposable
     private readonly PartitionerOptions _options;
     private readonly IProgress<SetPartitioner>? _progress;
     private readonly Task _following;
+    private readonly Lazy<Task> _left;
     private long _allocatingSince = Stopwatch.GetTimestamp();
 
     private SetPartitioner(
@@ -37,6 +39,7 @@ public sealed class SetPartitioner : IAsyncDisposable
     {
         (_recipes, _session, _name, Member, _items, _options, _progress) = (recipes, session, name, member, items, options, progress);
         _leaving = CancellationTokenSource.CreateLinkedTokenSource(session.Lost);
+        _left = new Lazy<Task>(LeaveAsync);
         _following = FollowAsync();
     }
 
@@ -81,28 +84,41 @@ public sealed class SetPartitioner : IAsyncDisposable
         PartitionerOptions options,
         IProgress<SetPartitioner>? progress = null)
     {
-        var result = await recipes.ExecuteAsync(PartitionMachine.KindName, name, new RecipeCommand(RecipeOperation.Join)
+        // The cluster takes a second join of one member for a retry, so two partitioners would own the same items.
+        if (!session.Partitioners.TryAdd((name, member), true))
+            throw new RecipeException($"partition {name}", new RecipeResult(Core.Consensus.OutcomeKind.Done, new(RecipeStatus.Duplicate)));
+        try
         {
-            Session = session.Id.ToString(),
-            Name = member,
-            Items = items,
-        });
-        return result.IsOk
-            ? new SetPartitioner(recipes, session, name, member, items, options, progress)
-            : throw new RecipeException($"partition {name}", result);
+            var join = new RecipeCommand(RecipeOperation.Join) { Session = session.Id.ToString(), Name = member, Items = items };
+            var result = await recipes.ExecuteAsync(PartitionMachine.KindName, name, join);
+            return result.IsOk
+                ? new SetPartitioner(recipes, session, name, member, items, options, progress)
+                : throw new RecipeException($"partition {name}", result);
+        }
+        catch
+        {
+            session.Partitioners.TryRemove((name, member), out _);
+            throw;
+        }
     }
 
-    /// <summary>Drains everything within the deadline and leaves.</summary>
-    public async ValueTask DisposeAsync()
+    /// <summary>Drains all items within the deadline and leaves. Further calls do nothing more.</summary>
+    public ValueTask DisposeAsync() => new(_left.Value);
+
+    private async Task LeaveAsync()
     {
         await _leaving.CancelAsync();
         await _following;
         foreach (var held in StopAll())
-            await DrainAsync(held);
+            await (held.Draining ?? DrainAsync(held));
         if (!_session.Lost.IsCancellationRequested)
             await _recipes.ExecuteAsync(PartitionMachine.KindName, _name, Command(RecipeOperation.Leave));
+        _session.Partitioners.TryRemove((_name, Member), out _);
         _leaving.Dispose();
     }
+
+    private static bool HasElapsed(TimeSpan timeout, long since) =>
+        timeout != Timeout.InfiniteTimeSpan && Stopwatch.GetElapsedTime(since) > timeout;
 
     private async Task FollowAsync()
     {
@@ -129,7 +145,7 @@ public sealed class SetPartitioner : IAsyncDisposable
                 return;
             await ReleaseDrainedAsync();
             await RevokeAsync();
-            if (State == PartitionerState.Allocating && Stopwatch.GetElapsedTime(_allocatingSince) > _options.AllocationTimeout)
+            if (State == PartitionerState.Allocating && HasElapsed(_options.AllocationTimeout, _allocatingSince))
             {
                 Fail($"its items were not granted within {_options.AllocationTimeout.TotalSeconds:0.###} s");
                 return;
@@ -140,7 +156,7 @@ public sealed class SetPartitioner : IAsyncDisposable
             Fail("its session was lost");
     }
 
-    private TimeSpan Wait() => _options.DrainDeadline / 4 is var quarter && quarter < Longest ? quarter : Longest;
+    private TimeSpan Wait() => _options.DrainDeadline / 4 is var quarter && quarter >= TimeSpan.Zero && quarter < Longest ? quarter : Longest;
 
     private void Take(PartitionState state)
     {
@@ -196,7 +212,7 @@ public sealed class SetPartitioner : IAsyncDisposable
     private async Task DrainAsync(Held held)
     {
         if (_options.DrainAsync is { } drain)
-            await Task.WhenAny(drain(held.Item), Task.Delay(_options.DrainDeadline));
+            await Task.WhenAny(drain(held.Item), Task.Delay(Timeouts.ForTimer(_options.DrainDeadline)));
         lock (_gate)
             _drained.Add(held.Item.Name);
     }
@@ -218,7 +234,7 @@ public sealed class SetPartitioner : IAsyncDisposable
     /// <summary>Takes items that their owners have not released within the deadline, counted from when this member saw them move.</summary>
     private async Task RevokeAsync()
     {
-        foreach (var (item, epoch) in _movingSince.Where(moving => Stopwatch.GetElapsedTime(moving.Value) > _options.DrainDeadline)
+        foreach (var (item, epoch) in _movingSince.Where(moving => HasElapsed(_options.DrainDeadline, moving.Value))
                      .Select(moving => moving.Key).ToArray())
         {
             await _recipes.ExecuteAsync(
@@ -230,7 +246,7 @@ public sealed class SetPartitioner : IAsyncDisposable
     {
         lock (_gate)
         {
-            List<Held> held = [.. _held.Values.Where(held => held.Draining is null)];
+            List<Held> held = [.. _held.Values];
             foreach (var item in _held.Values)
                 item.Stop.Cancel();
             return held;

@@ -27,7 +27,7 @@ public static class NamedSessions
         {
             ClaimStanding.Answered => (choice.Answer.IsEmpty ? null : SessionId.Parse(Encoding.UTF8.GetString(choice.Answer.Span)), result),
             ClaimStanding.Reused => (null, new RecipeResult(OutcomeKind.Failed, default, Error: Outcome.NameReused.Reason) { IsKeyReused = true }),
-            _ => (null, new RecipeResult(OutcomeKind.Failed, default, Error: choice.Reason)),
+            _ => (null, new RecipeResult(choice.RefusedAs, default, Error: choice.Reason)),
         };
     }
 }

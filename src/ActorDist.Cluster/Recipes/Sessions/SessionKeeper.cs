@@ -32,6 +32,13 @@ internal sealed class SessionKeeper : ReceiveActor, IWithTimers
     /// <inheritdoc />
     protected override void PreStart() => Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, Interval);
 
+    /// <inheritdoc />
+    protected override void PostStop()
+    {
+        foreach (var session in _sessions.Values.ToArray())
+            session.End();
+    }
+
     private async Task RenewAsync()
     {
         foreach (var gone in _sessions.Values.Where(session => session.Lost.IsCancellationRequested).ToArray())

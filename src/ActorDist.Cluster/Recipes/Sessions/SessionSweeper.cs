@@ -32,6 +32,11 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
     private readonly TimeSpan _interval;
     private readonly TimeSpan _lateCopies;
 
+    /// <summary>Ended sessions with unlisted keys that wait for the next scan. True if they may be forgotten after it.</summary>
+    private readonly Dictionary<SessionId, bool> _toScan = [];
+
+    private Task _scan = Task.CompletedTask;
+
     /// <summary>Made by <see cref="Props"/>.</summary>
     public SessionSweeper(
         IConsensus consensus, SessionEnd end, NodeDirectory directory, RecipeSettings settings, RegisterSettings registers)
@@ -56,10 +61,13 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
     {
         try
         {
+            var mayScan = _scan.IsCompleted;
             var groups = await GroupsAsync();
             foreach (var group in _seen.Keys.Where(group => !groups.Contains(group)).ToArray())
                 _seen.Remove(group);
             await Task.WhenAll(groups.Select(SweepAsync));
+            if (mayScan && _toScan.Count > 0)
+                StartScan();
         }
         catch (QuorumUnavailableException e)
         {
@@ -70,6 +78,25 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
             Timers.StartSingleTimer(nameof(Tick), Tick.Instance, _interval);
         }
     }
+
+    /// <summary>A scan may take long, so it runs beside the sweeps. The sessions of an incomplete one come up again in a later sweep.</summary>
+    private void StartScan()
+    {
+        if (_scan.Exception is { } error)
+            _log.Error(error, "The scan for locks of ended sessions failed and is being repeated");
+        var due = _toScan.Where(one => _seen.GetValueOrDefault(one.Key.Group)?.ContainsKey(one.Key.Number) == true).ToArray();
+        _toScan.Clear();
+        _scan = Task.Run(async () =>
+        {
+            if (due.Length == 0 || !await _end.ScanAsync([.. due.Select(one => one.Key)], CancellationToken.None))
+                return;
+            foreach (var (id, _) in due.Where(one => one.Value))
+                await ForgetAsync(id);
+        });
+    }
+
+    private Task<RecipeReply?> ForgetAsync(SessionId id) =>
+        _end.ExecuteAsync(id.Group, new RecipeCommand(RecipeOperation.Forget) { Number = id.Number });
 
     private async Task<HashSet<string>> GroupsAsync()
     {
@@ -105,6 +132,8 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
         if (!_seen[id.Group].TryGetValue(id.Number, out var seen) || seen.Renewed != session.Renewed || seen.HasEnded != session.HasEnded)
         {
             _seen[id.Group][id.Number] = new Seen(session.Renewed, session.HasEnded, now);
+            if (session is { HasEnded: true, HasUnlistedKeys: true })
+                _toScan[id] = false;
             if (session.HasEnded)
                 await _end.EvictAsync(id, session);
             return;
@@ -123,7 +152,10 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
         else if (session.HasEnded && age >= _lateCopies && await _end.EvictAsync(id, session))
         {
             // By now no copy of a command of its is under way that could take something again.
-            await _end.ExecuteAsync(id.Group, new RecipeCommand(RecipeOperation.Forget) { Number = id.Number });
+            if (session.HasUnlistedKeys)
+                _toScan[id] = true;
+            else
+                await ForgetAsync(id);
         }
     }
 

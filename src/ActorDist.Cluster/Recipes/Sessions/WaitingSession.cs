@@ -19,7 +19,7 @@ internal sealed class WaitingSession(IRecipes recipes, KnownSessions known, Sess
         : TimeSpan.Zero;
 
     /// <summary>A wait that ends when the session must be renewed.</summary>
-    public TimeSpan Shorten(TimeSpan wait) => Left < wait ? Left : wait;
+    public TimeSpan Shorten(TimeSpan wait) => TimeSpan.FromTicks(Math.Clamp(Left.Ticks, 0, wait.Ticks));
 
     /// <summary>Renews the session where it is time.</summary>
     /// <param name="isDoubted">Something speaks for its end: it is renewed at once.</param>

@@ -17,6 +17,8 @@ internal sealed class RegisterWatch(IConsensus consensus, ActorSystem system) : 
     public async Task<Snapshot?> NextAsync(
         RegisterKey key, long after, ReadOnlyMemory<byte> read, Func<Snapshot, bool> matters, TimeSpan patience, CancellationToken cancellation)
     {
+        if (patience == Timeout.InfiniteTimeSpan)
+            patience = TimeSpan.MaxValue;
         if ((after < 0 || patience <= TimeSpan.Zero) && await ReadAsync(key, read) is { } now && now.Version > after && matters(now))
             return now;
         if (patience <= TimeSpan.Zero)
@@ -25,7 +27,7 @@ internal sealed class RegisterWatch(IConsensus consensus, ActorSystem system) : 
         _keeper.Tell(new WatchProtocol.Wait(key, after, read, matters, waiter));
         try
         {
-            return await waiter.Task.WaitAsync(patience, cancellation);
+            return await waiter.Task.WaitAsync(Timeouts.ForTimer(patience), cancellation);
         }
         catch (TimeoutException)
         {

@@ -51,6 +51,9 @@ public abstract class GrantMachine(string kind, params RecipeOperation[] operati
     private protected override int? SequelsOf(GrantState state, long version) =>
         state.WaiterList.Count == 0 ? null : 2 * state.HolderList.Count(holder => holder.Token == version);
 
+    private protected override int ReserveAfter(RecipeOperation operation, GrantState state) =>
+        operation is RecipeOperation.Acquire or RecipeOperation.Proclaim ? state.WaiterList.Count * RecipeEncoding.MaxTokenBytes : 0;
+
     private (RecipeReply Reply, bool IsChanged) Acquire(GrantState state, RecipeCommand command, long version)
     {
         var (limit, permits) = (LimitOf(command), PermitsOf(command));
@@ -97,7 +100,8 @@ public abstract class GrantMachine(string kind, params RecipeOperation[] operati
         var held = state.HolderList.FindIndex(holder => holder.Is(command.Session, command.Name));
         if (held < 0)
         {
-            return state.WaiterList.RemoveAll(waiter => waiter.Is(command.Session, command.Name)) > 0
+            // A release with the token of an earlier grant must not withdraw a later wait.
+            return command.Token <= 0 && state.WaiterList.RemoveAll(waiter => waiter.Is(command.Session, command.Name)) > 0
                 ? Granted(state, version, RecipeStatus.Ok)
                 : Unchanged(RecipeStatus.NotHeld);
         }

@@ -1,3 +1,5 @@
+using ActorDist.Core.StateMachines.Encoding;
+
 namespace ActorDist.Core.Recipes.Partitioning;
 
 /// <summary>
@@ -50,6 +52,11 @@ public sealed class PartitionMachine() : RecipeMachine<PartitionState>(
             RecipeOperation.Leave => Remove(state, version, member => IsOf(member, command)),
             _ => Remove(state, version, member => string.Equals(member.Session, command.Session, StringComparison.Ordinal)),
         };
+
+    /// <summary>Every item may get a longer epoch, and a longer index of its next owner.</summary>
+    private protected override int ReserveAfter(RecipeOperation operation, PartitionState state) => operation == RecipeOperation.Join
+        ? state.ItemList.Sum(item => RecipeEncoding.MaxTokenBytes - SpanWriter.SizeOf((ulong)item.Epoch) + 1)
+        : 0;
 
     private static bool IsOf(PartitionMember member, RecipeCommand command) =>
         string.Equals(member.Session, command.Session, StringComparison.Ordinal)

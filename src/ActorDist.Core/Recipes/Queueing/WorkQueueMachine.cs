@@ -1,3 +1,5 @@
+using ActorDist.Core.StateMachines;
+
 namespace ActorDist.Core.Recipes.Queueing;
 
 /// <summary>
@@ -16,6 +18,11 @@ public sealed class WorkQueueMachine() : RecipeMachine<QueueState>(
 {
     /// <summary>First part of the keys: <c>work-queue/name</c>.</summary>
     public const string KindName = "work-queue";
+
+    /// <summary>The most that a take adds to the state.</summary>
+    private const int DeliveryBytes = SessionId.MaxBytes + RecipeEncoding.MaxTokenBytes;
+
+    private const int ReservedDeliveries = 32;
 
     /// <inheritdoc/>
     protected override void Check(RecipeCommand command)
@@ -44,6 +51,14 @@ public sealed class WorkQueueMachine() : RecipeMachine<QueueState>(
             RecipeOperation.Requeue or RecipeOperation.Drop => Revive(state, command, version),
             _ => Finish(state, command),
         };
+
+    /// <summary>Space for deliveries, and one byte per item because its delivery count may grow.</summary>
+    private protected override int ReserveAfter(RecipeOperation operation, QueueState state) => operation switch
+    {
+        RecipeOperation.Put => ReservedDeliveries * DeliveryBytes + state.Items.Count,
+        RecipeOperation.Requeue => DeliveryBytes + state.Items.Count,
+        _ => 0,
+    };
 
     private static (RecipeReply Reply, bool IsChanged) Take(QueueState state, string session, long version)
     {
@@ -87,7 +102,10 @@ public sealed class WorkQueueMachine() : RecipeMachine<QueueState>(
 
     private static (RecipeReply Reply, bool IsChanged) Revive(QueueState state, RecipeCommand command, long version)
     {
-        var place = state.ItemList.FindIndex(item => item.IsDead && item.Id == command.Number);
+        // Earlier releases reserved no space. A queue that they filled can deliver only after a waiting item has been dropped.
+        var dropsWaiting = command.Operation == RecipeOperation.Drop && state.ItemList.TrueForAll(item => item.Token == 0)
+            && ContentOf(state).Length + DeliveryBytes > RegisterState.MaxContentBytes;
+        var place = state.ItemList.FindIndex(item => (item.IsDead || dropsWaiting) && item.Id == command.Number);
         if (place < 0)
             return Unchanged(RecipeStatus.NotFound);
         var item = state.ItemList[place];

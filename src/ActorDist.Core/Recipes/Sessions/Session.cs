@@ -7,4 +7,17 @@ namespace ActorDist.Core.Recipes.Sessions;
 /// <param name="Renewed">Version of the register when it was opened or last renewed.</param>
 /// <param name="HasEnded">It was closed or has expired; it never comes back.</param>
 /// <param name="Keys">The recipes that it may hold something of: what has to be given up when it ends.</param>
-public sealed record Session(long Number, string Owner, int Lease, long Renewed, bool HasEnded, IReadOnlyList<string> Keys);
+public sealed record Session(long Number, string Owner, int Lease, long Renewed, bool HasEnded, IReadOnlyList<string> Keys)
+{
+    /// <summary>
+    /// Marks <see cref="Keys"/> as incomplete. No state machine serves its kind, so a node of an earlier release fails to evict it
+    /// and keeps the session until a newer node finishes the work.
+    /// </summary>
+    internal const string Unlisted = "any/*";
+
+    /// <summary>Whether the session used more recipes than <see cref="Keys"/> lists. Its end then requires a scan for the others.</summary>
+    public bool HasUnlistedKeys => Keys.Contains(Unlisted, StringComparer.Ordinal);
+
+    /// <summary>A session restored from another cluster has no renewal. It keeps its grants for one lease, but cannot be used.</summary>
+    internal bool IsUsable => !HasEnded && Renewed != 0;
+}

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Core.Recipes.Sessions;
 
@@ -20,10 +21,16 @@ namespace ActorDist.Core.Recipes.Sessions;
 /// </summary>
 public sealed class SessionMachine() : RecipeMachine<SessionGroupState>(
     KindName, RecipeOperation.Open, RecipeOperation.Renew, RecipeOperation.Close, RecipeOperation.Expire, RecipeOperation.Attach,
-    RecipeOperation.Forget)
+    RecipeOperation.Forget), IStateMachine
 {
     /// <summary>First part of the keys: <c>session/group</c>.</summary>
     public const string KindName = "session";
+
+    /// <summary>Bytes of keys per group. The rest of the register fits the other fields of all sessions at their longest.</summary>
+    private const int MaxKeyBytes = 48 * 1024;
+
+    /// <summary>The reply to a renewal may repeat all its numbers, and the register must be able to store that reply.</summary>
+    private const int MaxRenewalBytes = RegisterState.MaxReplyBytes - 16;
 
     /// <summary>The sessions that a renewal found ended or unknown.</summary>
     /// <exception cref="FormatException">The reply is not one to a renewal.</exception>
@@ -31,6 +38,14 @@ public sealed class SessionMachine() : RecipeMachine<SessionGroupState>(
     {
         var text = System.Text.Encoding.UTF8.GetString(reply.Data.Span);
         return [.. text.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(Number)];
+    }
+
+    /// <inheritdoc/>
+    ReadOnlyMemory<byte> IStateMachine.InAnotherCluster(ReadOnlyMemory<byte> content, long nowMs)
+    {
+        var restored = new SessionGroupState();
+        restored.SessionList.AddRange(StateOf(content).Sessions.Select(session => session with { Renewed = 0 }));
+        return restored.IsEmpty ? content : ContentOf(restored);
     }
 
     /// <inheritdoc/>
@@ -44,6 +59,7 @@ public sealed class SessionMachine() : RecipeMachine<SessionGroupState>(
                 break;
             case RecipeOperation.Renew:
                 CheckRange("the number of sessions", command.Items.Count, 1, RecipeLimits.MaxRenewals);
+                CheckRange("the total length of the session numbers", command.Items.Sum(item => item.Length + 1), 1, MaxRenewalBytes);
                 foreach (var item in command.Items)
                     _ = Number(item);
                 break;
@@ -97,14 +113,29 @@ public sealed class SessionMachine() : RecipeMachine<SessionGroupState>(
     private static (RecipeReply Reply, bool IsChanged) Attach(SessionGroupState state, int place, string key)
     {
         var session = state.SessionList[place];
-        if (session.HasEnded)
+        if (!session.IsUsable)
             return Unchanged(RecipeStatus.Expired);
         if (session.Keys.Contains(key, StringComparer.Ordinal))
             return Unchanged(RecipeStatus.Ok, number: session.Lease);
-        if (session.Keys.Count >= RecipeLimits.MaxAttachments)
-            return Unchanged(RecipeStatus.Full, number: RecipeLimits.MaxAttachments);
-        state.SessionList[place] = session with { Keys = [.. session.Keys, key] };
+        List<string> keys = [.. session.Keys, key];
+        var excess = state.SessionList.SelectMany(each => each.Keys).Append(key).Sum(SizeOf) - MaxKeyBytes;
+        if (excess > 0 || keys.Count > RecipeLimits.MaxAttachments)
+        {
+            // The oldest and the newest keys are the most likely to be held, and listed keys are evicted without a scan.
+            keys.Remove(Session.Unlisted);
+            while (keys.Count > 0 && (excess > 0 || keys.Count >= RecipeLimits.MaxAttachments))
+            {
+                excess -= SizeOf(keys[keys.Count / 2]);
+                keys.RemoveAt(keys.Count / 2);
+            }
+
+            keys.Add(Session.Unlisted);
+        }
+
+        state.SessionList[place] = session with { Keys = keys };
         return Changed(RecipeStatus.Ok, number: session.Lease);
+
+        static int SizeOf(string key) => System.Text.Encoding.UTF8.GetByteCount(key) + 2;
     }
 
     private static (RecipeReply Reply, bool IsChanged) Renew(SessionGroupState state, IReadOnlyList<string> numbers, long version)
@@ -112,7 +143,7 @@ public sealed class SessionMachine() : RecipeMachine<SessionGroupState>(
         var lost = new List<string>();
         foreach (var number in numbers)
         {
-            var place = state.SessionList.FindIndex(session => session.Number == Number(number) && !session.HasEnded);
+            var place = state.SessionList.FindIndex(session => session.Number == Number(number) && session.IsUsable);
             if (place < 0)
                 lost.Add(number);
             else

@@ -34,6 +34,7 @@ public static class RecipeJson
     /// <param name="Items">The items of a partition.</param>
     /// <param name="KeepPlace">Who acquires with waitMs and is not served by then stays in the queue, and goes on waiting when it asks again.</param>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+    [method: JsonConstructor]
     public sealed record CommandBody(
         string Session = "",
         string Name = "",
@@ -45,5 +46,20 @@ public static class RecipeJson
         long WaitMs = 0,
         string Value = "",
         IReadOnlyList<string>? Items = null,
-        bool KeepPlace = false);
+        bool KeepPlace = false)
+    {
+        /// <summary>A command that does not keep its place.</summary>
+        public CommandBody(
+            string Session, string Name, long Number, long Limit, long Token, bool Reentrant, bool NoWait, long WaitMs, string Value,
+            IReadOnlyList<string>? Items)
+            : this(Session, Name, Number, Limit, Token, Reentrant, NoWait, WaitMs, Value, Items, KeepPlace: false)
+        {
+        }
+
+        /// <summary>Deconstructs without <see cref="KeepPlace"/>.</summary>
+        public void Deconstruct(
+            out string Session, out string Name, out long Number, out long Limit, out long Token, out bool Reentrant, out bool NoWait,
+            out long WaitMs, out string Value, out IReadOnlyList<string>? Items) =>
+            Deconstruct(out Session, out Name, out Number, out Limit, out Token, out Reentrant, out NoWait, out WaitMs, out Value, out Items, out _);
+    }
 }

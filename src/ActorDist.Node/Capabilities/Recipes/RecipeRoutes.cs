@@ -217,12 +217,9 @@ public static class RecipeRoutes
 
     private static (string Kind, string Name) Key(HttpContext http)
     {
-        var (kind, name) = ((string)http.Request.RouteValues["kind"]!, (string)http.Request.RouteValues["name"]!);
+        var kind = (string)http.Request.RouteValues["kind"]!;
         _ = RecipeMachines.Of(kind);
-        // Routing leaves %2F as it is, so a name with a slash could not be told from one with those three characters.
-        return name.Contains('%', StringComparison.Ordinal)
-            ? throw RefusedRequestException.BadRequest("A recipe's name has no slash and no percent sign at this door.")
-            : (kind, name);
+        return (kind, RegisterName.Of(http, "name", $"{Prefix}{kind}/"));
     }
 
     private static TimeSpan Wait(long milliseconds) => milliseconds is >= 0 and <= MaxWaitMs

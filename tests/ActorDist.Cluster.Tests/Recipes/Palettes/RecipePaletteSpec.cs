@@ -89,7 +89,7 @@ public sealed class RecipePaletteSpec(RecipeNodes shared) : IClassFixture<Recipe
     [InlineData("recipe barrier lift -k down", "down | not-found | there is no such thing")]
     [InlineData("recipe fenced put -k f -t 7 -v x", "f | ok | token 7")]
     [InlineData("recipe semaphore acquire -k s -m 0", "'limit' must be a whole number from 1 to 256, not '0'")]
-    [InlineData("recipe lock release -k x -s nobody", "'nobody' is no session; one is written group.number, in at most 96 bytes")]
+    [InlineData("recipe lock release -k x -s nobody", "'nobody' is no session ID. Expected group.number, without leading zeros, in at most 96 bytes")]
     [InlineData("recipe watch -k color", "key 'color' is not of the form kind/name")]
     [InlineData("recipe locks acquire -k x", "unknown command 'recipe locks acquire'; commands of 'recipe': session open, session renew")]
     [InlineData("recipe session keep -s x.1", "x.1 | expired | the session has ended")]

@@ -1,0 +1,184 @@
+using ActorDist.Cluster.Recipes;
+using ActorDist.Cluster.Recipes.Partitioning;
+using ActorDist.Core.Recipes;
+using ActorDist.Core.Recipes.Granting;
+using Xunit;
+
+namespace ActorDist.Cluster.Tests.Recipes;
+
+/// <summary>Several callers use one lock session.</summary>
+public sealed class SharedSessionSpec(RecipeNodes shared) : IClassFixture<RecipeNodes>
+{
+    private static readonly TimeSpan Long = TimeSpan.FromSeconds(60);
+
+    public static TheoryData<string> Kinds => ["lock", "rwlock", "semaphore", "election"];
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private IRecipes Recipes => shared.Nodes["n1"].Recipes;
+
+    [Theory]
+    [MemberData(nameof(Kinds))]
+    public async Task A_rejected_call_changes_nothing(string kind)
+    {
+        await using var session = await StartAsync();
+        var grant = await AcquireAsync(session, kind, "rejected");
+        var error = await Assert.ThrowsAsync<RecipeException>(() => AcquireAsync(session, kind, "rejected"));
+        Assert.True(error.Result.Is(RecipeStatus.AlreadyHeld));
+        Assert.Equal(grant!.Token, Assert.Single((await StateAsync(kind, "rejected")).Holders).Token);
+    }
+
+    [Fact]
+    public async Task A_rejected_upgrade_keeps_the_read_lock()
+    {
+        await using var session = await StartAsync();
+        await session.ReadLockAsync("upgrade", Long, Cancel);
+        await Assert.ThrowsAsync<RecipeException>(() => session.WriteLockAsync("upgrade", Long, Cancel));
+        Assert.Single((await StateAsync("rwlock", "upgrade")).Holders);
+    }
+
+    [Theory]
+    [MemberData(nameof(Kinds))]
+    public async Task One_of_two_concurrent_calls_is_granted(string kind)
+    {
+        await using var holder = await StartAsync();
+        await using var session = await StartAsync();
+        var held = await AcquireAsync(holder, kind, "twice");
+        Task<Grant?>[] calls = [AcquireAsync(session, kind, "twice"), AcquireAsync(session, kind, "twice")];
+        await QueuedAsync(kind, "twice");
+        await held!.DisposeAsync();
+        await Assert.ThrowsAsync<RecipeException>(() => Task.WhenAll(calls));
+        var grant = await Assert.Single(calls, call => call.IsCompletedSuccessfully);
+        Assert.Equal(grant!.Token, Assert.Single((await StateAsync(kind, "twice")).Holders).Token);
+    }
+
+    [Fact]
+    public async Task One_of_two_concurrent_commands_is_granted()
+    {
+        await using var holder = await StartAsync();
+        await using var session = await StartAsync();
+        var held = await holder.LockAsync("commands", Long, Cancel);
+        var acquire = new RecipeCommand(RecipeOperation.Acquire) { Session = $"{session.Id}" };
+        var calls = Task.WhenAll(Enumerable.Range(0, 2).Select(_ => Recipes.ExecuteAsync("lock", "commands", acquire, null, Long, Cancel)));
+        await QueuedAsync("lock", "commands");
+        await held!.DisposeAsync();
+        Assert.Equal([RecipeStatus.Ok, RecipeStatus.AlreadyHeld], (await calls).Select(result => result.Reply.Status).Order());
+    }
+
+    /// <summary>The client has retried at another node and holds the lock when the first node notices that the client has gone.</summary>
+    [Fact]
+    public async Task An_abandoned_wait_does_not_release_the_grant_of_its_retry()
+    {
+        await using var holder = await StartAsync();
+        await using var session = await StartAsync();
+        var held = await holder.LockAsync("retried", Long, Cancel);
+        var acquire = new RecipeCommand(RecipeOperation.Acquire) { Session = $"{session.Id}" };
+        var resume = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var paused = FaultyLocks.At(shared.Nodes["n2"], async send =>
+        {
+            var answer = await send();
+            await resume.Task;
+            return answer;
+        });
+        var abandoned = paused.ExecuteAsync("lock", "retried", acquire, null, TimeSpan.Zero, Cancel);
+        await QueuedAsync("lock", "retried");
+        await held!.DisposeAsync();
+        var retry = await Recipes.QueueAsync("lock", "retried", acquire, Long, Cancel);
+        resume.SetResult();
+        await abandoned;
+        Assert.Equal(retry.Reply.Token, Assert.Single((await StateAsync("lock", "retried")).Holders).Token);
+    }
+
+    [Fact]
+    public async Task Each_reentrant_grant_releases_once()
+    {
+        await using var session = await StartAsync();
+        var outer = await session.LockAsync("nested", Long, Cancel, reentrant: true);
+        var inner = await session.LockAsync("nested", Long, Cancel, reentrant: true);
+        Assert.Equal(2, Assert.Single((await StateAsync("lock", "nested")).Holders).Depth);
+        Assert.True((await inner!.ReleaseAsync()).IsOk);
+        await inner.DisposeAsync();
+        Assert.Equal(1, Assert.Single((await StateAsync("lock", "nested")).Holders).Depth);
+        Assert.True((await outer!.ReleaseAsync()).IsOk);
+        Assert.True((await StateAsync("lock", "nested")).IsEmpty);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_session_uses_any_number_of_locks_and_its_end_frees_them_all(bool isClosed)
+    {
+        await using var session = await StartAsync();
+        var names = Enumerable.Range(0, RecipeLimits.MaxAttachments + 50).Select(i => $"many-{isClosed}-{i}").ToArray();
+        foreach (var batch in names.Chunk(32))
+        {
+            var grants = await Task.WhenAll(batch.Select(name => session.LockAsync(name, Long, Cancel)));
+            await Task.WhenAll(grants.Skip(8).Select(grant => grant!.ReleaseAsync()));
+        }
+
+        // Ending only the session's record leaves the locks to the sweeper, as an expiry does.
+        await (isClosed
+            ? Recipes.CloseAsync(session.Id)
+            : Recipes.ExecuteAsync("session", session.Id.Group, new RecipeCommand(RecipeOperation.Close) { Number = session.Id.Number }));
+        await Eventually.HoldsAsync(async () => (await Task.WhenAll(names.Select(name => StateAsync("lock", name)))).All(s => s.IsEmpty));
+    }
+
+    [Theory]
+    [InlineData(-TimeSpan.TicksPerMillisecond)]
+    [InlineData(long.MaxValue)]
+    public async Task An_infinite_timeout_waits(long ticks)
+    {
+        var (forever, name) = (TimeSpan.FromTicks(ticks), $"forever{ticks}");
+        await using var holder = await StartAsync();
+        await using var session = await StartAsync();
+        var held = await holder.LockAsync(name, forever, Cancel);
+        var take = Recipes.ExecuteAsync("queue", name, new RecipeCommand(RecipeOperation.Take), null, forever, Cancel);
+        var watch = Recipes.WatchAsync("lock", name, held!.Token + 1, forever, Cancel);
+        var next = session.LockAsync(name, forever, Cancel);
+        await Eventually.HoldsAsync(async () => next.IsCompleted || (await StateAsync("lock", name)).Waiters.Count == 1);
+        await held.DisposeAsync();
+        await Recipes.ExecuteAsync("queue", name, new RecipeCommand(RecipeOperation.Put));
+        Assert.NotNull(await next.WaitAsync(Long, Cancel));
+        Assert.NotNull(await watch.WaitAsync(Long, Cancel));
+        Assert.True((await take.WaitAsync(Long, Cancel)).IsOk);
+    }
+
+    [Fact]
+    public async Task A_partition_member_has_one_partitioner_and_leaves_once()
+    {
+        await using var session = await StartAsync();
+        var first = await JoinAsync();
+        await Assert.ThrowsAsync<RecipeException>(JoinAsync);
+        await first.DisposeAsync();
+        await using var second = await JoinAsync();
+        await first.DisposeAsync();
+        await Eventually.HoldsAsync(() => second.Owned.Count == 1);
+
+        Task<SetPartitioner> JoinAsync() => SetPartitioner.JoinAsync(
+            Recipes, session, "once", "a", ["1"], new PartitionerOptions(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan));
+    }
+
+    [Fact]
+    public Task Random_calls_with_lost_messages_match_the_model() => Random_calls_match_the_model(seed: 3, percentLost: 15);
+
+    [Theory]
+    [FullTier]
+    [InlineData(1, 0)]
+    [InlineData(2, 0)]
+    [InlineData(4, 30)]
+    public Task Random_calls_match_the_model(int seed, int percentLost) => new LockModel(shared.Nodes, seed, percentLost).RunAsync();
+
+    private static Task<Grant?> AcquireAsync(RecipeSession session, string kind, string name) => kind switch
+    {
+        "lock" => session.LockAsync(name, Long, Cancel),
+        "rwlock" => session.WriteLockAsync(name, Long, Cancel),
+        "semaphore" => session.PermitsAsync(name, 2, 2, Long, Cancel),
+        _ => session.CampaignAsync(name, default, Long, Cancel),
+    };
+
+    private Task<RecipeSession> StartAsync() => Recipes.StartAsync(Long, "spec");
+
+    private Task<GrantState> StateAsync(string kind, string name) => LockModel.StateAsync(Recipes, kind, name);
+
+    private Task QueuedAsync(string kind, string name) => Eventually.HoldsAsync(async () => (await StateAsync(kind, name)).Waiters.Count > 0);
+}
