@@ -83,6 +83,20 @@ public sealed class AcceptorStoreTests : IDisposable
         Assert.Equal(2, _store.Deletions);
     }
 
+    [Fact]
+    public void Only_a_promise_that_no_write_follows_is_reported()
+    {
+        _store.Save(Key(1), RegisterRecord.Empty);
+        _store.Save(Key(2), RegisterRecord.Empty);
+        _store.Sync();
+        Assert.Equal(0, _store.BarePromises.Check());
+
+        _store.Save(Key(1), Holding(0));
+        _store.Sync();
+
+        Assert.Equal((1, 1), (_store.BarePromises.Check(), _store.BarePromises.Check()));
+    }
+
     private static RegisterKey Key(int number) => new($"register/{number}");
 
     private static RegisterRecord Holding(int bytes)

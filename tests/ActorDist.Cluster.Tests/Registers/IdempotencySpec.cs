@@ -4,6 +4,7 @@ using ActorDist.Cluster.Transactions;
 using ActorDist.Cluster.Transactions.Refs;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
+using ActorDist.Core.StateMachines.Receipts;
 using ActorDist.Core.Transactions;
 using Xunit;
 
@@ -129,15 +130,19 @@ public sealed class IdempotencySpec
     }
 
     [Fact]
-    public async Task Short_lived_records_expire_by_themselves()
+    public async Task Short_lived_records_expire_by_themselves_and_permanent_ones_stay()
     {
         const string Key = "actordist-auto.0.only";
         var settings = RegisterNodes.Settings with { Idempotency = ReceiptSettings.Usual with { Epoch = TimeSpan.FromMilliseconds(50) } };
         await using var nodes = await RegisterNodes.StartAsync(1, Cancel, settings);
+        var permanent = new OpId(1, 1);
+        await nodes["n1"].Consensus.ExecuteAsync(
+            ReceiptStateMachine.KeyOf(permanent), ReceiptStateMachine.Write(new Receipt(0, 0, default, long.MaxValue)), default);
         Assert.Equal(OutcomeKind.Done, (await nodes["n1"].Transactions.ExecuteAsync(Named(Key, "incr a 1"))).Outcome);
 
         await Eventually.HoldsAsync(async () => await nodes["n1"].Transactions.FindAsync(Key) is null);
         await Eventually.HoldsAsync(() => nodes["n1"].Part<ReceiptBook>().ShortLivedKeys.Count == 0);
+        Assert.NotNull((await nodes["n1"].Part<ReceiptBook>().FindAsync(permanent)).Receipt);
     }
 
     [Fact]

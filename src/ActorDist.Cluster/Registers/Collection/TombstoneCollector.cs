@@ -63,13 +63,19 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
 
         if (!configuration.Members.All(IsUp))
             return Idle;
-        var age = (long)_options.Settings.CollectAfter.TotalMilliseconds * (1 + (Stagger * rank));
+        var slowdown = 1 + (Stagger * rank);
+        var age = (long)_options.Settings.CollectAfter.TotalMilliseconds * slowdown;
         _watch ??= new TombstoneWatch((after, limit) => _store.List("", after, limit, StoredKey.From), age);
+
+        var barePromises = 0L;
+        await _engine.CallAsync((_, _) => { barePromises = _store.BarePromises.Check(); });
 
         // The next collection would call off the one that is under way.
         if (_engine.Replica!.CollectionStatus.Phase is not (CollectionPhase.Confirming or CollectionPhase.RaisingFloor))
-            await CollectAsync(_watch.Step(Environment.TickCount64, _store.Deletions));
-        return TimeSpan.FromMilliseconds(_watch.Pause);
+            await CollectAsync(_watch.Step(Environment.TickCount64, _store.Deletions + barePromises));
+
+        // The later replicas only look for what the first one missed, so they spend less on scanning.
+        return TimeSpan.FromMilliseconds(_watch.Pause * (_watch.HasMorePages ? slowdown : 1));
     }
 
     private async Task CollectAsync(IReadOnlyList<StoredKey> ripe)

@@ -33,6 +33,9 @@ internal sealed class TombstoneWatch(Func<RegisterKey?, int, (IReadOnlyList<Stor
     /// <summary>How long the next step can wait.</summary>
     public long Pause { get; private set; } = Walk;
 
+    /// <summary>Whether the current walk has further pages.</summary>
+    public bool HasMorePages => _cursor is not null;
+
     /// <summary>Looks at the next page, unless a whole walk has met no tombstone and none has come since it began.</summary>
     /// <param name="now">The time.</param>
     /// <param name="deletions">A number that rises after each tombstone that is written.</param>

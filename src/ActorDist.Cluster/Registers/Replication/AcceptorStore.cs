@@ -80,8 +80,11 @@ internal sealed class AcceptorStore : IAcceptorStore
     /// <summary>Changes that wait for <see cref="Sync"/>.</summary>
     public int Unsynced => _unsynced.Count + (_isMetaUnsynced || _isCleared ? 1 : 0);
 
-    /// <summary>Rises once a tombstone or a bare promise may have come onto the disk. May be read on any thread.</summary>
+    /// <summary>Rises once a tombstone may have come onto the disk. May be read on any thread.</summary>
     public long Deletions => Volatile.Read(ref _deletions);
+
+    /// <summary>Notices promises that no write followed.</summary>
+    public BarePromises BarePromises { get; } = new();
 
     private long OpenCommit => DurableCommit + 1;
 
@@ -111,8 +114,9 @@ internal sealed class AcceptorStore : IAcceptorStore
         {
             var encoded = record is null ? null : AcceptorEncoding.Encode(record);
             _recent.Keep(key, encoded);
-            if (record is not null && (record.State.IsEmpty ? record.Promised != Ballot.None : RegisterState.MayBeTombstone(record.State.Span)))
+            if (record is not null && RegisterState.MayBeTombstone(record.State.Span))
                 deletions++;
+            BarePromises.Saved(key, record);
             if (encoded is null)
                 batch.Delete(_registers, AcceptorEncoding.Key(key));
             else

@@ -1,0 +1,38 @@
+using ActorDist.Core.Consensus;
+
+namespace ActorDist.Cluster.Registers.Replication;
+
+/// <summary>
+/// Notices records that hold only a promise, as a rejected change to a missing register leaves them. Every new register is one for
+/// a moment, which must not start a scan of the disk. Used within the engine's turns.
+/// </summary>
+internal sealed class BarePromises
+{
+    private const int MaxTracked = 16_384;
+    private HashSet<RegisterKey> _recent = [];
+    private HashSet<RegisterKey> _older = [];
+    private long _findings;
+
+    public void Saved(RegisterKey key, RegisterRecord? record)
+    {
+        if (record is { State.IsEmpty: true })
+        {
+            if (_recent.Add(key) && _recent.Count >= MaxTracked)
+                Check();
+        }
+        else if (_recent.Count + _older.Count > 0)
+        {
+            _recent.Remove(key);
+            _older.Remove(key);
+        }
+    }
+
+    /// <summary>Returns a number that rises if a promise has stayed bare since before the previous call.</summary>
+    public long Check()
+    {
+        _findings += _older.Count;
+        _older.Clear();
+        (_recent, _older) = (_older, _recent);
+        return _findings;
+    }
+}
