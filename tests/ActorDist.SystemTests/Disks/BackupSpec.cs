@@ -1,5 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.IO.Compression;
+using System.Text;
 using System.Text.Json;
 using ActorDist.Bench.Curves;
 using ActorDist.Bench.Registers.Loads;
@@ -9,6 +11,7 @@ using ActorDist.SystemTests.Doors;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
+using Google.Protobuf;
 using Xunit;
 
 namespace ActorDist.SystemTests.Disks;
@@ -21,7 +24,7 @@ public sealed class BackupSpec : IAsyncLifetime
 
     private readonly string _folder = Directory.CreateTempSubdirectory("actordist-backup-").FullName;
     private readonly HttpClient _http = new() { Timeout = RealCluster.Deadline };
-    private readonly List<ClusterHome> _clusters = [];
+    private readonly List<RealCluster> _clusters = [];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -31,7 +34,7 @@ public sealed class BackupSpec : IAsyncLifetime
     {
         _http.Dispose();
         foreach (var cluster in _clusters)
-            await new ClusterControl(cluster).KillAllAsync();
+            await cluster.DisposeAsync();
         Directory.Delete(_folder, recursive: true);
     }
 
@@ -39,7 +42,7 @@ public sealed class BackupSpec : IAsyncLifetime
     public async Task Should_bring_back_what_is_lost_and_leave_what_is_later()
     {
         var file = Path.Combine(_folder, "all.backup");
-        var lost = await StartAsync("lost", 3);
+        var lost = await StartAsync(3);
         foreach (var name in (string[])["kept", "changed", "deleted"])
             await PutAsync(lost[0], $"v1/registers/{name}", "old");
         var objects = new QuorumHttpClient(lost[1].Spec.Http);
@@ -72,8 +75,8 @@ public sealed class BackupSpec : IAsyncLifetime
         Assert.Equal(5, await crdts.CountAsync("pncounter", "likes", "all", Cancellation));
 
         // Another cluster, with nothing but a value of its own.
-        await new ClusterControl(_clusters[0]).KillAllAsync();
-        var found = await StartAsync("found", 3);
+        await _clusters[0].Control.KillAllAsync();
+        var found = await StartAsync(3);
         await PutAsync(found[0], "v1/registers/changed", "own");
         await PbmAsync(found[1], "restore", file);
         Assert.Equal("old", await GetAsync(found[2], "v1/registers/kept"));
@@ -99,7 +102,7 @@ public sealed class BackupSpec : IAsyncLifetime
     {
         const int Objects = 100;
         var file = Path.Combine(_folder, "late.backup");
-        var lost = await StartAsync("lost", 3);
+        var lost = await StartAsync(3);
         await lost[2].KillAsync(Cancellation);
         var crdts = new CrdtHttpClient(lost[0].Spec.Http);
         foreach (var type in (string[])["pncounter", "op-counter"])
@@ -108,16 +111,16 @@ public sealed class BackupSpec : IAsyncLifetime
                 Assert.Equal(OperationOutcome.Ok, await crdts.ChangeAsync(type, $"{type}-{i}", new CrdtAct("inc", By: 5), "local", Cancellation));
         }
 
-        await new ClusterControl(_clusters[0]).StartAsync("n3", new Progress<string>(), Cancellation);
+        await _clusters[0].Control.StartAsync("n3", new Progress<string>(), Cancellation);
         Assert.Equal(OperationOutcome.Ok, await crdts.ChangeAsync("pncounter", "last", new CrdtAct("inc", By: 5), "local", Cancellation));
         Assert.Equal((2 * Objects) + 1, (await PbmAsync(lost[2], "create", file)).GetProperty("replicated").GetInt64());
 
-        await new ClusterControl(_clusters[0]).StartAsync("n4", new Progress<string>(), Cancellation);
+        await _clusters[0].Control.StartAsync("n4", new Progress<string>(), Cancellation);
         var refused = await Script.RunAsync("scripts/pbm", _folder, At(_clusters[0].Node("n4")), "backup", "create", "-f", "partial");
         Assert.Contains("this node is no replica", refused.Error, StringComparison.Ordinal);
 
-        await new ClusterControl(_clusters[0]).KillAllAsync();
-        var found = await StartAsync("found", 1);
+        await _clusters[0].Control.KillAllAsync();
+        var found = await StartAsync(1);
         await PbmAsync(found[0], "restore", file);
         await PbmAsync(found[0], "restore", file);
         Assert.Equal(5, await new CrdtHttpClient(found[0].Spec.Http).CountAsync("op-counter", "op-counter-7", "local", Cancellation));
@@ -127,23 +130,21 @@ public sealed class BackupSpec : IAsyncLifetime
     public async Task Should_end_an_object_that_an_interrupted_restore_has_begun()
     {
         const int Elements = 3000;
-        var file = Path.Combine(_folder, "long.backup");
-        var lost = await StartAsync("lost", 1);
-        var crdts = new CrdtHttpClient(lost[0].Spec.Http);
-        await Parallel.ForAsync(0, Elements, Cancellation, async (i, stop) => await crdts.ChangeAsync("op-set", "tags", new CrdtAct("add", $"{i}"), "local", stop));
-        await PbmAsync(lost[0], "create", file);
+        var file = BackupOfSet("short.backup", Enumerable.Range(0, Elements));
 
-        var found = await StartAsync("found", 1);
-        var restore = Script.RunAsync("scripts/pbm", _folder, At(found[0]), "backup", "restore", "-f", file);
+        // Repeats two elements, so its restore is still running at the kill and cannot have completed the set.
+        var endless = BackupOfSet("long.backup", Enumerable.Range(0, 300_000).Select(i => i % 2));
+        var found = await StartAsync(1);
+        var restore = Script.RunAsync("scripts/pbm", _folder, At(found[0]), "backup", "restore", "-f", endless);
         var restored = new CrdtHttpClient(found[0].Spec.Http);
 
         // With the second element the first is on the disk.
         await Polling.UntilAsync(
             async stop => (await restored.ElementsAsync("op-set", "tags", stop)).Count > 1, RealCluster.Deadline, TimeSpan.FromMilliseconds(1), Cancellation);
         await found[0].KillAsync(Cancellation);
-        await restore;
-        await new ClusterControl(_clusters[1]).StartAsync("n1", new Progress<string>(), Cancellation);
-        Assert.SkipWhen((await restored.ElementsAsync("op-set", "tags", Cancellation)).Count == Elements, "The restore had ended before its node was killed.");
+        Assert.NotEqual(0, (await restore).ExitCode);
+        await _clusters[0].Control.StartAsync("n1", new Progress<string>(), Cancellation);
+        Assert.InRange((await restored.ElementsAsync("op-set", "tags", Cancellation)).Count, 1, 2);
         await PbmAsync(found[0], "restore", file);
         Assert.Equal(Elements, (await restored.ElementsAsync("op-set", "tags", Cancellation)).Count);
     }
@@ -154,7 +155,7 @@ public sealed class BackupSpec : IAsyncLifetime
     public async Task Should_know_the_keys_and_the_versions_of_what_was_deleted(bool isCollected)
     {
         var file = Path.Combine(_folder, "deleted.backup");
-        var lost = await StartAsync("lost", 1, isCollected ? CollectSoon : []);
+        var lost = await StartAsync(1, isCollected ? CollectSoon : []);
         using var before = new KeyedDoor(lost);
         await before.SendAsync("POST", "v1/recipes/queue/orders/put", """{"value":"milk"}""", "order 1");
         var taken = (long)(await before.SendAsync("POST", "v1/recipes/queue/orders/take", "{}")).Json()["version"]!;
@@ -162,7 +163,7 @@ public sealed class BackupSpec : IAsyncLifetime
             await Eventually.HoldsAsync(async () => await NextVersionAsync(before, $"{Guid.NewGuid()}") > taken);
         await PbmAsync(lost[0], "create", file);
 
-        var found = await StartAsync("found", 3);
+        var found = await StartAsync(3);
         await PbmAsync(found[0], "restore", file);
         using var after = new KeyedDoor(found);
         Assert.Equal(200, (await after.SendAsync("POST", "v1/recipes/queue/orders/put", """{"value":"milk"}""", "order 1")).Status);
@@ -174,12 +175,12 @@ public sealed class BackupSpec : IAsyncLifetime
     public async Task Should_not_bring_back_by_a_second_restore_what_was_deleted_after_the_first()
     {
         var file = Path.Combine(_folder, "twice.backup");
-        var lost = await StartAsync("lost", 1);
+        var lost = await StartAsync(1);
         using var before = new KeyedDoor(lost);
         await NextVersionAsync(before, "orders");
         await PbmAsync(lost[0], "create", file);
 
-        var found = await StartAsync("found", 1, CollectSoon);
+        var found = await StartAsync(1, CollectSoon);
         await PbmAsync(found[0], "restore", file);
         using var after = new KeyedDoor(found);
         var taken = (long)(await after.SendAsync("POST", "v1/recipes/queue/orders/take", "{}")).Json()["version"]!;
@@ -192,7 +193,7 @@ public sealed class BackupSpec : IAsyncLifetime
     public async Task Should_bring_back_a_set_that_is_full_and_let_it_be_made_smaller()
     {
         var file = Path.Combine(_folder, "full.backup");
-        var lost = await StartAsync("lost", 1);
+        var lost = await StartAsync(1);
         var crdts = new CrdtHttpClient(lost[0].Spec.Http);
 
         // Of 128 KiB: the one that passes the limit is the last.
@@ -201,7 +202,7 @@ public sealed class BackupSpec : IAsyncLifetime
         await RefusedAsync('e');
         await PbmAsync(lost[0], "create", file);
 
-        var found = await StartAsync("found", 1, "actordist.crdts.max-state=64KiB");
+        var found = await StartAsync(1, "actordist.crdts.max-state=64KiB");
         await PbmAsync(found[0], "restore", file);
         crdts = new CrdtHttpClient(found[0].Spec.Http);
         await RefusedAsync('e');
@@ -223,7 +224,7 @@ public sealed class BackupSpec : IAsyncLifetime
     {
         var each = int.Parse(Environment.GetEnvironmentVariable("ACTORDIST_BACKUP_ENTRIES") ?? "5000", CultureInfo.InvariantCulture);
         var file = Path.Combine(_folder, "large.backup");
-        var lost = await StartAsync("lost", 3);
+        var lost = await StartAsync(3);
         using var door = new NodeConnection(lost[0].Spec.Http2);
         var written = await TimeAsync(async () =>
         {
@@ -232,9 +233,9 @@ public sealed class BackupSpec : IAsyncLifetime
         });
         var patience = RealCluster.Deadline + (4 * written);
         var saved = await TimeAsync(() => PbmAsync(lost[0], "create", file, patience));
-        await new ClusterControl(_clusters[0]).KillAllAsync();
+        await _clusters[0].Control.KillAllAsync();
 
-        var found = await StartAsync("found", 3);
+        var found = await StartAsync(3);
         var restored = await TimeAsync(async () => Assert.Equal(2 * each, (await PbmAsync(found[0], "restore", file, patience)).GetProperty("restored").GetInt64()));
 
         var text = string.Create(
@@ -256,12 +257,35 @@ public sealed class BackupSpec : IAsyncLifetime
 
     private static string At(NodeProcess node) => $"{NodeSpec.Loopback}:{node.Spec.PbmPort}";
 
-    private async Task<IReadOnlyList<NodeProcess>> StartAsync(string name, int nodes, params string[] settings)
+    /// <summary>Writes a backup (backup.proto) that contains only the op-set 'tags'.</summary>
+    private string BackupOfSet(string name, IEnumerable<int> elements)
     {
-        var home = new ClusterHome(Path.Combine(_folder, name));
-        _clusters.Add(home);
-        await new ClusterControl(home).StartAllAsync(ClusterSpec.Of(nodes, "lab", freePorts: true, settings), new Progress<string>(), Cancellation);
-        return home.Nodes;
+        var path = Path.Combine(_folder, name);
+        using var file = new GZipStream(File.Create(path), CompressionLevel.Fastest);
+        file.Write(Sized(Field(1, [1 << 3, 1, .. Text(2, "lost")])));
+        file.Write(Sized(Field(5, [.. Text(1, "op-set"), .. Text(2, "tags"), .. Text(3, JsonSerializer.Serialize(elements.Select(i => $"{i}")))])));
+        file.Write(Sized(Field(6, [4 << 3, 1])));
+        return path;
+
+        static byte[] Text(int number, string text) => Field(number, Encoding.UTF8.GetBytes(text));
+
+        static byte[] Field(int number, byte[] value) => [(byte)WireFormat.MakeTag(number, WireFormat.WireType.LengthDelimited), .. Sized(value)];
+
+        static byte[] Sized(byte[] value)
+        {
+            var length = new byte[CodedOutputStream.ComputeLengthSize(value.Length)];
+            using var writer = new CodedOutputStream(length);
+            writer.WriteLength(value.Length);
+            return [.. length, .. value];
+        }
+    }
+
+    private async Task<IReadOnlyList<NodeProcess>> StartAsync(int nodes, params string[] settings)
+    {
+        var cluster = new RealCluster(RealCluster.Of(nodes, Downing.OnCrash, settings));
+        _clusters.Add(cluster);
+        await cluster.ResetAsync(Cancellation);
+        return cluster.Nodes;
     }
 
     private async Task<JsonElement> PbmAsync(NodeProcess node, string command, string file, TimeSpan? within = null)
