@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Diagnostics;
 using System.Text.Json;
 using ActorDist.Lab.Demo;
@@ -64,12 +65,26 @@ internal static class Launcher
         static bool IsNodeSetting(string name) => name.Split('_') is ["OTEL", ..] or ["ACTORDIST", not "SIMULATION", ..];
     }
 
+    /// <summary>The disks are temporary, so the real syncs of RocksDB and SQLite would only cost time.</summary>
+    private static void SkipRealSyncs()
+    {
+        try
+        {
+            Mutants.Storage.IgnoredSyncs.Begin();
+        }
+        catch (Win32Exception e)
+        {
+            Console.Error.WriteLine($"The run is slower, because real syncs cannot be turned off: {e.Message}");
+        }
+    }
+
     private static void Simulate(string folder)
     {
         // The disk model sees the framework's sync, but not the node's direct call to libc.
         AppContext.SetSwitch("ActorDist.Storage.PortableSync", isEnabled: true);
         var plan = ReadPlan(folder);
         var log = new MachineLog(Path.Combine(folder, "nodes.log"));
+        SkipRealSyncs();
         Console.SetOut(log);
         Console.SetError(log);
         var trace = Environment.GetEnvironmentVariable("ACTORDIST_SIMULATION_TRACE") is "1" ? new StreamWriter(Path.Combine(folder, "trace.log")) : null;

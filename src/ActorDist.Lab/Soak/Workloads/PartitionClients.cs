@@ -32,6 +32,9 @@ internal sealed class PartitionClients(WorkloadPlace place) : ISoakWorkload
     /// <inheritdoc/>
     public long Answered => Workers.Sum(worker => worker.Looks);
 
+    /// <inheritdoc/>
+    public long AnsweredOf(string kind) => Answered;
+
     private IReadOnlyList<PartitionWorker> Workers
     {
         get
