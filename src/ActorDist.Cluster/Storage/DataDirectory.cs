@@ -68,6 +68,14 @@ public sealed partial class DataDirectory : IDisposable
         }
     }
 
+    /// <summary>Renames a data directory that is not in use. The new name is on disk when the call returns.</summary>
+    /// <exception cref="IOException">The target exists, is on another file system, or cannot be synced.</exception>
+    public static void Move(string from, string to)
+    {
+        Directory.Move(from, to);
+        DurableFile.SyncDirectory(new DirectoryInfo(to).Parent!.FullName);
+    }
+
     /// <summary>
     /// Notes the cluster that the directory belongs to from now on; on disk when it returns. A storage that is lost later is missed by it.
     /// </summary>

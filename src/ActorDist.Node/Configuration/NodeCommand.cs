@@ -82,6 +82,7 @@ public static class NodeCommand
         command.Subcommands.Add(InitCommand.Create());
         command.Subcommands.Add(Capabilities.BackupCommand.Create());
         command.Subcommands.Add(CheckCommand.Create(options, Read));
+        command.Subcommands.Add(Recovery.RecoverCommand.Create(options, Read));
         command.SetAction((parsed, cancellation) => run(Read(parsed), cancellation));
         return command;
     }

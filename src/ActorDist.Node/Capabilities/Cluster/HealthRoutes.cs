@@ -57,7 +57,7 @@ public static class HealthRoutes
     /// Ready is: a member that is Up, in the majority as far as it knows, whose region has found its coordinator and whose reads a quorum
     /// of the replicas answers, and all of whose stores know their replicas.
     /// </summary>
-    private static async Task<IReadOnlyList<string>> ReasonsAsync(IServiceProvider services)
+    internal static async Task<IReadOnlyList<string>> ReasonsAsync(IServiceProvider services)
     {
         if (services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.IsCancellationRequested)
         {
