@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # The laboratory:
 #   lab.sh simulate [--seed S] [--count N] [--json]   registers against a simulated network, disks and crashes
+#   lab.sh simulate cluster [--seed S] [--count N]    whole nodes in virtual time, under random faults
 #   lab.sh killmatrix [--simulated] [--json]          one rule broken at a time, and which experiment catches it
 #   lab.sh list                                       the talk's points that can be shown, where, and what each claims
 #   lab.sh run NAME [--world W] [--seed S] [--json]   one of them, with a verdict and a report
