@@ -56,7 +56,7 @@ public static partial class BackupRoutes
         job.Error)
     {
         WrittenAt = job.Stage == BackupStage.Written
-            ? File.GetLastWriteTimeUtc(http.RequestServices.GetRequiredService<BackupFolder>().PathOf(job.Name))
+            ? new DateTimeOffset(File.GetLastWriteTimeUtc(http.RequestServices.GetRequiredService<BackupFolder>().PathOf(job.Name)))
             : null,
         AlreadyExisted = HttpMethods.IsPut(http.Request.Method) ? job.Stage == BackupStage.Written : null,
         IsSnapshot = job.Report?.IsSnapshot,

@@ -4,9 +4,6 @@ using ActorDist.Lab.Maelstrom.Protocol;
 
 namespace ActorDist.Lab.Tests.Maelstrom.Samples;
 
-/// <summary>Handles a request. Returns the reply's fields, an error, or null for no reply.</summary>
-internal delegate Task<JsonObject?> Handler(string type, JsonObject request);
-
 /// <summary>A Maelstrom node inside the test process, with an optional defect.</summary>
 /// <param name="workload">Selects the program from <see cref="SamplePrograms"/>.</param>
 /// <param name="defectOf">The defect of a node, by name; null if the node is correct.</param>
@@ -131,3 +128,6 @@ internal sealed class SampleNode(string workload, Func<string, string?> defectOf
             output(new Message(Name, destination, body).ToLine());
     }
 }
+
+/// <summary>Handles a request. Returns the reply's fields, an error, or null for no reply.</summary>
+internal delegate Task<JsonObject?> Handler(string type, JsonObject request);
