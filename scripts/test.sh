@@ -4,7 +4,7 @@
 #   test.sh --full                      the full tier: every test that the default tier leaves out
 #   test.sh --full --shard 2/4          the second quarter of the full tier
 #   test.sh --full --install            first installs the tools that the full tier uses (apt-get as root, and npm)
-#   test.sh --fast                      the default tier without processes, actor systems and long searches
+#   test.sh --fast                      the default tier without processes and actor systems
 #   test.sh Cluster                     both tiers of one project: Architecture, Autoscale, Cluster, Core, Lab, Node, Pbm,
 #                                       System, Testbed or Verification
 #   test.sh Cluster Core --filter Lock  the tests of both tiers with "Lock" in their namespace, class or method name

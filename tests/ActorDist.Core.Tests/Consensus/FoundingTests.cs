@@ -14,7 +14,7 @@ public sealed class FoundingTests(ITestOutputHelper output)
     private const int Wipes = 2;
 
     [Fact]
-    [Slow]
+    [FullTier]
     public void InEveryReachableState_ThereIsOneConfiguration()
     {
         var first = new World([.. Enumerable.Range(0, Replicas).Select(node => Fresh(node, 0))], ImmutableDictionary<ReplicaId, Standing>.Empty, ImmutableSortedDictionary.Create<string, Standing>(StringComparer.Ordinal), [], Wipes);

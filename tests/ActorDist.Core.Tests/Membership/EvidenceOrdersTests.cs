@@ -38,7 +38,7 @@ public sealed class EvidenceOrdersTests
     [Theory]
     [InlineData(false, 10, 100)]
     [InlineData(true, 300, 1000)]
-    [Slow]
+    [FullTier]
     public void Should_down_exactly_what_the_votes_say_in_every_order_of_four_events(bool isBegun, int leastDownings, int leastVetoes)
     {
         var (orders, downings, vetoes) = (0, 0, 0);

@@ -10,7 +10,7 @@ public sealed class GrantSearchTests
     private static readonly string[] Sessions = ["a.1", "b.2", "c.3"];
 
     [Fact]
-    [Slow]
+    [FullTier]
     public void Lock_HasOneHolderWhoseTokenIsTheHighestEver() => Search(
         new LockMachine(), depth: 6, Commands(_ => new RecipeCommand(RecipeOperation.Acquire)), state => Assert.True(state.Holders.Count <= 1));
 

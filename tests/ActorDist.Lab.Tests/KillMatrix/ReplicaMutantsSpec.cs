@@ -10,7 +10,7 @@ public sealed class ReplicaMutantsSpec(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Names))]
-    [Slow]
+    [FullTier]
     public void EveryMutant_IsCaught(string name)
     {
         var mutant = ReplicaMutants.All.Single(each => string.Equals(each.Name, name, StringComparison.Ordinal));

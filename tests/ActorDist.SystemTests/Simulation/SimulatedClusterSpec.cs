@@ -25,6 +25,7 @@ public sealed class SimulatedClusterSpec : SimulationTest
     }
 
     [Fact]
+    [FullTier]
     public async Task A_power_loss_of_all_nodes_loses_data_only_if_syncs_are_ignored()
     {
         var plan = await SaveAsync(Blackout);

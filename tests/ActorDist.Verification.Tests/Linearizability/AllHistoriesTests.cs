@@ -37,7 +37,7 @@ public sealed class AllHistoriesTests(ITestOutputHelper output)
     [InlineData(4, 9, 60_165)]
     [InlineData(5, 6, 247_224)]
     [InlineData(6, 4, 544_848)]
-    [Slow]
+    [FullTier]
     public void Judge_and_brute_force_agree_on_every_history(int operations, int kinds, int histories)
     {
         var model = new CasRegisterModel();

@@ -12,7 +12,7 @@ public sealed class DefinitionAgreementTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Models))]
-    [Slow]
+    [FullTier]
     public void Judge_and_definition_agree(string model)
     {
         const int Histories = 1_500;

@@ -9,7 +9,7 @@ namespace ActorDist.Core.Tests.Consensus.Search;
 public sealed class ExhaustiveSearchTests(ITestOutputHelper output)
 {
     [Fact]
-    [Slow]
+    [FullTier]
     public void Agreement_HoldsInEveryReachableState()
     {
         var clock = Stopwatch.StartNew();
