@@ -126,8 +126,7 @@ internal sealed class Scenario
 
     private (Verdict Verdict, string? Reason) Decide(List<WorkloadResult> results, (Verdict, string)? problem)
     {
-        var worst = _run.Faults
-            .Aggregate(new RunCoverage(), (coverage, fault) => coverage.Fault(fault.What, fault.Evidence.Count > 0, fault.NotMade))
+        var worst = new RunCoverage().Faults(_run.Faults)
             .Apply(results.SelectMany(each => each.Judgements, (each, judgement) => judgement with { Sentence = $"{each.Name}: {judgement.Sentence}" }));
         if (worst.Verdict == Checked.Violated)
             return (Verdict.Violated, worst.Sentence);

@@ -33,6 +33,10 @@ internal sealed class WelcomeLost : IClusterExperiment
         var member = cluster.Node("n1");
         var joining = cluster.StartThrough("n2", member);
         await ExperimentCluster.UntilAsync(token => AreUpAsync(joining, token), $"{joining.Name} is up", cancellation);
+        await ExperimentCluster.UntilAsync(
+            async token => (await new NodeSwitch(member).LookAsync(token)).Links.Any(link => link is { To: "n2", Channel: "akka" }),
+            $"{member.Name} knows the name of {joining.Name}",
+            cancellation);
         await cluster.LeaveAsync(joining.Name, cancellation);
         await UntilMembersAsync(member, 1, $"{joining.Name} has left", cancellation);
         joining.WipeDisk();
