@@ -19,6 +19,8 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
         "quorum get --blocking-repair", "quorum siblings --blocking-repair", "fault cut --one-way", "fault slow --one-way", "fault mend --one-way", "fault bridge -A", "fault bridge -B",
         "replicas replace --with", "replicas replace --force",
         "replicas remove --force", "cluster down --force",
+        // These need a backup that differs from the cluster. RestoreRunbookSpec checks the effect of each.
+        "backup restore --key", "backup restore --prefix", "backup restore --overwrite", "backup restore --dry-run",
     ];
 
     /// <summary>What a command needs before a switch of it can show anything; {K} is a fresh name.</summary>

@@ -25,6 +25,7 @@ internal sealed record ClusterPlan(
     string? Mutant = null)
 {
     private const double FaultWindowSeconds = 20;
+    private const string NoJournal = "actordist.storage.journal=off";
 
     /// <summary>Small limits and short intervals, so that eviction, overflow and collection run all the time.</summary>
     private static readonly string[] Variations =
@@ -35,7 +36,7 @@ internal sealed record ClusterPlan(
         "actordist.registers.prepared-bytes=4KiB",
         "actordist.registers.recent-bytes=4KiB",
         "actordist.registers.collect-after=12s",
-        "actordist.storage.journal=off",
+        NoJournal,
         "actordist.quorum.exchange-every=2s",
         "actordist.quorum.max-hints=4",
         "actordist.requests.shards=3",
@@ -66,12 +67,14 @@ internal sealed record ClusterPlan(
                 kinds.RemoveAll(LosesDisk);
         }
 
+        // Without the journal only RocksDB syncs, and the simulator cannot slow native code down.
+        var needsJournal = faults.Exists(fault => fault.Kind == ClusterFault.SlowDisk);
         return new ClusterPlan(
             seed,
             nodes,
             GrowsFromOne: random.Next(4) == 0,
             random.Next(3) == 0 ? "demo" : "production",
-            [.. Variations.Where(_ => random.Next(3) == 0)],
+            [.. Variations.Where(setting => random.Next(3) == 0 && !(needsJournal && setting is NoJournal))],
             Some(SoakWorkloads.Names, random.Next(2, 4), random),
             [.. faults.OrderBy(fault => fault.At)]);
 
