@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Recipes;
 using ActorDist.Cluster.Recipes.Partitioning;
+using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes;
 using ActorDist.Core.Recipes.Granting;
 using Xunit;
@@ -26,6 +27,21 @@ public sealed class SharedSessionSpec(RecipeNodes shared) : IClassFixture<Recipe
         var error = await Assert.ThrowsAsync<RecipeException>(() => AcquireAsync(session, kind, "rejected"));
         Assert.True(error.Result.Is(RecipeStatus.AlreadyHeld));
         Assert.Equal(grant!.Token, Assert.Single((await StateAsync(kind, "rejected")).Holders).Token);
+    }
+
+    [Fact]
+    [FullTier]
+    public async Task An_acquire_that_arrives_after_its_session_was_forgotten_is_undone()
+    {
+        await using var session = await StartAsync();
+        var kept = await session.ReadLockAsync("kept", Long, Cancel);
+        var late = new RecipeCommand(RecipeOperation.Acquire) { Session = "forgotten.1" };
+        var answer = await shared.Nodes["n1"].Consensus.ExecuteAsync(new RegisterKey("lock", "late"), late.Encode(), default);
+        Assert.Equal(RecipeStatus.Ok, RecipeReply.Decode(answer.Outcome.Reply).Status);
+
+        Assert.NotNull(await AcquireAsync(session, "lock", "late"));
+
+        Assert.Equal(kept!.Token, Assert.Single((await StateAsync("rwlock", "kept")).Holders).Token);
     }
 
     [Fact]

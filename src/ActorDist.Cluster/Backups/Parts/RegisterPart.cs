@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using ActorDist.Cluster.Recipes.Sessions;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
@@ -112,7 +113,7 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
 
     /// <summary>The sessions in a recipe, for <see cref="EvictOrphansAsync"/>.</summary>
     public IEnumerable<(RegisterKey, string)> LeasesIn(RegisterKey key, RegisterState state) =>
-        RestoredLeases.SessionsIn(MachineOf(key), state.Content).Select(session => (key, session));
+        SessionEnd.SessionsIn(MachineOf(key), state.Content).Select(session => (key, session));
 
     /// <summary>Runs after all registers are restored.</summary>
     public Task EvictOrphansAsync(IEnumerable<(RegisterKey Recipe, string Session)> leases, CancellationToken cancellation) =>

@@ -1,4 +1,3 @@
-using System.Text;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
@@ -8,6 +7,7 @@ using ActorDist.Core.Recipes.Granting;
 using ActorDist.Core.Recipes.Partitioning;
 using ActorDist.Core.Recipes.Queueing;
 using ActorDist.Core.Recipes.Sessions;
+using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Cluster.Recipes.Sessions;
 
@@ -16,14 +16,26 @@ internal sealed class SessionEnd(IConsensus consensus, NodeEventLog events)
 {
     private const int Page = 128;
 
-    private static readonly string[] KindsWithSessions =
+    private static readonly IStateMachine[] MachinesWithSessions =
     [
-        ElectionMachine.KindName, PartitionMachine.KindName, GroupMachine.KindName, DoubleBarrierMachine.KindName,
-        WorkQueueMachine.KindName, SemaphoreMachine.KindName, ReadWriteLockMachine.KindName, LockMachine.KindName,
+        new ElectionMachine(), new PartitionMachine(), new GroupMachine(), new DoubleBarrierMachine(),
+        new WorkQueueMachine(), new SemaphoreMachine(), new ReadWriteLockMachine(), new LockMachine(),
     ];
 
     private static readonly TimeSpan ScanOnClose = TimeSpan.FromSeconds(1);
     private static readonly byte[] Read = new RecipeCommand(RecipeOperation.Get).Encode();
+
+    /// <summary>The sessions that hold, or wait for, something in a register.</summary>
+    /// <exception cref="FormatException">The content is damaged.</exception>
+    public static IEnumerable<string> SessionsIn(IStateMachine machine, ReadOnlyMemory<byte> content) => (machine switch
+    {
+        RecipeMachine<GrantState> when RecipeMachine<GrantState>.StateOf(content) is var grants =>
+            grants.Holders.Concat(grants.Waiters).Select(contender => contender.Session),
+        RecipeMachine<RosterState> => RecipeMachine<RosterState>.StateOf(content).Attendees.Select(attendee => attendee.Session),
+        RecipeMachine<PartitionState> => RecipeMachine<PartitionState>.StateOf(content).Members.Select(member => member.Session),
+        RecipeMachine<QueueState> => RecipeMachine<QueueState>.StateOf(content).Items.Select(item => item.Session),
+        _ => [],
+    }).Where(session => session.Length > 0).Distinct(StringComparer.Ordinal);
 
     /// <summary>The sessions of a group; null where no quorum answered.</summary>
     public async Task<SessionGroupState?> ReadAsync(string group)
@@ -51,7 +63,8 @@ internal sealed class SessionEnd(IConsensus consensus, NodeEventLog events)
     {
         if (!session.HasEnded)
             throw new InvalidOperationException($"session {id} has not ended");
-        var listed = session.Keys.Select(key => new RegisterKey(key)).Where(key => KindsWithSessions.Contains($"{key.Kind}", StringComparer.Ordinal));
+        var listed = session.Keys.Select(key => new RegisterKey(key))
+            .Where(key => Array.Exists(MachinesWithSessions, machine => key.Kind.SequenceEqual(machine.Kind)));
         return Array.TrueForAll(await Task.WhenAll(listed.Select(key => EvictAsync(id, key))), isDone => isDone);
     }
 
@@ -61,22 +74,23 @@ internal sealed class SessionEnd(IConsensus consensus, NodeEventLog events)
         if ((await ReadAsync(id.Group))?.Find(id.Number) is not { } session || !await EvictAsync(id, session) || !session.HasUnlistedKeys)
             return;
         using var limit = new CancellationTokenSource(ScanOnClose);
-        await ScanAsync([id], limit.Token);
+        await ScanAsync(limit.Token);
     }
 
-    /// <summary>Evicts ended sessions from every recipe in the cluster. Returns false if the scan was incomplete.</summary>
-    public async Task<bool> ScanAsync(IReadOnlyList<SessionId> sessions, CancellationToken cancellation)
+    /// <summary>Evicts ended and forgotten sessions from every recipe in the cluster. Returns false if the scan was incomplete.</summary>
+    public async Task<bool> ScanAsync(CancellationToken cancellation)
     {
         var isComplete = true;
         try
         {
-            foreach (var kind in KindsWithSessions)
+            foreach (var machine in MachinesWithSessions)
             {
+                var kind = machine.Kind;
                 for (var after = ""; await consensus.ListAsync(kind, after, Page) is [.., var last] page; after = last.Text[(kind.Length + 1)..])
                 {
                     if (cancellation.IsCancellationRequested)
                         return false;
-                    isComplete &= Array.TrueForAll(await Task.WhenAll(page.Select(key => EvictIfPresentAsync(sessions, key))), isDone => isDone);
+                    isComplete &= Array.TrueForAll(await Task.WhenAll(page.Select(key => EvictEndedAsync(machine, key))), isDone => isDone);
                 }
             }
         }
@@ -88,13 +102,22 @@ internal sealed class SessionEnd(IConsensus consensus, NodeEventLog events)
         return isComplete;
     }
 
-    /// <summary>Every recipe stores session IDs as text. A false match only costs an eviction that changes nothing.</summary>
-    private async Task<bool> EvictIfPresentAsync(IReadOnlyList<SessionId> sessions, RegisterKey key)
+    /// <summary>A session is opened before it is used and never revives, so one that is missing after the recipe was read has ended.</summary>
+    private async Task<bool> EvictEndedAsync(IStateMachine machine, RegisterKey key)
     {
         var read = (await consensus.ExecuteAsync(key, Read, new OperationOptions(ReadMode.Linearizable))).Outcome;
-        var isDone = read.Kind == OutcomeKind.Done;
-        foreach (var id in sessions.Where(id => read.Reply.Span.IndexOf(Encoding.UTF8.GetBytes($"{id}")) >= 0))
-            isDone &= await EvictAsync(id, key);
+        if (read.Kind != OutcomeKind.Done)
+            return false;
+        var isDone = true;
+        var sessions = SessionsIn(machine, RecipeReply.Decode(read.Reply).Data).Select(session => SessionId.Parse(session));
+        foreach (var ids in sessions.GroupBy(id => id.Group, StringComparer.Ordinal))
+        {
+            if (await ReadAsync(ids.Key) is not { } group)
+                return false;
+            foreach (var id in ids.Where(id => group.Find(id.Number) is not { HasEnded: false }))
+                isDone &= await EvictAsync(id, key);
+        }
+
         return isDone;
     }
 

@@ -21,6 +21,12 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
     /// <summary>Sessions that are seen to at once: one after another, over slow links, a dead client's lock would stay taken for long after its lease.</summary>
     private const int AtOnce = 64;
 
+    /// <summary>A partition can delay an acquire until its session is forgotten. Only a scan finds that holder, so one node scans regularly.</summary>
+    private const long ScanEveryMs = 30_000;
+
+    /// <summary>The next regular scan is postponed by this multiple of a scan's duration, which bounds the cost with many recipes.</summary>
+    private const int RestPerScanTime = 20;
+
     /// <summary>By group, then by the session's number.</summary>
     private readonly Dictionary<string, Dictionary<long, Seen>> _seen = new(StringComparer.Ordinal);
 
@@ -36,6 +42,7 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
     private readonly Dictionary<SessionId, bool> _toScan = [];
 
     private Task _scan = Task.CompletedTask;
+    private long _nextScanAt = Environment.TickCount64 + ScanEveryMs;
 
     /// <summary>Made by <see cref="Props"/>.</summary>
     public SessionSweeper(
@@ -66,7 +73,9 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
             foreach (var group in _seen.Keys.Where(group => !groups.Contains(group)).ToArray())
                 _seen.Remove(group);
             await Task.WhenAll(groups.Select(SweepAsync));
-            if (mayScan && _toScan.Count > 0)
+            if (!mayScan)
+                _nextScanAt += RestPerScanTime * (long)_interval.TotalMilliseconds;
+            else if (_toScan.Count > 0 || (Environment.TickCount64 >= _nextScanAt && IsMine(group: "")))
                 StartScan();
         }
         catch (QuorumUnavailableException e)
@@ -86,9 +95,10 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
             _log.Error(error, "The scan for locks of ended sessions failed and is being repeated");
         var due = _toScan.Where(one => _seen.GetValueOrDefault(one.Key.Group)?.ContainsKey(one.Key.Number) == true).ToArray();
         _toScan.Clear();
+        _nextScanAt = Environment.TickCount64 + ScanEveryMs;
         _scan = Task.Run(async () =>
         {
-            if (due.Length == 0 || !await _end.ScanAsync([.. due.Select(one => one.Key)], CancellationToken.None))
+            if (!await _end.ScanAsync(CancellationToken.None))
                 return;
             foreach (var (id, _) in due.Where(one => one.Value))
                 await ForgetAsync(id);
@@ -151,7 +161,7 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
         }
         else if (session.HasEnded && age >= _lateCopies && await _end.EvictAsync(id, session))
         {
-            // By now no copy of a command of its is under way that could take something again.
+            // A command that arrives even later is undone by the regular scan.
             if (session.HasUnlistedKeys)
                 _toScan[id] = true;
             else

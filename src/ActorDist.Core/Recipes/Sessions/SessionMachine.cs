@@ -14,8 +14,8 @@ namespace ActorDist.Core.Recipes.Sessions;
 /// </para>
 /// <para>
 /// A session that has ended never lives again. What it held is given up by <see cref="RecipeOperation.Evict"/> on each of its
-/// <see cref="Session.Keys"/>, which it attached before it used them; it is forgotten when no late copy of a command of its can be under
-/// way any more. A holder that is paused past its lease finds its session ended; what it does before it looks must be fenced
+/// <see cref="Session.Keys"/>, which it attached before it used them; it is forgotten once its commands have timed
+/// out. A holder that is paused past its lease finds its session ended; what it does before it looks must be fenced
 /// (<see cref="Fencing.Fence"/>).
 /// </para>
 /// </summary>
