@@ -15,7 +15,7 @@ public sealed class AsynchronousEffectStoreTests : IDisposable
     private readonly Replicas _replicas = new();
     private readonly AsynchronousEffectStore _store;
 
-    public AsynchronousEffectStoreTests() => _store = New();
+    public AsynchronousEffectStoreTests() => _store = new(_replicas, Timeout.InfiniteTimeSpan, TimeProvider.System);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -34,10 +34,11 @@ public sealed class AsynchronousEffectStoreTests : IDisposable
     public async Task Should_hand_over_later_and_again_until_the_replicas_have_it()
     {
         _replicas.Failures = 1;
-        await _store.WriteAsync(PlusTwo);
+        using var store = New();
+        await store.WriteAsync(PlusTwo);
         await _replicas.Written.Task.WaitAsync(Deadline, Cancel);
         Assert.Equal(PlusTwo, _replicas.Held["r1"]);
-        Assert.Equal(PlusTwo, (await _store.ReadAsync("r1")).Effect);
+        Assert.Equal(PlusTwo, (await store.ReadAsync("r1")).Effect);
     }
 
     [Fact]
