@@ -169,6 +169,10 @@ internal sealed class OperationDesk(
             case ForwardedOperation forwarded:
                 Answer(forwarded, completion.Outcome);
                 break;
+            case Operation { IsHedged: true, Forwarded: null or { Kind: OutcomeKind.Failed, Name: NameVerdict.None } } rejected
+                when completion.Outcome is { Kind: OutcomeKind.Failed, Name: NameVerdict.None, RetryFrom: not null } && rejected.Deadline > now:
+                WithdrawHedge(rejected, replica, now, outbox);
+                break;
             // One that a transaction stands in the way of here may get past it where it was handed to.
             case Operation { IsHedged: true } hedged
                 when completion.Outcome is { Kind: not OutcomeKind.Done, Name: NameVerdict.None or NameVerdict.Locked }:
@@ -266,6 +270,19 @@ internal sealed class OperationDesk(
     {
         operation.IsHedged = true;
         replica.Submit(now, operation.AsRequest(SettledOf(operation)), outbox);
+    }
+
+    /// <summary>
+    /// The register rejected the hedge before it was proposed, so only the forwarded copy can take effect. Waits for that copy's answer
+    /// until the deadline. If it has failed too, no copy is left and the operation starts again here.
+    /// </summary>
+    private void WithdrawHedge(Operation operation, Replica replica, long now, Outbox outbox)
+    {
+        operation.IsHedged = false;
+        if (operation.Forwarded is null)
+            _hedges.Enqueue(operation, operation.Deadline);
+        else
+            replica.Submit(now, operation.AsRequest(SettledOf(operation)), outbox);
     }
 
     private ulong SettledOf(Operation operation) => operation.Named?.Request ?? (operation.Id.Session == options.Session ? _ids.Settled : 0);

@@ -108,6 +108,21 @@ public sealed class LateForwardTests
     }
 
     [Fact]
+    public async Task AHedgeThatIsRejected_LeavesTheOperationToTheForwardedCopy()
+    {
+        _cluster.IsOriginDeaf = true;
+        Increment(Key, Overflow);
+        (_cluster.IsOriginDeaf, _cluster.HoldsForwards) = (false, true);
+        var operation = _cluster.Start(Key, RegisterCommand.Increment(1000));
+        _cluster.RunFor(1500);
+        _cluster.HoldsForwards = false;
+        _cluster.DeliverHeld();
+
+        Assert.Equal(OutcomeKind.Done, (await _cluster.FinishAsync(operation)).Kind);
+        Assert.Equal($"{1000 + Overflow}", Value);
+    }
+
+    [Fact]
     public async Task NewAndBusyRegisters_NeedOneForwardPerOperation()
     {
         RaiseFloor(100);
