@@ -80,17 +80,19 @@ public sealed class ConvergerSpec(ConvergerSpec.Registers registers) : IAsyncLif
         await _witness.AddFaultAsync(new CloudFault("throttled", "create", Times: 1, Delay: "1s"), Cancel);
         await _witness.AddFaultAsync(new CloudFault("listed-late", "create", Delay: "300ms"), Cancel);
         await ChangeAsync(new GroupCommand.Configure(Stamp(), Configuration(7)));
-        await ConvergeAsync("n1");
+        var first = await ConvergeAsync("n1");
         Assert.Equal((7, 7, 0), await LedgerAsync());
 
         await _witness.AddFaultAsync(new CloudFault("deleted-late", "delete", Delay: "300ms"), Cancel);
         await _witness.AddFaultAsync(new CloudFault("half-deleted", "delete", Times: 1), Cancel);
         await ChangeAsync(new GroupCommand.Configure(Stamp(), Configuration(5)));
-        await ConvergeAsync("n2");
+        var second = await ConvergeAsync("n2");
 
         // The witness reads the same lists, which show the last deletion late.
         await Eventually.HoldsAsync(async () => await LedgerAsync() == (5, 7, 2));
 
+        // A fenced call of an earlier owner would use up the next fault.
+        await Task.WhenAll(first.Concat(second).Select(owner => owner.GracefulStop(Deadline)));
         await _witness.AddFaultAsync(new CloudFault("twice", "create", Times: 1), Cancel);
         await ChangeAsync(new GroupCommand.Configure(Stamp(), Configuration(6)));
         await ConvergeAsync("n3");
@@ -209,7 +211,7 @@ public sealed class ConvergerSpec(ConvergerSpec.Registers registers) : IAsyncLif
     }
 
     /// <summary>Owners at these nodes, woken again and again as the sweep would, until the group is what it should be.</summary>
-    private async Task ConvergeAsync(params string[] nodes)
+    private async Task<IActorRef[]> ConvergeAsync(params string[] nodes)
     {
         var owners = nodes.Select(Owner).ToArray();
         var turn = 0;
@@ -226,6 +228,7 @@ public sealed class ConvergerSpec(ConvergerSpec.Registers registers) : IAsyncLif
                 turn++;
                 return await StateAsync() is { IsDirty: false };
             });
+        return owners;
     }
 
     private async Task ChangeAsync(GroupCommand command)
