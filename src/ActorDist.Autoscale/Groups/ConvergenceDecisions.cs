@@ -45,7 +45,8 @@ internal static class ConvergenceDecisions
         if (victims.Fence < group.Fence)
             return GroupDecision.Refused(GroupOutcome.Fenced, group);
         var chosen = victims.ServerIds.ToHashSet(StringComparer.Ordinal);
-        if (victims.DirtyVersion != group.DirtyVersion || !MayGo(group, chosen))
+        var isCurrent = victims.DirtyVersion == group.DirtyVersion || victims.DirtyVersion == GroupCommand.RecordVictims.AnyVersion;
+        if (!isCurrent || !MayGo(group, chosen))
             return GroupDecision.Refused(GroupOutcome.Superseded, group);
         var fresh = chosen.Count(id => group.Servers.Find(id)!.Doom == ServerDoom.None);
         if (fresh == 0)

@@ -40,6 +40,12 @@ internal static class ExecutionDecisions
         if (fire.OccurrenceMs <= policy.OccurrenceMs)
             return GroupDecision.Refused(GroupOutcome.AlreadyFired, group);
         var fired = policy with { OccurrenceMs = fire.OccurrenceMs };
+        if (fire.SkipNote is { } note)
+        {
+            return GroupDecision.Done(
+                group.With(fired).Logged(fire.Stamp, ActivityKind.ScheduleFired, group.Desired, GroupOutcome.Superseded, fired.Id, note));
+        }
+
         return Execute(group.With(fired), fired, fire.Stamp, double.NaN, ActivityKind.ScheduleFired, fired.Id);
     }
 

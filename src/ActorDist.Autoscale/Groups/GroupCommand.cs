@@ -75,6 +75,11 @@ public abstract record GroupCommand(CommandStamp Stamp)
     /// <param name="OccurrenceMs">When it was due, Unix time in milliseconds.</param>
     public sealed record FireSchedule(CommandStamp Stamp, Guid PolicyId, long Version, long OccurrenceMs) : GroupCommand(Stamp)
     {
+        /// <summary>
+        /// If set, the runs up to <see cref="OccurrenceMs"/> are skipped, and this note goes into the history. Older nodes reject that.
+        /// </summary>
+        internal string? SkipNote { get; init; }
+
         /// <inheritdoc />
         public override bool IsKeyed => false;
     }
@@ -129,6 +134,9 @@ public abstract record GroupCommand(CommandStamp Stamp)
     /// </summary>
     public sealed record RecordVictims(CommandStamp Stamp, long Fence, long DirtyVersion, IReadOnlyList<string> ServerIds) : GroupCommand(Stamp)
     {
+        /// <summary>Skips the version check, which a group that changes continuously would never pass. The other checks apply.</summary>
+        internal const long AnyVersion = long.MaxValue;
+
         /// <inheritdoc />
         public override bool IsKeyed => false;
     }

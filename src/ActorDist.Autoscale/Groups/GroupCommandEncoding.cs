@@ -124,6 +124,8 @@ public static class GroupCommandEncoding
                 writer.Id(fire.PolicyId);
                 writer.Unsigned((ulong)fire.Version);
                 writer.Unsigned((ulong)fire.OccurrenceMs);
+                if (fire.SkipNote is { } note)
+                    writer.Text(note);
                 break;
             case GroupCommand.RemoveServer remove:
                 writer.Text(remove.ServerId);
@@ -188,7 +190,10 @@ public static class GroupCommandEncoding
                 reader.Exactly(encoded, "capability hash", WebhookCapability.Bytes),
                 reader.Real("metric")),
             Operation.FireSchedule => new GroupCommand.FireSchedule(
-                stamp, reader.Id(buffer, "policy"), reader.NonNegative("version"), reader.NonNegative("occurrence")),
+                stamp, reader.Id(buffer, "policy"), reader.NonNegative("version"), reader.NonNegative("occurrence"))
+            {
+                SkipNote = reader.Position < buffer.Length ? reader.Text(buffer, "skip note") : null,
+            },
             Operation.Pause => new GroupCommand.Pause(stamp),
             Operation.Resume => new GroupCommand.Resume(stamp),
             Operation.Converge => new GroupCommand.Converge(stamp),
