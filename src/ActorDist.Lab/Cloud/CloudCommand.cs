@@ -13,11 +13,11 @@ internal static class CloudCommand
     /// <summary>The command.</summary>
     public static Command Create()
     {
-        var host = new Option<string>("--host") { Description = "The loopback address that it listens on.", DefaultValueFactory = _ => NodeSpec.Loopback };
-        var port = new Option<int>("--port") { Description = "Where it listens on loopback; 0 takes a free port.", DefaultValueFactory = _ => 8070 };
-        var ledger = new Option<string>("--ledger") { Description = "The SQLite file that keeps what it did.", Required = true };
+        var host = new Option<string>("--host") { Description = "The loopback address to listen on.", DefaultValueFactory = _ => NodeSpec.Loopback };
+        var port = new Option<int>("--port") { Description = "The port to listen on. 0 picks a free port.", DefaultValueFactory = _ => 8070 };
+        var ledger = new Option<string>("--ledger") { Description = "The SQLite file that records every change.", Required = true };
         var build = new Option<string>("--build-time") { Description = "How long a server builds: 0, 500ms, 2s.", DefaultValueFactory = _ => "500ms" };
-        var quota = new Option<int>("--quota") { Description = "Servers of one group at once.", DefaultValueFactory = _ => CloudOptions.UsualQuota };
+        var quota = new Option<int>("--quota") { Description = "The maximum number of servers per group.", DefaultValueFactory = _ => CloudOptions.UsualQuota };
         return new Command(
             "cloud",
             "Run a simulated cloud until Ctrl+C. Its ledger records every change. Example: lab.sh cloud --ledger cloud.db")
@@ -36,7 +36,7 @@ internal static class CloudCommand
     {
         if (options.Port is < 0 or > ushort.MaxValue || options.Quota < 1)
         {
-            throw new ClusterException($"--port is 0 to {ushort.MaxValue} and --quota at least 1; got {options.Port} and {options.Quota}.");
+            throw new ClusterException($"--port must be 0 to {ushort.MaxValue} and --quota at least 1; got {options.Port} and {options.Quota}.");
         }
 
         try
@@ -54,7 +54,7 @@ internal static class CloudCommand
 
     private static IPAddress Host(string text) => IPAddress.TryParse(text, out var host) && IPAddress.IsLoopback(host)
         ? host
-        : throw new ClusterException($"--host takes a loopback address, for the cloud knows no tokens; got '{text}'.");
+        : throw new ClusterException($"--host takes a loopback address, because the cloud has no authentication; got '{text}'.");
 
     private static TimeSpan BuildTime(string text) =>
         DurationText.TryParse(text, out var time) && time >= TimeSpan.Zero && time <= CloudOptions.MaxBuildTime

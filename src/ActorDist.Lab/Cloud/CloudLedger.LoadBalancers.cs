@@ -77,6 +77,13 @@ internal sealed partial class CloudLedger
 
     private CloudServer WithNodes(CloudServer server) => server with { Nodes = NodesWhere("number = $a AND number > 0", NumberOf(server.Id)) };
 
+    /// <summary>A group's nodes by server. The query visits every server that the group ever had, so it runs only if nodes exist.</summary>
+    private ILookup<string, CloudNode> NodesOf(string group) =>
+        (Statement("SELECT 1 FROM nodes LIMIT 1").ExecuteScalar() is null
+            ? []
+            : NodesWhere("number > 0 AND number IN (SELECT number FROM servers WHERE grp = $a)", group))
+        .ToLookup(node => node.Server, StringComparer.Ordinal);
+
     private List<CloudNode> NodesWhere(string where, params ReadOnlySpan<object> values)
     {
         using var reader = Statement($"SELECT balancer, server, port, condition, changed, connections FROM nodes WHERE {where} ORDER BY server", values)

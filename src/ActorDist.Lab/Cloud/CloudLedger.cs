@@ -30,6 +30,7 @@ internal sealed partial class CloudLedger : IDisposable
             seq INTEGER PRIMARY KEY AUTOINCREMENT, at INTEGER NOT NULL, action TEXT NOT NULL, server TEXT NOT NULL, grp TEXT NOT NULL,
             token TEXT NOT NULL, epoch INTEGER NOT NULL, detail TEXT NOT NULL);
         CREATE INDEX IF NOT EXISTS ledger_groups ON ledger (grp, seq);
+        CREATE INDEX IF NOT EXISTS ledger_refusals ON ledger (seq) WHERE action = 'refused';
         """;
 
     private const string Columns = "number, grp, name, token, label, epoch, created, ready, outcome, deleted";
@@ -43,7 +44,6 @@ internal sealed partial class CloudLedger : IDisposable
     private readonly Dictionary<long, LateChange> _late = [];
     private readonly CloudOptions _options;
     private readonly TimeProvider _time;
-    private SqliteTransaction? _transaction;
 
     /// <summary>Opens the ledger of a file.</summary>
     /// <param name="options">The file, the build time and the quota.</param>
@@ -65,15 +65,10 @@ internal sealed partial class CloudLedger : IDisposable
     }
 
     /// <summary>Begins what is committed together.</summary>
-    public void Begin() => _transaction = _connection.BeginTransaction();
+    public void Begin() => Statement("BEGIN").ExecuteNonQuery();
 
     /// <summary>Puts it on the disk.</summary>
-    public void Commit()
-    {
-        _transaction!.Commit();
-        _transaction.Dispose();
-        _transaction = null;
-    }
+    public void Commit() => Statement("COMMIT").ExecuteNonQuery();
 
     /// <summary>Raises a group's fence: from now on nothing with a lower epoch is done for it.</summary>
     public CloudReply Fence(string group, long epoch)
@@ -110,7 +105,8 @@ internal sealed partial class CloudLedger : IDisposable
         }
 
         var quota = trouble.Quota ?? _options.Quota;
-        if ((long)Statement($"SELECT COUNT(*) FROM servers WHERE grp = $a AND {Living}", group).ExecuteScalar()! >= quota)
+        var living = Statement($"SELECT COUNT(*) FROM servers INDEXED BY living_servers WHERE grp = $a AND {Living}", group);
+        if ((long)living.ExecuteScalar()! >= quota)
         {
             return CloudReply.Error(StatusCodes.Status403Forbidden, "OverQuotaError", $"Group {group} has {quota} servers, which is its quota.");
         }
@@ -140,7 +136,7 @@ internal sealed partial class CloudLedger : IDisposable
             return SetStatus(id, "ERROR") is { StatusCode: StatusCodes.Status200OK } ? new CloudReply(StatusCodes.Status204NoContent, null) : NoServer(id);
         }
 
-        var before = One("WHERE number = $a", NumberOf(id));
+        var before = trouble.ListedLate > TimeSpan.Zero ? One("WHERE number = $a", NumberOf(id)) : null;
         var reply = Remove(group, id, epoch, "");
         if (reply.StatusCode == StatusCodes.Status204NoContent && trouble.ListedLate > TimeSpan.Zero)
         {
@@ -184,6 +180,12 @@ internal sealed partial class CloudLedger : IDisposable
     public CloudReply Show(string id) =>
         One("WHERE number = $a", NumberOf(id)) is { } server ? new CloudReply(StatusCodes.Status200OK, server) : NoServer(id);
 
+    /// <summary>One server of a group, with its nodes: 404 if it belongs to another group or was disowned.</summary>
+    public CloudReply Show(string id, string group) =>
+        One("WHERE number = $a AND grp = $b AND disowned IS NULL", NumberOf(id), group) is { } server
+            ? new CloudReply(StatusCodes.Status200OK, WithNodes(server))
+            : NoServer(id);
+
     /// <summary>
     /// A group's servers that exist, in order of their creation, with their nodes; on the last page those that were deleted and have nodes too.
     /// </summary>
@@ -196,14 +198,18 @@ internal sealed partial class CloudLedger : IDisposable
             $"WHERE grp = $a AND {Living} AND number > $b ORDER BY number LIMIT $c", group, marker is null ? 0 : NumberOf(marker), limit);
         var next = servers.Count == limit ? servers[^1].Id : null;
         var late = Late(group);
+        var nodes = NodesOf(group);
         servers.RemoveAll(server => late.Exists(change => change.Number == NumberOf(server.Id) && change.Before is null));
         if (next is null)
         {
             servers.AddRange(late.Select(change => change.Before).OfType<CloudServer>());
-            servers.AddRange(Many("WHERE grp = $a AND deleted IS NOT NULL AND disowned IS NULL AND number IN (SELECT number FROM nodes WHERE number > 0)", group));
+            var listed = servers.Select(server => server.Id);
+            foreach (var id in nodes.Select(ofServer => ofServer.Key).Except(listed, StringComparer.Ordinal).ToArray())
+                servers.AddRange(Many("WHERE number = $a AND deleted IS NOT NULL AND disowned IS NULL", NumberOf(id)));
         }
 
-        return new CloudReply(StatusCodes.Status200OK, new { servers = servers.ConvertAll(WithNodes), next });
+        servers = servers.ConvertAll(server => nodes.Contains(server.Id) ? server with { Nodes = [.. nodes[server.Id]] } : server);
+        return new CloudReply(StatusCodes.Status200OK, new { servers, next });
     }
 
     /// <summary>What the cloud did and refused, in its order.</summary>
@@ -255,7 +261,6 @@ internal sealed partial class CloudLedger : IDisposable
             statement.Dispose();
         }
 
-        _transaction?.Dispose();
         _connection.Dispose();
     }
 
@@ -284,7 +289,7 @@ internal sealed partial class CloudLedger : IDisposable
             return CloudReply.Error(
                 StatusCodes.Status409Conflict,
                 "StaleEpochError",
-                $"Epoch {epoch} of group {group} is over: the fence stands at {fence}. Nothing was done.");
+                $"Epoch {epoch} of group {group} is stale: the current epoch is {fence}. Nothing was done.");
         }
 
         if (epoch > fence)
@@ -380,7 +385,6 @@ internal sealed partial class CloudLedger : IDisposable
             _statements.Add(text, statement);
         }
 
-        statement.Transaction = _transaction;
         for (var i = 0; i < values.Length; i++)
         {
             statement.Parameters[i].Value = values[i];

@@ -26,7 +26,8 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, TimeP
         });
         app.MapPost("/v1/servers", CreateAsync);
         app.MapGet("/v1/servers", ListAsync);
-        app.MapGet("/v1/servers/{id}", context => ExecuteAsync(context, ledger => ledger.Show(Id(context))));
+        app.MapGet("/v1/servers/{id}", context => ExecuteAsync(context, ledger =>
+            Query(context, "group") is { Length: > 0 } group ? ledger.Show(Id(context), group) : ledger.Show(Id(context))));
         app.MapDelete("/v1/servers/{id}", context =>
             FencedAsync(context, "delete", (ledger, group, epoch, trouble) => ledger.Delete(group, Id(context), epoch, trouble)));
         app.MapPost("/v1/servers/{id}/disown", context =>
@@ -167,7 +168,7 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, TimeP
 
         if (trouble.Refused is { } status)
         {
-            await AnswerAsync(context, CloudReply.Error(status, "RefusedError", "Refused by a fault of the cloud; nothing was done."));
+            await AnswerAsync(context, CloudReply.Error(status, "RefusedError", "Rejected by an injected fault. Nothing was done."));
             return;
         }
 
@@ -191,7 +192,7 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, TimeP
         await AnswerAsync(context, await writer.ExecuteAsync(work));
 
     private static CloudReply InternalError() => CloudReply.Error(
-        StatusCodes.Status500InternalServerError, "InternalError", "Something went wrong; whether it was done is not said.");
+        StatusCodes.Status500InternalServerError, "InternalError", "Injected server error. The call may have taken effect.");
 
     private static async Task<T?> BodyAsync<T>(HttpContext context)
         where T : class
@@ -229,7 +230,9 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, TimeP
         if (reply.Body is not null)
         {
             context.Response.ContentType = "application/json";
-            await JsonSerializer.SerializeAsync(context.Response.Body, reply.Body, CloudClient.Format, context.RequestAborted);
+            var body = JsonSerializer.SerializeToUtf8Bytes(reply.Body, CloudClient.Format);
+            context.Response.ContentLength = body.Length;
+            await context.Response.Body.WriteAsync(body, context.RequestAborted);
         }
     }
 
@@ -244,7 +247,7 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, TimeP
         !context.Request.Query.TryGetValue(name, out var text) ? otherwise : long.TryParse(text, out var number) ? number : null;
 
     private static string? Text(string name, string value) =>
-        value.Length is 0 or > CloudLimits.Text ? $"{name} has 1 to {CloudLimits.Text} characters; it has {value.Length}." : null;
+        value.Length is 0 or > CloudLimits.Text ? $"{name} must have 1 to {CloudLimits.Text} characters; it has {value.Length}." : null;
 
     private static string? Epoch(long epoch) => Range("epoch", epoch, 1, long.MaxValue);
 

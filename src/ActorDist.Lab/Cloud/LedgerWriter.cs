@@ -30,7 +30,7 @@ internal sealed class LedgerWriter : IAsyncDisposable
         return _calls.Writer.TryWrite(call)
             ? call.Done.Task
             : Task.FromResult(CloudReply.Error(
-                StatusCodes.Status503ServiceUnavailable, "BusyError", $"{CloudLimits.Waiting} calls wait already; nothing was done."));
+                StatusCodes.Status503ServiceUnavailable, "BusyError", $"{CloudLimits.Waiting} calls are queued. Nothing was done."));
     }
 
     /// <inheritdoc/>
