@@ -16,6 +16,16 @@ public readonly record struct CloudAnswer(CloudOutcome Outcome, string Error = "
 
     /// <summary>How long the cloud wants to be left alone; null where it does not say.</summary>
     public TimeSpan? RetryAfter { get; init; }
+
+    /// <summary>The ID of the created server, if the cloud returned one. The group records it before any listing shows it.</summary>
+    public string? ServerId { get; init; }
+
+    /// <summary>Ignores <see cref="ServerId"/>, so that a successful creation equals <see cref="Done"/>.</summary>
+    public bool Equals(CloudAnswer other) => Outcome == other.Outcome && IsSpent == other.IsSpent && RetryAfter == other.RetryAfter
+        && string.Equals(Error, other.Error, StringComparison.Ordinal);
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => HashCode.Combine(Outcome, Error, IsSpent, RetryAfter);
 }
 
 /// <summary>A group's servers, or why they could not be listed.</summary>

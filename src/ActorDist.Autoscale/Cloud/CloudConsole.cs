@@ -47,7 +47,7 @@ public sealed class CloudConsole(CloudSettings settings) : IDisposable
         if (settings.Url is null)
         {
             throw new CloudConsoleException(settings.OpenStack is not null
-                ? "These commands are for the simulated cloud; this node's is OpenStack: ask it with its own, such as openstack server list."
+                ? "These commands require the simulated cloud, but this node uses OpenStack. Try: openstack server list"
                 : "This node has no cloud: set actordist.autoscale.cloud.url, or start the cluster with ./scripts/cluster.sh up.");
         }
 
@@ -62,7 +62,7 @@ public sealed class CloudConsole(CloudSettings settings) : IDisposable
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException or JsonException)
         {
-            throw new CloudConsoleException($"The cloud at {settings.Url} does not answer: {e.Message} Look with: ./scripts/cluster.sh status", e);
+            throw new CloudConsoleException($"The cloud at {settings.Url} does not answer: {e.Message} Check it with: ./scripts/cluster.sh status", e);
         }
     }
 }

@@ -17,6 +17,9 @@ public sealed record CloudServer(string Id, ServerStatus Status, string Token, l
     /// <summary>Its nodes at load balancers; a deleted server is listed while it has any.</summary>
     public IReadOnlyList<BalancerNode> Nodes { get; init; } = [];
 
+    /// <summary>The cloud can neither show it nor confirm its deletion. The other fields are the last known ones.</summary>
+    internal bool IsUnreachable { get; init; }
+
     /// <summary>The load balancers that send it no new connections and should.</summary>
     public IEnumerable<LoadBalancer> Unserved => Balancing.Balancers.Where(balancer => !Nodes.Any(node =>
         !node.IsDraining && node.Port == balancer.Port && string.Equals(node.Balancer, balancer.Id, StringComparison.Ordinal)));

@@ -39,7 +39,7 @@ public sealed record CloudSettings(Uri? Url, TimeSpan Timeout, int MaxConnection
         var openStack = OpenStackSettings.From(cloud, Environment.GetEnvironmentVariables());
         if (address is not null && openStack is not null)
         {
-            throw new ConfigurationException($"{Section} has both a url and an openstack: servers live in one of them.");
+            throw new ConfigurationException($"{Section} sets both url and openstack. Remove one of them.");
         }
 
         var connections = cloud.Whole("max-connections", Section);

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using System.Security.Authentication;
 using System.Text.Json;
 
 namespace ActorDist.Autoscale.Cloud;
@@ -11,7 +12,12 @@ internal static class CloudTrouble
         e is HttpRequestException or SocketException or JsonException or IOException || (e is OperationCanceledException && !cancellation.IsCancellationRequested);
 
     /// <summary>It in words.</summary>
-    public static string Reason(Exception e) => e is OperationCanceledException ? "no answer in time" : e.Message;
+    public static string Reason(Exception e) => e switch
+    {
+        OperationCanceledException => "no answer in time",
+        { InnerException: AuthenticationException tls } => $"TLS failed. Check the cloud's host name and CA (cacert). {tls.Message}",
+        _ => e.Message,
+    };
 
     /// <summary>The call had no effect if nobody listens there: it never left this process. Any other may have been done.</summary>
     public static CloudAnswer Answer(Exception e) => new(

@@ -124,9 +124,13 @@ public sealed class HttpCloud : ICloud, IDisposable
         }
         catch (Exception e) when (CloudTrouble.Is(e, cancellation))
         {
-            return new CloudListing([], $"The cloud could not be asked for the servers of group {group}: {CloudTrouble.Reason(e)}");
+            return new CloudListing([], $"Cannot list the servers of group {group}: {CloudTrouble.Reason(e)}");
         }
     }
+
+    /// <inheritdoc/>
+    public Task<CloudListing> FindAsync(string group, IReadOnlyList<string> servers, CancellationToken cancellation) =>
+        ServerInventory.FindEachAsync(servers, server => FindOneAsync(group, server, cancellation));
 
     /// <inheritdoc/>
     public void Dispose() => _http.Dispose();
@@ -165,6 +169,27 @@ public sealed class HttpCloud : ICloud, IDisposable
         }
     }
 
+    private async Task<CloudListing> FindOneAsync(string group, string id, CancellationToken cancellation)
+    {
+        _traffic.Count();
+        try
+        {
+            using var bound = CloudTrouble.Bound(_timeout, cancellation);
+            using var reply = await _http.GetAsync(
+                $"v1/servers/{Uri.EscapeDataString(id)}?group={Uri.EscapeDataString(group)}", bound.Token);
+            if (reply.StatusCode == HttpStatusCode.NotFound)
+                return new CloudListing([]);
+            if (!reply.IsSuccessStatusCode)
+                return ServerInventory.Failed(id, reply, await ErrorOfAsync(reply, bound.Token));
+            var server = ServerOf((await reply.Content.ReadFromJsonAsync<ServerBody>(Format, bound.Token))!);
+            return new CloudListing(server is { Status: ServerStatus.Deleted, Nodes.Count: 0 } ? [] : [server]);
+        }
+        catch (Exception e) when (CloudTrouble.Is(e, cancellation))
+        {
+            return new CloudListing([], $"Cannot look up server {id}: {CloudTrouble.Reason(e)}");
+        }
+    }
+
     private Task<CloudAnswer> PutNodeAsync(
         string group, long epoch, string server, LoadBalancer balancer, string condition, CancellationToken cancellation) => CallAsync(
         () => new HttpRequestMessage(
@@ -182,11 +207,15 @@ public sealed class HttpCloud : ICloud, IDisposable
             using var reply = await _http.SendAsync(message, bound.Token);
             if (reply.IsSuccessStatusCode)
             {
-                // 200 for a creation is the server that the token created before; it may be gone since.
+                if (message.Method != HttpMethod.Post || reply.Content.Headers.ContentLength is null or 0)
+                    return CloudAnswer.Done;
+
+                // A repeated token returns the server that it created earlier, which may have been deleted since.
+                var created = await reply.Content.ReadFromJsonAsync<ServerBody>(Format, bound.Token);
                 return CloudAnswer.Done with
                 {
-                    IsSpent = message.Method == HttpMethod.Post && reply.StatusCode == HttpStatusCode.OK
-                        && ServerStatuses.Parse((await reply.Content.ReadFromJsonAsync<ServerBody>(Format, bound.Token))!.Status) == ServerStatus.Deleted,
+                    ServerId = created?.Id,
+                    IsSpent = ServerStatuses.Parse(created?.Status ?? "") == ServerStatus.Deleted,
                 };
             }
 

@@ -13,6 +13,17 @@ public interface ICloud
     /// <summary>All servers of a group that exist.</summary>
     Task<CloudListing> ListAsync(string group, CancellationToken cancellation);
 
+    /// <summary>
+    /// Looks up servers that the group has recorded but a listing omitted. Leave one out of the result only if it was certainly deleted
+    /// or has left the group: it is then replaced. If the cloud cannot tell, return it with <see cref="ServerStatus.Unknown"/>.
+    /// </summary>
+    /// <remarks>The default lists the group a second time. Override it unless the cloud's listings are always complete.</remarks>
+    async Task<CloudListing> FindAsync(string group, IReadOnlyList<string> servers, CancellationToken cancellation)
+    {
+        var listing = await ListAsync(group, cancellation);
+        return listing with { Servers = [.. listing.Servers.IntersectBy(servers, server => server.Id, StringComparer.Ordinal)] };
+    }
+
     /// <summary>Creates a server. The same client token again creates nothing more.</summary>
     Task<CloudAnswer> CreateAsync(string group, long epoch, ServerOrder order, CancellationToken cancellation);
 

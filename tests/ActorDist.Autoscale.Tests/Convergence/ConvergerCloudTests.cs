@@ -59,6 +59,38 @@ public sealed class ConvergerCloudTests
         Assert.Equal(TimeSpan.FromMinutes(10), Pause(_converger.OnGathered(listing, Start)));
     }
 
+    [Fact]
+    public void Should_repeat_an_unanswered_creation_under_its_token_after_the_goal_has_changed()
+    {
+        var create = Step(Begin(Start));
+        _converger.OnStepEnded(create, new CloudAnswer(CloudOutcome.Unknown, "no answer"));
+        _goal = _goal with { Version = 8 };
+
+        Assert.Equal(create, Step(Begin(Start + 1)));
+    }
+
+    [Fact]
+    public void Should_record_a_created_server_before_it_hands_over()
+    {
+        var create = Step(Begin(Start));
+        _converger.Drain();
+
+        var output = Assert.Single(_converger.OnStepEnded(create, CloudAnswer.Done with { ServerId = "a" }));
+
+        Assert.Equal("a", Assert.Single(Assert.IsType<ConvergerOutput.Settle>(output).Servers).Id);
+        Assert.IsType<ConvergerOutput.Stop>(Assert.Single(_converger.OnRecord(new RecordReply(RecordOutcome.Done, 1, _goal))));
+    }
+
+    [Fact]
+    public void Should_delete_recorded_victims_even_if_the_goal_has_dropped_again()
+    {
+        Assert.IsType<ConvergerOutput.RecordVictims>(Assert.Single(Begin(Start, Server("a", "1"), Server("b", "2"))));
+
+        var next = _converger.OnRecord(new RecordReply(RecordOutcome.Done, 1, _goal with { Desired = 0, Version = 8, Victims = ["a"] }));
+
+        Assert.Equal("a", Assert.IsType<PlanStep.Delete>(Step(next)).Server.Id);
+    }
+
     private static CloudServer Server(string id, string token) => new(id, ServerStatus.Active, token, Start, 1);
 
     private static PlanStep Step(IReadOnlyList<ConvergerOutput> outputs) => Assert.IsType<ConvergerOutput.Execute>(Assert.Single(outputs)).Step;

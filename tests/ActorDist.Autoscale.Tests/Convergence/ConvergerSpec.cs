@@ -81,7 +81,9 @@ public sealed class ConvergerSpec(ConvergerSpec.Registers registers) : IAsyncLif
         await _witness.AddFaultAsync(new CloudFault("listed-late", "create", Delay: "300ms"), Cancel);
         await ChangeAsync(new GroupCommand.Configure(Stamp(), Configuration(7)));
         var first = await ConvergeAsync("n1");
-        Assert.Equal((7, 7, 0), await LedgerAsync());
+
+        // The owner finds its servers by ID before the witness's lists show them.
+        await Eventually.HoldsAsync(async () => await LedgerAsync() == (7, 7, 0));
 
         await _witness.AddFaultAsync(new CloudFault("deleted-late", "delete", Delay: "300ms"), Cancel);
         await _witness.AddFaultAsync(new CloudFault("half-deleted", "delete", Times: 1), Cancel);
@@ -95,8 +97,13 @@ public sealed class ConvergerSpec(ConvergerSpec.Registers registers) : IAsyncLif
         await Task.WhenAll(first.Concat(second).Select(owner => owner.GracefulStop(Deadline)));
         await _witness.AddFaultAsync(new CloudFault("twice", "create", Times: 1), Cancel);
         await ChangeAsync(new GroupCommand.Configure(Stamp(), Configuration(6)));
-        await ConvergeAsync("n3");
-        await Eventually.HoldsAsync(async () => await LedgerAsync() == (6, 9, 3));
+        var third = await ConvergeAsync("n3");
+        await Eventually.HoldsAsync(async () =>
+        {
+            // Reconciliation finds the duplicate once it is listed.
+            third[0].Tell(new ConvergenceProtocol.Wake(Group));
+            return await LedgerAsync() == (6, 9, 3);
+        });
     }
 
     [Fact]
@@ -196,18 +203,79 @@ public sealed class ConvergerSpec(ConvergerSpec.Registers registers) : IAsyncLif
         Assert.Single((await StateAsync())!.History.Activities, activity => activity.Kind is ActivityKind.ScheduleFired);
     }
 
+    [Fact]
+    public async Task Should_keep_unlisted_servers_and_their_protection_across_owners()
+    {
+        await _witness.AddFaultAsync(new CloudFault("listed-late", "create", Delay: "60s"), Cancel);
+        await ChangeAsync(new GroupCommand.Configure(Stamp(), Configuration(3)));
+        await Task.WhenAll((await ConvergeAsync("n1")).Select(owner => owner.GracefulStop(Deadline)));
+        var oldest = (await StateAsync())!.Servers.Items.MinBy(server => server.CreatedMs)!.Id;
+        await ChangeAsync(new GroupCommand.Protect(Stamp(), [oldest], IsProtected: true));
+
+        await ChangeAsync(new GroupCommand.Configure(Stamp(), Configuration(1)));
+        await ConvergeAsync("n2");
+
+        Assert.Equal(oldest, Assert.Single((await StateAsync())!.Servers.Items).Id);
+        var (_, created, deleted) = await LedgerAsync();
+        Assert.Equal((3, 2), (created, deleted));
+    }
+
+    [Fact]
+    public async Task Should_record_victims_of_a_group_that_changed_meanwhile_if_enough_servers_remain()
+    {
+        var records = new RegisterGroupRecords(_nodes["n1"].Consensus, TimeProvider.System);
+        var claimed = await records.ClaimAsync(Group);
+        await ChangeAsync(new GroupCommand.Configure(Stamp(), Configuration(1)));
+        var both = new ConvergerOutput.RecordVictims(
+            claimed.Epoch, claimed.Goal!.Version, ["a", "b"], [new("a", ServerStatus.Active, "", 1, 1), new("b", ServerStatus.Active, "", 1, 1)]);
+
+        Assert.Equal(RecordOutcome.Failed, (await records.RecordVictimsAsync(Group, both)).Outcome);
+        Assert.Equal("a", Assert.Single((await records.RecordVictimsAsync(Group, both with { Victims = ["a"] })).Goal!.Victims));
+    }
+
+    [Fact]
+    public async Task Should_say_how_many_errors_the_register_has_no_space_for()
+    {
+        string[] errors = [.. Enumerable.Range(0, 20).Select(number => $"error {number}")];
+        await new RegisterGroupRecords(_nodes["n1"].Consensus, TimeProvider.System)
+            .SettleAsync(Group, new ConvergerOutput.Settle(1, 0, [], errors, IsConverged: false));
+
+        Assert.StartsWith("13 more errors", (await StateAsync())!.Errors[^1], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [FullTier]
+    [InlineData(120, 0)]
+    [InlineData(3, 117)]
+    public async Task Should_fire_every_missed_run_within_the_misfire_window_and_record_the_older_ones(int fired, int skipped)
+    {
+        var time = new ManualTime();
+        var written = CommandStamp.Of(time.GetUtcNow().AddMinutes(-120).ToUnixTimeMilliseconds(), Guid.CreateVersion7());
+        await ChangeAsync(new GroupCommand.Configure(Stamp(), Configuration(0) with { MaxEntities = 200 }));
+        await ChangeAsync(new GroupCommand.AddPolicies(written, [new PolicyDraft(
+            "often", 0, PolicyType.Schedule, new Adjustment.Change(1), new PolicySchedule(null, "* * * * *"))]));
+
+        Owner("n1", Settings with { MisfireWindow = TimeSpan.FromMinutes(fired) }, time).Tell(new ConvergenceProtocol.Wake(Group));
+
+        await UntilAsync(state => state.Desired == fired && !state.IsDirty);
+        var notes = (await StateAsync())!.History.Activities.Where(activity => activity.Outcome is GroupOutcome.Superseded);
+        Assert.Equal(skipped == 0 ? "" : $"skipped {skipped} runs", string.Concat(notes.Select(note => note.Detail.Split(" missed")[0])));
+    }
+
     private static long NowMs() => TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds();
 
     private static CommandStamp Stamp() => CommandStamp.Of(NowMs(), Guid.CreateVersion7());
 
     private static GroupConfiguration Configuration(int servers) => new("web", 0, servers, servers, DeletionOrder.OldestFirst, []);
 
-    private IActorRef Owner(string node)
+    private IActorRef Owner(string node) => Owner(node, Settings, TimeProvider.System);
+
+    private IActorRef Owner(string node, ConvergenceSettings settings, TimeProvider time)
     {
         var cloud = new HttpCloud(new CloudSettings(_host.Address, TimeSpan.FromSeconds(5), 8), new CloudTraffic());
         _clouds.Add(cloud);
         return _system.ActorOf(ConvergerActor.Props(
-            Group, new ConvergenceParts(new RegisterGroupRecords(_nodes[node].Consensus, TimeProvider.System), cloud, Settings, TimeProvider.System)));
+            Group, new ConvergenceParts(new RegisterGroupRecords(_nodes[node].Consensus, TimeProvider.System), cloud, settings, time)));
     }
 
     /// <summary>Owners at these nodes, woken again and again as the sweep would, until the group is what it should be.</summary>

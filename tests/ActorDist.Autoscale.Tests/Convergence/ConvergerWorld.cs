@@ -264,10 +264,10 @@ internal sealed class ConvergerWorld
                         c => c.OnGathered(new CloudListing([], "no answer"), ownMs)));
                     break;
                 case ConvergerOutput.Execute execute:
-                    var answer = default(CloudAnswer);
+                    var (answer, version) = (default(CloudAnswer), owner.Converger.Goal!.Version);
                     _flights.Add(new Flight(
                         owner,
-                        () => answer = Effect(execute),
+                        () => answer = Effect(execute, version),
                         c => c.OnStepEnded(execute.Step, answer),
                         c => c.OnStepEnded(execute.Step, Unanswered)));
                     break;
@@ -315,11 +315,11 @@ internal sealed class ConvergerWorld
         return reply;
     }
 
-    private CloudAnswer Effect(ConvergerOutput.Execute execute)
+    private CloudAnswer Effect(ConvergerOutput.Execute execute, long version)
     {
         var answer = execute.Step switch
         {
-            PlanStep.Create create => Create(execute.Epoch, create),
+            PlanStep.Create create => Create(execute.Epoch, create, version),
             PlanStep.Delete delete => Delete(execute.Epoch, delete),
             PlanStep.Attach attach => _cloud.PutNode(execute.Epoch, attach.Server.Id, attach.Balancer, isDraining: false, _random.Next(3), _nowMs),
             PlanStep.Drain drain => _cloud.PutNode(execute.Epoch, drain.Server.Id, drain.Balancer, isDraining: true, _random.Next(3), _nowMs),
@@ -339,10 +339,9 @@ internal sealed class ConvergerWorld
         return answer;
     }
 
-    private CloudAnswer Create(long epoch, PlanStep.Create create)
+    private CloudAnswer Create(long epoch, PlanStep.Create create, long version)
     {
         var answer = _cloud.Create(epoch, create.Order, _nowMs, _isChaotic && _random.Next(20) == 0, out var isNew);
-        var version = long.Parse(create.Order.Token.Split('-')[0]);
         // What drains, or has drained and is to be deleted next, may be there beside its replacement.
         var servers = _cloud.Servers.Count(server => !(_doomed.Contains(server.Id) && server.Balancing.DrainingSeconds > 0));
         if (isNew && servers > _register.Desired[version])

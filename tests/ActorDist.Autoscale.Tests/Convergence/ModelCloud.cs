@@ -42,7 +42,7 @@ internal sealed class ModelCloud(bool isFenced, bool knowsTokens)
         _servers.Add(_made, server);
         Created++;
         isNew = true;
-        return CloudAnswer.Done;
+        return CloudAnswer.Done with { ServerId = server.Id };
     }
 
     public CloudAnswer Delete(long epoch, string id, out CloudServer? removed)

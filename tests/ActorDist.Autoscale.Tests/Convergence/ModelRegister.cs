@@ -15,6 +15,14 @@ internal sealed class ModelRegister
     /// <summary>What was desired at each version.</summary>
     public Dictionary<long, int> Desired { get; } = new() { [1] = 0 };
 
+    public IReadOnlyList<string> Errors { get; private set; } = [];
+
+    public void Disown(string server)
+    {
+        Goal = Goal with { Disowned = Goal.Disowned.Add(server) };
+        Decide(Goal.Desired);
+    }
+
     public void Balance(LoadBalancing balancing) => Goal = Goal with { Balancing = balancing };
 
     public void Launch(string launch) => Goal = Goal with { Launch = launch };
@@ -56,6 +64,7 @@ internal sealed class ModelRegister
             return new RecordReply(RecordOutcome.Failed, Error: "superseded");
         }
 
+        Report(command.Servers, command.Errors);
         Goal = Goal with { Victims = Goal.Victims.Union(command.Victims) };
         return Read();
     }
@@ -73,6 +82,16 @@ internal sealed class ModelRegister
         }
 
         Goal = Goal with { IsDirty = Goal.Version > _clean, Victims = Goal.Victims.Intersect(command.Servers.Select(server => server.Id)) };
+        Report(command.Servers, command.Errors);
         return Read();
+    }
+
+    private void Report(IReadOnlyList<CloudServer> servers, IReadOnlyList<string> errors)
+    {
+        Errors = errors;
+        Goal = Goal with
+        {
+            Servers = [.. servers.Select(server => new CloudServer(server.Id, server.Status, "", server.CreatedMs, server.LaunchVersion))],
+        };
     }
 }

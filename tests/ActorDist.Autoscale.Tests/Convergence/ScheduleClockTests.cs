@@ -33,12 +33,23 @@ public sealed class ScheduleClockTests
     }
 
     [Fact]
-    public void Should_keep_at_most_so_many_missed_occurrences_and_the_latest_of_them()
+    public void Should_return_the_oldest_missed_occurrences_first_so_that_none_is_dropped()
     {
         var due = ScheduleClock.Due([Cron("* * * * *", after: 0)], Now, 1000 * Minute);
 
         Assert.Equal(ScheduleClock.MaxMissed, due.Count);
-        Assert.Equal(TenOClock, due[^1].AtMs);
+        Assert.Equal(TenOClock - (999 * Minute), due[0].AtMs);
+    }
+
+    [Fact]
+    public void Should_describe_the_runs_that_are_older_than_the_misfire_window()
+    {
+        Assert.Equal("skipped 50 runs missed since 2026-11-23 09:01:00Z", Note(Cron("* * * * *", TenOClock - (60 * Minute))));
+        Assert.Equal("skipped 10000 or more runs missed since 1970-01-01 00:01:00Z", Note(Cron("* * * * *", 0)));
+        Assert.Equal("skipped 1 run missed since 2026-11-23 09:50:30Z", Note(At(Now - Window)));
+        Assert.Null(Note(At(Now - Window + 1)));
+
+        static string? Note(GroupSchedule schedule) => ScheduleClock.Expired(schedule, Now, Window)?.SkipNote;
     }
 
     [Fact]

@@ -9,6 +9,7 @@ using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Tests.Registers;
 using ActorDist.Core.Consensus;
+using ActorDist.Lab.Cloud;
 using Akka.Actor;
 using Akka.Actor.Dsl;
 using Xunit;
@@ -24,7 +25,9 @@ public sealed class WakingSpec : IAsyncLifetime, IConsensus
     private static readonly TimeSpan Soon = TimeSpan.FromMilliseconds(20);
 
     private readonly ConcurrentQueue<(string Group, long At)> _wakes = new();
-    private readonly HttpCloud _cloud = new(new CloudSettings(new Uri("http://127.0.0.1:1"), Soon, 1), new CloudTraffic());
+    private readonly string _folder = Directory.CreateTempSubdirectory("actordist-waking-").FullName;
+    private CloudHost _host = null!;
+    private HttpCloud _cloud = null!;
     private RegisterNodes _nodes = null!;
     private RegisterNode _leader = null!;
     private ConvergenceParts _parts = null!;
@@ -35,6 +38,9 @@ public sealed class WakingSpec : IAsyncLifetime, IConsensus
 
     public async ValueTask InitializeAsync()
     {
+        var options = new CloudOptions(0, Path.Combine(_folder, "cloud.db"), TimeSpan.Zero, CloudOptions.UsualQuota);
+        _host = await CloudHost.StartAsync(options, TimeProvider.System, TestContext.Current.CancellationToken);
+        _cloud = new HttpCloud(new CloudSettings(_host.Address, TimeSpan.FromMinutes(1), 8), new CloudTraffic());
         _nodes = await RegisterNodes.StartAsync(3, TestContext.Current.CancellationToken, null, new ScalingGroupStateMachine());
         await Eventually.HoldsAsync(() => _nodes.Running.All(node => Membership(node).State.Members.Count(member => member.Status is Akka.Cluster.MemberStatus.Up) == 3));
         _leader = _nodes.Running.Single(node => node.Address.Equals(Membership(node).State.Leader));
@@ -47,6 +53,8 @@ public sealed class WakingSpec : IAsyncLifetime, IConsensus
     {
         await _nodes.DisposeAsync();
         _cloud.Dispose();
+        await _host.DisposeAsync();
+        Directory.Delete(_folder, recursive: true);
     }
 
     [Fact]
@@ -72,7 +80,7 @@ public sealed class WakingSpec : IAsyncLifetime, IConsensus
         var group = await CreateAsync("a");
         var marker = await SweepAsync();
 
-        await new ScalingGroups(_leader.Consensus, new ConvergenceClient(_region, _parts.FollowUps), TimeProvider.System)
+        await new ScalingGroups(_leader.Consensus, new ConvergenceClient(_region, _parts.FollowUps, TimeProvider.System), TimeProvider.System)
             .DecideAsync(group, key: null, stamp => new GroupCommand.Converge(stamp));
         await Eventually.HoldsAsync(() => Woken(group) >= 3);
 
@@ -100,11 +108,11 @@ public sealed class WakingSpec : IAsyncLifetime, IConsensus
     }
 
     [Fact]
-    public async Task The_heal_walk_wakes_each_group_in_turn_no_faster_than_its_rate_and_begins_again_after_its_interval()
+    public async Task The_heal_walk_wakes_each_dirty_group_in_turn_no_faster_than_its_rate_and_begins_again_after_its_interval()
     {
         const int Rate = 1000;
         var interval = TimeSpan.FromSeconds(2);
-        string[] groups = [.. (await Task.WhenAll(Enumerable.Range(0, Fleet).Select(_ => CreateAsync("a")))).Order(StringComparer.Ordinal)];
+        string[] groups = [.. (await Task.WhenAll(Enumerable.Range(0, Fleet).Select(_ => CreateAsync("a", servers: 1)))).Order(StringComparer.Ordinal)];
 
         var began = Stopwatch.GetTimestamp();
         System.ActorOf(HealWalk.Props(_parts with { Settings = _parts.Settings with { HealRate = Rate, HealInterval = interval } }, _region));
@@ -114,6 +122,39 @@ public sealed class WakingSpec : IAsyncLifetime, IConsensus
         Assert.Equal([.. groups, .. groups], wakes.Take(2 * Fleet).Select(wake => wake.Group), StringComparer.Ordinal);
         Assert.InRange(Stopwatch.GetElapsedTime(began, wakes[Fleet - 1].At), TimeSpan.FromSeconds(0.8 * Fleet / Rate), TimeSpan.MaxValue);
         Assert.InRange(Stopwatch.GetElapsedTime(began, wakes[Fleet].At), 0.9 * interval, TimeSpan.MaxValue);
+    }
+
+    [Fact]
+    public async Task The_heal_walk_wakes_a_clean_group_only_if_the_cloud_differs()
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        var (idle, damaged) = (await CreateAsync("a", servers: 1), await CreateAsync("b", servers: 1));
+        foreach (var group in (string[])[idle, damaged])
+        {
+            await _cloud.CreateAsync(group, 1, new ServerOrder("1", "web", 1, "{}"), cancel);
+            var servers = (await _cloud.ListAsync(group, cancel)).Servers;
+            await _parts.Records.SettleAsync(group, new ConvergerOutput.Settle(1, 1, servers, [], IsConverged: true));
+        }
+
+        await _cloud.DeleteAsync(damaged, 1, (await _cloud.ListAsync(damaged, cancel)).Servers[0].Id, cancel);
+        System.ActorOf(HealWalk.Props(_parts, _region));
+
+        await Eventually.HoldsAsync(() => Woken(damaged) > 0);
+        Assert.Equal(0, Woken(idle));
+    }
+
+    [Fact]
+    public async Task A_burst_of_decisions_causes_few_wakes_and_one_follows_the_last_decision()
+    {
+        var client = new ConvergenceClient(_region, _parts.FollowUps, TimeProvider.System);
+        for (var decision = 0; decision < 10_000; decision++)
+            client.Wake("a/busy");
+        await Eventually.HoldsAsync(() => Woken("a/busy") >= 2);
+        var last = Stopwatch.GetTimestamp();
+        client.Wake("a/busy");
+
+        await Eventually.HoldsAsync(() => _wakes.Any(wake => wake.At > last));
+        Assert.InRange(Woken("a/busy"), 3, 100);
     }
 
     Task<ConsensusAnswer> IConsensus.ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options)

@@ -1,6 +1,8 @@
 using System.Net;
+using System.Net.Security;
 using System.Text;
 using System.Text.Json.Nodes;
+using ActorDist.Cluster.Tls;
 
 namespace ActorDist.Autoscale.Cloud.OpenStack;
 
@@ -30,13 +32,9 @@ internal sealed class ComputeService : IDisposable
         };
         if (settings.Authorities is { } authorities)
         {
-            var policy = new System.Security.Cryptography.X509Certificates.X509ChainPolicy
-            {
-                TrustMode = System.Security.Cryptography.X509Certificates.X509ChainTrustMode.CustomRootTrust,
-                RevocationMode = System.Security.Cryptography.X509Certificates.X509RevocationMode.NoCheck,
-            };
-            policy.CustomTrustStore.AddRange(authorities);
-            handler.SslOptions.CertificateChainPolicy = policy;
+            handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
+                (errors & ~SslPolicyErrors.RemoteCertificateChainErrors) == SslPolicyErrors.None
+                && PeerCertificates.Refusal(authorities, certificate, chain) is null;
         }
 
         _http = new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan, MaxResponseContentBufferSize = MostReplyBytes };

@@ -25,13 +25,13 @@ internal sealed class KeystoneCredentials
         bool Has(string name) => names.GetValueOrDefault(name, "").Length > 0;
         var type = names.GetValueOrDefault("auth_type", "");
         if (type is not ("" or "password" or "v3password" or "v3applicationcredential"))
-            throw new ConfigurationException($"{source}: auth_type {type} is none that a program can use by itself: make an application credential (openstack application credential create).");
+            throw new ConfigurationException($"{source}: auth_type {type} is not supported. Use a password or an application credential.");
         var hasUser = Has("username") || Has("user_id");
         if (Has("application_credential_secret"))
         {
             return Has("application_credential_id") || (Has("application_credential_name") && hasUser)
                 ? new KeystoneCredentials(names, isApplication: true)
-                : throw new ConfigurationException($"{source}: an application credential needs its application_credential_id beside the secret.");
+                : throw new ConfigurationException($"{source}: application_credential_secret requires application_credential_id.");
         }
 
         var missing = !hasUser ? "username" : !Has("password") ? "password" : !Has("project_name") && !Has("project_id") ? "project_name" : null;
@@ -68,9 +68,10 @@ internal sealed class KeystoneCredentials
     /// <summary>An ID is unique by itself; a name is one of its domain.</summary>
     private JsonObject InDomain(string kind)
     {
-        var domain = IdOr($"{kind}_domain_id", () => _names.GetValueOrDefault($"{kind}_domain_name", "") is { Length: > 0 } name
-            ? new JsonObject { ["name"] = name }
-            : new JsonObject { ["id"] = DefaultDomain });
+        string[] keys = [$"{kind}_domain_id", $"{kind}_domain_name", "domain_id", "domain_name", "default_domain_id", "default_domain_name"];
+        var domain = Array.Find(keys, key => _names.GetValueOrDefault(key, "").Length > 0) is { } found
+            ? new JsonObject { [found.Split('_')[^1]] = _names[found] }
+            : new JsonObject { ["id"] = DefaultDomain };
         return new JsonObject { ["name"] = _names[kind is "user" ? "username" : "project_name"], ["domain"] = domain };
     }
 

@@ -77,7 +77,10 @@ internal sealed class KeystoneSession(OpenStackSettings settings, HttpClient htt
         _refusal = null;
         var token = (await reply.Content.ReadFromJsonAsync<JsonObject>(cancellation))?["token"];
         return reply.Headers.TryGetValues("X-Subject-Token", out var values)
-            ? new ComputeAccess(values.First(), ServiceCatalog.Compute(token?["catalog"], settings.Region, settings.Interface), time.GetUtcNow() + LifetimeOf(token))
+            ? new ComputeAccess(
+                values.First(),
+                settings.ComputeEndpoint ?? ServiceCatalog.Compute(token?["catalog"], settings.Region, settings.Interface),
+                time.GetUtcNow() + LifetimeOf(token))
             : throw new KeystoneException("Keystone's answer has no token.");
     }
 

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net;
+using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 
 namespace ActorDist.Autoscale.Cloud.OpenStack;
@@ -30,7 +31,7 @@ public sealed class OpenStackCloud : ICloud, IDisposable
         var settings = cloud.OpenStack ?? throw new ArgumentException("there is no OpenStack in these settings", nameof(cloud));
         _timeout = cloud.Timeout;
         _compute = new ComputeService(cloud, settings, traffic, time);
-        _list = new ServerList(_compute, _timeout);
+        _list = new ServerList(_compute, _timeout, time);
         _doubtful = new DoubtfulCreations(2 * _timeout > LeastPatience ? 2 * _timeout : LeastPatience, time);
     }
 
@@ -38,25 +39,18 @@ public sealed class OpenStackCloud : ICloud, IDisposable
     public void Dispose() => _compute.Dispose();
 
     /// <inheritdoc/>
-    public Task<CloudAnswer> FenceAsync(string group, long epoch, CancellationToken cancellation) =>
-        Task.FromResult(IsOver(group, epoch) ? Stale(group, epoch) : CloudAnswer.Done);
+    public Task<CloudAnswer> FenceAsync(string group, long epoch, CancellationToken cancellation)
+    {
+        _list.Invalidate(group);
+        return Task.FromResult(IsOver(group, epoch) ? Stale(group, epoch) : CloudAnswer.Done);
+    }
 
     /// <inheritdoc/>
-    public async Task<CloudListing> ListAsync(string group, CancellationToken cancellation)
-    {
-        try
-        {
-            return await _list.ReadAsync(group, cancellation);
-        }
-        catch (KeystoneException e)
-        {
-            return new CloudListing([], e.Message) { RetryAfter = e.RetryAfter };
-        }
-        catch (Exception e) when (CloudTrouble.Is(e, cancellation))
-        {
-            return new CloudListing([], $"The cloud could not be asked for the servers of group {group}: {CloudTrouble.Reason(e)}");
-        }
-    }
+    public Task<CloudListing> ListAsync(string group, CancellationToken cancellation) => _list.ReadAsync(group, cancellation);
+
+    /// <inheritdoc/>
+    public Task<CloudListing> FindAsync(string group, IReadOnlyList<string> servers, CancellationToken cancellation) =>
+        ServerInventory.FindEachAsync(servers, server => FindOneAsync(group, server, cancellation));
 
     /// <inheritdoc/>
     public async Task<CloudAnswer> CreateAsync(string group, long epoch, ServerOrder order, CancellationToken cancellation)
@@ -66,12 +60,13 @@ public sealed class OpenStackCloud : ICloud, IDisposable
         {
             var listing = await ListAsync(group, cancellation);
             return listing.Error is not null ? new CloudAnswer(CloudOutcome.Busy, listing.Error) { RetryAfter = listing.RetryAfter }
-                : listing.Servers.Any(server => string.Equals(server.Token, order.Token, StringComparison.Ordinal)) ? CloudAnswer.Done
+                : listing.Servers.FirstOrDefault(server => string.Equals(server.Token, order.Token, StringComparison.Ordinal)) is { } found
+                    ? CloudAnswer.Done with { ServerId = found.Id }
                 : new CloudAnswer(CloudOutcome.Busy, $"The creation of {order.Name} was not answered, and may be under way.") { RetryAfter = left };
         }
 
         if (ServerMetadata.Request(group, order) is not { } request)
-            return new CloudAnswer(CloudOutcome.Refused, "The launch configuration has no args.server, which is what Nova is sent.");
+            return new CloudAnswer(CloudOutcome.Refused, "The launch configuration has no args.server. Add it with flavorRef and imageRef.");
         var answer = await CallAsync(group, epoch, HttpMethod.Post, "servers", request, cancellation);
         if (answer.Outcome is CloudOutcome.Unknown)
             _doubtful.Add(group, order.Token);
@@ -79,14 +74,12 @@ public sealed class OpenStackCloud : ICloud, IDisposable
     }
 
     /// <inheritdoc/>
-    public async Task<CloudAnswer> DeleteAsync(string group, long epoch, string server, CancellationToken cancellation) =>
-        Gone(group, server, await CallAsync(group, epoch, HttpMethod.Delete, $"servers/{Uri.EscapeDataString(server)}", null, cancellation));
+    public Task<CloudAnswer> DeleteAsync(string group, long epoch, string server, CancellationToken cancellation) =>
+        CallAsync(group, epoch, HttpMethod.Delete, $"servers/{Uri.EscapeDataString(server)}", null, cancellation);
 
     /// <inheritdoc/>
-    public async Task<CloudAnswer> DisownAsync(string group, long epoch, string server, CancellationToken cancellation) => Gone(
-        group,
-        server,
-        await CallAsync(group, epoch, HttpMethod.Delete, $"servers/{Uri.EscapeDataString(server)}/metadata/{ServerMetadata.GroupKey}", null, cancellation));
+    public Task<CloudAnswer> DisownAsync(string group, long epoch, string server, CancellationToken cancellation) => CallAsync(
+        group, epoch, HttpMethod.Delete, $"servers/{Uri.EscapeDataString(server)}/metadata/{ServerMetadata.GroupKey}", null, cancellation);
 
     /// <inheritdoc/>
     public Task<CloudAnswer> AttachAsync(string group, long epoch, string server, LoadBalancer balancer, CancellationToken cancellation) => NoBalancer();
@@ -100,7 +93,7 @@ public sealed class OpenStackCloud : ICloud, IDisposable
     private static Task<CloudAnswer> NoBalancer() => Task.FromResult(new CloudAnswer(
         CloudOutcome.Refused, "Nova has no load balancers: leave args.loadBalancers out of the launch configuration."));
 
-    private static CloudAnswer Stale(string group, long epoch) => new(CloudOutcome.Stale, $"Epoch {epoch} of group {group} is over.");
+    private static CloudAnswer Stale(string group, long epoch) => new(CloudOutcome.Stale, $"Epoch {epoch} of group {group} is stale.");
 
     private static CloudOutcome OutcomeOf(HttpResponseMessage reply, HttpMethod method) => reply.StatusCode switch
     {
@@ -117,11 +110,26 @@ public sealed class OpenStackCloud : ICloud, IDisposable
 
     private bool IsOver(string group, long epoch) => _fences.AddOrUpdate(group, epoch, (_, fence) => Math.Max(fence, epoch)) != epoch;
 
-    private CloudAnswer Gone(string group, string server, CloudAnswer answer)
+    private async Task<CloudListing> FindOneAsync(string group, string id, CancellationToken cancellation)
     {
-        if (answer.Outcome is CloudOutcome.Done)
-            _list.Forget(group, server);
-        return answer;
+        try
+        {
+            using var bound = CloudTrouble.Bound(_timeout, cancellation);
+            using var reply = await _compute.SendAsync(HttpMethod.Get, $"servers/{Uri.EscapeDataString(id)}", null, bound.Token);
+            if (reply.StatusCode == HttpStatusCode.NotFound)
+                return new CloudListing([]);
+            if (!reply.IsSuccessStatusCode)
+                return ServerInventory.Failed(id, reply, await OpenStackError.OfAsync(reply, bound.Token));
+            var body = await reply.Content.ReadFromJsonAsync<JsonObject>(bound.Token);
+            return body?["server"] is not JsonObject server ? ServerInventory.Unknown(id, "Nova's reply has no server.")
+                : ServerMetadata.IsOutOfReach(server) ? ServerInventory.Unknown(id, "its Nova cell is down.")
+                : new CloudListing(ServerMetadata.HasLeft(server, group) ? [] : [ServerMetadata.Read(server)]);
+        }
+        catch (Exception e) when (CloudTrouble.Is(e, cancellation))
+        {
+            var error = $"Cannot look up server {id}: {CloudTrouble.Reason(e)}";
+            return new CloudListing([], error) { RetryAfter = (e as KeystoneException)?.RetryAfter };
+        }
     }
 
     private async Task<CloudAnswer> CallAsync(
@@ -133,6 +141,12 @@ public sealed class OpenStackCloud : ICloud, IDisposable
         {
             using var bound = CloudTrouble.Bound(_timeout, cancellation);
             using var reply = await _compute.SendAsync(method, route, body, bound.Token);
+            if (reply.IsSuccessStatusCode && method == HttpMethod.Post)
+            {
+                var created = await reply.Content.ReadFromJsonAsync<JsonObject>(bound.Token);
+                return CloudAnswer.Done with { ServerId = (string?)created?["server"]?["id"] };
+            }
+
             return reply.IsSuccessStatusCode || OutcomeOf(reply, method) is CloudOutcome.Done
                 ? CloudAnswer.Done
                 : new CloudAnswer(OutcomeOf(reply, method), await OpenStackError.OfAsync(reply, bound.Token)) { RetryAfter = RetryAfter.Of(reply) };
@@ -144,6 +158,10 @@ public sealed class OpenStackCloud : ICloud, IDisposable
         catch (Exception e) when (CloudTrouble.Is(e, cancellation))
         {
             return CloudTrouble.Answer(e);
+        }
+        finally
+        {
+            _list.Invalidate(group);
         }
     }
 }

@@ -19,6 +19,10 @@ internal static class OpenStackNames
         ["tenant_id"] = "project_id",
         ["endpoint_type"] = "interface",
         ["ca_cert"] = "cacert",
+        ["auth_plugin"] = "auth_type",
+        ["default_domain"] = "default_domain_id",
+        ["compute_endpoint"] = "compute_endpoint_override",
+        ["compute_endpoint_type"] = "compute_interface",
     };
 
     /// <summary>A name as clouds.yaml has it today.</summary>

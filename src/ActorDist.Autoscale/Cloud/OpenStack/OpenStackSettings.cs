@@ -13,6 +13,9 @@ public sealed class OpenStackSettings
     /// <summary>From here on a list names servers of a part of the cloud that is down, where it left them out before.</summary>
     private const int LeastMicroversion = 69;
 
+    /// <summary>Ignoring one of these would log in differently from openstacksdk, or reach another service.</summary>
+    private static readonly string[] Unsupported = ["cert", "key", "trust_id", "system_scope", "passcode", "compute_service_name"];
+
     private OpenStackSettings(Uri authUrl, KeystoneCredentials credentials)
     {
         AuthUrl = authUrl;
@@ -33,6 +36,9 @@ public sealed class OpenStackSettings
 
     /// <summary>Who may sign the cloud's certificates; null: whom this machine trusts.</summary>
     public X509Certificate2Collection? Authorities { get; private init; }
+
+    /// <summary>Nova's address, if it overrides the service catalog.</summary>
+    internal Uri? ComputeEndpoint { get; private init; }
 
     /// <summary>Who asks for tokens.</summary>
     internal KeystoneCredentials Credentials { get; }
@@ -57,11 +63,19 @@ public sealed class OpenStackSettings
         {
             "" => [],
             OpenStackNames.Variables => OpenStackNames.OfVariables(environment),
-            _ => new CloudsFile(environment).Read(name),
+            _ => new CloudsFile(environment).Read(name, own.GetValueOrDefault("region_name")),
         };
+        foreach (var key in (string[])["region_name", "interface"])
+        {
+            if (names.GetValueOrDefault($"compute_{key}") is { Length: > 0 } specific)
+                names[key] = specific;
+        }
+
         foreach (var (key, value) in own)
             names[key] = value;
-        return Of(names, name.Length > 0 ? $"OpenStack's cloud {name}" : Section);
+        if (names.GetValueOrDefault("cacert") is ['~', '/' or '\\', .. var inHome])
+            names["cacert"] = Path.Combine(CloudsFile.Home(environment), inHome);
+        return Of(names, name.Length > 0 ? $"OpenStack cloud {name}" : Section);
     }
 
     /// <summary>Whether what is sent there is read by nobody on the way.</summary>
@@ -70,14 +84,28 @@ public sealed class OpenStackSettings
     private static OpenStackSettings Of(Dictionary<string, string> names, string source)
     {
         string Text(string name) => names.GetValueOrDefault(name, "");
-        // Old openrc files name an API that Keystone has no more; the one after it is beside it.
-        var keystone = Text("auth_url").TrimEnd('/').Replace("/v2.0", "", StringComparison.Ordinal) + "/";
-        if (!Uri.TryCreate(keystone, UriKind.Absolute, out var address) || !KeepsSecrets(address))
-            throw new ConfigurationException($"{source}: auth_url must be an https address, or http on loopback; it is '{Text("auth_url")}'.");
-        if (Text("verify") is "false" or "False" or "no" || Text("insecure") is "true" or "True" or "1")
-            throw new ConfigurationException($"{source}: the cloud's certificate is always checked. Name the authority that signed it as cacert.");
+        var unsupported = Text("compute_service_type") is "" or "compute"
+            ? Array.Find(Unsupported, key => Text(key).Length > 0)
+            : "compute_service_type";
+        if (unsupported is not null)
+            throw new ConfigurationException($"{source}: the key '{unsupported}' is not supported. Use a cloud entry without it.");
+        if (Text("auth_url").Length == 0 && Text("profile") is { Length: > 0 } profile)
+        {
+            throw new ConfigurationException(
+                $"{source}: profile '{profile}' gives no auth_url. The profiles built into openstacksdk are not supported. "
+                + "Set auth_url, or define the profile in clouds-public.yaml.");
+        }
+
+        if (Text("verify").ToLowerInvariant() is "false" or "no" or "off" || Text("insecure").ToLowerInvariant() is "true" or "yes" or "on" or "1")
+            throw new ConfigurationException($"{source}: 'verify: false' and 'insecure' are not supported. Set cacert to the cloud's CA.");
+
+        // Old openrc files name the v2.0 API, which Keystone has removed. v3 is beside it.
+        var address = new Uri(AddressOf("auth_url", names, source).AbsoluteUri.Replace("/v2.0", "", StringComparison.Ordinal));
         return new OpenStackSettings(Versioned(address, "v3"), KeystoneCredentials.Of(names, source))
         {
+            ComputeEndpoint = Text("compute_endpoint_override").Length > 0
+                ? Versioned(AddressOf("compute_endpoint_override", names, source), ServiceCatalog.Version)
+                : null,
             Region = Text("region_name"),
             Interface = Text("interface") is { Length: > 0 } face ? face.Replace("URL", "", StringComparison.Ordinal) : "public",
             Microversion = MicroversionOf(Text("compute_default_microversion"), source),
@@ -88,6 +116,23 @@ public sealed class OpenStackSettings
     /// <summary>An address with an API's version, as it is or put behind it: catalogs and openrc files have both.</summary>
     internal static Uri Versioned(Uri address, string version) =>
         Array.Exists(address.Segments, segment => segment is ['v', >= '0' and <= '9', ..]) ? address : new Uri(address, version + "/");
+
+    /// <summary>Reads an address, and fills in placeholders such as <c>{region_name}</c> and <c>%(project_id)s</c>.</summary>
+    private static Uri AddressOf(string key, Dictionary<string, string> names, string source)
+    {
+        var text = names.GetValueOrDefault(key, "").Trim();
+        foreach (var name in ((string[])["region_name", "project_id"]).Where(names.ContainsKey))
+        {
+            text = text.Replace($"{{{name}}}", names[name], StringComparison.Ordinal)
+                .Replace($"%({name})s", names[name], StringComparison.Ordinal);
+        }
+
+        if (text.Contains('{', StringComparison.Ordinal) || text.Contains("%(", StringComparison.Ordinal))
+            throw new ConfigurationException($"{source}: {key} '{text}' has a placeholder without a value. Write the full address.");
+        return Uri.TryCreate(text.TrimEnd('/') + "/", UriKind.Absolute, out var address) && KeepsSecrets(address)
+            ? address
+            : throw new ConfigurationException($"{source}: {key} must be an https address, or http on loopback; it is '{text}'.");
+    }
 
     private static string MicroversionOf(string text, string source) =>
         text.Length == 0 ? $"2.{LeastMicroversion}"

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
@@ -6,85 +5,118 @@ using System.Text.Json.Nodes;
 namespace ActorDist.Autoscale.Cloud.OpenStack;
 
 /// <summary>
-/// Lists a group's servers. All of the project are read, since Nova leaves out those of a part of the cloud that is down as soon as a list is filtered,
-/// sorted or begins behind a marker; they would look deleted and be replaced. So the first page asks for nothing special, and what is missing on
-/// further pages and was there before is asked for by its ID.
+/// Lists the whole project, because Nova never mentions a cell that is down in a filtered listing. The groups of a node share the result.
+/// A group gets each listing once, and only if the listing began after the group's last change.
 /// </summary>
-/// <param name="compute">The compute service.</param>
-/// <param name="timeout">How long a page may take.</param>
-internal sealed class ServerList(ComputeService compute, TimeSpan timeout)
+internal sealed class ServerList(ComputeService compute, TimeSpan pageTimeout, TimeProvider time)
 {
     private const string Route = "servers/detail";
-    private const int MostPages = 50;
-    private const int MostRestarts = 3;
-    private const string OutOfReach = "A part of the cloud is down, and which servers it has is not known.";
+    private const int MaxPages = 50;
+    private const int MaxRestarts = 3;
+    private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(5);
 
-    private readonly ConcurrentDictionary<string, IReadOnlyList<string>> _known = new(StringComparer.Ordinal);
+    private readonly Lock _gate = new();
+    private readonly HashSet<string> _needNewer = new(StringComparer.Ordinal);
+    private Task<Project>? _current;
+    private long _completedAt;
 
     /// <summary>The group's servers, or why they are not known.</summary>
     public async Task<CloudListing> ReadAsync(string group, CancellationToken cancellation)
     {
-        for (var restart = 0; restart < MostRestarts; restart++)
+        while (true)
         {
-            if (await ReadAllAsync(group, cancellation) is { } listing)
-                return listing;
+            var (reading, isUsable) = Join(group);
+            var project = await reading.WaitAsync(cancellation);
+            if (isUsable)
+                return project.Listing with { Servers = [.. (project.Groups?[group] ?? []).OrderBy(server => server.CreatedMs)] };
         }
-
-        return new CloudListing([], "The list went on behind a server that was deleted meanwhile, again and again.");
     }
 
-    /// <summary>A server was deleted or taken out of its group: that it is missing means nothing.</summary>
-    public void Forget(string group, string server) => _known.AddOrUpdate(
-        group, [], (_, known) => [.. known.Where(id => !string.Equals(id, server, StringComparison.Ordinal))]);
-
-    /// <summary>All pages; null where a page was to begin behind a server that is gone.</summary>
-    private async Task<CloudListing?> ReadAllAsync(string group, CancellationToken cancellation)
+    /// <summary>The group has changed or has a new owner, so it must not use a listing that has already begun.</summary>
+    public void Invalidate(string group)
     {
-        var servers = new Dictionary<string, CloudServer>(StringComparer.Ordinal);
-        string? marker = null;
-        for (var page = 0; page < MostPages; page++)
+        lock (_gate)
         {
-            using var bound = CloudTrouble.Bound(timeout, cancellation);
+            _needNewer.Add(group);
+        }
+    }
+
+    private static Project Failed(string error, TimeSpan? retryAfter = null) => new(new CloudListing([], error) { RetryAfter = retryAfter });
+
+    private (Task<Project> Reading, bool IsUsable) Join(string group)
+    {
+        lock (_gate)
+        {
+            if (_current is null || (_current.IsCompleted && (_needNewer.Contains(group) || time.GetElapsedTime(_completedAt) > MaxAge)))
+            {
+                _needNewer.Clear();
+                _current = Task.Run(ReadProjectAsync);
+            }
+
+            return (_current, _needNewer.Add(group));
+        }
+    }
+
+    private async Task<Project> ReadProjectAsync()
+    {
+        try
+        {
+            for (var restart = 0; restart < MaxRestarts; restart++)
+            {
+                if (await ReadPagesAsync() is { } project)
+                    return project;
+            }
+
+            return Failed($"Cannot list the project's servers: Nova rejected the page marker {MaxRestarts} times.");
+        }
+        catch (Exception e) when (CloudTrouble.Is(e, CancellationToken.None))
+        {
+            return Failed($"Cannot list the project's servers: {CloudTrouble.Reason(e)}", (e as KeystoneException)?.RetryAfter);
+        }
+        finally
+        {
+            _completedAt = time.GetTimestamp();
+        }
+    }
+
+    /// <summary>
+    /// Reads until a page is empty. A short page without a next link need not be the last: Nova removes duplicates after it applies the limit.
+    /// </summary>
+    /// <returns>Null if the server that served as the marker was purged meanwhile.</returns>
+    private async Task<Project?> ReadPagesAsync()
+    {
+        var servers = new Dictionary<string, (string Group, CloudServer Server)>(StringComparer.Ordinal);
+        string? marker = null;
+        for (var page = 0; page <= MaxPages; page++)
+        {
+            using var bound = CloudTrouble.Bound(pageTimeout, CancellationToken.None);
             using var reply = await compute.SendAsync(
                 HttpMethod.Get, marker is null ? Route : $"{Route}?marker={Uri.EscapeDataString(marker)}", null, bound.Token);
             if (reply.StatusCode == HttpStatusCode.BadRequest && marker is not null)
                 return null;
             if (!reply.IsSuccessStatusCode)
-                return new CloudListing([], await OpenStackError.OfAsync(reply, bound.Token)) { RetryAfter = RetryAfter.Of(reply) };
-            var body = await reply.Content.ReadFromJsonAsync<JsonObject>(bound.Token);
-            var listed = (body?["servers"] as JsonArray ?? []).OfType<JsonObject>().ToArray();
-            if (Array.Exists(listed, ServerMetadata.IsOutOfReach))
-                return new CloudListing([], OutOfReach);
-            foreach (var server in listed.Where(server => string.Equals(ServerMetadata.GroupOf(server), group, StringComparison.Ordinal)).Select(ServerMetadata.Read))
-                servers[server.Id] = server;
-            if (listed.Length == 0 || body!["servers_links"] is null)
+                return Failed(await OpenStackError.OfAsync(reply, bound.Token), RetryAfter.Of(reply));
+            if ((await reply.Content.ReadFromJsonAsync<JsonObject>(bound.Token))?["servers"] is not JsonArray listed)
+                return Failed("Nova's reply has no list of servers. Check the compute endpoint.");
+            if (listed.Count == 0)
             {
-                if (page > 0 && await AnyVanishedAsync(group, servers, cancellation))
-                    return new CloudListing([], OutOfReach);
-                _known[group] = [.. servers.Keys];
-                return new CloudListing([.. servers.Values.OrderBy(server => server.CreatedMs)]) { AtMs = reply.Headers.Date?.ToUnixTimeMilliseconds() };
+                return new Project(
+                    new CloudListing([]) { AtMs = reply.Headers.Date?.ToUnixTimeMilliseconds() },
+                    servers.Values.ToLookup(each => each.Group, each => each.Server, StringComparer.Ordinal));
             }
 
-            marker = (string?)listed[^1]["id"];
+            foreach (var server in listed.OfType<JsonObject>())
+            {
+                marker = (string)server["id"]!;
+                if (ServerMetadata.IsOutOfReach(server))
+                    return Failed("A Nova cell is down, and its servers may belong to any group. Scaling resumes when it is back.");
+                if (ServerMetadata.GroupOf(server) is { } group)
+                    servers[marker] = (group, ServerMetadata.Read(server));
+            }
         }
 
-        return new CloudListing([], $"The project has more than {MostPages} pages of servers, which is the limit.");
+        return Failed($"The project has more than {MaxPages} pages of servers, which is the limit.");
     }
 
-    /// <summary>Whether a server that was there before is missing, and was not deleted.</summary>
-    private async Task<bool> AnyVanishedAsync(string group, Dictionary<string, CloudServer> servers, CancellationToken cancellation)
-    {
-        foreach (var id in _known.GetValueOrDefault(group, []).Where(id => !servers.ContainsKey(id)))
-        {
-            using var bound = CloudTrouble.Bound(timeout, cancellation);
-            using var reply = await compute.SendAsync(HttpMethod.Get, $"servers/{Uri.EscapeDataString(id)}", null, bound.Token);
-            if (reply.StatusCode == HttpStatusCode.NotFound)
-                continue;
-            var server = reply.IsSuccessStatusCode ? (await reply.Content.ReadFromJsonAsync<JsonObject>(bound.Token))?["server"] as JsonObject : null;
-            if (server is null || ServerMetadata.StatusOf(server) is not (ServerStatus.Deleted or ServerStatus.SoftDeleted))
-                return true;
-        }
-
-        return false;
-    }
+    private sealed record Project(CloudListing Listing, ILookup<string, CloudServer>? Groups = null);
 }

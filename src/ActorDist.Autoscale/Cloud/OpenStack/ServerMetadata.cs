@@ -34,6 +34,13 @@ internal static class ServerMetadata
     /// <summary>The group of a listed server; null where it has none. One without metadata is known by its ID only.</summary>
     public static string? GroupOf(JsonObject server) => (string?)server["metadata"]?[GroupKey];
 
+    /// <summary>
+    /// Whether a recorded server has left its group. Disowning removes only the group key. If the token is missing too, the metadata was
+    /// overwritten, for example by a rebuild, and the server is still a member.
+    /// </summary>
+    public static bool HasLeft(JsonObject server, string group) =>
+        GroupOf(server) is { } own ? !string.Equals(own, group, StringComparison.Ordinal) : server["metadata"]?[TokenKey] is not null;
+
     /// <summary>Whether a server lies in a part of the cloud that is down: then it is listed without what says whose it is.</summary>
     public static bool IsOutOfReach(JsonObject server) => server["metadata"] is null;
 

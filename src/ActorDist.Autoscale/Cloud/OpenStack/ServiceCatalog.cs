@@ -5,7 +5,7 @@ namespace ActorDist.Autoscale.Cloud.OpenStack;
 /// <summary>The catalog that Keystone sends with a token: each service's endpoints, by region and interface.</summary>
 internal static class ServiceCatalog
 {
-    private const string Version = "v2.1";
+    public const string Version = "v2.1";
 
     /// <summary>The compute service's address.</summary>
     /// <param name="catalog">The catalog.</param>
@@ -21,7 +21,7 @@ internal static class ServiceCatalog
             .ToArray();
         var regions = all.Select(RegionOf).Distinct(StringComparer.Ordinal).ToArray();
         if (region.Length == 0 && regions.Length > 1)
-            throw new KeystoneException($"The compute service is in several regions: name one as region_name. They are {string.Join(", ", regions)}.");
+            throw new KeystoneException($"The compute service is in several regions. Set region_name to one of {string.Join(", ", regions)}.");
         var found = Array.Find(all, endpoint => region.Length == 0 || string.Equals(RegionOf(endpoint), region, StringComparison.Ordinal));
         if (found is null || !Uri.TryCreate(((string?)found["url"])?.TrimEnd('/') + "/", UriKind.Absolute, out var address))
         {
@@ -31,7 +31,7 @@ internal static class ServiceCatalog
 
         return OpenStackSettings.KeepsSecrets(address)
             ? OpenStackSettings.Versioned(address, Version)
-            : throw new KeystoneException($"The catalog has the compute service at {address}, where the token would travel in the clear: name an interface with https.");
+            : throw new KeystoneException($"The catalog has the compute service at {address}, where the token would travel in the clear. Set interface to one that uses HTTPS.");
     }
 
     private static string RegionOf(JsonObject endpoint) => (string?)endpoint["region_id"] ?? (string?)endpoint["region"] ?? "";

@@ -18,18 +18,18 @@ public sealed class CloudPalette(CloudConsole console, Func<string, Task<string?
     }
 
     /// <summary>The commands of <c>cloud</c>.</summary>
-    public static CommandPalette Definition { get; } = new("cloud", "the simulated cloud: its servers, its ledger, and what it does wrong",
+    public static CommandPalette Definition { get; } = new("cloud", "inspect the simulated cloud and inject faults",
     [
-        new CommandDefinitionBuilder().WithName("status").WithDescription("how many servers there are, and how many were ever created").Build(),
-        new CommandDefinitionBuilder().WithName("servers").WithDescription("a group's servers: cloud servers -g TENANT/NAME")
+        new CommandDefinitionBuilder().WithName("status").WithDescription("count the current servers and all servers ever created").Build(),
+        new CommandDefinitionBuilder().WithName("servers").WithDescription("list a group's servers: cloud servers -g TENANT/NAME")
             .WithArgument(b => Group(b).IsMandatory(true).WithDefaultValue("acme/web")).Build(),
-        new CommandDefinitionBuilder().WithName("ledger").WithDescription("every creation, deletion and refusal, in their order")
+        new CommandDefinitionBuilder().WithName("ledger").WithDescription("list creations, deletions and rejected calls, oldest first")
             .WithArgument(b => Group(b))
             .WithArgument(b => b.WithName("after").WithDescription("only entries after this number").WithSwitch("--after").WithDefaultValues("0"))
-            .WithArgument(b => b.WithName("count").WithDescription($"at most so many, 1 to {MaxEntries}")
+            .WithArgument(b => b.WithName("count").WithDescription($"the maximum number of entries, 1 to {MaxEntries}")
                 .WithSwitch("-n").WithSwitch("-N").WithDefaultValues("100")).Build(),
         new CommandDefinitionBuilder().WithName("fault")
-            .WithDescription("switches a fault on: cloud fault -k lost-reply -o create --times 2")
+            .WithDescription("inject a fault: cloud fault -k lost-reply -o create --times 2")
             .WithArgument(b => b.WithName("kind")
                 .WithDescription("slow, refused, fail-before, fail-after, lost-reply, stuck, build-error, quota, throttled, listed-late, deleted-late, half-deleted, twice or short-pages")
                 .WithSwitch("-k").WithSwitch("-K").WithSwitch("--kind").IsMandatory(true)
@@ -37,12 +37,12 @@ public sealed class CloudPalette(CloudConsole console, Func<string, Task<string?
             .WithArgument(b => b.WithName("operation").WithDescription("any, create, delete, disown, attach, drain, detach, list or fence")
                 .WithSwitch("-o").WithSwitch("-O").WithSwitch("--operation").WithDefaultValues("any"))
             .WithArgument(b => Group(b))
-            .WithArgument(b => b.WithName("times").WithDescription("for so many calls; left out: until heal").WithSwitch("-t").WithSwitch("-T").WithSwitch("--times"))
-            .WithArgument(b => b.WithName("delay").WithDescription("slow, throttled, listed-late, deleted-late: such as 500ms").WithSwitch("-d").WithSwitch("-D").WithSwitch("--delay"))
-            .WithArgument(b => b.WithName("status").WithDescription("refused: the HTTP status, 400 to 499").WithSwitch("--status"))
-            .WithArgument(b => b.WithName("limit").WithDescription("quota: servers of a group; short-pages: of a page").WithSwitch("-l").WithSwitch("-L").WithSwitch("--limit")).Build(),
-        new CommandDefinitionBuilder().WithName("faults").WithDescription("the faults that are on, and how many calls met each").Build(),
-        new CommandDefinitionBuilder().WithName("heal").WithDescription("switches all faults of the cloud off").Build(),
+            .WithArgument(b => b.WithName("times").WithDescription("the number of calls to affect (default: all, until cloud heal)").WithSwitch("-t").WithSwitch("-T").WithSwitch("--times"))
+            .WithArgument(b => b.WithName("delay").WithDescription("the delay for slow, throttled, listed-late or deleted-late, such as 500ms").WithSwitch("-d").WithSwitch("-D").WithSwitch("--delay"))
+            .WithArgument(b => b.WithName("status").WithDescription("the HTTP status for refused, 400 to 499").WithSwitch("--status"))
+            .WithArgument(b => b.WithName("limit").WithDescription("servers per group for quota, or per page for short-pages").WithSwitch("-l").WithSwitch("-L").WithSwitch("--limit")).Build(),
+        new CommandDefinitionBuilder().WithName("faults").WithDescription("list the injected faults and how many calls each affected").Build(),
+        new CommandDefinitionBuilder().WithName("heal").WithDescription("remove all injected faults").Build(),
     ]);
 
     /// <inheritdoc />

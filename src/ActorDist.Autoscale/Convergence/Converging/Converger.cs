@@ -25,16 +25,19 @@ public sealed class Converger(ConvergerLimits limits)
     private readonly HashSet<string> _spent = new(StringComparer.Ordinal);
     private readonly List<string> _refusals = [];
     private readonly RecentChanges _recent = new(limits.ListingLag);
+    private readonly StuckServers _stuck = new(limits);
+    private readonly BuildBackoff _builds = new(limits);
     private ConvergenceGoal? _goal;
     private IReadOnlyList<CloudServer> _servers = [];
-    private string _reported = "";
+    private string? _reported;
     private string _failure = "";
     private long _spentVersion;
     private long _timer;
     private long _nowMs;
+    private long _localMs;
     private int _underWay;
     private int _failures;
-    private TimeSpan _pause;
+    private TimeSpan? _pause;
     private TimeSpan _hold;
     private bool _isInDoubt = true;
     private bool _isFailed;
@@ -42,6 +45,7 @@ public sealed class Converger(ConvergerLimits limits)
     private bool _isWoken;
     private bool _isDraining;
     private bool _settlesConverged;
+    private bool _hasUnrecordedServers;
 
     /// <summary>What the converger is doing.</summary>
     public ConvergerPhase Phase { get; private set; }
@@ -88,9 +92,10 @@ public sealed class Converger(ConvergerLimits limits)
             case RecordOutcome.Stale:
                 return Stop("another owner has claimed the group");
             case RecordOutcome.Gone:
-                return Stop("there is no such group");
+                return Stop("the group does not exist");
             case RecordOutcome.Failed or RecordOutcome.Unknown:
                 _isInDoubt |= reply.Outcome is RecordOutcome.Unknown;
+                _reported = null;
                 return Fail(reply.Error);
         }
 
@@ -118,7 +123,7 @@ public sealed class Converger(ConvergerLimits limits)
                 _isInDoubt = false;
                 return Look();
             case CloudOutcome.Stale:
-                return Stop("the cloud obeys another owner");
+                return Stop("the cloud has seen a newer epoch");
             default:
                 Hold(answer.RetryAfter);
                 return Fail(answer.Error);
@@ -143,6 +148,7 @@ public sealed class Converger(ConvergerLimits limits)
 
         _servers = listing.Servers;
         _nowMs = listing.AtMs ?? nowMs;
+        _localMs = nowMs;
         return Carry(wereVictimsRecorded: false);
     }
 
@@ -152,8 +158,17 @@ public sealed class Converger(ConvergerLimits limits)
     public IReadOnlyList<ConvergerOutput> OnStepEnded(PlanStep step, CloudAnswer answer)
     {
         _underWay--;
+        _isInDoubt |= answer.Outcome is CloudOutcome.Unknown;
+        if (step is PlanStep.Create create)
+        {
+            _recent.CreationEnded(create, answer.Outcome);
+        }
+
+        var isSetAside = _stuck.Record(step, answer, _localMs);
         switch (answer.Outcome)
         {
+            case var _ when isSetAside:
+                break;
             case CloudOutcome.Done:
                 Spend(step, answer);
                 break;
@@ -164,7 +179,6 @@ public sealed class Converger(ConvergerLimits limits)
                 _refusals.Add(answer.Error);
                 break;
             default:
-                _isInDoubt |= answer.Outcome is CloudOutcome.Unknown;
                 _isFailed = true;
                 _failure = answer.Error;
                 Hold(answer.RetryAfter);
@@ -211,15 +225,19 @@ public sealed class Converger(ConvergerLimits limits)
         }
 
         Phase = ConvergerPhase.Gathering;
-        return [new ConvergerOutput.Gather()];
+        return [new ConvergerOutput.Gather { Known = _recent.Expected(KnownServers()) }];
     }
 
     private IReadOnlyList<ConvergerOutput> Carry(bool wereVictimsRecorded)
     {
-        var plan = Planner.Plan(_goal!, _servers, _spent, _nowMs, limits.Plan, _recent.Compare(_servers, _nowMs));
+        var gap = _stuck.AddTo(_recent.Compare(_servers, _nowMs), _localMs);
+        _builds.Observe(_servers, gap.Created, _goal!.LaunchVersion, _localMs);
+        var plan = Planner.Plan(_goal, _servers, _spent, _nowMs, limits.Plan with { MaxCreates = _builds.MaxCreates(_localMs) }, gap);
+        _stuck.KeepOnly(plan.Unsettled);
         if (plan.IsConverged)
         {
-            return _goal!.IsDirty || IsNews([]) ? Settle([], isConverged: true, TimeSpan.Zero) : Rest();
+            _builds.Reset();
+            return _goal.IsDirty || IsNews([]) ? Settle([], isConverged: true, TimeSpan.Zero) : Rest();
         }
 
         if (!_goal!.IsDirty)
@@ -228,25 +246,24 @@ public sealed class Converger(ConvergerLimits limits)
             return [new ConvergerOutput.MarkDirty(Epoch)];
         }
 
-        if (plan.NewVictims.Count > 0)
+        // The goal may have dropped again while victims were recorded. The next round chooses the additional ones.
+        var errors = Errors();
+        if (plan.NewVictims.Count > 0 && !wereVictimsRecorded)
         {
-            if (wereVictimsRecorded)
-            {
-                return Fail("the register did not keep the victims");
-            }
-
+            _reported = ReportOf(errors);
             Phase = ConvergerPhase.Recording;
-            return [new ConvergerOutput.RecordVictims(Epoch, _goal.Version, plan.NewVictims, _servers)];
+            return [new ConvergerOutput.RecordVictims(Epoch, _goal.Version, plan.NewVictims, _servers) { Errors = errors }];
         }
 
         if (plan.Steps.Count == 0)
         {
             _failures = 0;
-            return IsNews([]) ? Settle([], isConverged: false, limits.Poll) : Pause(limits.Poll);
+            var pause = plan.Waiting == 0 && errors.Length > 0 ? limits.LastRetry : limits.Poll;
+            return IsNews(errors) ? Settle(errors, isConverged: false, pause) : Pause(pause);
         }
 
         Phase = ConvergerPhase.Executing;
-        foreach (var step in plan.Steps)
+        foreach (var step in _recent.WithRetries(plan.Steps, _goal.LaunchVersion))
         {
             _steps.Enqueue(step);
         }
@@ -272,14 +289,14 @@ public sealed class Converger(ConvergerLimits limits)
         var (isStale, isFailed) = (_isStale, _isFailed);
         _refusals.Clear();
         _isStale = _isFailed = false;
-        if (isStale || _isDraining)
+        if (isStale || (_isDraining && !_hasUnrecordedServers))
         {
-            return Stop(isStale ? "the cloud obeys another owner" : "handed over");
+            return Stop(isStale ? "the cloud has seen a newer epoch" : "handed over");
         }
 
         if (refusals.Length > 0)
         {
-            return Settle(refusals, isConverged: false, limits.LastRetry);
+            return Settle(Errors(refusals), isConverged: false, limits.LastRetry);
         }
 
         if (isFailed)
@@ -288,14 +305,15 @@ public sealed class Converger(ConvergerLimits limits)
         }
 
         _failures = 0;
-        return BeginRound();
+        return _hasUnrecordedServers ? Settle(Errors(), isConverged: false, pause: null) : BeginRound();
     }
 
     private IReadOnlyList<ConvergerOutput> OnSettled()
     {
+        _hasUnrecordedServers = false;
         if (!_settlesConverged)
         {
-            return Pause(_pause);
+            return _pause is { } pause ? Pause(pause) : BeginRound();
         }
 
         // Somebody marked the group dirty while it was being converged: the register kept the mark (invariant I8).
@@ -309,7 +327,7 @@ public sealed class Converger(ConvergerLimits limits)
         return _isWoken ? BeginRound() : Nothing;
     }
 
-    private IReadOnlyList<ConvergerOutput> Settle(IReadOnlyList<string> errors, bool isConverged, TimeSpan pause)
+    private IReadOnlyList<ConvergerOutput> Settle(IReadOnlyList<string> errors, bool isConverged, TimeSpan? pause)
     {
         _settlesConverged = isConverged;
         _pause = pause;
@@ -322,10 +340,21 @@ public sealed class Converger(ConvergerLimits limits)
     {
         _failures++;
         var pause = TimeSpan.FromTicks(Math.Min(limits.LastRetry.Ticks, limits.FirstRetry.Ticks << Math.Min(_failures - 1, 20)));
-        // A register that fails cannot be told.
-        return _failures == limits.MaxRetries && Phase is ConvergerPhase.Executing or ConvergerPhase.Gathering && _goal is not null && !_isInDoubt
-            ? Settle([$"Timed out: {error}"], isConverged: false, pause)
-            : Pause(pause);
+        if (Phase is not (ConvergerPhase.Executing or ConvergerPhase.Gathering or ConvergerPhase.Fencing))
+        {
+            // The register itself failed, so it cannot record the error.
+            return Pause(pause);
+        }
+
+        if (Phase is not ConvergerPhase.Executing)
+        {
+            // Without a listing, the report must keep every recorded server.
+            _servers = KnownServers();
+        }
+
+        var isTimedOut = _failures >= limits.MaxRetries;
+        var errors = isTimedOut ? Errors($"Timed out: {error}") : Errors();
+        return _hasUnrecordedServers || (isTimedOut && IsNews(errors)) ? Settle(errors, isConverged: false, pause) : Pause(pause);
     }
 
     private IReadOnlyList<ConvergerOutput> Pause(TimeSpan delay)
@@ -359,26 +388,57 @@ public sealed class Converger(ConvergerLimits limits)
     {
         if (step is PlanStep.Create create)
         {
-            if (answer.IsSpent)
+            var id = answer.ServerId;
+            if (answer.IsSpent || _servers.Any(server => string.Equals(server.Id, id, StringComparison.Ordinal)))
             {
                 _spent.Add(create.Order.Token);
             }
             else
             {
-                _recent.Created(create.Order.Token, _nowMs);
+                OnCreated(create.Order, id);
             }
         }
         else if (step is PlanStep.Delete delete)
         {
             _spent.Add(delete.Server.Token);
             _recent.Deleted(delete.Server.Id, _nowMs);
+            _recent.Removed(delete.Server.Id);
+        }
+        else if (step is PlanStep.Disown disown)
+        {
+            _recent.Removed(disown.Server.Id);
         }
     }
+
+    /// <summary>The ID is recorded at the end of this round, so that the next owner knows the server even if no listing shows it.</summary>
+    private void OnCreated(ServerOrder order, string? id)
+    {
+        _recent.Created(order.Token, _nowMs);
+        _builds.Created(order.Token, _localMs);
+        if (id is not null)
+        {
+            var server = new CloudServer(id, ServerStatus.Build, order.Token, _nowMs, order.LaunchVersion) { Balancing = order.Balancing };
+            _servers = [.. _servers, server];
+            _hasUnrecordedServers = true;
+        }
+    }
+
+    private CloudServer[] KnownServers() => [.. _servers.UnionBy(_goal!.Servers, server => server.Id, StringComparer.Ordinal)];
+
+    private string[] Errors(params string[] ofRound) =>
+    [
+        .. ofRound,
+        .. _builds.Errors,
+        .. _stuck.Errors,
+        .. _servers.Where(server => server.IsUnreachable)
+            .Select(server => $"The state of server {server.Id} is unknown, so it is not replaced: {server.Fault}"),
+    ];
 
     private bool IsNews(IReadOnlyList<string> errors) => !string.Equals(_reported, ReportOf(errors), StringComparison.Ordinal);
 
     private string ReportOf(IReadOnlyList<string> errors) =>
-        string.Join(' ', errors.Concat(_servers.Select(server => $"{server.Id}:{(int)server.Status}{(server.Unserved.Any() ? "-" : "")}")));
+        string.Join(' ', errors.Concat(_servers.Select(server => $"{server.Id}:{(int)server.Status}{(server.Unserved.Any() ? "-" : "")}")
+            .Order(StringComparer.Ordinal)));
 }
 
 /// <summary>What a converger is doing.</summary>

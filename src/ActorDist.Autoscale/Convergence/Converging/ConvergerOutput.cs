@@ -26,7 +26,11 @@ public abstract record ConvergerOutput
     /// <param name="Victims">The servers.</param>
     /// <param name="Servers">All that the cloud lists.</param>
     public sealed record RecordVictims(long Epoch, long Version, IReadOnlyList<string> Victims, IReadOnlyList<CloudServer> Servers)
-        : ConvergerOutput;
+        : ConvergerOutput
+    {
+        /// <summary>The group's current errors, which are reported with the servers.</summary>
+        internal IReadOnlyList<string> Errors { get; init; } = [];
+    }
 
     /// <summary>
     /// Report what the group has become, and clear its dirty mark where it has converged and nobody marked it again; answered by
@@ -45,7 +49,11 @@ public abstract record ConvergerOutput
     public sealed record Fence(long Epoch) : ConvergerOutput;
 
     /// <summary>List the group's servers; answered by <see cref="Converger.OnGathered"/>.</summary>
-    public sealed record Gather : ConvergerOutput;
+    public sealed record Gather : ConvergerOutput
+    {
+        /// <summary>The servers to look up by ID if the listing omits them.</summary>
+        internal IReadOnlyList<CloudServer> Known { get; init; } = [];
+    }
 
     /// <summary>Call the cloud; answered by <see cref="Converger.OnStepEnded"/>.</summary>
     /// <param name="Epoch">The owner's.</param>

@@ -12,6 +12,38 @@ internal sealed class RecentChanges(TimeSpan lag)
 {
     private readonly Dictionary<string, long> _created = new(StringComparer.Ordinal);
     private readonly Dictionary<string, (long FirstMs, long LastMs)> _deleted = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _removed = new(StringComparer.Ordinal);
+    private readonly List<PlanStep.Create> _unanswered = [];
+
+    /// <summary>The cloud confirmed that a server was deleted or has left the group.</summary>
+    public void Removed(string server) => _removed.Add(server);
+
+    /// <summary>The known servers that a complete listing would show.</summary>
+    public IReadOnlyList<CloudServer> Expected(IReadOnlyList<CloudServer> known)
+    {
+        _removed.IntersectWith(known.Select(server => server.Id));
+        return [.. known.Where(server => !_removed.Contains(server.Id) && ServerDestinies.Of(server.Status) is not ServerDestiny.Gone)];
+    }
+
+    public void CreationEnded(PlanStep.Create create, CloudOutcome outcome)
+    {
+        if (outcome is CloudOutcome.Busy)
+            return;
+        _unanswered.RemoveAll(other => string.Equals(other.Order.Token, create.Order.Token, StringComparison.Ordinal));
+        if (outcome is CloudOutcome.Unknown)
+            _unanswered.Add(create);
+    }
+
+    /// <summary>
+    /// Repeats unanswered creations in place of new ones. Their servers may exist unlisted, and a new token would create a second one.
+    /// </summary>
+    public IEnumerable<PlanStep> WithRetries(IReadOnlyList<PlanStep> steps, long launchVersion)
+    {
+        _unanswered.RemoveAll(create => create.Order.LaunchVersion != launchVersion);
+        var creates = steps.OfType<PlanStep.Create>().ToArray();
+        return steps.Where(step => step is not PlanStep.Create)
+            .Concat(_unanswered.UnionBy(creates, create => create.Order.Token, StringComparer.Ordinal).Take(creates.Length));
+    }
 
     /// <summary>A server was created under a token.</summary>
     public void Created(string token, long nowMs) => _created[token] = nowMs;
@@ -26,6 +58,7 @@ internal sealed class RecentChanges(TimeSpan lag)
         var tokens = servers.Select(server => server.Token).ToHashSet(StringComparer.Ordinal);
         var there = servers.Where(server => ServerDestinies.Of(server.Status) is not ServerDestiny.Gone).Select(server => server.Id)
             .ToHashSet(StringComparer.Ordinal);
+        _unanswered.RemoveAll(create => tokens.Contains(create.Order.Token));
         foreach (var (token, atMs) in _created)
         {
             if (tokens.Contains(token) || IsOver(atMs))

@@ -43,4 +43,9 @@ public sealed record ConvergenceGoal(int Desired, long Version, bool IsDirty)
 
     /// <summary>When its scheduled policies fire.</summary>
     public IReadOnlyList<GroupSchedule> Schedules { get; init; } = [];
+
+    /// <summary>The servers that the register has recorded. Each exists until the cloud confirms otherwise.</summary>
+    internal IReadOnlyList<CloudServer> Servers { get; init; } = [];
+
+    internal bool HasErrors { get; init; }
 }

@@ -11,6 +11,9 @@ public sealed record ConvergencePlan(
 {
     /// <summary>The group is what it should be: nothing to do and nothing to wait for.</summary>
     public bool IsConverged => NewVictims.Count == 0 && Steps.Count == 0 && Waiting == 0 && Postponed == 0;
+
+    /// <summary>The existing servers that need a step, in this round or a later one.</summary>
+    internal IReadOnlyList<string> Unsettled { get; init; } = [];
 }
 
 /// <summary>The bounds of one round.</summary>

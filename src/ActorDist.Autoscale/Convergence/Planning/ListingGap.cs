@@ -10,4 +10,10 @@ public sealed record ListingGap(IReadOnlySet<string> Created, IReadOnlySet<strin
 
     /// <summary>The list is all there is to know.</summary>
     public static ListingGap None { get; } = new(Nothing, Nothing, Nothing);
+
+    /// <summary>Servers whose steps keep failing. They do not hold up a replacement.</summary>
+    internal IReadOnlySet<string> Stuck { get; init; } = Nothing;
+
+    /// <summary>The stuck servers that are not yet due for a retry.</summary>
+    internal IReadOnlySet<string> Deferred { get; init; } = Nothing;
 }

@@ -12,6 +12,17 @@ public abstract record PlanStep
     /// <summary>The step for people; nothing of a launch configuration, which may have secrets.</summary>
     public abstract string Words { get; }
 
+    /// <summary>The existing server that the step changes, or null for a creation.</summary>
+    internal string? ServerId => this switch
+    {
+        Delete step => step.Server.Id,
+        Disown step => step.Server.Id,
+        Attach step => step.Server.Id,
+        Drain step => step.Server.Id,
+        Detach step => step.Server.Id,
+        _ => null,
+    };
+
     /// <summary>Creates a server.</summary>
     /// <param name="Ordinal">Which one of this version's.</param>
     /// <param name="Order">What to create.</param>
@@ -35,7 +46,7 @@ public abstract record PlanStep
     public sealed record Disown(CloudServer Server) : PlanStep
     {
         /// <inheritdoc/>
-        public override string Words => $"take {Server.Id} out of the group";
+        public override string Words => $"remove {Server.Id} from the group";
     }
 
     /// <summary>Has a load balancer send connections to a server.</summary>
@@ -44,7 +55,7 @@ public abstract record PlanStep
     public sealed record Attach(CloudServer Server, LoadBalancer Balancer) : PlanStep
     {
         /// <inheritdoc/>
-        public override string Words => $"have load balancer {Balancer.Id} send connections to {Server.Id}, port {Balancer.Port}";
+        public override string Words => $"attach {Server.Id} to load balancer {Balancer.Id}, port {Balancer.Port}";
     }
 
     /// <summary>Has a load balancer send no new connections to a server that is to go.</summary>
@@ -53,7 +64,7 @@ public abstract record PlanStep
     public sealed record Drain(CloudServer Server, LoadBalancer Balancer) : PlanStep
     {
         /// <inheritdoc/>
-        public override string Words => $"have load balancer {Balancer.Id} send no new connections to {Server.Id}";
+        public override string Words => $"drain {Server.Id} at load balancer {Balancer.Id}";
     }
 
     /// <summary>Takes a server's node from a load balancer.</summary>
@@ -62,6 +73,6 @@ public abstract record PlanStep
     public sealed record Detach(CloudServer Server, string Balancer) : PlanStep
     {
         /// <inheritdoc/>
-        public override string Words => $"take {Server.Id} from load balancer {Balancer}";
+        public override string Words => $"detach {Server.Id} from load balancer {Balancer}";
     }
 }

@@ -37,20 +37,29 @@ public static class Planner
             .Where(server => ServerDestinies.Of(server.Status) is ServerDestiny.Available)
             .SelectMany(server => server.Unserved.Select(balancer => (PlanStep)new PlanStep.Attach(server, balancer)))
             .ToArray();
-        var missing = Math.Max(0, goal.Desired - staying.Count - gap.Created.Count);
-        var existing = gap.Created.Count + servers.Count(server =>
+
+        // An unreachable server may or may not exist. It prevents a creation, but never causes a deletion.
+        var unreachable = servers.Where(server => server.IsUnreachable).Select(server => server.Id).ToArray();
+        var unseen = gap.Created.Count + unreachable.Count(id => !goal.Victims.Contains(id) && !goal.Disowned.Contains(id));
+        var missing = Math.Max(0, goal.Desired - staying.Count - unseen);
+        var existing = unseen + servers.Count(server => !server.IsUnreachable && !gap.Stuck.Contains(server.Id) &&
             ServerDestinies.Of(server.Status) is not (ServerDestiny.Ignore or ServerDestiny.Gone) && !gap.Lingering.Contains(server.Id));
         var creates = Math.Max(0, Math.Min(missing, goal.Desired - existing + sorted.Draining));
-        var steps = leaving.Take(limits.MaxDeletes)
-            .Concat(attaches.Take(limits.MaxDeletes))
+        var steps = leaving.Where(IsDue).Take(limits.MaxDeletes)
+            .Concat(attaches.Where(IsDue).Take(limits.MaxDeletes))
             .Concat(Creates(goal, servers, spent.Concat(gap.Created), Math.Min(creates, limits.MaxCreates)))
             .ToArray();
         return new ConvergencePlan(
             victims,
             steps,
             gap.Created.Count + sorted.Going + sorted.Draining + staying.Count(server => ServerDestinies.Of(server.Status) is ServerDestiny.Wait or ServerDestiny.WaitWithTimeout),
-            leaving.Count + attaches.Length + missing - steps.Length,
-            shortOf);
+            leaving.Count + attaches.Length + missing + unreachable.Length - steps.Length,
+            shortOf)
+        {
+            Unsettled = [.. leaving.Concat(attaches).Select(step => step.ServerId!)],
+        };
+
+        bool IsDue(PlanStep step) => !gap.Deferred.Contains(step.ServerId!);
     }
 
     /// <summary>Servers that go whatever the number desired, and those that count.</summary>
@@ -59,7 +68,7 @@ public static class Planner
         var leaving = new List<PlanStep>();
         var staying = new List<CloudServer>();
         var (draining, going) = (0, 0);
-        foreach (var server in servers)
+        foreach (var server in servers.Where(server => !server.IsUnreachable))
         {
             var destiny = ServerDestinies.Of(server.Status);
             if (destiny is ServerDestiny.Gone)
@@ -79,7 +88,7 @@ public static class Planner
             {
                 var drains = destiny is ServerDestiny.Available or ServerDestiny.Avoid && IsServing(server, nowMs);
                 draining += drains ? 1 : 0;
-                leaving.AddRange(drains ? Drains(server) : Goes(server, "chosen to go"));
+                leaving.AddRange(drains ? Drains(server) : Goes(server, "selected for removal"));
             }
             else if (destiny is ServerDestiny.Delete)
             {

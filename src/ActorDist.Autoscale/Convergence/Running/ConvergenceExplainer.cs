@@ -17,24 +17,25 @@ public sealed class ConvergenceExplainer(ConvergenceSettings settings, TimeProvi
     public async Task<ConvergenceExplanation> ExplainAsync(string name, GroupState group, CancellationToken cancellation)
     {
         if (cloud is null)
-            return new ConvergenceExplanation(null, [], 0, 0, "No cloud is configured (actordist.autoscale.cloud.url): nobody converges groups.");
-        var listing = await cloud.ListAsync(name, cancellation);
+            return new ConvergenceExplanation(null, [], 0, 0, "No cloud is configured (actordist.autoscale.cloud.url), so no servers are created.");
+        var goal = RegisterGroupRecords.GoalOf(group);
+        var listing = await ServerInventory.ReadAsync(cloud, name, goal.Servers, cancellation);
         if (listing.Error is { } error)
             return new ConvergenceExplanation(null, [], 0, 0, $"The cloud did not list the servers: {error}");
         var plan = Planner.Plan(
-            RegisterGroupRecords.GoalOf(group),
+            goal,
             listing.Servers,
             new HashSet<string>(StringComparer.Ordinal),
             listing.AtMs ?? time.GetUtcNow().ToUnixTimeMilliseconds(),
             settings.Converger.Plan);
         var note = group.IsPaused ? "The group is paused: nothing is done until it is resumed."
-            : plan.Short > 0 ? $"{plan.Short} servers should go and are protected."
-            : plan.IsConverged ? "The group is what it should be."
-            : plan.Waiting > 0 ? $"{plan.Waiting} servers are waited for."
-            : "";
+            : plan.Short > 0 ? $"{plan.Short} surplus servers are protected from deletion."
+            : plan.IsConverged ? "The group has converged."
+            : plan.Waiting > 0 ? $"Waiting for {plan.Waiting} servers."
+            : string.Join(' ', group.Errors);
         return new ConvergenceExplanation(
             listing.Servers.Count,
-            [.. plan.NewVictims.Select(server => $"delete {server}: one of too many"), .. plan.Steps.Select(step => step.Words)],
+            [.. plan.NewVictims.Select(server => $"delete {server}: above the desired size"), .. plan.Steps.Select(step => step.Words)],
             plan.Waiting,
             plan.Postponed,
             note);

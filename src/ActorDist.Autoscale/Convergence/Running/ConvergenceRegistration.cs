@@ -48,7 +48,10 @@ public static class ConvergenceRegistration
         }
 
         return services.AddSingleton<FollowUps>().AddSingleton<IConvergence>(provider =>
-            new ConvergenceClient(provider.GetRequiredService<IRequiredActor<ConvergerActor>>().ActorRef, provider.GetRequiredService<FollowUps>()));
+            new ConvergenceClient(
+                provider.GetRequiredService<IRequiredActor<ConvergerActor>>().ActorRef,
+                provider.GetRequiredService<FollowUps>(),
+                provider.GetRequiredService<TimeProvider>()));
     }
 
     /// <summary>Starts the shard region of the groups' owners, the sweep and the heal walk, where a cloud is configured.</summary>

@@ -67,7 +67,8 @@ internal sealed class ConvergenceSweep : ReceiveActor, IWithTimers
 
     private async Task SweepAsync()
     {
-        await LookAsync(_parts.FollowUps.TakeAll());
+        // Wakes are rarely lost unless a member was just removed, so an ordinary sweep checks only one page.
+        await LookAsync(_parts.FollowUps.Take(_pause < _parts.Settings.SweepInterval ? int.MaxValue : Page));
         await SearchAsync();
         if (_pause >= _parts.Settings.SweepInterval)
         {
@@ -101,7 +102,7 @@ internal sealed class ConvergenceSweep : ReceiveActor, IWithTimers
         }
         catch (QuorumUnavailableException e)
         {
-            _log.Warning("Groups could not be looked for: {Reason}; they are looked for again", e.Message);
+            _log.Warning("Cannot scan for groups with pending work, will retry: {Reason}", e.Message);
         }
     }
 

@@ -19,6 +19,11 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
     private readonly ConvergenceParts _parts;
     private readonly Converger _converger;
     private readonly string _group;
+    private readonly RoundPacer _pacer;
+    private ConvergerOutput? _delayedRound;
+    private IReadOnlyList<GroupSchedule> _recordedSchedules = [];
+    private IReadOnlyList<GroupSchedule> _schedules = [];
+    private IReadOnlyList<string> _loggedErrors = [];
     private bool _isFiring;
     private bool _isDrained;
 
@@ -28,6 +33,7 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
         _group = group;
         _parts = parts;
         _converger = new Converger(parts.Settings.Converger);
+        _pacer = new RoundPacer(parts.Settings, parts.Budget);
     }
 
     /// <inheritdoc />
@@ -36,7 +42,7 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
     /// <summary>The entity's props.</summary>
     /// <param name="group">The entity's ID, <c>TENANT/GROUP</c>.</param>
     /// <param name="parts">What it works with.</param>
-    public static Props Props(string group, ConvergenceParts parts) => Akka.Actor.Props.Create(() => new ConvergerActor(group, parts));
+    public static Props Props(string group, ConvergenceParts parts) => Akka.Actor.Props.Create<ConvergerActor>(group, parts);
 
     /// <inheritdoc />
     protected override void OnReceive(object message)
@@ -49,10 +55,14 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
             case Drain:
                 _isDrained = true;
                 Do(_converger.Drain());
+                StartRound();
+                break;
+            case RoundDue:
+                StartRound();
                 break;
             case RecordReply reply:
                 Do(_converger.OnRecord(reply));
-                FireWhatIsDue();
+                TrackSchedules();
                 break;
             case Fenced fenced:
                 Do(_converger.OnFenced(fenced.Answer));
@@ -67,10 +77,8 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
             case Paused paused:
                 Do(_converger.OnTimer(paused.Number));
                 break;
-            case Fired:
-                _isFiring = false;
-                // What fired has changed what the group should be; what did not, is due again then.
-                Do(_converger.Wake());
+            case Fired fired:
+                OnFired(fired);
                 break;
             case ScheduleDue:
                 FireWhatIsDue();
@@ -84,7 +92,8 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
     /// <inheritdoc />
     protected override void PostStop()
     {
-        _parts.FollowUps.Add(_group);
+        if (_converger.Goal is not { IsDirty: false, Schedules.Count: 0 })
+            _parts.FollowUps.Add(_group);
         _stopped.Cancel();
         _stopped.Dispose();
     }
@@ -100,20 +109,19 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
         {
             switch (output)
             {
-                case ConvergerOutput.Claim:
-                    Record(_parts.Records.ClaimAsync(_group));
-                    break;
-                case ConvergerOutput.Read:
-                    Record(_parts.Records.ReadAsync(_group));
+                case ConvergerOutput.Claim or ConvergerOutput.Read:
+                    Pace(output);
                     break;
                 case ConvergerOutput.MarkDirty mark:
                     Record(_parts.Records.MarkDirtyAsync(_group, mark));
                     break;
                 case ConvergerOutput.RecordVictims victims:
-                    _log.Info("Group {Group}: {Victims} are to be deleted", _group, string.Join(' ', victims.Victims));
+                    _log.Info("Group {Group}: selected {Victims} for deletion", _group, string.Join(' ', victims.Victims));
+                    LogNew(victims.Errors);
                     Record(_parts.Records.RecordVictimsAsync(_group, victims));
                     break;
                 case ConvergerOutput.Settle settle:
+                    LogNew(settle.Errors);
                     Record(_parts.Records.SettleAsync(_group, settle));
                     break;
                 case ConvergerOutput.Fence fence:
@@ -122,8 +130,9 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
                     _ = _parts.Cloud.FenceAsync(_group, fence.Epoch, _stopped.Token)
                         .PipeTo(Self, Self, answer => new Fenced(answer), e => new Fenced(Unknown(e)));
                     break;
-                case ConvergerOutput.Gather:
-                    _ = _parts.Cloud.ListAsync(_group, _stopped.Token).PipeTo(Self, Self, failure: e => new CloudListing([], e.Message));
+                case ConvergerOutput.Gather gather:
+                    _ = ServerInventory.ReadAsync(_parts.Cloud, _group, gather.Known, _stopped.Token)
+                        .PipeTo(Self, Self, failure: e => new CloudListing([], e.Message));
                     break;
                 case ConvergerOutput.Execute execute:
                     _ = ExecuteAsync(execute)
@@ -155,25 +164,65 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
     private void Record(Task<RecordReply> command) =>
         _ = command.PipeTo(Self, Self, failure: e => new RecordReply(RecordOutcome.Unknown, Error: e.Message));
 
-    /// <summary>Fires the first occurrence that is due, and sets the timer for the next one.</summary>
+    private void Pace(ConvergerOutput round)
+    {
+        _delayedRound = round;
+        var delay = _pacer.Delay(_converger.Goal?.Version ?? 0, _parts.Time.GetElapsedTime(0));
+        if (delay > TimeSpan.Zero)
+            Timers.StartSingleTimer(nameof(RoundDue), new RoundDue(), delay);
+        else
+            StartRound();
+    }
+
+    private void StartRound()
+    {
+        if (_delayedRound is not null)
+            Record(_delayedRound is ConvergerOutput.Claim ? _parts.Records.ClaimAsync(_group) : _parts.Records.ReadAsync(_group));
+        _delayedRound = null;
+    }
+
+    private void TrackSchedules()
+    {
+        if (!_isFiring && _converger.Goal is { } goal && !goal.Schedules.SequenceEqual(_recordedSchedules))
+            _schedules = _recordedSchedules = goal.Schedules;
+        FireWhatIsDue();
+    }
+
+    /// <summary>Fires the runs that are due, or sets the timer for the next one.</summary>
     private void FireWhatIsDue()
     {
-        if (_converger.Phase is ConvergerPhase.Stopped || _isFiring || _converger.Goal is not { Schedules: { Count: > 0 } schedules })
+        if (_converger.Phase is ConvergerPhase.Stopped || _isFiring || _converger.Goal is { IsDeleting: true }
+            || ScheduleClock.Next(_schedules, nowMs: 0) - NowMs is not { } waitMs)
         {
             return;
         }
 
-        var now = NowMs;
-        if (ScheduleClock.Due(schedules, now, (long)_parts.Settings.MisfireWindow.TotalMilliseconds) is [var due, ..])
+        if (waitMs > 0)
         {
-            _isFiring = true;
-            _ = _parts.Records.FireAsync(_group, due).PipeTo(Self, Self, _ => Fired.Instance, _ => Fired.Instance);
+            var wait = TimeSpan.FromMilliseconds(Math.Min(waitMs + 1, TimeSpan.MillisecondsPerDay));
+            Timers.StartSingleTimer(nameof(ScheduleDue), ScheduleDue.Instance, wait);
+            return;
         }
-        else if (ScheduleClock.Next(schedules, now) is { } next)
+
+        _isFiring = true;
+        _ = ScheduleRunner.CatchUpAsync(_group, _parts, _log, _stopped.Token)
+            .PipeTo(Self, Self, schedules => new Fired(schedules), e => new Fired(null, e));
+    }
+
+    private void OnFired(Fired fired)
+    {
+        _isFiring = false;
+        if (fired.Error is { } error)
+            _log.Warning(error, "Group {Group}: a scheduled policy failed and will be retried", _group);
+        if (fired.Schedules is null)
         {
-            Timers.StartSingleTimer(
-                nameof(ScheduleDue), ScheduleDue.Instance, TimeSpan.FromMilliseconds(Math.Min(next - now + 1, TimeSpan.FromDays(1).TotalMilliseconds)));
+            Timers.StartSingleTimer(nameof(Wake), new Wake(_group), _parts.Settings.Converger.Poll);
+            return;
         }
+
+        _schedules = fired.Schedules;
+        FireWhatIsDue();
+        Do(_converger.Wake());
     }
 
     private void Log(Stepped stepped)
@@ -182,6 +231,17 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
         {
             _log.Warning("Group {Group}: {Step}: {Outcome}: {Error}", _group, stepped.Step.Words, stepped.Answer.Outcome, stepped.Answer.Error);
         }
+        else if (stepped.Step is PlanStep.Delete { Server.Status: ServerStatus.Error or ServerStatus.Shutoff })
+        {
+            _log.Warning("Group {Group}: {Step}", _group, stepped.Step.Words);
+        }
+    }
+
+    private void LogNew(IReadOnlyList<string> errors)
+    {
+        foreach (var error in errors.Except(_loggedErrors, StringComparer.Ordinal))
+            _log.Warning("Group {Group}: {Error}", _group, error);
+        _loggedErrors = errors;
     }
 
     private static CloudAnswer Unknown(Exception e) => new(CloudOutcome.Unknown, e.Message);
@@ -192,10 +252,9 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
 
     private sealed record Paused(long Number) : INoSerializationVerificationNeeded;
 
-    private sealed record Fired : INoSerializationVerificationNeeded
-    {
-        public static Fired Instance { get; } = new();
-    }
+    private sealed record Fired(IReadOnlyList<GroupSchedule>? Schedules, Exception? Error = null) : INoSerializationVerificationNeeded;
+
+    private sealed record RoundDue : INoSerializationVerificationNeeded;
 
     private sealed record ScheduleDue : INoSerializationVerificationNeeded
     {
@@ -212,4 +271,6 @@ public sealed record ConvergenceParts(IGroupRecords Records, ICloud Cloud, Conve
 {
     /// <summary>The groups that this node's sweep looks after.</summary>
     internal FollowUps FollowUps { get; init; } = new();
+
+    internal RoundBudget Budget { get; } = new();
 }

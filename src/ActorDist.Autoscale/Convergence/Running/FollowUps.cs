@@ -9,9 +9,24 @@ namespace ActorDist.Autoscale.Convergence.Running;
 internal sealed class FollowUps
 {
     private readonly ConcurrentDictionary<string, byte> _groups = new(StringComparer.Ordinal);
+    private readonly ConcurrentQueue<string> _order = new();
 
-    public void Add(string group) => _groups.TryAdd(group, 0);
+    public void Add(string group)
+    {
+        if (_groups.TryAdd(group, 0))
+            _order.Enqueue(group);
+    }
 
-    /// <summary>Takes them out before they are read: what is decided meanwhile adds its group again.</summary>
-    public IReadOnlyList<string> TakeAll() => [.. _groups.Keys.Where(group => _groups.TryRemove(group, out _))];
+    /// <summary>Removes the oldest entries before they are read, so that a decision made meanwhile adds its group again.</summary>
+    public IReadOnlyList<string> Take(int limit)
+    {
+        var taken = new List<string>();
+        for (var left = Math.Min(limit, _order.Count); left > 0 && _order.TryDequeue(out var group); left--)
+        {
+            _groups.TryRemove(group, out _);
+            taken.Add(group);
+        }
+
+        return taken;
+    }
 }

@@ -1,3 +1,7 @@
+using System.Collections.Frozen;
+using ActorDist.Autoscale.Cloud;
+using ActorDist.Autoscale.Convergence.Planning;
+using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Registers;
 using Akka.Actor;
 using Akka.Event;
@@ -6,13 +10,13 @@ using static ActorDist.Autoscale.Convergence.Running.ConvergenceProtocol;
 namespace ActorDist.Autoscale.Convergence.Running;
 
 /// <summary>
-/// Has every group compared with the cloud from time to time, on the leader of the cluster. A few at a time, so that neither the cloud nor the requests that
-/// come meanwhile meet all groups at once.
+/// Compares every group with the cloud, a few at a time, on the leader of the cluster. The comparison only reads, so it needs no epoch.
+/// An owner is woken only if there is work for it, so idle groups have no actor and cause no writes.
 /// </summary>
 internal sealed class HealWalk : ReceiveActor, IWithTimers
 {
     private const int Page = 500;
-    private const int StepsPerSecond = 10;
+    private const int StepsPerSecond = 4;
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly ConvergenceParts _parts;
@@ -49,11 +53,40 @@ internal sealed class HealWalk : ReceiveActor, IWithTimers
             return settings.SweepInterval;
 
         var count = Math.Min(_listed.Count, Math.Max(1, settings.HealRate / StepsPerSecond));
-        for (var i = 0; i < count; i++)
-            _region.Tell(new Wake(_listed.Dequeue()));
-        var pace = TimeSpan.FromSeconds((double)count / settings.HealRate);
+        var started = _parts.Time.GetTimestamp();
+        string[] groups = [.. Enumerable.Range(0, count).Select(_ => _listed.Dequeue())];
+        var areIdle = await Task.Run(() => Task.WhenAll(groups.Select(IsIdleAsync)));
+        foreach (var group in groups.Where((_, i) => !areIdle[i]))
+            _region.Tell(new Wake(group));
+        var pace = TimeSpan.FromSeconds(Math.Max(0, (double)count / settings.HealRate - _parts.Time.GetElapsedTime(started).TotalSeconds));
         var rest = settings.HealInterval - _parts.Time.GetElapsedTime(_began);
         return _listed.Count == 0 && _after is null && rest > pace ? rest : pace;
+    }
+
+    private async Task<bool> IsIdleAsync(string group)
+    {
+        try
+        {
+            if ((await _parts.Records.ReadAsync(group)).Goal is not { Schedules.Count: 0 } goal)
+                return false;
+            if (goal.IsPaused || goal.IsDirty || goal.HasErrors)
+                return goal.IsPaused;
+            using var bound = CloudTrouble.Bound(_parts.Settings.HealInterval, CancellationToken.None);
+            var listing = await _parts.Cloud.ListAsync(group, bound.Token);
+            var nowMs = listing.AtMs ?? _parts.Time.GetUtcNow().ToUnixTimeMilliseconds();
+            return listing.Error is null
+                && Phases(goal.Servers).ToHashSet().SetEquals(Phases(listing.Servers))
+                && Planner.Plan(goal, listing.Servers, FrozenSet<string>.Empty, nowMs, _parts.Settings.Converger.Plan).IsConverged;
+        }
+        catch (Exception e)
+        {
+            // One group must not restart the walk, or the groups after it would never be reached.
+            _log.Warning("Group {Group}: reconciliation failed, so its owner takes over: {Reason}", group, CloudTrouble.Reason(e));
+            return false;
+        }
+
+        static IEnumerable<(string, ServerPhase)> Phases(IReadOnlyList<CloudServer> servers) =>
+            servers.Select(server => (server.Id, RegisterGroupRecords.PhaseOf(server)));
     }
 
     /// <returns>Whether a majority answered.</returns>
@@ -69,7 +102,7 @@ internal sealed class HealWalk : ReceiveActor, IWithTimers
         }
         catch (QuorumUnavailableException e)
         {
-            _log.Warning("Groups could not be listed to be compared with the cloud: {Reason}; it is tried again", e.Message);
+            _log.Warning("Cannot list groups for reconciliation, will retry: {Reason}", e.Message);
             return false;
         }
     }

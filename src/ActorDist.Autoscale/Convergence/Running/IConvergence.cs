@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Akka.Actor;
 
 namespace ActorDist.Autoscale.Convergence.Running;
@@ -12,14 +13,37 @@ public interface IConvergence
     void Wake(string group);
 }
 
-/// <summary>Tells the shard region, and has this node's sweep look after the group.</summary>
-internal sealed class ConvergenceClient(IActorRef region, FollowUps followUps) : IConvergence
+/// <summary>
+/// Tells the shard region, and has this node's sweep look after the group. The first wake is sent at once. Those that follow it closely are
+/// merged into one message per gap, and the gap doubles while they keep coming.
+/// </summary>
+internal sealed class ConvergenceClient(IActorRef region, FollowUps followUps, TimeProvider time) : IConvergence
 {
+    private const int FirstGapMs = 25;
+    private const int LongestGapMs = 400;
+
+    /// <summary>The groups that are within a gap, and whether another wake has arrived during it.</summary>
+    private readonly ConcurrentDictionary<string, bool> _pending = new(StringComparer.Ordinal);
+
     /// <inheritdoc/>
     public void Wake(string group)
     {
-        followUps.Add(group);
-        region.Tell(new ConvergenceProtocol.Wake(group));
+        if (!_pending.AddOrUpdate(group, addValue: false, static (_, _) => true))
+            _ = SendAsync(group);
+    }
+
+    private async Task SendAsync(string group)
+    {
+        var gapMs = FirstGapMs;
+        do
+        {
+            _pending[group] = false;
+            followUps.Add(group);
+            region.Tell(new ConvergenceProtocol.Wake(group), ActorRefs.NoSender);
+            await Task.Delay(TimeSpan.FromMilliseconds(gapMs), time, CancellationToken.None).ConfigureAwait(false);
+            gapMs = Math.Min(2 * gapMs, LongestGapMs);
+        }
+        while (!_pending.TryRemove(KeyValuePair.Create(group, false)));
     }
 }
 

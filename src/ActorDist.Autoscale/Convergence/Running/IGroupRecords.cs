@@ -25,6 +25,9 @@ public interface IGroupRecords
     /// <summary>Executes a scheduled policy, once an occurrence whoever asks.</summary>
     Task<RecordReply> FireAsync(string group, Occurrence occurrence);
 
+    /// <summary>Records in the history that runs were too late to fire, and reads the group. The default only reads it.</summary>
+    internal Task<RecordReply> SkipAsync(string group, Occurrence expired) => ReadAsync(group);
+
     /// <summary>Whether somebody should look at the group; where no majority answers, somebody should.</summary>
     Task<GroupNeeds> NeedsAsync(string group);
 

@@ -40,7 +40,7 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
             }
         }
 
-        return reply.Outcome is RecordOutcome.Done ? new RecordReply(RecordOutcome.Failed, Error: "others claim the group all the time") : reply;
+        return reply.Outcome is RecordOutcome.Done ? new RecordReply(RecordOutcome.Failed, Error: "other nodes keep claiming the group") : reply;
     }
 
     /// <inheritdoc/>
@@ -60,11 +60,16 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
     public async Task<RecordReply> RecordVictimsAsync(string group, ConvergerOutput.RecordVictims command)
     {
         // The register lets only servers that it knows be chosen.
-        var reported = await ReportAsync(group, command.Epoch, command.Version, command.Servers, [], command.Victims);
-        return reported.Outcome is RecordOutcome.Done
-            ? await ThenReadAsync(
-                group, await ExecuteAsync(group, new GroupCommand.RecordVictims(Stamp(), command.Epoch, command.Version, command.Victims)))
-            : reported;
+        var reported = await ReportAsync(group, command.Epoch, command.Version, command.Servers, command.Errors, command.Victims);
+        if (reported.Outcome is not RecordOutcome.Done)
+            return reported;
+
+        // Older nodes accept only the exact version, so that is tried first.
+        var victims = new GroupCommand.RecordVictims(Stamp(), command.Epoch, command.Version, command.Victims);
+        var recorded = await ExecuteAsync(group, victims);
+        if (recorded.Outcome is RecordOutcome.Failed)
+            recorded = await ExecuteAsync(group, victims with { DirtyVersion = GroupCommand.RecordVictims.AnyVersion });
+        return await ThenReadAsync(group, recorded);
     }
 
     /// <inheritdoc/>
@@ -84,9 +89,13 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
     public async Task<RecordReply> FireAsync(string group, Occurrence occurrence)
     {
         var (schedule, at) = (occurrence.Schedule, occurrence.AtMs);
-        var fired = await ExecuteAsync(group, new GroupCommand.FireSchedule(Stamp(), schedule.PolicyId, schedule.Version, at));
+        var fired = await ExecuteAsync(
+            group, new GroupCommand.FireSchedule(Stamp(), schedule.PolicyId, schedule.Version, at) { SkipNote = occurrence.SkipNote });
         return fired.Outcome is RecordOutcome.Failed or RecordOutcome.Done ? await ReadAsync(group) : fired;
     }
+
+    /// <inheritdoc/>
+    Task<RecordReply> IGroupRecords.SkipAsync(string group, Occurrence expired) => FireAsync(group, expired);
 
     /// <inheritdoc/>
     public async Task<GroupNeeds> NeedsAsync(string group)
@@ -122,6 +131,8 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
         Launch = Encoding.UTF8.GetString(state.Launch.Span),
         Balancing = LaunchBalancing.Of(state.Launch.Span),
         ServerName = ServerNameOf(state.Configuration.Name),
+        Servers = [.. state.Servers.Items.Select(ServerOf)],
+        HasErrors = state.Errors.Count > 0,
         Victims = [.. state.Servers.Items.Where(server => server.Doom is ServerDoom.Delete).Select(server => server.Id)],
         Disowned = [.. state.Servers.Items.Where(server => server.Doom is ServerDoom.Disown).Select(server => server.Id)],
         Protected = [.. state.Servers.Items.Where(server => server.IsProtected).Select(server => server.Id)],
@@ -143,7 +154,14 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
         return letters.Length > 0 ? letters : "server";
     }
 
-    private static ServerPhase PhaseOf(CloudServer server) => ServerDestinies.Of(server.Status) switch
+    private static CloudServer ServerOf(GroupServer server) => new(
+        server.Id,
+        server.Phase switch { ServerPhase.Active => ServerStatus.Active, ServerPhase.Pending => ServerStatus.Build, _ => ServerStatus.Error },
+        Token: "",
+        server.CreatedMs,
+        server.LaunchVersion);
+
+    internal static ServerPhase PhaseOf(CloudServer server) => ServerDestinies.Of(server.Status) switch
     {
         ServerDestiny.Available or ServerDestiny.Avoid => server.Unserved.Any() ? ServerPhase.Pending : ServerPhase.Active,
         ServerDestiny.Wait or ServerDestiny.WaitWithTimeout => ServerPhase.Pending,
@@ -154,7 +172,7 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
     private static RecordReply? ReplyOf(in Outcome outcome) => outcome.Kind switch
     {
         OutcomeKind.Done => null,
-        OutcomeKind.Failed => new RecordReply(RecordOutcome.Failed, Error: outcome.Reason ?? "the register did not take it"),
+        OutcomeKind.Failed => new RecordReply(RecordOutcome.Failed, Error: outcome.Reason ?? "the register rejected the command"),
         _ => new RecordReply(RecordOutcome.Unknown, Error: outcome.Reason ?? "the register did not answer"),
     };
 
@@ -174,7 +192,10 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
         }
 
         var reported = ServerSet.Of(present.Select(server => new GroupServer(server.Id, server.CreatedMs, PhaseOf(server), server.LaunchVersion)));
-        return await ExecuteAsync(group, new GroupCommand.ReportServers(Stamp(), epoch, version, reported, [.. errors.Take(GroupLimits.MaxErrors)]));
+        const int Shown = GroupLimits.MaxErrors - 1;
+        if (errors.Count > GroupLimits.MaxErrors)
+            errors = [.. errors.Take(Shown), $"{errors.Count - Shown} more errors are in the log of the node that owns the group."];
+        return await ExecuteAsync(group, new GroupCommand.ReportServers(Stamp(), epoch, version, reported, errors));
     }
 
     private async Task<RecordReply> ThenReadAsync(string group, RecordReply reply) =>

@@ -11,4 +11,8 @@ public sealed record GroupSchedule(Guid PolicyId, long Version, long? AtMs, stri
 /// <summary>An occurrence of a schedule.</summary>
 /// <param name="Schedule">The schedule.</param>
 /// <param name="AtMs">When it is due, Unix time in milliseconds.</param>
-public sealed record Occurrence(GroupSchedule Schedule, long AtMs);
+public sealed record Occurrence(GroupSchedule Schedule, long AtMs)
+{
+    /// <summary>If set, the occurrences up to <see cref="AtMs"/> are skipped, and this note says which.</summary>
+    internal string? SkipNote { get; init; }
+}

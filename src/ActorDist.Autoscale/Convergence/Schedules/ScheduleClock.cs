@@ -1,15 +1,18 @@
+using System.Globalization;
 using Cronos;
 
 namespace ActorDist.Autoscale.Convergence.Schedules;
 
 /// <summary>
 /// Says which occurrences of a group's schedules are due and when the next one is. What has fired is in the group's register, so an
-/// occurrence fires once whoever owns the group; one that nobody fired for longer than the misfire window is let go.
+/// occurrence fires once whoever owns the group; one that nobody fired for longer than the misfire window is skipped.
 /// </summary>
 public static class ScheduleClock
 {
-    /// <summary>What one schedule may have missed at most: more are let go, the oldest first.</summary>
+    /// <summary><see cref="Due"/> returns this many occurrences per schedule. Later ones follow once these have fired.</summary>
     public const int MaxMissed = 100;
+
+    private const int MaxCounted = 10_000;
 
     /// <summary>Whether a text is a cron expression of five fields; names of times such as @daily are none.</summary>
     public static bool IsCron(string text) => !text.StartsWith('@') && CronExpression.TryParse(text, out _);
@@ -20,7 +23,7 @@ public static class ScheduleClock
     /// <param name="misfireMs">How late an occurrence may fire.</param>
     public static IReadOnlyList<Occurrence> Due(IEnumerable<GroupSchedule> schedules, long nowMs, long misfireMs) =>
     [
-        .. schedules.SelectMany(schedule => Between(schedule, Math.Max(schedule.AfterMs, nowMs - misfireMs), nowMs))
+        .. schedules.SelectMany(schedule => Between(schedule, Math.Max(schedule.AfterMs, nowMs - misfireMs), nowMs).Take(MaxMissed))
             .OrderBy(occurrence => occurrence.AtMs).ThenBy(occurrence => occurrence.Schedule.PolicyId),
     ];
 
@@ -32,24 +35,20 @@ public static class ScheduleClock
             ? at > Math.Max(nowMs, schedule.AfterMs) ? at : null
             : CronAfter(schedule.Cron!, Math.Max(nowMs, schedule.AfterMs)));
 
+    /// <summary>The occurrences of a schedule that are too late to fire, as one occurrence to skip. Null if there are none.</summary>
+    internal static Occurrence? Expired(GroupSchedule schedule, long nowMs, long misfireMs)
+    {
+        if (Between(schedule, schedule.AfterMs, nowMs - misfireMs).Take(MaxCounted).ToArray() is not [var first, ..] runs)
+            return null;
+        var count = runs.Length switch { 1 => "1 run", MaxCounted => $"{MaxCounted} or more runs", var some => $"{some} runs" };
+        var since = DateTimeOffset.FromUnixTimeMilliseconds(first.AtMs).ToString("u", CultureInfo.InvariantCulture);
+        return new Occurrence(schedule, nowMs - misfireMs) { SkipNote = $"skipped {count} missed since {since}" };
+    }
+
     private static IEnumerable<Occurrence> Between(GroupSchedule schedule, long afterMs, long untilMs)
     {
-        if (schedule.AtMs is { } at)
-        {
-            return at > afterMs && at <= untilMs ? [new Occurrence(schedule, at)] : [];
-        }
-
-        var due = new Queue<Occurrence>();
-        for (var next = CronAfter(schedule.Cron!, afterMs); next <= untilMs; next = CronAfter(schedule.Cron!, next.Value))
-        {
-            due.Enqueue(new Occurrence(schedule, next.Value));
-            if (due.Count > MaxMissed)
-            {
-                due.Dequeue();
-            }
-        }
-
-        return due;
+        for (var next = Next([schedule], afterMs); next <= untilMs; next = Next([schedule], next.Value))
+            yield return new Occurrence(schedule, next.Value);
     }
 
     private static long? CronAfter(string cron, long afterMs) => Alternatives(cron).Min(each =>

@@ -1,15 +1,18 @@
 using System.Globalization;
+using System.Net.Security;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorDist.Autoscale.Tests.Cloud.OpenStack;
 
 /// <summary>
-/// Keystone and Nova on loopback, as their published API references describe what a client of servers sees: tokens that end, pages with a marker,
+/// Keystone and Nova on loopback, following their API references and <c>nova/compute/api.py</c>: tokens that end, pages with a marker,
 /// names that say nothing, bodies that are refused for a field too many. What goes wrong is ordered one request at a time.
 /// </summary>
 internal sealed class LoopbackOpenStack : IAsyncDisposable
@@ -57,9 +60,26 @@ internal sealed class LoopbackOpenStack : IAsyncDisposable
     /// <summary>Called behind each page, before the next can be asked for.</summary>
     public Action AfterPage { get; set; } = () => { };
 
-    public static async Task<LoopbackOpenStack> StartAsync(CancellationToken cancellation)
+    /// <summary>The servers of a cell that is down.</summary>
+    public HashSet<JsonObject> DownCell { get; } = [];
+
+    /// <summary>Whether new servers land in that cell just before it goes down.</summary>
+    public bool CreatesInDownCell { get; set; }
+
+    /// <summary>Whether the newest server is both a build request and a row of its cell, as it is briefly during scheduling.</summary>
+    public bool IsScheduling { get; set; }
+
+    /// <summary>If set, every build ends in ERROR with this message.</summary>
+    public string? BuildFault { get; set; }
+
+    public static async Task<LoopbackOpenStack> StartAsync(CancellationToken cancellation, SslStreamCertificateContext? tls = null)
     {
-        var app = LoopbackServer.Create().Build();
+        var https = new TlsHandshakeCallbackOptions
+        {
+            OnConnection = _ => ValueTask.FromResult(new SslServerAuthenticationOptions { ServerCertificateContext = tls }),
+        };
+        var app = LoopbackServer.Create(tls is null ? null : kestrel => kestrel.Listen(LoopbackServer.Free, port => port.UseHttps(https)))
+            .Build();
         var cloud = new LoopbackOpenStack(app);
         app.Run(cloud.AnswerAsync);
         await app.StartAsync(cancellation);
@@ -89,9 +109,8 @@ internal sealed class LoopbackOpenStack : IAsyncDisposable
     }
 
     /// <summary>A server that somebody made.</summary>
-    public JsonObject Add(string name, JsonObject? metadata, string status = "ACTIVE")
+    public JsonObject Add(string name, JsonObject metadata, string status = "ACTIVE")
     {
-        // The fields of a server in a part of the cloud that is down are these, without its metadata.
         var server = new JsonObject
         {
             ["id"] = Guid.NewGuid().ToString(),
@@ -99,13 +118,9 @@ internal sealed class LoopbackOpenStack : IAsyncDisposable
             ["tenant_id"] = Project,
             ["created"] = DateTimeOffset.UtcNow.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture),
             ["links"] = new JsonArray(),
+            ["name"] = name,
+            ["metadata"] = metadata,
         };
-        if (metadata is not null)
-        {
-            server["name"] = name;
-            server["metadata"] = metadata;
-        }
-
         lock (_gate)
         {
             Servers.Insert(0, server);
@@ -237,7 +252,11 @@ internal sealed class LoopbackOpenStack : IAsyncDisposable
                 ("POST", [""]) => Create(body!),
                 (_, ["", var id, .. var rest]) when Servers.Find(server => HasId(server, id)) is { } server => (method, rest) switch
                 {
-                    ("GET", []) => (200, new JsonObject { ["server"] = server.DeepClone() }),
+                    ("GET", []) => (200, new JsonObject { ["server"] = View(server) }),
+                    _ when DownCell.Contains(server) => (500, Fault("computeFault", 500, "Unexpected API Error.")),
+                    _ when server["locked"] is not null => (409, Fault("conflictingRequest", 409, $"Instance {id} is locked")),
+                    ("DELETE", ["metadata", _]) when (string?)server["status"] is not ("ACTIVE" or "PAUSED" or "SUSPENDED" or "SHUTOFF") =>
+                        (409, Fault("conflictingRequest", 409, $"Cannot 'delete metadata' instance {id} in {server["status"]}")),
                     ("DELETE", []) => Delete(server),
                     ("DELETE", ["metadata", var key]) => (((JsonObject)server["metadata"]!).Remove(key) ? 204 : 404, null),
                     _ => (405, null),
@@ -249,18 +268,30 @@ internal sealed class LoopbackOpenStack : IAsyncDisposable
 
     private static bool HasId(JsonObject server, string id) => string.Equals((string?)server["id"], id, StringComparison.Ordinal);
 
+    private JsonNode View(JsonObject server) => DownCell.Contains(server)
+        ? new JsonObject { ["id"] = (string?)server["id"], ["status"] = "UNKNOWN", ["created"] = (string?)server["created"] }
+        : server.DeepClone();
+
     private (int Status, JsonObject Body) List(string marker)
     {
         var from = 0;
         if (marker.Length > 0 && (from = Servers.FindIndex(server => HasId(server, marker)) + 1) == 0)
             return (400, Fault("badRequest", 400, $"marker [{marker}] not found"));
-        // A list that begins behind a marker leaves out what is in a part of the cloud that is down.
-        var page = Servers.Skip(from).Where(server => marker.Length == 0 || server["metadata"] is not null).Take(MaxLimit).ToArray();
-        var body = new JsonObject { ["servers"] = new JsonArray([.. page.Select(server => server.DeepClone())]) };
+        // As get_all: build requests count toward the limit before duplicates are removed. Servers of a cell that is down appear only on
+        // the first page, and only if it has room left.
+        var requests = Servers.Take(IsScheduling && marker.Length == 0 ? 1 : 0);
+        var rows = requests.Concat(Servers.Skip(from).Except(DownCell)).Take(MaxLimit).ToArray();
+        var page = Servers.Intersect(DownCell).Take(marker.Length == 0 ? MaxLimit - rows.Length : 0).Union(rows).ToArray();
+        var body = new JsonObject { ["servers"] = new JsonArray([.. page.Select(View)]) };
         if (page.Length == MaxLimit)
             body["servers_links"] = new JsonArray(new JsonObject { ["rel"] = "next", ["href"] = $"{Address}servers/detail?marker={page[^1]["id"]}" });
         foreach (var built in page.Where(server => (string?)server["status"] is "BUILD"))
-            built["status"] = "ACTIVE";
+        {
+            built["status"] = BuildFault is null ? "ACTIVE" : "ERROR";
+            if (BuildFault is not null)
+                built["fault"] = new JsonObject { ["code"] = 500, ["message"] = BuildFault };
+        }
+
         AfterPage();
         return (200, body);
     }
@@ -271,6 +302,8 @@ internal sealed class LoopbackOpenStack : IAsyncDisposable
         if (WrongWith(body) is { } error)
             return (400, Fault("badRequest", 400, error));
         var server = Add((string)body["server"]!["name"]!, (JsonObject)(body["server"]!["metadata"] ?? new JsonObject()).DeepClone(), "BUILD");
+        if (CreatesInDownCell)
+            DownCell.Add(server);
         return (202, new JsonObject
         {
             ["server"] = new JsonObject { ["id"] = (string)server["id"]!, ["links"] = new JsonArray(), ["OS-DCF:diskConfig"] = "MANUAL", ["security_groups"] = new JsonArray() },

@@ -10,9 +10,10 @@ using Xunit;
 
 namespace ActorDist.Autoscale.Tests.Cloud.OpenStack;
 
-public sealed class OpenStackCloudSpec : IAsyncLifetime
+public sealed partial class OpenStackCloudSpec : IAsyncLifetime
 {
     private const string Group = "acme/web";
+    private const string Login = $"application-credential-id = 423f19a4, application-credential-secret = {LoopbackOpenStack.Secret}";
 
     private const string Launch = """
         {"type":"launch_server","args":{"server":{"name":"web","flavorRef":"2","imageRef":"70a599e0-31e7-49b7-b260-868f441e862b",
@@ -22,13 +23,14 @@ public sealed class OpenStackCloudSpec : IAsyncLifetime
     private readonly ManualTime _time = new();
     private LoopbackOpenStack _openStack = null!;
     private OpenStackCloud _cloud = null!;
+    private Converger? _owner;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public async ValueTask InitializeAsync()
     {
         _openStack = await LoopbackOpenStack.StartAsync(Cancel);
-        _cloud = Client($"application-credential-id = 423f19a4, application-credential-secret = {LoopbackOpenStack.Secret}");
+        _cloud = Client(Login);
     }
 
     public async ValueTask DisposeAsync()
@@ -169,12 +171,12 @@ public sealed class OpenStackCloudSpec : IAsyncLifetime
         var server = _openStack.Add("web", Of(Group, "1-1-0"));
         for (var number = 0; number < LoopbackOpenStack.MaxLimit; number++)
             _openStack.Add("other", []);
-        Assert.Single((await _cloud.ListAsync(Group, Cancel)).Servers);
+        var known = Assert.Single((await _cloud.ListAsync(Group, Cancel)).Servers);
 
         // It was on the second page, which leaves it out without a word.
-        server.Remove("metadata");
-        server["status"] = "UNKNOWN";
-        Assert.Contains("down", (await _cloud.ListAsync(Group, Cancel)).Error, StringComparison.Ordinal);
+        _openStack.DownCell.Add(server);
+        var inventory = await ServerInventory.ReadAsync(_cloud, Group, [known], Cancel);
+        Assert.Contains("down", Assert.Single(inventory.Servers).Fault, StringComparison.Ordinal);
         _openStack.Servers.RemoveRange(0, LoopbackOpenStack.MaxLimit);
         Assert.Contains("down", (await _cloud.ListAsync(Group, Cancel)).Error, StringComparison.Ordinal);
         _openStack.Servers.Clear();
@@ -241,15 +243,18 @@ public sealed class OpenStackCloudSpec : IAsyncLifetime
     private Task<CloudAnswer> CreateAsync(string token, string launch = Launch) =>
         _cloud.CreateAsync(Group, 1, new ServerOrder(token, $"web-{token}", 3, launch), Cancel);
 
-    /// <summary>An owner's work until it rests, its pauses on this test's clock.</summary>
-    private async Task ConvergeAsync(ModelRegister register)
+    /// <summary>An owner's work until it rests or the seconds have passed, its pauses on this test's clock.</summary>
+    private async Task ConvergeAsync(ModelRegister register, int seconds = 3600)
     {
-        var converger = new Converger(new ConvergerLimits(
+        var converger = _owner ??= new Converger(new ConvergerLimits(
             new PlanLimits(20, 20, TimeSpan.FromHours(1)), 5, TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(10), 10));
+        var end = _time.GetUtcNow().AddSeconds(seconds);
         var outputs = new Queue<ConvergerOutput>(converger.Wake());
         for (var turn = 0; outputs.TryDequeue(out var output); turn++)
         {
             Assert.True(turn < 500, "the group is never what it should be");
+            if (output is ConvergerOutput.StartTimer && _time.GetUtcNow() >= end)
+                return;
             foreach (var next in await DoAsync(converger, register, output))
                 outputs.Enqueue(next);
         }
@@ -271,12 +276,15 @@ public sealed class OpenStackCloudSpec : IAsyncLifetime
                 return converger.OnRecord(register.Settle(settle));
             case ConvergerOutput.Fence fence:
                 return converger.OnFenced(await _cloud.FenceAsync(Group, fence.Epoch, Cancel));
-            case ConvergerOutput.Gather:
-                return converger.OnGathered(await _cloud.ListAsync(Group, Cancel), _time.GetUtcNow().ToUnixTimeMilliseconds());
+            case ConvergerOutput.Gather gather:
+                var listing = await ServerInventory.ReadAsync(_cloud, Group, gather.Known, Cancel);
+                return converger.OnGathered(listing with { AtMs = null }, _time.GetUtcNow().ToUnixTimeMilliseconds());
             case ConvergerOutput.Execute { Step: PlanStep.Create create } execute:
                 return converger.OnStepEnded(create, await _cloud.CreateAsync(Group, execute.Epoch, create.Order, Cancel));
             case ConvergerOutput.Execute { Step: PlanStep.Delete delete } execute:
                 return converger.OnStepEnded(delete, await _cloud.DeleteAsync(Group, execute.Epoch, delete.Server.Id, Cancel));
+            case ConvergerOutput.Execute { Step: PlanStep.Disown disown } execute:
+                return converger.OnStepEnded(disown, await _cloud.DisownAsync(Group, execute.Epoch, disown.Server.Id, Cancel));
             case ConvergerOutput.StartTimer timer:
                 _time.Advance(timer.Delay);
                 return converger.OnTimer(timer.Number);

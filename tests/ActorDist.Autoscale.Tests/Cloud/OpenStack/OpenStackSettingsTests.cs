@@ -1,5 +1,6 @@
 using System.Collections;
 using System.Text;
+using System.Text.Json.Nodes;
 using ActorDist.Autoscale.Cloud;
 using ActorDist.Autoscale.Cloud.OpenStack;
 using Akka.Configuration;
@@ -128,6 +129,75 @@ public sealed class OpenStackSettingsTests : IDisposable
         Assert.Contains("one of them", Assert.Throws<ConfigurationException>(() => CloudSettings.From(both)).Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("domain_name: Shops", "name=Shops", "name=Shops")]
+    [InlineData("domain_id: d1, user_domain_name: Staff", "name=Staff", "id=d1")]
+    [InlineData("default_domain: d2", "id=d2", "id=d2")]
+    [InlineData("user_domain_id: null, project_id: ~, user_id: , cacert: NULL, domain_name: 'null'", "name=null", "name=null")]
+    public void Domains_and_nulls_are_read_as_openstacksdk_reads_them(string keys, string user, string project)
+    {
+        var auth = Shop(keys).Credentials.Question()["auth"]!;
+        Assert.Equal((user, project), (Domain(auth["identity"]!["password"]!["user"]!), Domain(auth["scope"]!["project"]!)));
+
+        static string Domain(JsonNode owner) => owner["domain"]!.AsObject().Select(field => $"{field.Key}={field.Value}").Single();
+    }
+
+    [Theory]
+    [InlineData("regions: [north, south]", "", "north public ")]
+    [InlineData("regions: [north, south], region_name: south", "", "south public ")]
+    [InlineData("region_name: 'north,south'", "", "north public ")]
+    [InlineData("regions: [north, {name: south, values: {interface: internal}}]", "region-name = south", "south internal ")]
+    [InlineData("interface: admin, compute_interface: internal, compute_region_name: east", "", "east internal ")]
+    [InlineData("compute_interface: internal", "interface = admin", " admin ")]
+    [InlineData("<<: {region_name: north, interface: admin}, region_name: south", "", "south admin ")]
+    [InlineData("region_name: n, compute_endpoint_override: 'https://{region_name}.example'", "", "n public https://n.example/v2.1/")]
+    public void The_region_and_endpoint_are_chosen(string keys, string own, string expected)
+    {
+        var settings = Shop(keys, own);
+        Assert.Equal(expected, $"{settings.Region} {settings.Interface} {settings.ComputeEndpoint}");
+    }
+
+    [Theory]
+    [InlineData("cert: client.pem", "'cert' is not supported")]
+    [InlineData("trust_id: t", "'trust_id' is not supported")]
+    [InlineData("verify: FALSE", "'verify: false'")]
+    [InlineData("regions: north", "'regions' must be a list")]
+    [InlineData("regions: [north], region_name: south", "Choose one of north")]
+    [InlineData("interface: [internal, public]", "'interface' of the cloud shop must be a single value")]
+    [InlineData("compute_endpoint_override: 'http://nova.example'", "compute_endpoint_override must be an https")]
+    [InlineData("compute_endpoint_override: 'https://nova.example/%(project_id)s'", "placeholder")]
+    [InlineData("password: *hush ", "Quote a value")]
+    public void An_unsupported_key_is_named(string keys, string expected)
+    {
+        var message = Assert.Throws<ConfigurationException>(() => Shop(keys)).ToString();
+        Assert.Contains(expected, message, StringComparison.Ordinal);
+        Assert.DoesNotContain("hush", message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_tilde_is_the_home_directory() => Assert.Contains(
+        Path.Combine(_folder, "ca.pem"), Assert.Throws<ConfigurationException>(() => Shop("cacert: ~/ca.pem")).Message, StringComparison.Ordinal);
+
+    [Fact]
+    public void A_profile_comes_from_clouds_public_yaml()
+    {
+        var environment = Write("clouds.yaml", [.. "clouds: {shop: {profile: acme, auth: {username: a, password: p, project_id: 1}}}"u8]);
+        var missing = Assert.Throws<ConfigurationException>(() => Read("cloud = shop", environment));
+        Assert.Contains("profile 'acme'", missing.Message, StringComparison.Ordinal);
+
+        Directory.CreateDirectory(Path.Combine(_folder, ".config", "openstack"));
+        Write(
+            ".config/openstack/clouds-public.yaml",
+            [.. "public-clouds: {acme: {regions: [north], auth: {auth_url: 'https://{region_name}.example'}}}"u8]);
+        Assert.Equal(new Uri("https://north.example/v3/"), Read("cloud = shop", environment)!.AuthUrl);
+    }
+
+    private OpenStackSettings Shop(string keys, string own = "")
+    {
+        const string Auth = "auth: {auth_url: 'https://keystone.example', username: ada, password: p, project_name: shop}";
+        return Read($"cloud = shop\n{own}", Write("clouds.yaml", Encoding.UTF8.GetBytes($"clouds:\n  shop: {{{Auth}, {keys}}}")))!;
+    }
+
     private static OpenStackSettings? Read(string settings, Hashtable environment) =>
         OpenStackSettings.From(ConfigurationFactory.ParseString($"openstack {{ {settings} }}"), environment);
 
@@ -135,6 +205,6 @@ public sealed class OpenStackSettingsTests : IDisposable
     {
         var file = Path.Combine(_folder, name);
         File.WriteAllBytes(file, content);
-        return new Hashtable { ["OS_CLIENT_CONFIG_FILE"] = file };
+        return new Hashtable { ["OS_CLIENT_CONFIG_FILE"] = file, ["HOME"] = _folder };
     }
 }

@@ -1,0 +1,39 @@
+using ActorDist.Autoscale.Convergence.Converging;
+using ActorDist.Autoscale.Convergence.Schedules;
+using Akka.Event;
+
+namespace ActorDist.Autoscale.Convergence.Running;
+
+/// <summary>Fires a group's due schedule runs in order, and reports the runs that are too late.</summary>
+internal static class ScheduleRunner
+{
+    /// <summary>Returns when nothing is due or the register fails. The register rejects a run that has already fired.</summary>
+    /// <returns>The schedules afterwards, or null if a run is still due.</returns>
+    public static async Task<IReadOnlyList<GroupSchedule>?> CatchUpAsync(
+        string group, ConvergenceParts parts, ILoggingAdapter log, CancellationToken cancellation)
+    {
+        var reply = await parts.Records.ReadAsync(group);
+        var windowMs = (long)parts.Settings.MisfireWindow.TotalMilliseconds;
+        var nowMs = parts.Time.GetUtcNow().ToUnixTimeMilliseconds();
+        var schedules = reply.Goal?.Schedules ?? [];
+        foreach (var expired in schedules.Select(schedule => ScheduleClock.Expired(schedule, nowMs, windowMs)).OfType<Occurrence>())
+        {
+            log.Warning(
+                "Group {Group}: policy {Policy}: {Note}. Raise actordist.autoscale.convergence.misfire-window to allow later runs",
+                group, expired.Schedule.PolicyId, expired.SkipNote);
+            reply = await parts.Records.SkipAsync(group, expired);
+        }
+
+        for (Occurrence? last = null; reply is { Outcome: RecordOutcome.Done, Goal: { } goal } && !cancellation.IsCancellationRequested;)
+        {
+            // The register of an older node cannot record a skip. The log has it, so this owner moves on.
+            if (ScheduleClock.Due(goal.Schedules, nowMs, windowMs) is not [var due, ..])
+                return [.. goal.Schedules.Select(schedule => schedule with { AfterMs = Math.Max(schedule.AfterMs, nowMs - windowMs) })];
+            if (due == last)
+                break;
+            reply = await parts.Records.FireAsync(group, last = due);
+        }
+
+        return null;
+    }
+}
