@@ -14,7 +14,7 @@ public interface ITransactions
     /// What the transaction of a name was answered; null where none was done, or so long ago that it is forgotten. Failed where no majority tells.
     /// </summary>
     /// <exception cref="FormatException">The name is not allowed.</exception>
-    Task<TransactionAnswer?> FindAsync(string name) => throw new NotSupportedException($"{GetType().Name} does not look for names.");
+    Task<TransactionAnswer?> FindAsync(string name) => throw new NotSupportedException($"{GetType().Name} does not support lookup by name.");
 
     /// <summary>Waits until one of these registers is no longer as it was read.</summary>
     Task ChangedAsync(IReadOnlyCollection<TransactionRead> reads, CancellationToken cancellation) =>

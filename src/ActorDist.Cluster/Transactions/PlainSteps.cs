@@ -26,14 +26,16 @@ internal sealed class PlainSteps(IConsensus consensus)
     public async Task<TransactionAnswer> ExecuteAsync(TransactionRequest request)
     {
         if (request.Name is not null)
-            throw new FormatException("isolation none does the steps one by one, so they cannot have a name together; name none, or choose another isolation");
+            throw new FormatException("isolation none cannot be used with an idempotency key. Omit the key, or choose another level");
         var succeeded = true;
         foreach (var condition in request.Compare)
         {
             var (register, error) = await ReadAsync(condition.Key);
             if (error is not null)
                 return TransactionAnswer.Failed($"{error}; nothing was done");
-            succeeded &= TransactionPlan.Holds(condition, register);
+            if ((succeeded ? Comparisons.Holds(condition, register) : false) is not { } holds)
+                return Comparisons.NotANumber(condition);
+            succeeded = holds;
         }
 
         var steps = succeeded ? request.Success : request.Failure;

@@ -48,7 +48,7 @@ internal static class TransactionAnswerEncoding
 
     private static Schema.Condition Encode(TransactionCondition condition)
     {
-        var schema = new Schema.Condition { Key = condition.Key };
+        var schema = new Schema.Condition { Key = condition.Key, Operator = (int)condition.Operator };
         if (condition.Version is { } version)
             schema.Version = version;
         if (condition.Value is { } value)

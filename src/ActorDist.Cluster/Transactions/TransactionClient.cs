@@ -26,11 +26,11 @@ internal sealed class TransactionClient(
     RegisterSettings settings) : ITransactions
 {
     /// <summary>The answer where the time is over.</summary>
-    public static readonly TransactionAnswer Late = TransactionAnswer.Failed("other transactions were always first; nothing was done. Try again");
+    public static readonly TransactionAnswer Late = TransactionAnswer.Failed("the transaction timed out after repeated conflicts; nothing was done. Try again");
 
     /// <summary>The answer where too few registers said how they voted.</summary>
     public static readonly TransactionAnswer Unknown = new(
-        OutcomeKind.Unknown, false, [], "a majority of the replicas did not say how it ended; it may have been done");
+        OutcomeKind.Unknown, false, [], "no majority of the replicas confirmed the outcome; it may have been done");
 
     /// <summary>Takes the claims of transactions that are several requests.</summary>
     public RightOfWay Way => way;
@@ -46,7 +46,7 @@ internal sealed class TransactionClient(
         }
 
         if (request.Timestamp?.ClockBound is { } bound && (bound < TimeSpan.Zero || bound > CommitTimestamp.MostBound))
-            throw new FormatException($"the bound of the clocks is 0 to {CommitTimestamp.MostBound.TotalMilliseconds:0} ms; it is {bound.TotalMilliseconds:0.###} ms");
+            throw new FormatException($"the clock bound must be 0 to {CommitTimestamp.MostBound.TotalMilliseconds:0} ms; it is {bound.TotalMilliseconds:0.###} ms");
         if (request.Isolation == Isolation.None || PlainSteps.IsOneChange(request) && !request.IsUnderWay)
             return await plain.ExecuteAsync(request);
         var named = request.Name is { } name ? new NamedTransaction(request, name) : null;
@@ -57,7 +57,7 @@ internal sealed class TransactionClient(
     private async Task<TransactionAnswer> CoordinateAsync(TransactionRequest request, TransactionKeys keys, NamedTransaction? named)
     {
         if (directory.Nodes.FirstOrDefault(node => node.RegisterFormat < RegisterState.NewestFormat) is { } old)
-            return TransactionAnswer.Failed($"{old.Name} runs a version that knows no transactions; upgrade it first. Nothing was done");
+            return TransactionAnswer.Failed($"{old.Name} runs a version without transactions; upgrade it first. Nothing was done");
         using var contender = new Contender(way, keys.All, settings.OperationTimeout);
         if (keys.Changed.Count > 0 && !request.IsUnderWay)
             await way.GiveAsync(keys.All);
@@ -165,7 +165,7 @@ internal sealed class TransactionClient(
     private static long VersionOf(RegisterState state) => state.Exists ? state.Version : 0;
 
     private static string? TooLarge(int written, int record) =>
-        record > RegisterState.MaxContentBytes ? $"the answer has {record} bytes, too many to be kept under a name"
+        record > RegisterState.MaxContentBytes ? $"the answer has {record} bytes, too many to store for a named transaction"
         : written + record > TransactionPlan.MaxBytes ? $"it writes {written + record} bytes; the limit is {TransactionPlan.MaxBytes}"
         : null;
 }

@@ -33,14 +33,14 @@ internal sealed record TransactionKeys(
         if (request.Name is { } name)
         {
             if (name.Length == 0)
-                throw new FormatException("the name of a transaction must not be empty; leave it out for none");
+                throw new FormatException("the name of a transaction must not be empty; omit it instead");
             all.Add(TransactionResultStateMachine.KeyOf(name));
             changed.Add(TransactionResultStateMachine.KeyOf(name));
         }
 
         return all.Count <= TransactionRequest.MaxRegisters
             ? new TransactionKeys(all.ToArray(), changed, expected)
-            : throw new FormatException($"a transaction has 1 to {TransactionRequest.MaxRegisters} registers, its name among them; this one has {all.Count}");
+            : throw new FormatException($"a transaction has 1 to {TransactionRequest.MaxRegisters} registers, counting its name as one; this one has {all.Count}");
     }
 
     private static TransactionRead[] ExpectedOf(TransactionRequest request)

@@ -15,12 +15,20 @@ internal static class TransactionPlan
     public const int MaxAnswerBytes = 2 * TransactionRequest.MaxRegisters * RegisterState.MaxContentBytes;
 
     /// <summary>Why a transaction does not go on whose answer has passed that.</summary>
-    public static readonly string AnswerTooLarge = $"the values that its steps tell have more than {MaxAnswerBytes} bytes together, the limit";
+    public static readonly string AnswerTooLarge = $"the returned values exceed the limit of {MaxAnswerBytes} bytes";
 
     /// <summary>What the answer is if the registers are still as they were read when it commits.</summary>
     public static TransactionAnswer Execute(TransactionRequest request, TransactionDraft draft)
     {
-        var succeeded = request.Compare.All(condition => Holds(condition, draft[Key(condition.Key).Text]));
+        var succeeded = true;
+        for (var i = 0; succeeded && i < request.Compare.Count; i++)
+        {
+            var condition = request.Compare[i];
+            if (Comparisons.Holds(condition, draft[Key(condition.Key).Text]) is not { } holds)
+                return Comparisons.NotANumber(condition);
+            succeeded = holds;
+        }
+
         var (responses, told) = (new List<TransactionResponse>(), 0);
         foreach (var operation in succeeded ? request.Success : request.Failure)
         {
@@ -40,12 +48,6 @@ internal static class TransactionPlan
     /// <summary>The register of a name.</summary>
     public static RegisterKey Key(string name) => new(RegisterStateMachine.KindName, name);
 
-    /// <summary>Whether a condition holds.</summary>
-    public static bool Holds(TransactionCondition condition, in Snapshot register) =>
-        (condition.Version is not { } version || version == (register.Exists ? register.Version : 0))
-        && (condition.Value is not { } value || register.Exists && register.Content.Span.SequenceEqual(value.Span))
-        && (condition.Exists is not { } exists || exists == register.Exists);
-
     /// <summary>Whether a step's answer has the value.</summary>
     public static bool IsTold(TransactionOperation operation) => operation.Kind is not (TransactionOperationKind.Put or TransactionOperationKind.Delete);
 
@@ -53,7 +55,7 @@ internal static class TransactionPlan
     public static TransactionAnswer? Refusal(TransactionOperation operation, RegisterStatus status) => status switch
     {
         RegisterStatus.NotANumber => TransactionAnswer.Failed(
-            $"register '{operation.Key}' holds no decimal 64-bit integer; nothing was done", TransactionRefusal.Step),
+            $"register '{operation.Key}' does not hold a decimal 64-bit integer; nothing was done", TransactionRefusal.Step),
         RegisterStatus.Overflow => TransactionAnswer.Failed(
             $"register '{operation.Key}' would leave the range of 64-bit integers; nothing was done", TransactionRefusal.Step),
         RegisterStatus.TooLarge => TransactionAnswer.Failed(

@@ -60,7 +60,14 @@ public sealed record TransactionRead(string Key, long Version)
 /// <param name="Version">Its version; 0 where it must not exist.</param>
 /// <param name="Value">Its value.</param>
 /// <param name="Exists">Whether it exists.</param>
-public sealed record TransactionCondition(string Key, long? Version = null, ReadOnlyMemory<byte>? Value = null, bool? Exists = null);
+public sealed record TransactionCondition(string Key, long? Version = null, ReadOnlyMemory<byte>? Value = null, bool? Exists = null)
+{
+    /// <summary>
+    /// How the version and the value are compared. If <see cref="Value"/> is a decimal number, the ordering operators compare numbers,
+    /// and an absent register counts as 0. Otherwise they compare bytes, and are false for an absent register.
+    /// </summary>
+    public ComparisonOperator Operator { get; init; }
+}
 
 /// <summary>A step of a transaction. Steps see what earlier ones did.</summary>
 /// <param name="Kind">What to do.</param>

@@ -1,97 +1,102 @@
 using System.Globalization;
-using System.Text;
 
 namespace ActorDist.Cluster.Transactions;
 
 /// <summary>
-/// Transactions as people type them: conditions such as <c>stock version 7; state = open; lock absent</c>, and steps such as
-/// <c>incr stock -1; put state 'sold out'; get stock</c>. Their words have any letter case, and lines do in the place of semicolons.
+/// Parses conditions such as <c>stock &gt; 0; state = open; lock absent</c> and steps such as <c>incr stock -1; put state 'sold out'</c>.
+/// Keywords are case-insensitive. A line break can replace a semicolon.
 /// </summary>
 public static class TransactionText
 {
-    /// <summary>Reads conditions.</summary>
-    /// <exception cref="FormatException">One is none; the message shows it.</exception>
-    public static IReadOnlyList<TransactionCondition> Conditions(string text) => Read(text, words => Lowered(words, 1) switch
-    {
-        [var key, "version", var version] when long.TryParse(version, CultureInfo.InvariantCulture, out var number) && number >= 0 =>
-            new TransactionCondition(key, Version: number),
-        [var key, "=", var value] => new TransactionCondition(key, Value: Encoding.UTF8.GetBytes(value)),
-        [var whole] when whole.Split('=', 2) is [{ Length: > 0 } key, var value] => new TransactionCondition(key, Value: Encoding.UTF8.GetBytes(value)),
-        [var key, "exists"] => new TransactionCondition(key, Exists: true),
-        [var key, "absent"] => new TransactionCondition(key, Exists: false),
-        _ => throw new FormatException($"'{string.Join(' ', words)}' is no condition; write KEY version N, KEY = VALUE, KEY exists or KEY absent"),
-    });
+    /// <summary>Parses conditions.</summary>
+    /// <exception cref="FormatException">The text is invalid. The message gives the line and column.</exception>
+    public static IReadOnlyList<TransactionCondition> Conditions(string text) => Parse(
+        text,
+        Condition,
+        $"is not a condition. Use KEY OP VALUE, KEY version [OP] N, KEY exists or KEY absent. OP is {Comparisons.Symbols}");
 
-    /// <summary>Reads what was read before, such as <c>stock version 7; lock absent</c>.</summary>
-    /// <exception cref="FormatException">One is none; the message shows it.</exception>
-    public static IReadOnlyList<TransactionRead> Reads(string text) => [.. Conditions(text).Select(condition => condition switch
-    {
-        { Version: { } version } => new TransactionRead(condition.Key, version),
-        { Exists: false } => new TransactionRead(condition.Key, 0),
-        _ => throw new FormatException($"what was read of '{condition.Key}' is told by its version; write {condition.Key} version N or {condition.Key} absent"),
-    })];
-
-    /// <summary>Reads steps.</summary>
-    /// <exception cref="FormatException">One is none; the message shows it.</exception>
-    public static IReadOnlyList<TransactionOperation> Steps(string text) => Read(text, words => Lowered(words, 0) switch
-    {
-        ["get", var key] => new TransactionOperation(TransactionOperationKind.Get, key),
-        ["put", var key, var value] => new TransactionOperation(TransactionOperationKind.Put, key, Encoding.UTF8.GetBytes(value)),
-        ["append", var key, var value] => new TransactionOperation(TransactionOperationKind.Append, key, Encoding.UTF8.GetBytes(value)),
-        ["incr", var key] => new TransactionOperation(TransactionOperationKind.Increment, key, Delta: 1),
-        ["incr", var key, var delta] when long.TryParse(delta, CultureInfo.InvariantCulture, out var number) =>
-            new TransactionOperation(TransactionOperationKind.Increment, key, Delta: number),
-        ["delete", var key] => new TransactionOperation(TransactionOperationKind.Delete, key),
-        _ => throw new FormatException(
-            $"'{string.Join(' ', words)}' is no step; write get KEY, put KEY VALUE, incr KEY [N], append KEY VALUE or delete KEY, and quote what has spaces"),
-    });
-
-    /// <summary>A line's end is white space where the text makes sense so.</summary>
-    private static T[] Read<T>(string text, Func<string[], T> read)
-    {
-        try
+    /// <summary>Parses the versions that a client has read, such as <c>stock version 7; lock absent</c>.</summary>
+    /// <exception cref="FormatException">The text is invalid. The message gives the line and column.</exception>
+    public static IReadOnlyList<TransactionRead> Reads(string text) => Parse(
+        text,
+        scanner => Condition(scanner) switch
         {
-            return [.. Parts(text, ";").Select(read)];
-        }
-        catch (FormatException) when (text.AsSpan().ContainsAny('\r', '\n'))
+            { Version: { } version, Operator: ComparisonOperator.Equal, Key: var key } => new TransactionRead(key, version),
+            { Exists: false, Key: var key } => new TransactionRead(key, 0),
+            _ => null,
+        },
+        "is not a read. Use KEY version N or KEY absent");
+
+    /// <summary>Parses steps.</summary>
+    /// <exception cref="FormatException">The text is invalid. The message gives the line and column.</exception>
+    public static IReadOnlyList<TransactionOperation> Steps(string text) => Parse(
+        text, Step, "is not a step. Use get KEY, put KEY VALUE, incr KEY [N], append KEY VALUE or delete KEY. Quote values with spaces");
+
+    private static List<T> Parse<T>(string text, Func<TransactionScanner, T?> parse, string expected)
+        where T : class
+    {
+        var (scanner, items) = (new TransactionScanner(text), new List<T>());
+        while (scanner.NextItem())
         {
-            return [.. Parts(text, ";\r\n").Select(read)];
+            var start = scanner.Position;
+            items.Add(parse(scanner) is { } item && scanner.IsAtEndOfItem ? item : throw scanner.Invalid(start, expected));
         }
+
+        return items;
     }
 
-    private static string[] Lowered(string[] words, int keyword) => [.. words.Select((word, place) => place == keyword ? word.ToLowerInvariant() : word)];
-
-    /// <summary>Words, with what is in quotes as one; one of the ends outside of them ends a part.</summary>
-    private static IEnumerable<string[]> Parts(string text, string ends)
+    private static TransactionOperation? Step(TransactionScanner scanner) => (scanner.Word()?.ToLowerInvariant(), scanner.Word()) switch
     {
-        var (words, word, isWord) = (new List<string>(), new StringBuilder(), false);
-        var quote = '\0';
-        foreach (var unit in text.Append(';'))
+        ("get", { } key) => new(TransactionOperationKind.Get, key),
+        ("delete", { } key) => new(TransactionOperationKind.Delete, key),
+        ("incr", { } key) => new(TransactionOperationKind.Increment, key, Delta: Integer(scanner) ?? 1),
+        ("put", { } key) when scanner.Value() is { } value => new(TransactionOperationKind.Put, key, value),
+        ("append", { } key) when scanner.Value() is { } value => new(TransactionOperationKind.Append, key, value),
+        _ => null,
+    };
+
+    private static TransactionCondition? Condition(TransactionScanner scanner)
+    {
+        var start = scanner.Position;
+
+        // A key may contain operator characters if a whole predicate follows it, as in "YQ== exists".
+        if (scanner.Raw() is { } word && !word.AsSpan().ContainsAny('\'', '"') && !scanner.IsAtEndOfItem
+            && Predicate(scanner, word) is { } condition && scanner.IsAtEndOfItem)
         {
-            if (quote != '\0' ? unit != quote : unit is not ('\'' or '"' or ';') && !char.IsWhiteSpace(unit))
-            {
-                word.Append(unit);
-                isWord = true;
-                continue;
-            }
-
-            if (quote != '\0' || unit is '\'' or '"')
-            {
-                (quote, isWord) = (quote == '\0' ? unit : '\0', true);
-                continue;
-            }
-
-            if (isWord)
-                words.Add(word.ToString());
-            (word, isWord) = (word.Clear(), false);
-            if (ends.Contains(unit, StringComparison.Ordinal) && words.Count > 0)
-            {
-                yield return [.. words];
-                words.Clear();
-            }
+            return condition;
         }
 
-        if (quote != '\0')
-            throw new FormatException($"a quote {quote} is not closed in '{text}'");
+        scanner.Position = start;
+        return scanner.Word(endsAtOperator: true) is { } key ? Predicate(scanner, key) : null;
+    }
+
+    private static TransactionCondition? Predicate(TransactionScanner scanner, string key)
+    {
+        var endOfKey = scanner.Position;
+        if (scanner.Operator() is { } symbol)
+        {
+            // KEY= compares with the empty value.
+            var value = symbol is "=" && scanner.Position == endOfKey + 1 && scanner.IsAtEndOfItem ? [] : scanner.Value();
+            return value is not null && Comparisons.Parse(symbol) is { } op ? new(key, Value: value) { Operator = op } : null;
+        }
+
+        return scanner.Keyword() switch
+        {
+            "exists" => new(key, Exists: true),
+            "absent" => new(key, Exists: false),
+            "version" when Comparisons.Parse(scanner.Operator() ?? "=") is { } op && Integer(scanner) is >= 0 and var version =>
+                new(key, Version: version) { Operator = op },
+            _ => null,
+        };
+    }
+
+    /// <summary>Consumes the next word only if it is an integer.</summary>
+    private static long? Integer(TransactionScanner scanner)
+    {
+        var start = scanner.Position;
+        if (long.TryParse(scanner.Word(), CultureInfo.InvariantCulture, out var number))
+            return number;
+        scanner.Position = start;
+        return null;
     }
 }

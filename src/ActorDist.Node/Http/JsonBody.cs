@@ -26,6 +26,8 @@ internal static class JsonBody
 
     private static JsonElement Parse(ReadOnlySpan<byte> body)
     {
+        if (!System.Text.Unicode.Utf8.IsValid(body))
+            throw new JsonException("the JSON is not valid UTF-8. Convert it, or name its charset in Content-Type.");
         try
         {
             return JsonElement.Parse(body, Rules);
@@ -34,7 +36,11 @@ internal static class JsonBody
         {
             // The library's sentence advises to change its options.
             throw new JsonException(
-                $"a comma stands before a closing bracket. LineNumber: {e.LineNumber} | BytePositionInLine: {e.BytePositionInLine}.", e);
+                $"JSON does not allow a trailing comma. LineNumber: {e.LineNumber} | BytePositionInLine: {e.BytePositionInLine}.", e);
+        }
+        catch (InvalidOperationException e)
+        {
+            throw new JsonException("a field name is not valid Unicode.", e);
         }
     }
 

@@ -39,12 +39,24 @@ internal static class RequestBody
         try
         {
             return await JsonBody.ReadAsync(request, limit) is { } body
-                ? WithoutGaps(body).Deserialize(type) ?? throw new JsonException("It is null.")
+                ? Deserialize(WithoutGaps(body), type)
                 : null;
         }
         catch (JsonException e)
         {
-            throw RefusedRequestException.BadRequest($"The body must be {example}: {e.Message}");
+            throw RefusedRequestException.BadRequest($"Invalid body: {e.Message} The body must be like {example}.");
+        }
+    }
+
+    private static T Deserialize<T>(JsonElement body, JsonTypeInfo<T> type)
+    {
+        try
+        {
+            return body.Deserialize(type) ?? throw new JsonException();
+        }
+        catch (JsonException e)
+        {
+            throw new JsonException(JsonMismatch.Find(body, type) ?? $"the value at {e.Path} is not valid.", e);
         }
     }
 

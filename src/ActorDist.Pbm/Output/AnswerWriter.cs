@@ -26,6 +26,8 @@ internal sealed class AnswerWriter(TextWriter output, TextWriter errors, bool js
 
         if (response.Final == true || response.Msg is { Length: > 0 })
             Dispose(); // a row would be drawn over by a live bar
+        if (response is { Error: true, Msg: null or "", Data: null })
+            return; // only sets the exit code of a command that has printed its result
         if (response.Error == true)
             Error(response.Msg ?? "", response.Data);
         else if (json)

@@ -27,5 +27,7 @@ public sealed class TransactionTextTests
 
     [Fact]
     public void A_line_that_is_no_step_is_named() =>
-        Assert.StartsWith("'incr b x' is no step", Assert.Throws<FormatException>(() => TransactionText.Steps("get a\nincr b x")).Message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "line 2, column 1: 'incr b x' is not a step",
+            Assert.Throws<FormatException>(() => TransactionText.Steps("get a\nincr b x")).Message, StringComparison.Ordinal);
 }

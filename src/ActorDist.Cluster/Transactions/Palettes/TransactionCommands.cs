@@ -17,7 +17,7 @@ internal sealed class TransactionCommands : CommandHandlerActor
     public TransactionCommands(ITransactions transactions, IConsensus consensus)
         : base(TransactionPalette.Definition)
     {
-        Process("run", (_, arguments) => Answer(RunAsync(transactions, RequestOf(arguments))));
+        Process("run", (_, arguments) => Answer(RunAsync(transactions, RequestOf(arguments), arguments.Has("fail"), Sender)));
         Process("show", (_, arguments) => Answer(FindAsync(transactions, arguments.Required("name"))));
         Process("locks", (_, arguments) => Answer(ShowAsync(consensus, arguments.Required("key"))));
     }
@@ -27,16 +27,16 @@ internal sealed class TransactionCommands : CommandHandlerActor
         try
         {
             return new TransactionRequest(
-                TransactionText.Conditions(arguments.ArgumentValue("compare") ?? ""),
-                TransactionText.Steps(arguments.ArgumentValue("then") ?? ""),
-                TransactionText.Steps(arguments.ArgumentValue("else") ?? ""))
+                Parse(arguments, "compare", TransactionText.Conditions),
+                Parse(arguments, "then", TransactionText.Steps),
+                Parse(arguments, "else", TransactionText.Steps))
             {
                 Name = arguments.ArgumentValue("id"),
                 Isolation = arguments.ArgumentValue("isolation") is { } isolation ? IsolationLevels.Parse(isolation) : default,
-                Reads = TransactionText.Reads(arguments.ArgumentValue("read") ?? ""),
+                Reads = Parse(arguments, "read", TransactionText.Reads),
                 Timestamp = arguments.ArgumentValue("clock-bound") is not { } text ? null
                     : DurationText.TryParse(text, out var bound) ? new CommitTimestamp(bound)
-                    : throw new FormatException($"the bound of the clocks is a duration such as 20ms; it is '{text}'"),
+                    : throw new FormatException($"--clock-bound must be a duration such as 20ms, not '{text}'"),
             };
         }
         catch (FormatException e)
@@ -45,12 +45,34 @@ internal sealed class TransactionCommands : CommandHandlerActor
         }
     }
 
-    private static async Task<CommandResponse> RunAsync(ITransactions transactions, TransactionRequest request) =>
-        Row(await transactions.ExecuteAsync(request));
+    private static T Parse<T>(CommandArguments arguments, string name, Func<string, T> parse)
+    {
+        try
+        {
+            return parse(arguments.ArgumentValue(name) ?? "");
+        }
+        catch (FormatException e)
+        {
+            throw new CommandRefusedException($"--{name}, {e.Message}");
+        }
+    }
+
+    private static async Task<CommandResponse> RunAsync(
+        ITransactions transactions, TransactionRequest request, bool failsIfFalse, IActorRef client)
+    {
+        var answer = await transactions.ExecuteAsync(request);
+        var row = Row(answer);
+        if (row.IsError || answer.Succeeded || !failsIfFalse)
+            return row;
+
+        // The output is the same as without --fail. An error without text only sets the exit code.
+        client.Tell(new CommandResponse(row.Msg, final: false, data: row.Data));
+        return new ErroredCommandResponse("") { Fault = CommandFault.Refused };
+    }
 
     private static async Task<CommandResponse> FindAsync(ITransactions transactions, string name) => await transactions.FindAsync(name) is { } answer
         ? Row(answer)
-        : new ErroredCommandResponse($"{name} | no transaction of that name was done, or it is forgotten by now") { Fault = CommandFault.Absent };
+        : new ErroredCommandResponse($"{name} | no transaction with this name has committed, or its record has expired") { Fault = CommandFault.Absent };
 
     private void Answer(Task<CommandResponse> answer) => _ = answer.PipeTo(Sender, Self, failure: e => new ErroredCommandResponse(e.Message));
 

@@ -20,14 +20,14 @@ public static class TransactionRoutes
     {
         routes.MapPost("/v1/transactions", RefusedRequestException.Answered<ITransactions>(routes.ServiceProvider, ExecuteAsync))
             .WithMetadata(new RouteDescription(
-                "transactions", "Compares registers, and then does one list of steps or the other, at one instant.", RouteInput.IdempotencyKey)
+                "transactions", "Atomically checks the conditions and runs the success or failure steps.", RouteInput.IdempotencyKey)
             {
                 Body = typeof(TransactionJson.TransactionBody),
                 Answer = typeof(TransactionJson.TransactionAnswerBody),
                 Refusals = [409, 412, 413, 422],
             });
         routes.MapGet("/v1/transactions/{name}", RefusedRequestException.Answered<ITransactions>(routes.ServiceProvider, FindAsync))
-            .WithMetadata(new RouteDescription("transactions", "What the transaction of a name was answered.")
+            .WithMetadata(new RouteDescription("transactions", "Returns the stored result of a named transaction.")
             {
                 Answer = typeof(TransactionJson.TransactionAnswerBody),
                 Refusals = [404],
@@ -37,18 +37,17 @@ public static class TransactionRoutes
     private static async Task ExecuteAsync(HttpContext http, ITransactions transactions)
     {
         var body = await RequestBody.ReadJsonAsync(http.Request, NodeJsonContext.Default.TransactionBody, MaxBody, Example)
-            ?? throw RefusedRequestException.BadRequest($"The body must be such as {Example}; it is empty.");
+            ?? throw RefusedRequestException.BadRequest($"The body is empty. Send JSON like {Example}.");
         var name = body.Name ?? RegisterHeaders.IdempotencyKey(http.Request);
         var answer = await transactions.ExecuteAsync(new TransactionRequest(
-            [.. (body.Compare ?? []).Select(condition => new TransactionCondition(
-                Named("compare", condition.Key), condition.Version, condition.Value is { } value ? Encoding.UTF8.GetBytes(value) : default(ReadOnlyMemory<byte>?), condition.Exists))],
-            [.. (body.Success ?? []).Select(Operation)],
-            [.. (body.Failure ?? []).Select(Operation)])
+            [.. (body.Compare ?? []).Select((condition, i) => Condition(condition, $"compare[{i}]"))],
+            [.. (body.Success ?? []).Select((step, i) => Operation(step, $"success[{i}]"))],
+            [.. (body.Failure ?? []).Select((step, i) => Operation(step, $"failure[{i}]"))])
         {
             Name = name,
             Isolation = body.Isolation is { } isolation ? IsolationLevels.Parse(isolation) : default,
-            Reads = [.. (body.Read ?? []).Select(Read)],
-            Timestamp = body.ClockBoundMs is { } bound ? new CommitTimestamp(TimeSpan.FromMilliseconds(bound), body.CommitWait ?? true) : null,
+            Reads = [.. (body.Read ?? []).Select((read, i) => Read(read, $"read[{i}]"))],
+            Timestamp = Timestamp(body),
         });
         await WriteAsync(http, answer);
     }
@@ -58,7 +57,7 @@ public static class TransactionRoutes
         var name = RegisterName.Of(http, "name", "/v1/transactions/");
         await (await transactions.FindAsync(name) is { } answer
             ? WriteAsync(http, answer)
-            : NodeJson.WriteErrorAsync(http, StatusCodes.Status404NotFound, $"No transaction '{name}' was done, or it is forgotten by now."));
+            : NodeJson.WriteErrorAsync(http, StatusCodes.Status404NotFound, $"No transaction '{name}' has committed, or its record has expired."));
     }
 
     private static async Task WriteAsync(HttpContext http, TransactionAnswer answer)
@@ -93,7 +92,30 @@ public static class TransactionRoutes
             answer.Error!);
     }
 
-    private static TransactionOperation Operation(TransactionJson.StepBody step)
+    private static CommitTimestamp? Timestamp(TransactionJson.TransactionBody body) => body.ClockBoundMs switch
+    {
+        null => null,
+        >= 0 and long bound when bound <= CommitTimestamp.MostBound.TotalMilliseconds =>
+            new CommitTimestamp(TimeSpan.FromMilliseconds(bound), body.CommitWait ?? true),
+        var bound => throw Invalid("clockBoundMs", $"must be 0 to {CommitTimestamp.MostBound.TotalMilliseconds:0} ms, not {bound}"),
+    };
+
+    private static TransactionCondition Condition(TransactionJson.ConditionBody condition, string path)
+    {
+        var key = Key(condition.Key, $"{path}.key");
+        if (condition is { Version: null, Value: null, Exists: null })
+            throw Invalid(path, "requires 'value', 'version' or 'exists'");
+        if (condition.Version < 0)
+            throw Invalid($"{path}.version", "must not be negative. An absent register has version 0");
+        var op = Comparisons.Parse(condition.Op ?? "=")
+            ?? throw Invalid($"{path}.op", $"must be {Comparisons.Symbols}, not '{condition.Op}'");
+        if (op != ComparisonOperator.Equal && (condition.Exists is not null || condition is { Version: not null, Value: not null }))
+            throw Invalid($"{path}.op", "applies to either 'value' or 'version'. Put other fields in a separate condition");
+        var value = condition.Value is { } text ? Encoding.UTF8.GetBytes(text) : default(ReadOnlyMemory<byte>?);
+        return new TransactionCondition(key, condition.Version, value, condition.Exists) { Operator = op };
+    }
+
+    private static TransactionOperation Operation(TransactionJson.StepBody step, string path)
     {
         (TransactionOperationKind Kind, string? Key)[] named =
         [
@@ -104,18 +126,28 @@ public static class TransactionRoutes
             (TransactionOperationKind.Delete, step.Delete),
         ];
         if (named.Where(one => one.Key is not null).ToArray() is not [var (kind, key)])
-            throw RefusedRequestException.BadRequest("A step names its register once, by get, put, increment, append or delete.");
-        if (kind is TransactionOperationKind.Put or TransactionOperationKind.Append && step.Value is null)
-            throw RefusedRequestException.BadRequest($"The step that changes '{key}' needs a value.");
-        return new TransactionOperation(kind, Named("a step", key), Encoding.UTF8.GetBytes(step.Value ?? ""), step.Delta ?? 1);
+            throw Invalid(path, "requires exactly one of 'get', 'put', 'increment', 'append' and 'delete'");
+        var takesValue = kind is TransactionOperationKind.Put or TransactionOperationKind.Append;
+        if (takesValue && step.Value is null)
+            throw Invalid($"{path}.value", "is required");
+
+        // Some serializers write "" and 0 for fields that were not set.
+        if (!takesValue && step.Value is { Length: > 0 })
+            throw Invalid($"{path}.value", "applies only to 'put' and 'append'. An increment takes 'delta'");
+        if (kind != TransactionOperationKind.Increment && step.Delta is not (null or 0))
+            throw Invalid($"{path}.delta", "applies only to 'increment'");
+        return new TransactionOperation(kind, Key(key, path), Encoding.UTF8.GetBytes(step.Value ?? ""), step.Delta ?? 1);
     }
 
-    private static TransactionRead Read(TransactionJson.ReadBody read) => new(
-        Named("read", read.Key),
-        read.Version ?? throw RefusedRequestException.BadRequest($"What was read of '{read.Key}' needs its version, 0 where it did not exist."));
+    private static TransactionRead Read(TransactionJson.ReadBody read, string path) => new(
+        Key(read.Key, $"{path}.key"),
+        read.Version is >= 0 and long version ? version : throw Invalid($"{path}.version", "must be the version read, or 0 if absent"));
 
-    private static string Named(string what, string? key) =>
-        string.IsNullOrEmpty(key) ? throw RefusedRequestException.BadRequest($"{what} needs the name of a register.") : key;
+    private static string Key(string? key, string path) =>
+        string.IsNullOrEmpty(key) ? throw Invalid(path, "requires the name of a register") : key;
+
+    private static RefusedRequestException Invalid(string path, string problem) =>
+        RefusedRequestException.BadRequest($"'{path}' {problem}.");
 
     private static TransactionJson.ResponseBody Response(TransactionResponse response)
     {
@@ -151,7 +183,12 @@ public static class TransactionJson
 
     /// <summary>A condition; what is absent is not compared.</summary>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-    public sealed record ConditionBody(string? Key = null, long? Version = null, string? Value = null, bool? Exists = null);
+    public sealed record ConditionBody(string? Key = null, long? Version = null, string? Value = null, bool? Exists = null)
+    {
+        /// <summary>How the value or version is compared: = (the default), !=, &lt;, &lt;=, &gt; or &gt;=.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Op { get; init; }
+    }
 
     /// <summary>A step, by what it does to which register.</summary>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
