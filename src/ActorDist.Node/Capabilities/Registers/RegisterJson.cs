@@ -63,7 +63,11 @@ public static class RegisterJson
         IReadOnlyList<string> Replicas,
         bool Joint,
         string? WaitingFor,
-        IReadOnlyList<ReportBody> Reports);
+        IReadOnlyList<ReportBody> Reports)
+    {
+        /// <summary>In the reply to a change: the replicas that were unreachable. Keep their disks until they are back.</summary>
+        public IReadOnlyList<string>? PassedOver { get; init; }
+    }
 
     /// <summary>A node's answer about its replica; see <see cref="ReplicaReport"/>.</summary>
     public sealed record ReportBody(

@@ -17,11 +17,11 @@ public static class ReplicaRoutes
         var lifetime = routes.ServiceProvider.GetRequiredService<IHostApplicationLifetime>();
         routes.MapGet("/v1/replicas", Serve(ShowAsync))
             .WithMetadata(new RouteDescription(
-                "replicas", "The configuration, and how each node stands.")
+                "replicas", "Returns the replica set and each node's status.")
             { Answer = typeof(RegisterJson.ReplicasBody) });
         routes.MapPost("/v1/replicas", Serve((http, replicas) => ChangeAsync(http, replicas, lifetime.ApplicationStopping)))
             .WithMetadata(new RouteDescription(
-                "replicas", "Adds and removes replicas; answered when the change is through.")
+                "replicas", "Adds and removes replicas. Returns when the change is complete.")
             {
                 Body = typeof(RegisterJson.ChangeBody),
                 Answer = typeof(RegisterJson.ReplicasBody),
@@ -29,7 +29,7 @@ public static class ReplicaRoutes
             });
         routes.MapGet(RegisterName.Prefix + "{key}/replicas", Serve(InspectAsync))
             .WithMetadata(new RouteDescription(
-                "replicas", "What each replica holds of a register.")
+                "replicas", "Returns each replica's state of a register.")
             { Answer = typeof(RegisterJson.InspectionsBody) });
 
         RequestDelegate Serve(Func<HttpContext, IReplicas, Task> serve) => RefusedRequestException.Answered(routes.ServiceProvider, serve);
@@ -45,7 +45,7 @@ public static class ReplicaRoutes
         if (isNamed == (body?.Cancel ?? false))
         {
             throw RefusedRequestException.BadRequest(
-                $$"""The body must name nodes to add or to remove, {{Example}}, or call off the change that is under way, {"cancel": true}.""");
+                $$"""The body must name nodes to add or to remove, {{Example}}, or cancel the running change, {"cancel": true}.""");
         }
 
         if (!isNamed)
@@ -64,7 +64,7 @@ public static class ReplicaRoutes
         catch (OperationCanceledException) when (watching.IsCancellationRequested)
         {
             await NodeJson.WriteAsync(http, StatusCodes.Status503ServiceUnavailable, new RegisterJson.NotDoneBody(
-                "unknown", "The node is leaving. Ask another node for the same change: it sees it through, or finds it done."));
+                "unknown", "The node is leaving. Send the same change to another node to complete it."));
         }
     }
 
@@ -95,7 +95,10 @@ public static class ReplicaRoutes
                 report.Copied,
                 report.CopyDone,
                 report.BusyRegisters,
-                report.LastQuorumContact is { } contact ? RegisterAnswer.Milliseconds(contact) : null))]));
+                report.LastQuorumContact is { } contact ? RegisterAnswer.Milliseconds(contact) : null))])
+        {
+            PassedOver = HttpMethods.IsPost(http.Request.Method) ? view.PassedOver : null,
+        });
     }
 
     private static IReadOnlyList<string> Names(string field, IReadOnlyList<string>? names)
