@@ -2,24 +2,24 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace ActorDist.Client;
 
-/// <summary>Where a cluster is, and how it is spoken to.</summary>
+/// <summary>The addresses, credentials and timeouts of a client.</summary>
 /// <param name="Nodes">The HTTP addresses of some or all of its nodes, such as https://node1.example:8081.</param>
 public sealed record ClientOptions(params IReadOnlyList<Uri> Nodes)
 {
-    /// <summary>What changes want where nodes have a token; null for none.</summary>
+    /// <summary>The bearer token, if the nodes require one.</summary>
     public string? Token { get; init; }
 
-    /// <summary>The cluster's own authority; empty where the system knows who made its certificates.</summary>
+    /// <summary>The cluster's CA certificates. Leave it empty if the system already trusts the CA.</summary>
     public X509Certificate2Collection Authority { get; init; } = [];
 
-    /// <summary>How long one node is waited for.</summary>
+    /// <summary>The timeout of one attempt on one node.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How long nodes are asked, one after the other, before a request is given up; with zero one node is asked once.</summary>
+    /// <summary>How long a request is retried across nodes. Zero means a single attempt.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>What the environment says; see <see cref="ClusterClient.FromEnvironment"/>.</summary>
-    /// <exception cref="FormatException">An address is none.</exception>
+    /// <summary>Reads the options from the environment. See <see cref="ClusterClient.FromEnvironment"/>.</summary>
+    /// <exception cref="FormatException">An address is invalid.</exception>
     public static ClientOptions FromEnvironment()
     {
         var nodes = Environment.GetEnvironmentVariable("ACTORDIST_NODES") is { Length: > 0 } text ? text : "http://127.0.0.1:8081";
@@ -35,5 +35,5 @@ public sealed record ClientOptions(params IReadOnlyList<Uri> Nodes)
 
     private static Uri Address(string text) => Uri.TryCreate(text, UriKind.Absolute, out var node) && node.Scheme is "http" or "https"
         ? node
-        : throw new FormatException($"ACTORDIST_NODES has '{text}', which is no address such as https://node1.example:8081.");
+        : throw new FormatException($"ACTORDIST_NODES has '{text}', which is not a URL such as https://node1.example:8081.");
 }

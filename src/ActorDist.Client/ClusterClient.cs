@@ -4,15 +4,15 @@ using System.Text.Json.Nodes;
 namespace ActorDist.Client;
 
 /// <summary>
-/// A cluster, for a program that is no part of it. Any node serves everything: what one does not answer is asked of the next. Each change has a
-/// name of its own, under which it is presented again, so that it is done once however often it was sent.
+/// An HTTP client for a cluster. If a node does not answer, it tries the next. Writes through consensus carry a generated
+/// idempotency key, so the client's own retries apply at most once.
 /// </summary>
 public sealed class ClusterClient : IDisposable
 {
     private readonly NodeRequests _nodes;
 
-    /// <summary>Speaks to a cluster.</summary>
-    /// <param name="options">Where it is.</param>
+    /// <summary>Creates a client. It connects on the first request.</summary>
+    /// <param name="options">The addresses, credentials and timeouts.</param>
     public ClusterClient(ClientOptions options)
     {
         _nodes = new NodeRequests(options);
@@ -26,35 +26,35 @@ public sealed class ClusterClient : IDisposable
         Events = new Events(_nodes);
     }
 
-    /// <summary>Values that a majority of the replicas agrees on.</summary>
+    /// <summary>Linearizable keys.</summary>
     public Registers Registers { get; }
 
-    /// <summary>Values that can be written while most replicas are away, and may then stand side by side.</summary>
+    /// <summary>Keys that stay writable in a partition. Concurrent writes become siblings.</summary>
     public QuorumStore Quorum { get; }
 
-    /// <summary>Locks that are lost with the process that holds them.</summary>
+    /// <summary>Locks, semaphores and elections, with leases.</summary>
     public Locks Locks { get; }
 
     /// <summary>Groups of servers.</summary>
     public ScalingGroups Groups { get; }
 
-    /// <summary>Several registers at once.</summary>
+    /// <summary>Atomic operations on several registers.</summary>
     public Transactions Transactions { get; }
 
-    /// <summary>Counters, sets and more that every node changes by itself.</summary>
+    /// <summary>CRDTs, such as counters and sets.</summary>
     public ReplicatedObjects Objects { get; }
 
-    /// <summary>Queues of work that is done though workers die.</summary>
+    /// <summary>Work queues with at-least-once delivery.</summary>
     public WorkQueues Work { get; }
 
-    /// <summary>What happens in the cluster.</summary>
+    /// <summary>The cluster's event stream.</summary>
     public Events Events { get; }
 
-    /// <summary>Asks any other route, as the page <c>/api</c> of each node shows them.</summary>
+    /// <summary>Sends a GET request to any route. Each node lists its routes at <c>/api</c>.</summary>
     /// <param name="route">Such as <c>cluster/members</c>.</param>
     /// <param name="cancellation">Ends the wait.</param>
-    /// <returns>The answer; null where there is nothing.</returns>
-    /// <exception cref="RefusedException">The node refuses it.</exception>
+    /// <returns>The response, or null for 404.</returns>
+    /// <exception cref="RefusedException">The node rejected the request.</exception>
     /// <exception cref="NotDoneException">No node answers.</exception>
     public async Task<JsonObject?> AskAsync(string route, CancellationToken cancellation = default)
     {
@@ -62,18 +62,18 @@ public sealed class ClusterClient : IDisposable
         return reply.Status == 404 ? null : reply.Json;
     }
 
-    /// <summary>Has any other route change something, under a name of its own, so that it is done once.</summary>
-    /// <param name="method">As <c>/api</c> has it.</param>
+    /// <summary>Sends a write to any route, with a generated idempotency key.</summary>
+    /// <param name="method">The HTTP method.</param>
     /// <param name="route">Such as <c>v1/recipes/barrier/ready/lift</c>.</param>
-    /// <param name="body">What it takes; null for nothing.</param>
+    /// <param name="body">The request body, or null.</param>
     /// <param name="cancellation">Ends the wait.</param>
-    /// <returns>The answer; empty where it has no body.</returns>
-    /// <exception cref="RefusedException">The node refuses it.</exception>
-    /// <exception cref="NotDoneException">No node did it, or whether one did is not known.</exception>
+    /// <returns>The response. It is empty if there was no body.</returns>
+    /// <exception cref="RefusedException">The node rejected the request.</exception>
+    /// <exception cref="NotDoneException">The write failed, or its outcome is unknown.</exception>
     public async Task<JsonObject> DoAsync(HttpMethod method, string route, JsonObject? body = null, CancellationToken cancellation = default) =>
         (await _nodes.SendAsync(method, route, body is null ? null : Encoding.UTF8.GetBytes(body.ToJsonString()), cancellation)).Expect().Json;
 
-    /// <summary>The cluster that the environment names: <c>ACTORDIST_NODES</c> (addresses, separated by commas; usually the one on this machine),
+    /// <summary>Creates a client from <c>ACTORDIST_NODES</c> (comma-separated URLs, by default the local node),
     /// <c>ACTORDIST_TOKEN</c> and <c>ACTORDIST_AUTHORITY</c>, as for pbm.</summary>
     public static ClusterClient FromEnvironment() => new(ClientOptions.FromEnvironment());
 

@@ -3,17 +3,17 @@ using System.Text.Json.Nodes;
 
 namespace ActorDist.Client;
 
-/// <summary>What happens in the cluster, as it happens.</summary>
+/// <summary>The cluster's event stream.</summary>
 public sealed class Events
 {
     private readonly NodeRequests _nodes;
 
     internal Events(NodeRequests nodes) => _nodes = nodes;
 
-    /// <summary>Follows the events of all nodes, each told once, through whichever node answers. It ends only when it is cancelled.</summary>
-    /// <param name="after">Goes on behind the <see cref="ClusterEvent.Position"/> of an event; null for those that the nodes still remember.</param>
+    /// <summary>Streams the events of all nodes until cancelled. It resumes on another node without duplicates.</summary>
+    /// <param name="after">The <see cref="ClusterEvent.Position"/> to resume after, or null for all retained events.</param>
     /// <param name="cancellation">Ends it.</param>
-    /// <exception cref="RefusedException">The position is none.</exception>
+    /// <exception cref="RefusedException">The position is invalid.</exception>
     /// <exception cref="NotDoneException">No node answers.</exception>
     public async IAsyncEnumerable<ClusterEvent> WatchAsync(string? after = null, [EnumeratorCancellation] CancellationToken cancellation = default)
     {
@@ -28,7 +28,7 @@ public sealed class Events
 }
 
 /// <summary>Something that happened.</summary>
-/// <param name="Position">Where to go on behind it.</param>
-/// <param name="Kind">What, as <c>pbm events kinds</c> lists them; <c>lost</c> where events are missing here.</param>
-/// <param name="Row">All of it.</param>
+/// <param name="Position">The position to resume after.</param>
+/// <param name="Kind">A kind listed by <c>pbm events kinds</c>, or <c>lost</c> if events were dropped.</param>
+/// <param name="Row">The event's fields.</param>
 public sealed record ClusterEvent(string Position, string Kind, JsonObject Row);

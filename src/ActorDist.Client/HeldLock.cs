@@ -1,21 +1,21 @@
 namespace ActorDist.Client;
 
-/// <summary>A lock, a permit or the lead that this program has, until it is disposed of.</summary>
+/// <summary>A held lock, permit or leadership. Dispose of it to release it.</summary>
 public sealed class HeldLock : IAsyncDisposable
 {
     private readonly LiveSession _session;
 
     internal HeldLock(string name, long token, LiveSession session) => (Name, Token, _session) = (name, token, session);
 
-    /// <summary>Which lock.</summary>
+    /// <summary>The lock's name.</summary>
     public string Name { get; }
 
-    /// <summary>Rises with every holder. Whatever the lock protects should refuse one that is lower than it has seen: a program that stood still may still believe to hold it.</summary>
+    /// <summary>The fencing token. A paused holder may outlive its lease, so the resource should reject older tokens.</summary>
     public long Token { get; }
 
-    /// <summary>Cancelled when the lock may be somebody else's: the cluster could not be reached for the length of the lease.</summary>
+    /// <summary>Cancelled when the lease may have expired, so that another client may hold the lock.</summary>
     public CancellationToken Lost => _session.Lost;
 
-    /// <summary>Gives it up.</summary>
+    /// <summary>Releases the lock.</summary>
     public ValueTask DisposeAsync() => _session.DisposeAsync();
 }

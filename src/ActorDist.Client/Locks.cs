@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace ActorDist.Client;
 
-/// <summary>Locks that one holds at a time, for as long as its process lives and reaches the cluster.</summary>
+/// <summary>Locks, semaphores and elections. The client renews their leases in the background.</summary>
 public sealed class Locks
 {
     private static readonly TimeSpan UsualLease = TimeSpan.FromSeconds(15);
@@ -10,27 +10,27 @@ public sealed class Locks
 
     internal Locks(NodeRequests nodes) => _nodes = nodes;
 
-    /// <summary>Waits until the lock is this program's.</summary>
-    /// <param name="name">Which lock.</param>
-    /// <param name="lease">How long after this program's death others wait for it; 15 s where it is not given.</param>
-    /// <param name="cancellation">Ends the wait, and gives the place in the queue up.</param>
+    /// <summary>Waits for the lock and acquires it.</summary>
+    /// <param name="name">The lock's name.</param>
+    /// <param name="lease">How long it stays held if this process dies. The default is 15 s.</param>
+    /// <param name="cancellation">Stops waiting and leaves the queue.</param>
     /// <exception cref="NotDoneException">No node answers.</exception>
     public Task<HeldLock> AcquireAsync(string name, TimeSpan? lease = null, CancellationToken cancellation = default) =>
         AcquireAsync("lock", name, static () => [], lease, cancellation);
 
     /// <summary>Waits for one of a semaphore's permits.</summary>
-    /// <param name="semaphore">Which semaphore.</param>
-    /// <param name="limit">How many permits it has; all who use it say the same.</param>
-    /// <param name="lease">How long after this program's death others wait for its permit; 15 s where it is not given.</param>
-    /// <param name="cancellation">Ends the wait, and gives the place in the queue up.</param>
+    /// <param name="semaphore">The semaphore's name.</param>
+    /// <param name="limit">The number of permits. All clients must pass the same value.</param>
+    /// <param name="lease">How long it stays held if this process dies. The default is 15 s.</param>
+    /// <param name="cancellation">Stops waiting and leaves the queue.</param>
     /// <exception cref="RefusedException">Others use it with another limit.</exception>
     /// <exception cref="NotDoneException">No node answers.</exception>
     public Task<HeldLock> AcquirePermitAsync(string semaphore, int limit, TimeSpan? lease = null, CancellationToken cancellation = default) =>
         AcquireAsync("semaphore", semaphore, () => new JsonObject { ["limit"] = limit, ["number"] = 1 }, lease, cancellation);
 
     /// <summary>Waits until this program leads; <see cref="HeldLock.Token"/> is its term.</summary>
-    /// <param name="election">Which election.</param>
-    /// <param name="lease">How long after this program's death others wait for the lead; 15 s where it is not given.</param>
+    /// <param name="election">The election's name.</param>
+    /// <param name="lease">How long it stays held if this process dies. The default is 15 s.</param>
     /// <param name="cancellation">Ends the wait, and the candidacy.</param>
     /// <exception cref="NotDoneException">No node answers.</exception>
     public Task<HeldLock> LeadAsync(string election, TimeSpan? lease = null, CancellationToken cancellation = default) =>

@@ -11,6 +11,8 @@ namespace ActorDist.Client;
 /// <summary>Asks one node after the other until one gives a definite answer.</summary>
 internal sealed class NodeRequests : IDisposable
 {
+    private const string TooOld = "the node does not support this request. Upgrade it";
+
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(1);
 
@@ -103,17 +105,20 @@ internal sealed class NodeRequests : IDisposable
 
             // During a downgrade, an older node takes the retry of a short-lived key for a different request.
             var isMisread = mayBeDone && epoch is not null && reply.Status == 422 && !reply.Headers.ContainsKey(GeneratedKeys.EpochHeader);
-            if (reply.Outcome == Outcome.Decided && !isMisread)
+            var isTooOld = repetition == Repetition.AsksUpgradedNode && reply.Status == 404;
+            if (reply.Outcome == Outcome.Decided && !isMisread && !isTooOld)
             {
                 Volatile.Write(ref _preferred, number);
-                if (reply.IsDone)
+                if (reply.IsDone || reply.Status == 304)
                     await LookAroundAsync(nodes[number], cancellation);
                 return reply;
             }
 
-            mayBeDone |= repetition != Repetition.Asks && reply.Outcome == Outcome.Unknown;
+            if (isTooOld)
+                await LookAroundAsync(nodes[number], cancellation);
+            mayBeDone |= repetition is not (Repetition.Asks or Repetition.AsksUpgradedNode) && reply.Outcome == Outcome.Unknown;
             if ((mayBeDone && repetition == Repetition.Never) || Stopwatch.GetElapsedTime(began) + pause > _options.Patience)
-                throw new NotDoneException($"{nodes[number].Authority}: {reply.Error}", mayBeDone);
+                throw new NotDoneException($"{nodes[number].Authority}: {(isTooOld ? TooOld : reply.Error)}", mayBeDone);
             // The key may have been rejected for its epoch or for the limit. It can be replaced while no attempt can have succeeded.
             if (!mayBeDone && _keys.EpochFor(_options.Patience) is { } current && current != epoch)
                 (epoch, name) = (current, GeneratedKeys.Next(current));
@@ -130,7 +135,7 @@ internal sealed class NodeRequests : IDisposable
     /// <param name="route">Where, below a node's address.</param>
     /// <param name="after">The position to go on behind; null for the beginning.</param>
     /// <param name="cancellation">Ends it.</param>
-    /// <exception cref="RefusedException">The node refuses it.</exception>
+    /// <exception cref="RefusedException">The node rejected the request.</exception>
     /// <exception cref="NotDoneException">No node answers.</exception>
     public async IAsyncEnumerable<SseItem<string>> StreamAsync(string route, string? after, [EnumeratorCancellation] CancellationToken cancellation)
     {

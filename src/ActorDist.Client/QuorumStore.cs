@@ -4,8 +4,8 @@ using System.Text.Json.Nodes;
 namespace ActorDist.Client;
 
 /// <summary>
-/// Values that are written and read on some replicas only, so that it goes on in the smaller part of a cut. What was written at the same time
-/// in two places stands side by side until somebody puts one value in the place of what was seen.
+/// A Dynamo-style store that stays available in a minority partition. Concurrent writes are kept as siblings
+/// until a client that has read them writes a replacement.
 /// </summary>
 public sealed class QuorumStore
 {
@@ -13,7 +13,7 @@ public sealed class QuorumStore
 
     internal QuorumStore(NodeRequests nodes) => _nodes = nodes;
 
-    /// <summary>All values of an object, and what to replace them by.</summary>
+    /// <summary>Reads all siblings of a key, and the context needed to replace them.</summary>
     /// <exception cref="NotDoneException">Too few replicas answer.</exception>
     public async Task<QuorumObject> GetAsync(string bucket, string key, CancellationToken cancellation = default)
     {
@@ -28,13 +28,13 @@ public sealed class QuorumStore
     /// <param name="bucket">The bucket.</param>
     /// <param name="key">The key in it.</param>
     /// <param name="value">The value.</param>
-    /// <param name="seen">What this takes the place of; without it, it stands beside whatever is there.</param>
+    /// <param name="seen">The read whose values to replace. If null, the value is added as a sibling.</param>
     /// <param name="cancellation">Ends the wait.</param>
-    /// <exception cref="NotDoneException">Too few replicas have it; it may spread all the same.</exception>
+    /// <exception cref="NotDoneException">Too few replicas acknowledged the write. It may still take effect.</exception>
     public async Task PutAsync(string bucket, string key, ReadOnlyMemory<byte> value, QuorumObject? seen = null, CancellationToken cancellation = default) =>
         (await _nodes.SendAsync(HttpMethod.Put, Route(bucket, key), value, Repetition.Never, cancellation, ("Quorum-Context", seen?.Context))).Expect();
 
-    /// <summary>Deletes what was seen; what was written since stays.</summary>
+    /// <summary>Deletes the values that were read. Later writes are kept.</summary>
     /// <inheritdoc cref="PutAsync"/>
     public async Task DeleteAsync(string bucket, string key, QuorumObject seen, CancellationToken cancellation = default) =>
         (await _nodes.SendAsync(HttpMethod.Delete, Route(bucket, key), body: null, Repetition.Never, cancellation, ("Quorum-Context", seen.Context))).Expect();
@@ -42,7 +42,7 @@ public sealed class QuorumStore
     private static string Route(string bucket, string key) => $"v1/quorum/{Uri.EscapeDataString(bucket)}/{Uri.EscapeDataString(key)}";
 }
 
-/// <summary>What an object of the quorum store holds.</summary>
-/// <param name="Values">None for nothing, several where they were written at the same time.</param>
-/// <param name="Context">Names what was seen to whoever replaces it; null where nothing ever was.</param>
+/// <summary>The result of a quorum read.</summary>
+/// <param name="Values">The siblings. Empty if the key is absent.</param>
+/// <param name="Context">The causal context, or null if the key was never written.</param>
 public sealed record QuorumObject(IReadOnlyList<ReadOnlyMemory<byte>> Values, string? Context);

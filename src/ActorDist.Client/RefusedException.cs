@@ -1,8 +1,8 @@
 namespace ActorDist.Client;
 
-/// <summary>The cluster refuses what was asked, now and when it is asked again.</summary>
-/// <param name="status">The HTTP status: 400 makes no sense, 401 wants a token, 409 stands against what is there ...</param>
-/// <param name="message">Why.</param>
+/// <summary>The cluster rejected the request. Retrying it unchanged does not help.</summary>
+/// <param name="status">The HTTP status, such as 400 (invalid), 401 (token required) or 409 (conflict).</param>
+/// <param name="message">The node's explanation.</param>
 public sealed class RefusedException(int status, string message) : Exception(message)
 {
     /// <summary>The HTTP status.</summary>

@@ -6,6 +6,9 @@ internal enum Repetition
     /// <summary>It changes nothing, so it is asked again.</summary>
     Asks,
 
+    /// <summary>A read on a route that older nodes answer with 404. During a rolling upgrade, another node may have it.</summary>
+    AsksUpgradedNode,
+
     /// <summary>It has a name of its own, under which every node knows it again.</summary>
     Named,
 

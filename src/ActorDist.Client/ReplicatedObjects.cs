@@ -4,8 +4,8 @@ using System.Text.Json.Nodes;
 namespace ActorDist.Client;
 
 /// <summary>
-/// Objects that every node changes by itself, also while it is cut off, and that are the same everywhere once nodes have heard of each other. A change
-/// is on the disk of a majority when it is answered, unless the caller is content with less.
+/// CRDTs: any node can update them, even in a partition, and all copies converge. By default, an update
+/// is acknowledged after a majority has stored it.
 /// </summary>
 public sealed class ReplicatedObjects
 {
@@ -15,21 +15,21 @@ public sealed class ReplicatedObjects
 
     internal ReplicatedObjects(NodeRequests nodes) => _nodes = nodes;
 
-    /// <summary>Adds to a counter (<c>pncounter</c>).</summary>
-    /// <exception cref="NotDoneException">No node did it, or it was not confirmed: it is not sent again then, since it would count twice.</exception>
+    /// <summary>Adds to a counter (<c>pncounter</c>). An unconfirmed update is not retried, because it could count twice.</summary>
+    /// <exception cref="NotDoneException">The update failed, or its outcome is unknown.</exception>
     public Task CountAsync(string counter, long by = 1, Reach reach = Reach.Majority, CancellationToken cancellation = default) =>
         ChangeAsync(Counter, counter, new JsonObject { ["act"] = by < 0 ? "dec" : "inc", ["by"] = Math.Abs(by) }, Repetition.Never, reach, cancellation);
 
-    /// <summary>What a counter shows; 0 where it is not there.</summary>
+    /// <summary>Reads a counter. An absent counter is 0.</summary>
     public async Task<long> SumAsync(string counter, Reach reach = Reach.Majority, CancellationToken cancellation = default) =>
         await GetAsync(Counter, counter, reach, cancellation) is { } value ? (long)value : 0;
 
-    /// <summary>Adds an element to a set (<c>aw-set</c>), in which it stays where another removes it at the same time.</summary>
-    /// <exception cref="NotDoneException">No node did it, or it was not confirmed.</exception>
+    /// <summary>Adds an element to a set (<c>aw-set</c>). An add wins over a concurrent remove.</summary>
+    /// <exception cref="NotDoneException">The update failed, or its outcome is unknown.</exception>
     public Task AddAsync(string set, string element, Reach reach = Reach.Majority, CancellationToken cancellation = default) =>
         ChangeAsync(Set, set, new JsonObject { ["act"] = "add", ["element"] = element }, Repetition.Harmless, reach, cancellation);
 
-    /// <summary>Removes an element. One that another adds at the same time stays.</summary>
+    /// <summary>Removes an element. A concurrent add wins.</summary>
     /// <inheritdoc cref="AddAsync"/>
     public async Task RemoveAsync(string set, string element, Reach reach = Reach.Majority, CancellationToken cancellation = default)
     {
@@ -39,23 +39,23 @@ public sealed class ReplicatedObjects
         await ChangeAsync(Set, set, new JsonObject { ["act"] = "remove", ["element"] = element }, Repetition.Harmless, reach, cancellation);
     }
 
-    /// <summary>The elements of a set in their order; none where it is not there.</summary>
+    /// <summary>Reads the sorted elements of a set. An absent set is empty.</summary>
     public async Task<IReadOnlyList<string>> ElementsAsync(string set, Reach reach = Reach.Majority, CancellationToken cancellation = default) =>
         await GetAsync(Set, set, reach, cancellation) is JsonArray elements ? [.. elements.Select(element => (string)element!)] : [];
 
-    /// <summary>Changes an object of any type.</summary>
-    /// <param name="type">The type, as <c>pbm crdt types</c> lists them with what can be done to each.</param>
-    /// <param name="name">The object; it is made by its first change.</param>
+    /// <summary>Updates a CRDT of any type. An unconfirmed update is not retried.</summary>
+    /// <param name="type">A type listed by <c>pbm crdt types</c>.</param>
+    /// <param name="name">The CRDT's name. The first update creates it.</param>
     /// <param name="change">Such as <c>{"act": "add", "element": "milk"}</c>.</param>
-    /// <param name="reach">Who has it on disk before the answer.</param>
+    /// <param name="reach">How many nodes must store the update.</param>
     /// <param name="cancellation">Ends the wait.</param>
     /// <exception cref="RefusedException">The type or the object does not allow it; nothing was changed.</exception>
-    /// <exception cref="NotDoneException">No node did it, or it was not confirmed; it is not sent again then.</exception>
+    /// <exception cref="NotDoneException">The update failed, or its outcome is unknown.</exception>
     public Task ChangeAsync(string type, string name, JsonObject change, Reach reach = Reach.Majority, CancellationToken cancellation = default) =>
         ChangeAsync(type, name, change, Repetition.Never, reach, cancellation);
 
-    /// <summary>What an object of any type shows; null where it is not there.</summary>
-    /// <exception cref="NotDoneException">Nobody answers, or too few for the reach.</exception>
+    /// <summary>Reads a CRDT of any type. Returns null if it does not exist.</summary>
+    /// <exception cref="NotDoneException">Too few nodes answered.</exception>
     public async Task<JsonNode?> GetAsync(string type, string name, Reach reach = Reach.Majority, CancellationToken cancellation = default)
     {
         var reply = (await _nodes.SendAsync(HttpMethod.Get, $"{Route(type, name)}?r={Word(reach)}", body: null, cancellation)).Expect(404);
@@ -79,13 +79,13 @@ public sealed class ReplicatedObjects
     };
 }
 
-/// <summary>How many nodes are asked, or have a change on disk before it is answered.</summary>
+/// <summary>The consistency level of a CRDT read or write.</summary>
 public enum Reach
 {
     /// <summary>A majority of them.</summary>
     Majority,
 
-    /// <summary>Only the one that is spoken to.</summary>
+    /// <summary>Only the node that receives the request.</summary>
     Local,
 
     /// <summary>All.</summary>

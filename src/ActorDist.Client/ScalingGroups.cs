@@ -11,13 +11,13 @@ public sealed class ScalingGroups
 
     internal ScalingGroups(NodeRequests nodes) => _nodes = nodes;
 
-    /// <summary>Has a request to scale executed once, whoever presents it and however often.</summary>
+    /// <summary>Submits a scaling request. Each request ID executes once.</summary>
     /// <param name="request">Its ID.</param>
     /// <param name="group">The group.</param>
-    /// <param name="change">How many more servers; below 0, fewer.</param>
+    /// <param name="change">The number of servers to add, or to remove if negative.</param>
     /// <param name="cancellation">Ends the wait.</param>
-    /// <exception cref="RefusedException">The ID stands for another request, or the group is not let change now.</exception>
-    /// <exception cref="NotDoneException">No node did it, or whether one did is not known.</exception>
+    /// <exception cref="RefusedException">The ID was used for a different request, or the group cannot scale now.</exception>
+    /// <exception cref="NotDoneException">The write failed, or its outcome is unknown.</exception>
     public async Task SubmitAsync(string request, string group, int change, CancellationToken cancellation = default)
     {
         var body = Encoding.UTF8.GetBytes(new JsonObject { ["groupId"] = group, ["change"] = change }.ToJsonString());
@@ -25,13 +25,13 @@ public sealed class ScalingGroups
         (await _nodes.SendAsync(HttpMethod.Put, $"v1/requests/{Uri.EscapeDataString(request)}", body, Repetition.Harmless, cancellation)).Expect();
     }
 
-    /// <summary>Asks for more servers, or for fewer; they are made and removed after that.</summary>
-    /// <param name="tenant">Whose group.</param>
+    /// <summary>Changes the desired capacity. Servers are created or deleted afterwards.</summary>
+    /// <param name="tenant">The group's tenant.</param>
     /// <param name="group">Its name or ID.</param>
-    /// <param name="change">How many more; below 0, fewer.</param>
+    /// <param name="change">The number of servers to add, or to remove if negative.</param>
     /// <param name="cancellation">Ends the wait.</param>
-    /// <exception cref="RefusedException">There is no such group, or it is not let change now.</exception>
-    /// <exception cref="NotDoneException">No node did it, or whether one did is not known.</exception>
+    /// <exception cref="RefusedException">There is no such group, or it cannot scale now.</exception>
+    /// <exception cref="NotDoneException">The write failed, or its outcome is unknown.</exception>
     public async Task ScaleAsync(string tenant, string group, int change, CancellationToken cancellation = default)
     {
         var body = Encoding.UTF8.GetBytes(string.Create(CultureInfo.InvariantCulture, $$"""{"change": {{change}}}"""));

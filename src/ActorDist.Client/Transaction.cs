@@ -1,22 +1,24 @@
+using System.Globalization;
+
 namespace ActorDist.Client;
 
-/// <summary>What is to be done to several registers at one moment.</summary>
+/// <summary>Conditions and steps that run atomically.</summary>
 public sealed record Transaction
 {
-    /// <summary>What must hold for <see cref="Then"/>; without any it always does.</summary>
+    /// <summary>The conditions for <see cref="Then"/>. An empty list is true.</summary>
     public IReadOnlyList<Condition> If { get; init; } = [];
 
-    /// <summary>Steps where all conditions hold, in their order; each sees what those before it did.</summary>
+    /// <summary>The steps to run if all conditions hold. Each sees the effects of earlier steps.</summary>
     public IReadOnlyList<Step> Then { get; init; } = [];
 
-    /// <summary>Steps where one does not.</summary>
+    /// <summary>The steps to run if a condition is false.</summary>
     public IReadOnlyList<Step> Else { get; init; } = [];
 
-    /// <summary>Makes it the same for every program that presents it: it is done once and answered the same. Without it, it is so for this call.</summary>
+    /// <summary>An idempotency key: another call with it returns the first result. If null, each call generates one.</summary>
     public string? Name { get; init; }
 }
 
-/// <summary>What a register must be like.</summary>
+/// <summary>A condition on a register.</summary>
 public sealed record Condition
 {
     private Condition(string register) => Register = register;
@@ -27,14 +29,34 @@ public sealed record Condition
 
     internal long? Version { get; private init; }
 
+    internal string? Operator { get; private init; }
+
     /// <summary>It has this value.</summary>
     public static Condition Value(string register, string value) => new(register) { Text = value };
 
-    /// <summary>Its version is still this one; 0 where it must not exist.</summary>
+    /// <summary>The register has this version. 0 means absent.</summary>
     public static Condition Unchanged(string register, long version) => new(register) { Version = version };
 
-    /// <summary>There is none.</summary>
+    /// <summary>The register does not exist.</summary>
     public static Condition Absent(string register) => Unchanged(register, version: 0);
+
+    /// <summary>The register is absent or has a different value.</summary>
+    public static Condition NotValue(string register, string value) => new(register) { Text = value, Operator = "!=" };
+
+    /// <summary>The register holds a number below this one. An absent register counts as 0.</summary>
+    public static Condition LessThan(string register, decimal number) => Compare(register, "<", number);
+
+    /// <summary>The register holds a number no greater than this one. An absent register counts as 0.</summary>
+    public static Condition AtMost(string register, decimal number) => Compare(register, "<=", number);
+
+    /// <summary>The register holds a number above this one. An absent register counts as 0.</summary>
+    public static Condition GreaterThan(string register, decimal number) => Compare(register, ">", number);
+
+    /// <summary>The register holds a number no less than this one. An absent register counts as 0.</summary>
+    public static Condition AtLeast(string register, decimal number) => Compare(register, ">=", number);
+
+    private static Condition Compare(string register, string symbol, decimal number) =>
+        new(register) { Text = number.ToString(CultureInfo.InvariantCulture), Operator = symbol };
 }
 
 /// <summary>One step of a transaction.</summary>
@@ -56,7 +78,7 @@ public sealed record Step
     /// <summary>Writes.</summary>
     public static Step Put(string register, string value) => new("put", register) { Value = value };
 
-    /// <summary>Adds to a whole number; one that is not there begins at 0.</summary>
+    /// <summary>Adds to an integer. An absent register counts as 0.</summary>
     public static Step Increment(string register, long delta = 1) => new("increment", register) { Delta = delta };
 
     /// <summary>Adds to the end.</summary>

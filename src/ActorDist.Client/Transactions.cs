@@ -3,16 +3,16 @@ using System.Text.Json.Nodes;
 
 namespace ActorDist.Client;
 
-/// <summary>Several registers at once, all or nothing.</summary>
+/// <summary>Reads and writes several registers atomically.</summary>
 public sealed class Transactions
 {
     private readonly NodeRequests _nodes;
 
     internal Transactions(NodeRequests nodes) => _nodes = nodes;
 
-    /// <summary>Compares, and does one list of steps or the other, at one moment.</summary>
-    /// <exception cref="RefusedException">A step makes no sense, such as adding to what is no number; nothing was done.</exception>
-    /// <exception cref="NotDoneException">No node did it, or whether one did is not known.</exception>
+    /// <summary>Atomically checks the conditions and runs the matching steps.</summary>
+    /// <exception cref="RefusedException">The transaction is invalid, for example it increments text. Nothing was done.</exception>
+    /// <exception cref="NotDoneException">The write failed, or its outcome is unknown.</exception>
     public async Task<TransactionAnswer> RunAsync(Transaction transaction, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(transaction);
@@ -40,6 +40,8 @@ public sealed class Transactions
             json["value"] = value;
         if (condition.Version is { } version)
             json["version"] = version;
+        if (condition.Operator is { } symbol)
+            json["op"] = symbol;
         return json;
     }
 
@@ -57,10 +59,6 @@ public sealed class Transactions
     {
         var version = (long)response["version"]!;
         var isTold = (bool)response["exists"]! && step.Act is not ("put" or "delete");
-        return new StepAnswer(step.Register, isTold ? new RegisterValue(Bytes(response), version) : null, version);
+        return new StepAnswer(step.Register, isTold ? RegisterValue.Of(response) : null, version);
     }
-
-    private static byte[] Bytes(JsonObject response) => response["value"] is { } text ? Encoding.UTF8.GetBytes((string)text!)
-        : response["base64"] is { } encoded ? Convert.FromBase64String((string)encoded!)
-        : [];
 }

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace ActorDist.Client;
 
-/// <summary>Queues of work: each item is delivered until somebody has done it, also where a worker dies with it.</summary>
+/// <summary>Work queues. An item is redelivered if its worker dies before acknowledging it.</summary>
 public sealed class WorkQueues
 {
     private static readonly TimeSpan UsualLease = TimeSpan.FromSeconds(15);
@@ -11,17 +11,17 @@ public sealed class WorkQueues
     internal WorkQueues(NodeRequests nodes) => _nodes = nodes;
 
     /// <summary>Puts an item at the end.</summary>
-    /// <param name="queue">Which queue.</param>
+    /// <param name="queue">The queue's name.</param>
     /// <param name="item">The item.</param>
-    /// <param name="deliveries">After so many that nobody finished it is a dead letter, which <c>pbm recipe work-queue</c> shows.</param>
+    /// <param name="deliveries">The number of failed deliveries after which the item becomes a dead letter.</param>
     /// <param name="cancellation">Ends the wait.</param>
-    /// <exception cref="NotDoneException">No node did it, or whether one did is not known.</exception>
+    /// <exception cref="NotDoneException">The write failed, or its outcome is unknown.</exception>
     public async Task PutAsync(string queue, string item, int deliveries = 5, CancellationToken cancellation = default) =>
         (await LiveSession.SendAsync(_nodes, $"{Recipe(queue)}/put", new JsonObject { ["value"] = item, ["limit"] = deliveries }, cancellation)).Expect();
 
     /// <summary>Waits for the next item.</summary>
-    /// <param name="queue">Which queue.</param>
-    /// <param name="lease">How long after this program's death the item goes to another; 15 s where it is not given.</param>
+    /// <param name="queue">The queue's name.</param>
+    /// <param name="lease">How long it stays held if this process dies. The default is 15 s.</param>
     /// <param name="cancellation">Ends the wait.</param>
     /// <exception cref="NotDoneException">No node answers.</exception>
     public async Task<WorkItem> TakeAsync(string queue, TimeSpan? lease = null, CancellationToken cancellation = default)
@@ -47,7 +47,7 @@ public sealed class WorkQueues
     private static string Recipe(string queue) => LiveSession.RouteOf("work-queue", queue);
 }
 
-/// <summary>An item that this program has taken. Disposed of without <see cref="DoneAsync"/> it is delivered again.</summary>
+/// <summary>An item that this program has taken. It is redelivered if disposed of before <see cref="DoneAsync"/>.</summary>
 public sealed class WorkItem : IAsyncDisposable
 {
     private readonly LiveSession _session;
@@ -58,15 +58,15 @@ public sealed class WorkItem : IAsyncDisposable
     /// <summary>The item.</summary>
     public string Text { get; }
 
-    /// <summary>Rises with every delivery: whatever the work changes should refuse a lower one than it has seen.</summary>
+    /// <summary>The fencing token, which increases with every delivery.</summary>
     public long Token { get; }
 
-    /// <summary>Cancelled when the item may have gone to another.</summary>
+    /// <summary>Cancelled when the item may have been redelivered.</summary>
     public CancellationToken Lost => _session.Lost;
 
-    /// <summary>It is done, and nobody gets it any more.</summary>
-    /// <returns>False where it had gone to another.</returns>
-    /// <exception cref="NotDoneException">No node did it, or whether one did is not known.</exception>
+    /// <summary>Acknowledges the item, which removes it from the queue.</summary>
+    /// <returns>False if this delivery has expired.</returns>
+    /// <exception cref="NotDoneException">The write failed, or its outcome is unknown.</exception>
     public async Task<bool> DoneAsync(CancellationToken cancellation = default) =>
         (await _session.DoAsync(_recipe, "ack", new JsonObject { ["token"] = Token }, cancellation)).Expect(412).Status != 412;
 

@@ -60,6 +60,10 @@ public sealed class DescribedRoutesSpec(RealCluster cluster) : SystemSpec(cluste
                 foreach (var parameter in operation!["parameters"]?.AsArray().Select(Resolved).Where(one => (string?)one["in"] is not "path" && !Free.Contains((string)one["name"]!)) ?? [])
                 {
                     var name = (string)parameter["name"]!;
+
+                    // Any name is a valid position in a listing. RegisterApiSpec checks their effect.
+                    if (path is "/v1/registers" or "/v1/recipes/{kind}" && name is "prefix" or "after")
+                        continue;
                     var isQuery = (string?)parameter["in"] is "query";
                     var (status, answer) = await SendAsync(
                         http, method, Filled(path) + (isQuery ? $"?{name}={Nonsense}" : ""), method is "get" or "delete" ? null : Bodies.GetValueOrDefault(path),

@@ -10,7 +10,7 @@ namespace ActorDist.Cluster.Registers.Palettes;
 /// <summary>Serves <see cref="RegisterPalette"/>.</summary>
 internal sealed class RegisterCommands : CommandHandlerActor
 {
-    public RegisterCommands(IRegisters registers, IReplicas replicas)
+    public RegisterCommands(IRegisters registers, IReplicas replicas, RegisterQueries? queries)
         : base(RegisterPalette.Definition)
     {
         Process("get", (_, arguments) => Answer(
@@ -38,6 +38,24 @@ internal sealed class RegisterCommands : CommandHandlerActor
             name => registers.DeleteAsync(name, IfVersion(arguments), Id(arguments)),
             _ => "deleted"));
         Process("stat", (_, arguments) => Inspect(replicas, Key(arguments)));
+        if (queries is null)
+            return;
+        Process("list", (_, arguments) => List(queries, arguments));
+        Process("watch", (_, arguments) => Context.ActorOf(RegisterTail.Props(
+            Sender,
+            queries,
+            NameOf(Key(arguments)),
+            arguments.Has("after") ? arguments.Number("after", minimum: 0) : null,
+            arguments.Has("count") ? arguments.Number("count", minimum: 1) : long.MaxValue)));
+    }
+
+    private static string NameOf(RegisterKey key) => key.Text[(RegisterStateMachine.KindName.Length + 1)..];
+
+    private void List(RegisterQueries queries, CommandArguments arguments)
+    {
+        var (prefix, after) = (arguments.ArgumentValue("prefix") ?? "", arguments.ArgumentValue("after") ?? "");
+        _ = queries.ListAsync(prefix, after, arguments.Integer("limit", 1, RegisterQueries.MaxLimit), CancellationToken.None)
+            .PipeTo(Sender, Self, page => RegisterRows.Listing(page, withValues: !arguments.Has("keys-only")), Failure);
     }
 
     private void Inspect(IReplicas replicas, RegisterKey key) => _ = replicas.InspectAsync(key).PipeTo(
@@ -45,7 +63,7 @@ internal sealed class RegisterCommands : CommandHandlerActor
 
     private void Answer(RegisterKey key, Func<string, Task<RegisterResult>> operation, Func<RegisterResult, string>? said)
     {
-        var name = key.Text[(RegisterStateMachine.KindName.Length + 1)..];
+        var name = NameOf(key);
         _ = operation(name).PipeTo(Sender, Self, result => RegisterRows.Result(name, result, said), Failure);
     }
 
@@ -69,7 +87,7 @@ internal sealed class RegisterCommands : CommandHandlerActor
 
     private static string? Id(CommandArguments arguments) => arguments.ArgumentValue("id") switch
     {
-        "" => throw new CommandRefusedException("'id' is empty; leave it out or name the operation"),
+        "" => throw new CommandRefusedException("'id' is empty; omit it or pass an idempotency key"),
         var id => id,
     };
 

@@ -42,6 +42,17 @@ internal static class RegisterRows
             };
     }
 
+    public static string Entry(RegisterEntry entry) =>
+        entry.Exists ? $"{entry.Key} | version {entry.Version} | {ValueText.Of(entry.Value.Span)}" : $"{entry.Key} | absent";
+
+    public static CommandResponse Listing(RegisterListing page, bool withValues)
+    {
+        var rows = page.Registers.Select(entry => withValues ? Entry(entry) : entry.Key);
+        if (page.Next is { } next)
+            rows = rows.Append($"(continue with --after '{next.Replace("'", @"'\''", StringComparison.Ordinal)}')");
+        return new CommandResponse(string.Join('\n', rows), data: RegisterListingJson.Of(page, withValues));
+    }
+
     /// <summary>A row a replica of the configuration; those that did not answer say so.</summary>
     public static CommandResponse Inspection(RegisterKey key, IReadOnlyList<RegisterInspection> inspections, ReplicasView view)
     {
@@ -55,7 +66,7 @@ internal static class RegisterRows
         if (inspections.Count > 0)
             return new CommandResponse(string.Join('\n', rows), data: data);
         return new ErroredCommandResponse(
-            view.WaitingFor is { } waiting ? $"the registers are not founded yet: {waiting}" : "no replica answered", data: data);
+            view.WaitingFor is { } waiting ? $"the replica set has not bootstrapped yet: {waiting}" : "no replica answered", data: data);
     }
 
     private static string Row(RegisterInspection inspection)

@@ -73,16 +73,16 @@ internal static class RegisterAnswer
         {
             RegisterStatus.NotFound => (StatusCodes.Status404NotFound, $"There is no register '{name}'."),
             RegisterStatus.VersionMismatch => (StatusCodes.Status412PreconditionFailed, result.Version is { } version
-                ? $"Register '{name}' was changed last by version {version}."
+                ? $"Register '{name}' is at version {version}."
                 : $"There is no register '{name}'."),
             RegisterStatus.ValueMismatch => (StatusCodes.Status412PreconditionFailed, $"Register '{name}' has another value."),
             RegisterStatus.NotANumber => (
                 StatusCodes.Status409Conflict, $"The value of register '{name}' is not a decimal 64-bit integer{(result.Error is { } why ? $": {why}" : "")}."),
             RegisterStatus.Overflow => (
-                StatusCodes.Status409Conflict, $"The sum would leave the range of 64-bit integers; register '{name}' stays as it is."),
+                StatusCodes.Status409Conflict, $"The sum would leave the range of 64-bit integers; register '{name}' was not changed."),
             RegisterStatus.TooLarge => (
                 StatusCodes.Status413PayloadTooLarge,
-                $"Register '{name}' would have more than {RegisterState.MaxContentBytes} bytes, the limit; it stays as it is."),
+                $"Register '{name}' would have more than {RegisterState.MaxContentBytes} bytes, the limit; it was not changed."),
             var status1 => throw new InvalidOperationException($"status {status1} is no problem"),
         };
         if (status == StatusCodes.Status412PreconditionFailed)

@@ -20,7 +20,7 @@ internal sealed class RegisterCapability(Config config) : Capability
 
     /// <inheritdoc/>
     public override void AddServices(IServiceCollection services, NodeFoundation node) =>
-        services.AddRegisters(node.Storage, node.Directory, _settings, node.StateMachines, node.OnFatal);
+        services.AddRegisters(node.Storage, node.Directory, _settings, node.StateMachines, node.OnFatal).AddSingleton<RegisterQueries>();
 
     /// <inheritdoc/>
     public override void AddActors(AkkaConfigurationBuilder akka, IServiceProvider services)
@@ -33,13 +33,15 @@ internal sealed class RegisterCapability(Config config) : Capability
     public override IEnumerable<CommandPaletteHandler> Palettes(IServiceProvider services)
     {
         var replicas = services.GetRequiredService<IReplicas>();
-        return [new RegisterPalette(services.GetRequiredService<IRegisters>(), replicas), new ReplicasPalette(replicas)];
+        var (registers, queries) = (services.GetRequiredService<IRegisters>(), services.GetRequiredService<RegisterQueries>());
+        return [new RegisterPalette(registers, replicas) { Queries = queries }, new ReplicasPalette(replicas)];
     }
 
     /// <inheritdoc/>
     public override void MapRoutes(IEndpointRouteBuilder routes)
     {
         routes.MapRegisterRoutes();
+        routes.MapRegisterQueryRoutes();
         routes.MapReplicaRoutes();
     }
 }

@@ -41,7 +41,7 @@ internal static class RegisterName
         }
 
         throw RefusedRequestException.BadRequest(
-            $"The name holds a percent sign or a slash, so the path must be sent as {prefix}NAME, without dot segments.");
+            $"The name contains a percent sign or a slash, so the path must be sent as {prefix}NAME, without dot segments.");
     }
 
     private static string Encoded(string name) =>

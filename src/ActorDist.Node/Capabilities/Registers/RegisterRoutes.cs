@@ -23,22 +23,22 @@ public static class RegisterRoutes
         const string Key = RegisterName.Prefix + "{key}";
         routes.MapGet(Key, Serve(GetAsync))
             .WithMetadata(new RouteDescription(
-                "registers", "The value as bytes, or as JSON for Accept: application/json; its version is the ETag.",
-                RouteInput.Query("read", "stale shows this replica's copy at once, and says how old it may be.", "linearizable", "stale"))
+                "registers", "Returns the value as bytes, or as JSON with Accept: application/json. The ETag is its version.",
+                RouteInput.Query("read", "stale returns the local copy and its possible age, without a quorum.", "linearizable", "stale"))
             {
                 Answer = typeof(RegisterJson.ValueBody),
                 Refusals = [404],
             });
         routes.MapPut(Key, Serve(PutAsync))
             .WithMetadata(new RouteDescription(
-                "registers", "Replaces the value.", RouteInput.Header("If-Match", "Only at this version, as ETag has it."),
-                RouteInput.Header("If-None-Match", "*: only if it is absent."),
+                "registers", "Replaces the value.", RouteInput.Header("If-Match", "Requires this version, given as an ETag."),
+                RouteInput.Header("If-None-Match", "* requires an absent register."),
                 RouteInput.IdempotencyKey)
             { Body = RouteDescription.Bytes, Status = 204, Refusals = [412, 413] });
         routes.MapDelete(Key, Serve(DeleteAsync))
             .WithMetadata(new RouteDescription(
-                "registers", "Removes the register; its versions go on rising.",
-                RouteInput.Header("If-Match", "Only at this version, as ETag has it."),
+                "registers", "Deletes the register. Versions keep increasing if it is created again.",
+                RouteInput.Header("If-Match", "Requires this version, given as an ETag."),
                 RouteInput.IdempotencyKey)
             {
                 Status = 204,
@@ -46,7 +46,7 @@ public static class RegisterRoutes
             });
         routes.MapPost(Key + "/increment", Serve(IncrementAsync))
             .WithMetadata(new RouteDescription(
-                "registers", "Adds to a decimal number.", RouteInput.IdempotencyKey)
+                "registers", "Adds to an integer. An absent register counts as 0.", RouteInput.IdempotencyKey)
             {
                 Body = typeof(RegisterJson.IncrementBody),
                 Answer = typeof(RegisterJson.IncrementedBody),
@@ -54,7 +54,7 @@ public static class RegisterRoutes
             });
         routes.MapPost(Key + "/append", Serve(AppendAsync))
             .WithMetadata(new RouteDescription(
-                "registers", "Adds bytes to the end.", RouteInput.IdempotencyKey)
+                "registers", "Appends bytes to the value.", RouteInput.IdempotencyKey)
             {
                 Body = RouteDescription.Bytes,
                 Answer = typeof(RegisterJson.AppendedBody),

@@ -83,7 +83,7 @@ public sealed class RegisterPaletteSpec : IAsyncLifetime
     {
         await _pbm.AssertAsync("n | version 1 | 1", "register", "incr", "-k", "n", "-i", "order 1");
         await _pbm.AssertAsync("n | version 1 | 1", "register", "incr", "-k", "n", "-i", "order 1");
-        await _pbm.AssertFailsAsync("'id' is empty; leave it out or name the operation", "register", "incr", "-k", "n", "-i", "");
+        await _pbm.AssertFailsAsync("'id' is empty; omit it or pass an idempotency key", "register", "incr", "-k", "n", "-i", "");
     }
 
     [Fact]
@@ -158,6 +158,6 @@ public sealed class RegisterPaletteSpec : IAsyncLifetime
         _replicas.Inspections = [];
         await _pbm.AssertFailsAsync("no replica answered", "register", "stat", "-k", "a");
         _replicas.View = _replicas.View with { WaitingFor = "2 of 3 nodes are up" };
-        await _pbm.AssertFailsAsync("the registers are not founded yet: 2 of 3 nodes are up", "register", "stat", "-k", "a");
+        await _pbm.AssertFailsAsync("the replica set has not bootstrapped yet: 2 of 3 nodes are up", "register", "stat", "-k", "a");
     }
 }
