@@ -8,18 +8,15 @@ namespace ActorDist.SystemTests.Doors;
 /// <summary>Speaks the command protocol to a node, so that hundreds of commands need no process each.</summary>
 internal sealed class PbmSocket : IDisposable
 {
-    /// <summary>Long enough for a node that has nothing else to do.</summary>
-    public static readonly TimeSpan Shortly = TimeSpan.FromMilliseconds(150);
-
     private readonly TcpClient _tcp = new();
     private StreamReader _reader = null!;
     private long _lastId;
 
-    /// <summary>How long a command that streams is listened to.</summary>
-    public TimeSpan StreamFor { get; set; } = Shortly;
-
     /// <summary>The palettes that the node offers.</summary>
     public JsonElement Palettes { get; private set; }
+
+    /// <summary>The final frame of the last command.</summary>
+    public JsonElement LastFrame { get; private set; }
 
     public static async Task<PbmSocket> ConnectAsync(int port, CancellationToken cancellation)
     {
@@ -31,26 +28,28 @@ internal sealed class PbmSocket : IDisposable
         return socket;
     }
 
-    /// <summary>Runs a command; one that streams is ended once it has been listened to for a while.</summary>
+    /// <summary>Runs a command; a stream is cancelled after its first row.</summary>
     public async Task<(string Text, bool IsUsage)> RunAsync(IEnumerable<string> words, bool isStreaming, CancellationToken cancellation)
     {
         var id = ++_lastId;
         await SendAsync($$"""{"type":"run","id":{{id}},"words":{{JsonSerializer.Serialize(words)}}}""", cancellation);
-        using var ending = new Timer(
-            _ => _ = SendAsync(string.Create(CultureInfo.InvariantCulture, $$"""{"type":"cancel","id":{{id}}}"""), cancellation),
-            state: null,
-            isStreaming ? StreamFor : Timeout.InfiniteTimeSpan,
-            Timeout.InfiniteTimeSpan);
-        var (text, isUsage) = (new StringBuilder(), false);
+        var (text, isUsage, isCancelled) = (new StringBuilder(), false, false);
         while (true)
         {
-            var frame = await ReadAsync(cancellation);
+            var frame = await ReadAsync(cancellation).WaitAsync(RealCluster.Deadline, cancellation);
             if (!frame.TryGetProperty("id", out var of) || of.GetInt64() != id)
                 continue;
-            text.AppendLine(frame.GetProperty("msg").GetString());
+            LastFrame = frame;
+            if (!isCancelled)
+                text.Append(frame.GetProperty("msg").GetString()).Append(frame.GetProperty("error").GetBoolean() ? " (failed)" : "");
             isUsage |= frame.TryGetProperty("usage", out var usage) && usage.GetBoolean();
             if (frame.GetProperty("final").GetBoolean())
                 return (text.ToString(), isUsage);
+            if (isStreaming && text.Length > 0 && !isCancelled)
+            {
+                isCancelled = true;
+                await SendAsync(string.Create(CultureInfo.InvariantCulture, $$"""{"type":"cancel","id":{{id}}}"""), cancellation);
+            }
         }
     }
 

@@ -30,6 +30,7 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
         ["quorum"] = "quorum put -k b/{K} -v 1",
         ["names"] = "register put -k {K} -v 1",
         ["crdt get"] = "crdt create -k {K} -t pncounter",
+        ["crdt watch"] = "crdt create -k {K} -t pncounter",
         ["autoscale delete"] = "autoscale create -t {T} -n {K} --min 1",
         ["recipe lock acquire"] = "recipe lock acquire -k {K} -s {S}",
         ["recipe rwlock read"] = "recipe rwlock write -k {K} -s {S}",
@@ -41,6 +42,10 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
     /// <summary>What it is given besides.</summary>
     private static readonly Dictionary<string, string> Besides = new(StringComparer.Ordinal)
     {
+        ["register list"] = "-p {K}",
+        ["txn run --fail"] = "-c {K}=1",
+        ["events tail"] = "-s 1h",
+        ["autoscale load"] = "-n 5",
         ["quorum resolve"] = "-v 2",
         ["crdt remove"] = "-e x -t aw-set",
         ["crdt edge"] = "--from a --to b -t aw-graph",
@@ -67,12 +72,21 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
         ["quorum"] = "quorum get -k b/{K}",
     };
 
+    /// <summary>The value to compare with, if the command would stay silent or run long without the switch.</summary>
+    private static readonly Dictionary<string, string> Baseline = new(StringComparer.Ordinal)
+    {
+        ["events tail --since"] = "1h",
+        ["log tail --level"] = "loud",
+        ["autoscale load -N"] = "5",
+    };
+
     private int _names;
 
     [Fact]
     public async Task Should_do_what_its_help_says()
     {
         using var pbm = await PbmSocket.ConnectAsync(Cluster.Nodes[0].Spec.PbmPort, Cancellation);
+        using var second = await PbmSocket.ConnectAsync(Cluster.Nodes[0].Spec.PbmPort, Cancellation);
         var tenant = $"help-{Guid.NewGuid():N}";
         var session = Session().Match((await RunAsync("recipe session open -l 1h")).Text).Value;
         await RunAsync($"autoscale create -t {tenant} -n web");
@@ -93,14 +107,6 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
                         continue;
                     tried++;
                     var (with, without) = await BothAsync(what, command, argument, name);
-                    if (string.Equals(with, without, StringComparison.Ordinal) && command.GetProperty("streaming").GetBoolean())
-                    {
-                        // On a busy machine a command may be ended before it has said anything.
-                        pbm.StreamFor = TimeSpan.FromSeconds(2);
-                        (with, without) = await BothAsync(what, command, argument, name);
-                        pbm.StreamFor = PbmSocket.Shortly;
-                    }
-
                     if (string.Equals(with, without, StringComparison.Ordinal))
                         faults.Add($"{what} {name} changes nothing: {with[..Math.Min(with.Length, 160)]}");
                 }
@@ -115,6 +121,25 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
 
         async Task<(string With, string Without)> BothAsync(string what, JsonElement command, JsonElement argument, string name) =>
             (await SayAsync(what, command, argument, name, isGiven: true), await SayAsync(what, command, argument, name, isGiven: false));
+
+        // A waiting command prints nothing, so a second client gives it what it waits for.
+        async Task<(string Text, bool IsUsage)> UnblockedAsync(List<string> words, string key)
+        {
+            var before = await OtherAsync("show");
+            var waiting = pbm.RunAsync(words, isStreaming: false, Cancellation);
+            var isQueue = words[1] is "queue" or "work-queue";
+
+            // A lock shows its waiters. A queue does not, so there a take that was sent later has to come back empty.
+            if (isQueue)
+                await OtherAsync("take");
+            else
+                await Eventually.HoldsAsync(async () => waiting.IsCompleted || await OtherAsync("show") != before);
+            await OtherAsync(isQueue ? "put -v item" : $"release -s {session}");
+            return await waiting;
+
+            Task<(string Text, bool IsUsage)> OtherAsync(string line) =>
+                second.RunAsync($"recipe {words[1]} {line} -k {key}".Split(' '), isStreaming: false, Cancellation);
+        }
 
         async Task<string> SayAsync(string what, JsonElement command, JsonElement argument, string name, bool isGiven)
         {
@@ -142,7 +167,12 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
 
             if (isGiven)
                 words.AddRange(isFlag ? [name] : [name, Nonsense]);
-            var (text, isUsage) = await pbm.RunAsync(words, command.GetProperty("streaming").GetBoolean(), Cancellation);
+            else if (Baseline.TryGetValue($"{what} {name}", out var value))
+                words.AddRange([name, value]);
+            TestContext.Current.TestOutputHelper?.WriteLine($"{what} {(isGiven ? "with" : "without")} {name}");
+            var (text, isUsage) = isGiven && module is "recipe" && name is "--wait"
+                ? await UnblockedAsync(words, key)
+                : await pbm.RunAsync(words, command.GetProperty("streaming").GetBoolean(), Cancellation);
             Assert.False(isUsage, $"{string.Join(' ', words)}: {text}");
             if (Behind.GetValueOrDefault(module) is { } behind && !isFlag)
                 text += (await RunAsync(Filled(behind))).Text;
