@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Membership;
 using Akka.Actor;
 using AkkaCluster = Akka.Cluster.Cluster;
@@ -9,7 +10,7 @@ internal sealed class ClusterCommands : CommandHandlerActor
 {
     private readonly AkkaCluster _cluster = AkkaCluster.Get(Context.System);
 
-    public ClusterCommands()
+    public ClusterCommands(ClusterDoctor? doctor)
         : base(ClusterPalette.Definition)
     {
         Process("show", _ => Show());
@@ -20,7 +21,18 @@ internal sealed class ClusterCommands : CommandHandlerActor
         Process("down", (_, arguments) => Down(Target(arguments), arguments.Has("force")));
         Process("down-unreachable", _ => DownUnreachable());
         Process("tail", _ => Context.ActorOf(ClusterTail.Props(Sender)));
+        Process("doctor", _ => Diagnose(
+            doctor ?? throw new CommandRefusedException("cluster doctor requires a full ActorDist node"), Sender));
     }
+
+    private static void Diagnose(ClusterDoctor doctor, IActorRef client) => _ = doctor.DiagnoseAsync().PipeTo(
+        client,
+        success: diagnosis =>
+        {
+            client.Tell(new CommandResponse(DiagnosisRows.Of(diagnosis), final: false, data: diagnosis));
+            return diagnosis.Status == HealthStatus.Ok ? CommandResponse.Empty : new ErroredCommandResponse("");
+        },
+        failure: e => new ErroredCommandResponse(e.Message));
 
     private void Show()
     {
@@ -53,11 +65,11 @@ internal sealed class ClusterCommands : CommandHandlerActor
         }
         catch (UriFormatException)
         {
-            throw new CommandRefusedException($"'{text}' is no address; write {_cluster.SelfAddress.Protocol}://{_cluster.SelfAddress.System}@host:port or host:port");
+            throw new CommandRefusedException($"'{text}' is not an address; use {_cluster.SelfAddress.Protocol}://{_cluster.SelfAddress.System}@host:port or host:port");
         }
 
         if (!address.HasGlobalScope || !string.Equals(address.System, _cluster.SelfAddress.System, StringComparison.Ordinal))
-            throw new CommandRefusedException($"'{text}' is no address of system '{_cluster.SelfAddress.System}' with host and port");
+            throw new CommandRefusedException($"'{text}' is not an address of system '{_cluster.SelfAddress.System}' with host and port");
         if (!string.Equals(address.Protocol, _cluster.SelfAddress.Protocol, StringComparison.Ordinal))
         {
             throw new CommandRefusedException(

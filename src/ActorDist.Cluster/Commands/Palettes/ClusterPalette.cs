@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Health;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Commands.Palettes;
@@ -9,12 +10,12 @@ public sealed class ClusterPalette() : CommandPaletteHandler(Definition)
     public static CommandPalette Definition { get; } = new("cluster", "members of the cluster as this node sees them",
     [
         new CommandDefinitionBuilder().WithName("show").WithDescription("all members and their count").Build(),
-        new CommandDefinitionBuilder().WithName("status").WithDescription("this node's own row").Build(),
+        new CommandDefinitionBuilder().WithName("status").WithDescription("this node's membership status").Build(),
         new CommandDefinitionBuilder().WithName("leader").WithDescription("address of the current leader").Build(),
         new CommandDefinitionBuilder().WithName("join").WithDescription("join the cluster of the node at an address")
             .WithArgument(b => AddressArgument(b, "address of a member to join").IsMandatory(true)).Build(),
         new CommandDefinitionBuilder().WithName("leave").WithDescription("leave gracefully: this node, or the member at -a")
-            .WithArgument(b => AddressArgument(b, "address of the member that shall leave"))
+            .WithArgument(b => AddressArgument(b, "address of the member to remove"))
             .WithArgument(b => b.WithName("wait").WithDescription("report each step and return when the member is removed")
                 .WithSwitch("--wait").WithSwitch("-w").WithSwitch("-W").IsFlag())
             .IsStreaming().Build(),
@@ -24,10 +25,15 @@ public sealed class ClusterPalette() : CommandPaletteHandler(Definition)
         new CommandDefinitionBuilder().WithName("down-unreachable").WithDescription("mark every unreachable member down").Build(),
         new CommandDefinitionBuilder().WithName("tail").WithDescription("membership events as they happen, until Ctrl+C")
             .IsStreaming().Build(),
+        new CommandDefinitionBuilder().WithName("doctor")
+            .WithDescription("checks fault tolerance, clocks, versions, certificates, disks and limits; exits with 1 on any problem")
+            .Build(),
     ]);
 
+    internal ClusterDoctor? Doctor { get; init; }
+
     /// <inheritdoc/>
-    public override Props HandlerProps => Props.Create(() => new ClusterCommands());
+    public override Props HandlerProps => Props.Create(() => new ClusterCommands(Doctor));
 
     private static ArgumentDefinitionBuilder AddressArgument(ArgumentDefinitionBuilder builder, string description) =>
         builder.WithName("address").WithDescription(description).WithSwitch("-a").WithSwitch("-A").WithSwitch("--address");

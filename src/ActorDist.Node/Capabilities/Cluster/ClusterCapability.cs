@@ -1,6 +1,8 @@
+using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Commands.Palettes;
 using ActorDist.Cluster.Faults;
+using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Hocon;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Discovery;
@@ -25,7 +27,9 @@ internal sealed class ClusterCapability(Config config) : Capability
     public override void AddServices(IServiceCollection services, NodeFoundation node) => services
         .AddSingleton<NodeDirectory>()
         .AddSingleton(provider => new PhiReadings(provider.GetRequiredService<ActorSystem>()))
-        .AddSingleton<QuorumProbe>();
+        .AddSingleton<QuorumProbe>()
+        .AddSingleton<NodeHealth>()
+        .AddSingleton<ClusterDoctor>();
 
     /// <inheritdoc/>
     public override void AddActors(AkkaConfigurationBuilder akka, IServiceProvider services)
@@ -34,12 +38,16 @@ internal sealed class ClusterCapability(Config config) : Capability
         AddMembership(akka, node.Settings, services)
             .AddStartAfterQuarantine(node.OnFatal)
             .AddNodeDirectory(directory)
-            .AddTakeover(directory, _takeover, services.GetRequiredService<ILinkFaults>().IsConnectable);
+            .AddTakeover(directory, _takeover, services.GetRequiredService<ILinkFaults>().IsConnectable)
+            .WithCustomSerializer("health", [typeof(HealthReporter.IMessage)], system => new HealthSerializer(system))
+            .WithActors((system, _) => system.ActorOf(
+                HealthReporter.Props(services.GetRequiredService<NodeClock>(), () => HealthRoutes.FindingsAsync(services)),
+                HealthReporter.Name));
     }
 
     /// <inheritdoc/>
     public override IEnumerable<CommandPaletteHandler> Palettes(IServiceProvider services) =>
-        StandardPalettes.Create(services.GetRequiredService<ILogThreshold>());
+        StandardPalettes.Create(services.GetRequiredService<ILogThreshold>(), services.GetRequiredService<ClusterDoctor>());
 
     /// <inheritdoc/>
     public override void MapRoutes(IEndpointRouteBuilder routes)

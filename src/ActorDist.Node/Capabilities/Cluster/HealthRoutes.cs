@@ -1,5 +1,5 @@
-using System.Globalization;
 using ActorDist.Autoscale.Requests;
+using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Storage;
@@ -15,21 +15,33 @@ public static class HealthRoutes
 {
     private static readonly TimeSpan RegionTimeout = TimeSpan.FromSeconds(1);
 
-    /// <summary>A sync takes a millisecond, and ten where others use the disk too.</summary>
-    private static readonly TimeSpan SlowDisk = TimeSpan.FromSeconds(1);
-
-    /// <summary>Maps /alive and /ready.</summary>
+    /// <summary>Maps /alive, /ready and /v1/doctor.</summary>
     public static void MapHealthRoutes(this IEndpointRouteBuilder routes)
     {
         routes.MapGet("/alive", static http => NodeJson.WriteAsync(http, StatusCodes.Status200OK, new NodeJson.Liveness(true)))
             .WithMetadata(new RouteDescription(
-                "cluster", "Whether the process runs.")
+                "cluster", "Returns 200 while the process runs.")
             { Answer = typeof(NodeJson.Liveness) });
         routes.MapGet("/ready", ReadyAsync)
             .WithMetadata(new RouteDescription(
-                "cluster", "Whether the node can do its work, what stands in the way, and what is wanting though it can.")
+                "cluster", "Returns 200 if the node can serve requests, else 503. The reasons list causes and warnings.")
             { Answer = typeof(NodeJson.Readiness) });
+        routes.MapGet("/v1/doctor", RefusedRequestException.Answered<ClusterDoctor>(
+                routes.ServiceProvider,
+                static async (http, doctor) => await NodeJson.WriteAsync(http, StatusCodes.Status200OK, await doctor.DiagnoseAsync())))
+            .WithMetadata(new RouteDescription(
+                "cluster", "Checks every node, and reports how many more failures each store survives.")
+            { Answer = typeof(Diagnosis) });
     }
+
+    /// <summary>The checks of /ready as this node's report to the doctor.</summary>
+    internal static async Task<IReadOnlyList<HealthFinding>> FindingsAsync(IServiceProvider services) =>
+    [
+        await ReasonsAsync(services) is [var reason, ..]
+            ? new HealthFinding("ready", HealthStatus.Critical, reason, "Fix the other findings first, then read this node's log.")
+            : new HealthFinding("ready", HealthStatus.Ok, "Requests are served."),
+        .. services.GetRequiredService<NodeHealth>().Check(),
+    ];
 
     private static async Task ReadyAsync(HttpContext http)
     {
@@ -40,7 +52,7 @@ public static class HealthRoutes
             new NodeJson.Readiness(reasons.Count == 0, [.. reasons, .. Warnings(http.RequestServices)]));
     }
 
-    /// <summary>What is wanting though the node does its work: the next fault may be one too many.</summary>
+    /// <summary>Problems that do not take the node out of service.</summary>
     private static IEnumerable<string> Warnings(IServiceProvider services)
     {
         foreach (var wanting in (services.GetService<IReplicaCensus>()?.Count() ?? []).Where(count => count.Missing.Count > 0)
@@ -49,8 +61,8 @@ public static class HealthRoutes
             yield return $"Of the {string.Join(" and the ", wanting.Select(count => count.Store))}, {wanting.Key}.";
         }
 
-        if (services.GetService<INodeStorage>()?.Health is { } disk && disk.Slowest >= SlowDisk)
-            yield return string.Create(CultureInfo.InvariantCulture, $"The disk is slow: a change took {disk.Slowest.TotalSeconds:0.0} s until it was there.");
+        foreach (var finding in services.GetService<NodeHealth>()?.Check().Where(each => each.Status != HealthStatus.Ok).Distinct() ?? [])
+            yield return finding.ToString();
     }
 
     /// <summary>
@@ -66,7 +78,7 @@ public static class HealthRoutes
 
         if (services.GetService<INodeStorage>()?.Shortage is { } shortage)
         {
-            return [$"No change is taken in: {shortage}."];
+            return [$"Writes are rejected: {shortage}."];
         }
 
         var system = services.GetRequiredService<ActorSystem>();

@@ -1,0 +1,43 @@
+using System.Globalization;
+using static ActorDist.Cluster.Health.HealthStatus;
+
+namespace ActorDist.Cluster.Health;
+
+/// <summary>The thresholds for the measurements of one node.</summary>
+internal static class NodeChecks
+{
+    public const string Disk = "disk";
+    public const string ReplicaChange = "replica-change";
+    public const string FreeSomeSpace = "Free some space or enlarge the volume.";
+
+    private const long AmpleBytes = 10L << 30;
+    private static readonly TimeSpan RenewalNotice = TimeSpan.FromDays(30);
+
+    /// <summary>Warns well before the storage reaches its reserve, which is at most a twentieth of the disk.</summary>
+    public static HealthFinding FreeSpace(long free, long total, long keepFree) =>
+        free < Math.Min(total / 10, Math.Max(AmpleBytes, 2 * keepFree))
+            ? new(Disk, Warning, $"The disk is nearly full, with {free >> 20} of {total >> 20} MiB free.", FreeSomeSpace)
+            : new(Disk, Ok, "There is enough free space.");
+
+    public static HealthFinding SyncTime(TimeSpan slowest) => slowest >= TimeSpan.FromSeconds(1)
+        ? new("disk-latency", Warning, $"The disk is slow: a write took {(long)slowest.TotalMilliseconds} ms.", "Check its other load.")
+        : new("disk-latency", Ok, "Recent writes took less than 1 s.");
+
+    /// <summary>A short-lived certificate is always near its end, so it gets a warning only in the last quarter of its life.</summary>
+    public static HealthFinding Certificate(string name, DateTimeOffset notBefore, DateTimeOffset notAfter, DateTimeOffset now)
+    {
+        const string Remedy = "Renew it and replace its file on this node.";
+        var (left, date) = (notAfter - now, notAfter.ToString("u", CultureInfo.InvariantCulture));
+        var isDue = left < RenewalNotice && left < (notAfter - notBefore) / 4;
+        return left <= TimeSpan.Zero ? new("certificates", Critical, $"{name} expired at {date}.", Remedy)
+            : isDue ? new("certificates", Warning, $"{name} expires at {date}.", Remedy)
+            : new("certificates", Ok, "No certificate is about to expire.");
+    }
+
+    public static HealthFinding Budget(string items, long used, long limit, string remedy) => used < 0.8 * limit
+        ? new("budgets", Ok, "Usage is below 80% of each limit.")
+        : new("budgets", used < limit ? Warning : Critical, $"{used} of {limit} {items} are in use.", remedy);
+
+    public static HealthFinding Hints(long used, long limit) =>
+        Budget("hints", used, limit, "Bring back the missing replicas, or raise actordist.quorum.max-hints.");
+}

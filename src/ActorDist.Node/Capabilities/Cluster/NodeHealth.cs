@@ -1,0 +1,78 @@
+using System.Security.Cryptography.X509Certificates;
+using ActorDist.Cluster.Crdts;
+using ActorDist.Cluster.Health;
+using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Storage;
+using ActorDist.Node.Capabilities;
+using Akka.Actor;
+
+namespace ActorDist.Node.Http;
+
+/// <summary>This node's own checks, for both /ready and the doctor. They send no messages.</summary>
+internal sealed class NodeHealth(IServiceProvider services, NodeFoundation node, TimeProvider time)
+{
+    private readonly long _keepFree = NodeStorageOptions.FromConfig(node.Settings.Config.GetConfig("actordist.storage")).KeepFree;
+
+    public IEnumerable<HealthFinding> Check() => [.. Disk(), .. Budgets(), .. Certificates(), .. Replication()];
+
+    private IEnumerable<HealthFinding> Disk()
+    {
+        yield return FreeSpace();
+        if (node.Storage.Health is { } health)
+            yield return NodeChecks.SyncTime(health.Slowest);
+    }
+
+    private HealthFinding FreeSpace()
+    {
+        if (node.Storage.Shortage is not null)
+            return new(NodeChecks.Disk, HealthStatus.Critical, "The disk accepts no writes.", NodeChecks.FreeSomeSpace);
+        try
+        {
+            var disk = new DriveInfo(Path.GetFullPath(node.Directory.Path));
+            return NodeChecks.FreeSpace(disk.AvailableFreeSpace, disk.TotalSize, _keepFree);
+        }
+        catch (IOException e)
+        {
+            return new(NodeChecks.Disk, HealthStatus.Warning, $"Free space is unknown: {e.Message}", "Check the data directory.");
+        }
+    }
+
+    private IEnumerable<HealthFinding> Budgets() =>
+    [
+        NodeChecks.Budget(
+            "idempotency keys",
+            services.GetRequiredService<ReceiptBook>().Keys.Count,
+            services.GetRequiredService<RegisterSettings>().Idempotency.MaxReceipts,
+            "Wait for keys to expire, or raise actordist.idempotency.max-keys."),
+        NodeChecks.Budget(
+            "CRDT keys",
+            DurableKeys.Get(services.GetRequiredService<ActorSystem>()).Count,
+            services.GetRequiredService<CrdtSettings>().MaxKeys,
+            "Raise actordist.crdts.max-keys."),
+    ];
+
+    private IEnumerable<HealthFinding> Certificates()
+    {
+        foreach (var (use, files) in node.Settings.Certificates)
+        {
+            yield return Expiry($"The {use} certificate", files.Certificate);
+            foreach (var authority in files.Authority)
+                yield return Expiry($"The CA certificate '{authority.Subject}'", authority);
+            if (files.Fault is { } fault)
+                yield return new("certificates", HealthStatus.Warning, $"The new {use} files were rejected: {fault}", "Correct the files.");
+        }
+
+        HealthFinding Expiry(string name, X509Certificate2 certificate) =>
+            NodeChecks.Certificate(name, certificate.NotBefore, certificate.NotAfter, time.GetUtcNow());
+    }
+
+    private IEnumerable<HealthFinding> Replication()
+    {
+        if (services.GetRequiredService<IReplicas>().View.Reconfiguration.WaitsFor is { } reason)
+        {
+            yield return new(
+                NodeChecks.ReplicaChange, HealthStatus.Warning, $"A replica change waits for {reason}.", "See 'replicas progress'.");
+        }
+    }
+}

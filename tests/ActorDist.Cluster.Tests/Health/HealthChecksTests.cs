@@ -1,0 +1,94 @@
+using ActorDist.Cluster.Health;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.Quorum;
+using Xunit;
+using static ActorDist.Cluster.Health.HealthStatus;
+
+namespace ActorDist.Cluster.Tests.Health;
+
+public sealed class HealthChecksTests
+{
+    private static readonly Member[] Members = [.. Enumerable.Range(1, 5).Select(i => new Member(ReplicaId.From((UInt128)i), $"n{i}"))];
+
+    [Theory]
+    [InlineData(5, 5, 2, "Ok")]
+    [InlineData(5, 3, 0, "Warning")]
+    [InlineData(5, 2, null, "Critical")]
+    [InlineData(4, 4, 1, "Ok")]
+    [InlineData(4, 2, null, "Critical")]
+    [InlineData(1, 1, 0, "Warning")]
+    [InlineData(3, 5, 1, "Ok")]
+    public void Registers_count_a_majority_of_the_replica_set(int replicas, int up, int? tolerates, string status)
+    {
+        var finding = Find("registers", Up(up), Configuration.Stable(1, Members[..replicas]));
+        Assert.Equal((tolerates, status), (finding.Tolerates, $"{finding.Status}"));
+    }
+
+    [Theory]
+    [InlineData(true, "0", 5, 3)]
+    [InlineData(true, "2", 5, 1)]
+    [InlineData(false, "0", 4, 0)]
+    [InlineData(false, "0", 3, null)]
+    public void The_quorum_store_counts_fallbacks_only_if_they_may_answer(bool sloppy, string pw, int up, int? tolerates) =>
+        Assert.Equal(tolerates, Find("quorum-store", Up(up), bucket: new() { Sloppy = sloppy, PW = QuorumSize.Parse(pw) }).Tolerates);
+
+    [Fact]
+    public void A_change_needs_both_majorities_and_names_its_blocker()
+    {
+        var joint = Configuration.Joint(2, Members[..3], Members[1..4]);
+        Assert.Equal(0, Find("registers", Up(3), joint).Tolerates);
+        Assert.Equal("The change to n2, n3, n4 is blocked by n4.", Find("replica-change", Up(3), joint).Message);
+        Assert.Equal("The change to n2, n3, n4 is in progress.", Find("replica-change", Up(4), joint).Message);
+    }
+
+    [Fact]
+    public void A_full_or_new_disk_does_not_count_but_an_older_version_does()
+    {
+        var nodes = Up(5);
+        nodes[0] = nodes[0] with { Report = null };
+        nodes[1] = nodes[1] with { Report = new("1", 0, 0, [new(NodeChecks.Disk, Critical, "Full.", "Free it.")]) };
+        nodes[2] = nodes[2] with { Disk = ReplicaId.From(99) };
+        Assert.Equal(0, Find("registers", nodes).Tolerates);
+        Assert.Equal("Run 'replicas replace -o n3'.", Find("nodes", nodes).Remedy);
+        Assert.Equal((Warning, Ok), (Find("versions", nodes).Status, Find("versions", Up(5)).Status));
+    }
+
+    [Theory]
+    [InlineData(-3000, 3000, "No skew above 500 ms was found.")]
+    [InlineData(501, 600, "n2 is at least 501 ms ahead of n1.")]
+    [InlineData(-900, -800, "n1 is at least 800 ms ahead of n2.")]
+    public void A_slow_reply_is_not_clock_skew(long min, long max, string message) =>
+        Assert.Equal(message, Find("clocks", [Up(1)[0], Up(2)[1] with { ClockOffset = (min, max) }]).Message);
+
+    [Fact]
+    public void A_node_without_a_cluster_is_critical() => Assert.Equal(Critical, Find("registers", [], Configuration.None).Status);
+
+    [Fact]
+    public void Limits_warn_before_they_are_reached()
+    {
+        Assert.Equal([Ok, Warning, Critical], [Budget(79), Budget(80), Budget(100)]);
+        Assert.Equal([Ok, Warning, Critical, Ok, Warning], [Days(31, 365), Days(29, 365), Days(0, 365), Days(3, 7), Days(1, 7)]);
+        Assert.Equal([Ok, Warning, Ok, Warning], [GiB(2, 20, 0), GiB(1, 20, 0), GiB(50, 1000, 0), GiB(50, 1000, 40)]);
+
+        static HealthStatus Budget(int used) => NodeChecks.Hints(used, 100).Status;
+
+        static HealthStatus GiB(long free, long total, long kept) => NodeChecks.FreeSpace(free << 30, total << 30, kept << 30).Status;
+
+        static HealthStatus Days(int left, int life)
+        {
+            var end = DateTimeOffset.UnixEpoch;
+            return NodeChecks.Certificate("It", end.AddDays(-life), end, end.AddDays(-left)).Status;
+        }
+    }
+
+    private static ExaminedNode[] Up(int count) =>
+        [.. Members[..count].Select(member => new ExaminedNode(member.Name, member.Id, Answers: true, new("1", 0, 0, [])))];
+
+    private static HealthFinding Find(string check, ExaminedNode[] nodes, Configuration? replicas = null, BucketOptions? bucket = null)
+    {
+        replicas ??= Configuration.Stable(1, Members);
+        var findings = ClusterChecks.Of(nodes, replicas, replicas.Members, bucket ?? new(), TimeSpan.FromMilliseconds(500)).ToList();
+        Assert.All(findings, finding => Assert.Equal(finding.Status == Ok, finding.Remedy is null));
+        return Assert.Single(findings, finding => string.Equals(finding.Check, check, StringComparison.Ordinal));
+    }
+}
