@@ -41,12 +41,12 @@ internal static class CommandRunner
         {
             if (streaming)
                 return ExitCode.Ok;
-            writer.Error("cancelled; the node may or may not have carried it out");
+            writer.Error("cancelled; the node may or may not have run the command");
             return ExitCode.Of("unknown", invocation.Outcomes);
         }
         catch (OperationCanceledException)
         {
-            writer.Error($"no final answer within {limit.TotalSeconds:0.###} s; the node may or may not have carried it out");
+            writer.Error($"no final answer within {limit.TotalSeconds:0.###} s; the node may or may not have run the command");
             return ExitCode.TimedOut;
         }
     }

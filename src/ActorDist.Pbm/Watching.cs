@@ -18,7 +18,7 @@ internal static class Watching
         if (connection.Palettes.FirstOrDefault(palette => string.Equals(palette.Name, line.Words[0], StringComparison.Ordinal))?.Find(line.Words.Skip(1)) is
             { Streaming: true } command)
         {
-            throw new UsageException($"'{line.Words[0]} {command.Name}' goes on by itself; leave --watch out");
+            throw new UsageException($"'{line.Words[0]} {command.Name}' already streams its output; leave --watch out");
         }
 
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancel, OutputReader.Gone);

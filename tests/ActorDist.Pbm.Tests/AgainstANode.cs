@@ -135,7 +135,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     }
 
     [Theory]
-    [InlineData("goes on by itself", "cluster", "tail", "--watch")]
+    [InlineData("already streams", "cluster", "tail", "--watch")]
     [InlineData("0.1 to 3600, not '0'", "--watch=0", "cluster", "show")]
     [InlineData("unknown command 'cluster nope'", "--watch", "cluster", "nope")]
     public async Task Watching_what_makes_no_sense_ends_with_2(string error, params string[] arguments)

@@ -114,7 +114,7 @@ public sealed class CommandLineSpec
     }
 
     [Theory]
-    [InlineData(new byte[] { (byte)'a', 0xe4, (byte)'b' }, "not UTF-8: it holds the byte 0xE4")]
+    [InlineData(new byte[] { (byte)'a', 0xe4, (byte)'b' }, "not UTF-8: it contains the byte 0xE4")]
     [InlineData(new byte[] { (byte)'5', 0 }, "UTF-16 without a byte-order mark")]
     public void A_file_that_is_no_text_is_refused_with_the_reason(byte[] content, string reason)
     {

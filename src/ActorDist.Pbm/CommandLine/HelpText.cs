@@ -12,29 +12,29 @@ internal static class HelpText
         Usage:
           pbm [host:port]                             interactive session; Tab completes, `help` lists, `exit` leaves
           pbm [host:port] PALETTE COMMAND [SWITCHES]  run one command
-          pbm [host:port] top [-i 1s]                 every node at a glance, drawn anew at an interval; Ctrl+C ends it
-          pbm [host:port] -f FILE                     run the commands of a file, one a line; - is standard input
-          pbm help [PALETTE [COMMAND]]                this text, or what the node offers
+          pbm [host:port] top [-i 1s]                 show a live overview of all nodes until Ctrl+C
+          pbm [host:port] -f FILE                     run a file with one command per line; - is standard input
+          pbm help [PALETTE [COMMAND]]                show this text, or help for the node's commands
 
         The node is host:port, else the environment's PBM_ADDRESS, else 127.0.0.1:9110.
         If you give no address and 127.0.0.1:9110 does not answer, pbm uses another node that cluster.sh started
         (listed in $ACTORDIST_HOME, else .actordist) and names it. It never sends a command twice.
-        The commands are those that the node offers; it sends its list on connecting.
+        pbm downloads the list of commands from the node.
 
-        Switches are the command's, each with its value behind it:
-          -v X, -v=X         the value is X, whatever X begins with
+        Passing values to a command's switches:
+          -v X, -v=X         the value is X, even if it starts with a hyphen
           -v@FILE, -v@-      the value is the text of a file, or of standard input
-          --wait=false       a switch that takes no value is on; so it is off
+          --wait=false       turn a flag off
 
-        Options of pbm itself stand before the command. Behind it they work too, where the command has no switch of that name; after -- they end:
-          --json             print JSON: one document an answer, one a line for a stream
+        Options (also accepted after the command, up to --, unless it has a switch of the same name):
+          --json             print JSON: one line per result
           --all              ask every node of the cluster; each line begins with the node's name
-          --outcomes         exit codes tell absent, refused and unknown apart; also PBM_OUTCOMES=1 in the environment
-          --watch[=SECONDS]  run the command again every 2 seconds, or as often as you say, and show its newest answer
+          --outcomes         use exit codes 5 to 7 (or set PBM_OUTCOMES=1)
+          --watch[=SECONDS]  repeat the command at this interval (default 2)
           --timeout SECONDS  give up after this long (default 30; none for commands that stream)
           --token TOKEN      the node's token (default: the environment's ACTORDIST_TOKEN)
-          -f, --file FILE    run a file of commands, one a line, and stop at the first that fails; # begins a comment
-          --help             help on what the line names, for example `pbm cluster leave --help`
+          -f, --file FILE    run one command per line and stop at the first failure; # begins a comment
+          --help             help for a palette or command, for example `pbm cluster leave --help`
           --version          the version of pbm
 
         Exit codes:
@@ -43,13 +43,14 @@ internal static class HelpText
           2  the command line is wrong
           3  cannot connect, or the connection was lost
           4  timed out
-        With --outcomes, where the node can say, in the place of 1:
-          5  what was asked for is not there
+        With --outcomes, these replace 1 if the node reports the outcome:
+          5  not found
           6  refused, or certainly without effect
           7  unknown: it may or may not have been done
 
         Examples:
           pbm cluster show
+          pbm cluster doctor
           pbm 127.0.0.1:9111 cluster leave --wait
           pbm --all --json phi show
           pbm --watch autoscale state -g acme/web

@@ -57,5 +57,5 @@ internal sealed class SwitchReader(IReadOnlyList<PbmFrames.Argument> arguments)
 
     private static bool IsTrue(string name, string text) => bool.TryParse(text, out var isTrue)
         ? isTrue
-        : throw new UsageException($"'{name}' takes no value but true or false, not '{text}'");
+        : throw new UsageException($"'{name}' is a flag and accepts only true or false, not '{text}'");
 }

@@ -56,11 +56,11 @@ internal static class TextInput
     }
 
     private static string Checked(string text, string file) => text.Contains('\0', StringComparison.Ordinal)
-        ? throw new UsageException($"{Name(file)} holds zero bytes: it is UTF-16 without a byte-order mark, or no text; save it as UTF-8")
+        ? throw new UsageException($"{Name(file)} contains zero bytes, so it is binary or UTF-16 without a byte-order mark; save it as UTF-8")
         : text;
 
     private static UsageException Unreadable(string file, Exception why) => new(why is DecoderFallbackException { BytesUnknown: { } bytes }
-        ? $"{Name(file)} is not UTF-8: it holds the byte 0x{Convert.ToHexString(bytes)}; save it as UTF-8"
+        ? $"{Name(file)} is not UTF-8: it contains the byte 0x{Convert.ToHexString(bytes)}; save it as UTF-8"
         : $"cannot read {Name(file)}: {why.Message}");
 
     private static string Name(string file) => file is Standard ? "standard input" : $"'{file}'";
