@@ -393,6 +393,9 @@ public sealed class Replica : IReplicaPort
             case FloorRaised raised when member >= 0:
                 _collection.OnFloorRaised(member, raised.Floor);
                 break;
+            case Sample sample when member >= 0 && _collection.Awaits(sample):
+                _collection.OnSample(member, sample);
+                break;
             case Promise or Accepted or Refused or Sample or ChosenSample when member >= 0:
                 _proposer.Receive(member, message, _now);
                 break;

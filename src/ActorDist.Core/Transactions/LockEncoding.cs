@@ -44,7 +44,9 @@ internal static class LockEncoding
         var fence = reader.NonNegative("fence");
         var writer = reader.Byte("writer") == 0 ? null : Read(ref reader, source);
         var readers = ReadSome(ref reader, source, "readers", RegisterLocks.MaxReaders);
-        var open = ReadSome(ref reader, source, "open transactions", RegisterLocks.MaxOpen);
+
+        // Earlier releases admitted readers without counting the open transactions that they become.
+        var open = ReadSome(ref reader, source, "open transactions", RegisterLocks.MaxOpen + RegisterLocks.MaxReaders);
         return new RegisterLocks(fence, writer, readers, open);
     }
 

@@ -41,7 +41,7 @@ internal static class Voting
         var wasCreated = stamp.WasAbsent && register.Exists && register.Version == stamp.Version;
         if (step.Kind == StepKind.Lock && !isOutdated && !wasCreated)
             return Lock(register with { Locks = locks }, step.Lock, stamp);
-        if (!isOutdated || (!register.Exists && register.Version < stamp.Version))
+        if (!isOutdated || register.Version < stamp.Version)
             return Deny(register, stamp);
 
         // The version of an absent register may be a floor that only one replica has. The copy of the locks makes this step a write,
@@ -52,12 +52,12 @@ internal static class Voting
 
     /// <summary>
     /// An absent register denies by moving its version past the stamp, because tombstone collection would lose a fence. The stamp may be
-    /// ahead if it was read from a higher version floor. A locked register has promised its next version, so it keeps the distance in
-    /// its fence until it is unlocked.
+    /// ahead if it was read from a higher version floor. A register that has a value or a lock cannot skip versions, so it keeps the
+    /// distance in its fence until it has neither.
     /// </summary>
     private static Voted Deny(in Voter register, Stamp stamp)
     {
-        var distance = register.Exists ? 1 : stamp.Version + 1 - register.Version;
+        var distance = stamp.Version + 1 - register.Version;
         return register.Exists || register.Locks.IsLocked
             ? new Voted(new Vote(VoteKind.Never), register.Locks with { Fence = Math.Max(register.Locks.Fence + 1, distance) })
             : new Voted(new Vote(VoteKind.Never), register.Locks) { Versions = distance };
@@ -73,11 +73,9 @@ internal static class Voting
         var locks = register.Locks;
         if (register.Version < stamp.Version || locks.Writer is not null || wanted.Write is not null && locks.Readers.Count > 0)
             return new Voted(new Vote(VoteKind.Busy, locks.Writer ?? locks.Readers.FirstOrDefault()), locks);
-        if (locks.Open.Count >= RegisterLocks.MaxOpen)
-            return new Voted(new Vote(VoteKind.Busy, locks.Open[0]), locks);
-        if (locks.Readers.Count >= RegisterLocks.MaxReaders)
-            return new Voted(new Vote(VoteKind.Busy, locks.Readers[0]), locks);
-        if (!locks.HasRoomFor(wanted))
+
+        // Each reader that commits becomes an open transaction, and older nodes cannot decode more than MaxOpen of those.
+        if (locks.Open.Count + locks.Readers.Count >= RegisterLocks.MaxOpen || !locks.HasRoomFor(wanted))
             return new Voted(new Vote(VoteKind.Busy, locks.Open.Concat(locks.Readers).First()), locks);
         return new Voted(
             new Vote(VoteKind.Voted), wanted.Write is null ? locks with { Readers = [.. locks.Readers, wanted] } : locks with { Writer = wanted });

@@ -66,6 +66,59 @@ public sealed class VersionFloorTests
         Assert.Equal(VoteKind.Never, Step(3, StepKind.Lock, stamp));
     }
 
+    [Fact]
+    public void A_denial_outlives_creation_deletion_and_collection()
+    {
+        var stamp = Read(1);
+        Run(3, RegisterCommand.Put("a"u8));
+        Assert.Equal(VoteKind.Never, Step(3, StepKind.Deny, stamp));
+        DeleteAndCollect();
+        Assert.NotEqual(VoteKind.Voted, Step(3, StepKind.Lock, stamp));
+    }
+
+    [Fact]
+    public void A_denial_outlives_the_reset_of_the_fence()
+    {
+        var stamp = Read(1) with { Version = 3 };
+        Run(3, RegisterCommand.Put("a"u8));
+        Assert.Equal(VoteKind.Never, Step(3, StepKind.Deny, stamp));
+        Run(3, RegisterCommand.Delete());
+        var other = Read(3);
+        Assert.Equal(VoteKind.Voted, Step(3, StepKind.Lock, other, transaction: 9));
+        Step(3, StepKind.Abort, other, transaction: 9);
+        Assert.NotEqual(VoteKind.Voted, Step(3, StepKind.Lock, stamp));
+    }
+
+    [Fact]
+    public void A_late_keyed_copy_must_look_for_its_record_after_deletion_and_collection()
+    {
+        var put = new Command(new OpId(5, 5), RegisterCommand.Put("a"u8)) { Settled = KeyedRequest.Of("a"u8) };
+        var first = Present(1, put);
+        Assert.Equal(NameVerdict.LookAgain, first.Name);
+        Assert.Equal(OutcomeKind.Done, Present(3, put).Kind);
+        DeleteAndCollect();
+        Assert.Equal(NameVerdict.LookAgain, Present(1, put with { Releases = first.Releases, MinVersion = first.RetryFrom }).Name);
+        Assert.Null(_cluster.Value(1));
+    }
+
+    private Outcome Present(int node, Command command)
+    {
+        _cluster.Drop = Isolated(4 - node);
+        var request = new RegisterRequest(Key, RequestPurpose.Command, command, _cluster.Now + 2000, Tag: null);
+        _cluster.Step(_cluster[node], outbox => _cluster[node].Replica.Submit(_cluster.Now, request, outbox));
+        _cluster.RunUntil(() => _cluster[node].Answers.ContainsKey(request));
+        _cluster.DeliverAll();
+        return _cluster[node].Answers[request];
+    }
+
+    private void DeleteAndCollect()
+    {
+        Assert.Equal(High, Run(3, RegisterCommand.Delete()).Version);
+        _cluster.Drop = _ => false;
+        ReconfigurationTests.Collect(_cluster, 3, [Key]);
+        Assert.All(_cluster.Nodes, node => Assert.Null(node.Store.Load(Key, out _)));
+    }
+
     private Stamp Read(int node) => TransactionDraft.StampOf(Run(node, RegisterCommand.Get()).State!);
 
     private VoteKind Step(int node, StepKind kind, Stamp stamp, ulong transaction = 7)

@@ -8,6 +8,10 @@ namespace ActorDist.Core.Consensus;
 /// floor above that ballot on disk, then each may drop the tombstone if it is still that one. A late accept below the floor is refused,
 /// and a register made anew starts above the floor in ballot and version (after CASPaxos, section 3.1 "deletion", with a floor for all
 /// registers in place of an age for every proposer).
+/// <para>
+/// A client may have read the register as absent at any replica's floor, before it was created from a lower one. The new floor is above
+/// all of them. Otherwise the register could return to the version that the client saw, and accept a late copy that it had ruled out.
+/// </para>
 /// </summary>
 internal sealed class TombstoneCollection(IReplicaPort port, Proposer proposer) : IInternalClient
 {
@@ -16,6 +20,8 @@ internal sealed class TombstoneCollection(IReplicaPort port, Proposer proposer) 
     private HashSet<Tombstone>? _seen;
     private Floor _floor;
     private uint _raised;
+    private long? _survey;
+    private uint _surveyed;
     private long _epoch;
     private int _asked;
     private CollectionPhase _phase;
@@ -31,7 +37,7 @@ internal sealed class TombstoneCollection(IReplicaPort port, Proposer proposer) 
     /// <param name="deadline">When it gives up.</param>
     public void Begin(IReadOnlyList<RegisterKey> keys, HashSet<Tombstone>? seen, long deadline)
     {
-        _seen = seen;
+        (_seen, _survey, _surveyed) = (seen, null, 0);
         _confirming.Clear();
         _confirmed.Clear();
         _confirming.UnionWith(keys);
@@ -81,6 +87,20 @@ internal sealed class TombstoneCollection(IReplicaPort port, Proposer proposer) 
             return;
         }
 
+        _survey = proposer.NextRead();
+        port.Send(port.Configuration.All, new Read(_confirmed[0].Key, _survey.Value, _confirmed[0].Ballot));
+    }
+
+    /// <summary>Whether a sample answers this collection's question for the replicas' floors.</summary>
+    public bool Awaits(Sample sample) => _phase == CollectionPhase.Confirming && sample.Round == _survey;
+
+    public void OnSample(int member, Sample sample)
+    {
+        if (_floor.Version > 0)
+            _floor = _floor with { Version = Math.Max(_floor.Version, sample.FloorVersion + 1) };
+        _surveyed |= 1u << member;
+        if (_surveyed != port.Configuration.All)
+            return;
         _floor = _floor with { Ballot = proposer.NextBallot(_floor.Ballot) };
         _phase = CollectionPhase.RaisingFloor;
         port.Send(port.Configuration.All, new RaiseFloor(_floor));
