@@ -38,6 +38,10 @@ internal sealed class RecipeClient(
     private static readonly byte[] Read = new RecipeCommand(RecipeOperation.Get).Encode();
     private readonly ActorSelection _keeper = system.ActorSelection($"/user/{SessionKeeper.Name}");
     private readonly SharedEntries<(string Kind, string Name, string Session, string Contender), WaitingPlace> _places = new();
+
+    /// <summary>Identifies this node in the queues of locks.</summary>
+    private readonly long _node = Random.Shared.NextInt64(1, 1L << 35);
+
     private int _waits;
 
     /// <inheritdoc/>
@@ -111,10 +115,10 @@ internal sealed class RecipeClient(
     public async Task<RecipeResult> ExecuteAsync(string kind, string name, RecipeCommand command, string? idempotencyKey = null) =>
         Recorded(kind, name, command, await DoAsync(kind, name, command, idempotencyKey));
 
-    private async Task<RecipeResult> DoAsync(string kind, string name, RecipeCommand command, string? idempotencyKey)
+    private async Task<RecipeResult> DoAsync(string kind, string name, RecipeCommand command, string? idempotencyKey, long waitsAt = 0)
     {
         var key = new RegisterKey(kind, name);
-        var body = command.Encode();
+        var body = (command.Operation == RecipeOperation.Acquire ? command with { Token = -waitsAt } : command).Encode();
         var isRead = RecipeMachines.Of(kind).IsRead(body);
         var options = new OperationOptions(isRead ? ReadMode.Linearizable : null, idempotencyKey)
         {
@@ -159,10 +163,12 @@ internal sealed class RecipeClient(
         var place = _places.Enter(contender);
         try
         {
-            var result = await DoAsync(kind, name, command, idempotencyKey);
+            var result = await DoAsync(kind, name, command, idempotencyKey, waitsAt: keepsPlace || command.NoWait ? 0 : _node);
             if (result.Outcome == OutcomeKind.Done && RecipeWait.CanEnd(kind, command, result.Reply))
             {
                 var key = new RegisterKey(kind, name);
+                if (command.Operation == RecipeOperation.Acquire)
+                    command = command with { Token = -Math.Abs(result.Reply.Token) };
                 var waiter = new RecipeWaiter(key, command, idempotencyKey, WaitingSessionOf(command, key), watch, (next, once) => DoAsync(kind, name, next, once));
                 result = await waiter.WaitInPlaceAsync(result, patience, keepsPlace, place, ends, cancellation);
             }
@@ -199,7 +205,10 @@ internal sealed class RecipeClient(
         };
         if (what is { } happened && result.IsOk && events.TakesSample(happened))
             events.Record(happened, $"{kind}/{name}", detail: string.Create(CultureInfo.InvariantCulture, $"token {result.Reply.Token}, session {command.Session}"));
-        return result;
+
+        // A queued acquire has no fencing token yet. The reply's token identifies a node.
+        var isQueued = command.Operation == RecipeOperation.Acquire && result.Is(RecipeStatus.Waiting);
+        return isQueued ? result with { Reply = result.Reply with { Token = 0 } } : result;
     }
 
     private WaitingSession WaitingSessionOf(RecipeCommand command, RegisterKey key)

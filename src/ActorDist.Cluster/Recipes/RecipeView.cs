@@ -87,7 +87,7 @@ public static class RecipeView
                 ["state"] = item.IsDead ? "dead" : item.IsReady ? "ready" : "delivered",
                 ["deliveries"] = item.Deliveries,
                 ["session"] = item.Session,
-                ["token"] = item.Token,
+                ["token"] = item.HasCompactLease ? 0 : item.Token,
             };
             Put(json, item.Data);
             return json;

@@ -28,6 +28,9 @@ internal sealed class RecipeWaiter(
     [ThreadStatic]
     private static SeenRecipe? _lastSeen;
 
+    /// <summary>A call at another node waited first, or this call's place was withdrawn. A grant then belongs to another call.</summary>
+    private bool _isAnotherCallsPlace;
+
     /// <summary>What gives the caller's place up; null where waiting takes none.</summary>
     private RecipeCommand? GiveUp => command.Operation switch
     {
@@ -54,6 +57,7 @@ internal sealed class RecipeWaiter(
         if (endsUnder is not null && await ends.FindAsync(recipe, endsUnder) is { } before)
             return await session.FaultAsync() ?? await WithdrawAsync(before, giveUp, isOnce: true);
 
+        _isAnotherCallsPlace = standing.Reply.Token < 0;
         place.BeginWait();
         var result = standing with { Reply = NotServed };
         try
@@ -71,7 +75,9 @@ internal sealed class RecipeWaiter(
         return await FinishAsync();
 
         RecipeResult Claim(RecipeResult end) =>
-            end.IsOk && command.Operation == RecipeOperation.Acquire && !keepsPlace ? place.Claim(end, key) : end;
+            !end.IsOk || command.Operation != RecipeOperation.Acquire || keepsPlace ? end
+            : _isAnotherCallsPlace ? end with { Reply = end.Reply with { Status = RecipeStatus.AlreadyHeld } }
+            : place.Claim(end, key);
 
         async Task<RecipeResult> FinishAsync()
         {
@@ -149,6 +155,7 @@ internal sealed class RecipeWaiter(
     private async Task<RecipeResult> EndAsync(RecipeReply reply, long version)
     {
         var isOut = reply.Status == RecipeStatus.Expired;
+        _isAnotherCallsPlace |= isOut;
         return await session.FaultAsync(isDoubted: isOut) ?? new RecipeResult(OutcomeKind.Done, isOut ? NotServed : reply, version);
     }
 }

@@ -10,7 +10,7 @@ namespace ActorDist.Core.Recipes;
 public sealed class SeenRecipe(Snapshot snapshot)
 {
     private object? _state;
-    private HashSet<(string Session, string Name)>? _waiters;
+    private Dictionary<(string Session, string Name), long>? _waiters;
 
     /// <summary>The register.</summary>
     public Snapshot Snapshot => snapshot;
@@ -39,8 +39,10 @@ public sealed class SeenRecipe(Snapshot snapshot)
     {
         if (state.Holders.FirstOrDefault(holder => holder.Is(command.Session, command.Name)) is { } holder)
             return new RecipeWait(new RecipeReply(RecipeStatus.Ok) { Token = holder.Token, Number = holder.Depth });
-        _waiters ??= [.. state.Waiters.Select(waiter => (waiter.Session, waiter.Name))];
-        return _waiters.Contains((command.Session, command.Name))
+        _waiters ??= state.Waiters.ToDictionary(waiter => (waiter.Session, waiter.Name), waiter => waiter.WaitsAt);
+
+        // A place that another node waits for is a new one, so the caller's own was withdrawn.
+        return _waiters.TryGetValue((command.Session, command.Name), out var node) && (command.WaitsAt == 0 || command.WaitsAt == node)
             ? GoesOn
             : new RecipeWait(new RecipeReply(RecipeStatus.Expired));
     }

@@ -1,8 +1,12 @@
+using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Recipes;
 using ActorDist.Cluster.Recipes.Partitioning;
+using ActorDist.Cluster.Recipes.Sessions;
+using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes;
 using ActorDist.Core.Recipes.Granting;
+using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Recipes;
@@ -79,6 +83,86 @@ public sealed class SharedSessionSpec(RecipeNodes shared) : IClassFixture<Recipe
         await QueuedAsync("lock", "commands");
         await held!.DisposeAsync();
         Assert.Equal([RecipeStatus.Ok, RecipeStatus.AlreadyHeld], (await calls).Select(result => result.Reply.Status).Order());
+    }
+
+    [Theory]
+    [InlineData(false, null, null, RecipeStatus.AlreadyHeld)]
+    [InlineData(true, null, null, RecipeStatus.AlreadyHeld)]
+    [InlineData(false, "a", "b", RecipeStatus.AlreadyHeld)]
+    [InlineData(false, "a", "a", RecipeStatus.Ok)]
+    public async Task A_wait_at_a_second_node_gets_the_grant_only_as_a_retry(bool isQueued, string? key, string? other, RecipeStatus status)
+    {
+        await using var holder = await StartAsync();
+        await using var session = await StartAsync();
+        var name = $"two-nodes-{isQueued}-{other}";
+        var held = await holder.LockAsync(name, Long, Cancel);
+        var acquire = new RecipeCommand(RecipeOperation.Acquire) { Session = $"{session.Id}" };
+        if (isQueued)
+            await Recipes.ExecuteAsync("lock", name, acquire);
+        var (first, second) = (await WaitAtAsync("n2", key), await WaitAtAsync("n3", other));
+        Assert.Equal(0, (await Recipes.ExecuteAsync("lock", name, acquire, key)).Reply.Token);
+        Assert.Equal(0, Assert.Single((await StateAsync("lock", name)).Waiters).Token);
+
+        await held!.DisposeAsync();
+
+        var token = Assert.Single((await StateAsync("lock", name)).Holders).Token;
+        Assert.Equal(
+            [(RecipeStatus.Ok, token), (status, token)],
+            (await Task.WhenAll(first, second)).Select(result => (result.Reply.Status, result.Reply.Token)));
+
+        async Task<Task<RecipeResult>> WaitAtAsync(string node, string? idempotencyKey)
+        {
+            var queued = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            var call = FaultyLocks.At(shared.Nodes[node], async send =>
+            {
+                var answer = await send();
+                queued.TrySetResult();
+                return answer;
+            }).ExecuteAsync("lock", name, acquire, idempotencyKey, Long, Cancel);
+            await queued.Task.WaitAsync(Long, Cancel);
+            return call;
+        }
+    }
+
+    [Fact]
+    public async Task A_node_at_its_limit_of_waiting_callers_rejects_more_until_one_ends()
+    {
+        var recipes = ActivatorUtilities.CreateInstance<RecipeClient>(
+            shared.Nodes["n1"].Part<IServiceProvider>(), RecipeSettings.Default with { MaxWaits = 1 });
+        var waiting = TakeAsync(key: null);
+        Assert.Equal(OutcomeKind.Failed, (await TakeAsync(key: null)).Outcome);
+        Assert.Equal(OutcomeKind.Unknown, (await TakeAsync("may be a retry")).Outcome);
+        for (var i = 0; i < 2; i++)
+            await recipes.ExecuteAsync("queue", "crowded", new RecipeCommand(RecipeOperation.Put));
+        Assert.True((await waiting).IsOk);
+        Assert.True((await TakeAsync(key: null)).IsOk);
+
+        Task<RecipeResult> TakeAsync(string? key) =>
+            recipes.ExecuteAsync("queue", "crowded", new RecipeCommand(RecipeOperation.Take), key, Long, Cancel);
+    }
+
+    [Fact]
+    public async Task A_scan_returns_the_job_of_an_overfull_queue_only_if_its_session_is_gone()
+    {
+        var (node, key) = (shared.Nodes["n1"], new RegisterKey("work-queue/overfull"));
+
+        // 67 jobs of 960 bytes and one of 668, as an earlier release stored them.
+        byte[] content = [1, 68, .. Enumerable.Range(1, 68).SelectMany(id => Job((byte)id, id < 68 ? 960 : 668))];
+        var states = new RegisterStates(node.Part<ReplicaEngine>(), Long);
+        await Recipes.ExecuteAsync("work-queue", "overfull", new(RecipeOperation.Put) { Limit = 3 });
+        var stored = await states.ReadAsync(key);
+        await states.ReplaceAsync(key, stored.With(content), stored.Version, 1000);
+        var take = new RecipeCommand(RecipeOperation.Take) { Session = "forgotten.1" };
+        Assert.Equal(1, RecipeReply.Decode((await node.Consensus.ExecuteAsync(key, take.Encode(), default)).Outcome.Reply).Number);
+        Assert.True(await node.Part<SessionEnd>().ScanAsync(Cancel));
+
+        await using var session = await StartAsync();
+        var again = await Recipes.ExecuteAsync("work-queue", "overfull", take with { Session = $"{session.Id}" });
+        Assert.Equal(1, again.Reply.Number);
+        Assert.True(await node.Part<SessionEnd>().ScanAsync(Cancel));
+        Assert.True((await Recipes.ExecuteAsync("work-queue", "overfull", new(RecipeOperation.Acknowledge) { Token = again.Reply.Token })).IsOk);
+
+        static byte[] Job(byte id, int size) => [id, (byte)((size & 0x7F) | 0x80), (byte)(size >> 7), .. new byte[size], 3, 0, 0, 0, 0];
     }
 
     /// <summary>The client has retried at another node and holds the lock when the first node notices that the client has gone.</summary>

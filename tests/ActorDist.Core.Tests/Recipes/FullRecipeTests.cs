@@ -1,4 +1,5 @@
 using ActorDist.Core.Recipes;
+using ActorDist.Core.Recipes.Gathering;
 using ActorDist.Core.Recipes.Granting;
 using ActorDist.Core.Recipes.Partitioning;
 using ActorDist.Core.Recipes.Queueing;
@@ -36,21 +37,56 @@ public sealed class FullRecipeTests
         Assert.True(queue.State.IsEmpty);
     }
 
-    [Fact]
-    public void A_work_queue_stored_without_reserve_is_unblocked_by_dropping_a_job()
+    [Theory]
+    [InlineData(60)]
+    [InlineData(900)]
+    public void A_work_queue_stored_without_reserve_delivers_every_job(int size)
     {
-        var state = new QueueState();
-        state.ItemList.AddRange(Enumerable.Range(1, 68).Select(id => new QueueItem(id, new byte[id < 68 ? 960 : 670], Limit: 1)));
-        var content = RecipeEncoding.Encode(state, static (QueueState value, ref SpanWriter writer) =>
+        var queue = FilledToTheLastByte(size);
+        var jobs = queue.State.Items.Select(item => (item.Id, item.Data.Length)).ToArray();
+        var lost = Ok(queue.Do(new(Take) { Session = "s.1" }));
+        Assert.Equal(RecipeStatus.Full, queue.Do(new(Take) { Session = "s.2" }).Status);
+        Assert.Equal(RecipeStatus.NotHeld, queue.Do(new(Evict) { Session = "s.2" }).Status);
+        Assert.Equal(RecipeStatus.NotFound, queue.Do(new(Drop) { Number = 2 }).Status);
+        Assert.Equal(RecipeStatus.Stale, queue.Do(new(Acknowledge) { Token = queue.State.Items[0].Token }).Status);
+        Ok(queue.Do(new(Evict) { Session = "s.1" }));
+        Ok(queue.Do(new(Reject) { Token = Ok(queue.Do(new(Take) { Session = "s.2" })).Token }));
+        foreach (var job in jobs)
         {
-            writer.Byte(1);
-            value.Write(ref writer);
-        });
-        var queue = new RecipeRegister<QueueState>(new WorkQueueMachine(), new RegisterState(68, -1, exists: true, content, []));
-        Assert.Equal(RecipeStatus.Full, queue.Do(new(Take) { Session = "s.1" }).Status);
-        Ok(queue.Do(new(Drop) { Number = 68 }));
-        Assert.Equal(RecipeStatus.NotFound, queue.Do(new(Drop) { Number = 67 }).Status);
-        Assert.Equal(1, Ok(queue.Do(new(Take) { Session = "s.1" })).Number);
+            var taken = Ok(queue.Do(new(Take) { Session = LongSession }));
+            Assert.Equal(job, (taken.Number, taken.Data.Length));
+            Assert.Equal(RecipeStatus.Stale, queue.Do(new(Acknowledge) { Token = lost.Token }).Status);
+            Ok(queue.Do(new(Acknowledge) { Token = taken.Token }));
+        }
+
+        Assert.True(queue.State.IsEmpty);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(RecipeLimits.MaxDataBytes)]
+    public void A_full_group_admits_a_member_after_one_leaves(int size)
+    {
+        var group = new RecipeRegister<RosterState>(new GroupMachine());
+        var members = Fill(group, size, (i, bytes) => new(Join) { Session = "s.1", Name = $"{i}", Data = new byte[bytes] });
+        Assert.Equal(size == 0, members == RecipeLimits.MaxMembers);
+        group = Aged(group, new GroupMachine());
+        Ok(group.Do(new(Leave) { Session = "s.1", Name = "0" }));
+        Ok(group.Do(new(Join) { Session = "s.1", Name = "new" }));
+        Assert.Equal(members, group.State.Attendees.Count);
+    }
+
+    [Fact]
+    public void The_largest_double_barrier_opens_and_empties()
+    {
+        var barrier = new RecipeRegister<RosterState>(new DoubleBarrierMachine());
+        var join = new RecipeCommand(Join) { Session = LongSession, Name = "m", Number = RecipeLimits.MaxMembers };
+        Assert.Throws<FormatException>(() => barrier.Do(join with { Number = join.Number + 1 }));
+        for (var i = 1; i < join.Number; i++)
+            Assert.Equal(RecipeStatus.Waiting, barrier.Do(join with { Name = $"{i:D64}" }).Status);
+        Ok(barrier.Do(join));
+        Ok(barrier.Do(new(Evict) { Session = LongSession }));
+        Assert.Empty(barrier.State.Attendees);
     }
 
     [Theory]
@@ -90,6 +126,22 @@ public sealed class FullRecipeTests
     [Fact]
     public void A_renewal_whose_reply_could_not_be_stored_is_rejected() => Assert.Throws<FormatException>(() => new SessionMachine().IsRead(
         new RecipeCommand(Renew) { Items = [.. Enumerable.Repeat($"{long.MaxValue}", RecipeLimits.MaxRenewals)] }.Encode()));
+
+    private static RecipeRegister<QueueState> FilledToTheLastByte(int size)
+    {
+        var state = new QueueState();
+        state.ItemList.AddRange(Enumerable.Range(1, RegisterState.MaxContentBytes / (size + 8))
+            .Select(id => new QueueItem(id, new byte[size], Limit: 3)));
+        for (var i = 0; RegisterState.MaxContentBytes - Content().Length is > 0 and var free; i++)
+            state.ItemList[i] = state.ItemList[i] with { Data = new byte[size + Math.Min(free, 60)] };
+        return new(new WorkQueueMachine(), new RegisterState(5000, -1, exists: true, Content(), []));
+
+        byte[] Content() => RecipeEncoding.Encode(state, static (QueueState value, ref SpanWriter writer) =>
+        {
+            writer.Byte(1);
+            value.Write(ref writer);
+        });
+    }
 
     /// <summary>Adds entries until the recipe is full, then smaller and smaller ones. Returns how many fit.</summary>
     private static int Fill<TState>(RecipeRegister<TState> register, int size, Func<int, int, RecipeCommand> entry)

@@ -108,8 +108,15 @@ internal sealed class SessionEnd(IConsensus consensus, NodeEventLog events)
         var read = (await consensus.ExecuteAsync(key, Read, new OperationOptions(ReadMode.Linearizable))).Outcome;
         if (read.Kind != OutcomeKind.Done)
             return false;
+        var content = RecipeReply.Decode(read.Reply).Data;
+        if (machine is WorkQueueMachine
+            && RecipeMachine<QueueState>.StateOf(content).Items.FirstOrDefault(item => item.HasCompactLease) is { } job)
+        {
+            return await ReturnIfOrphanedAsync(key, job, read.Version!.Value);
+        }
+
         var isDone = true;
-        var sessions = SessionsIn(machine, RecipeReply.Decode(read.Reply).Data).Select(session => SessionId.Parse(session));
+        var sessions = SessionsIn(machine, content).Select(session => SessionId.Parse(session));
         foreach (var ids in sessions.GroupBy(id => id.Group, StringComparer.Ordinal))
         {
             if (await ReadAsync(ids.Key) is not { } group)
@@ -119,6 +126,23 @@ internal sealed class SessionEnd(IConsensus consensus, NodeEventLog events)
         }
 
         return isDone;
+    }
+
+    /// <summary>A compact lease does not name its session, so all live sessions are compared with it.</summary>
+    private async Task<bool> ReturnIfOrphanedAsync(RegisterKey queue, QueueItem job, long version)
+    {
+        for (var name = ""; await consensus.ListAsync(SessionMachine.KindName, name, 1) is [var key];)
+        {
+            name = key.Text[(SessionMachine.KindName.Length + 1)..];
+            if (await ReadAsync(name) is not { } group)
+                return false;
+            var users = group.Sessions.Where(one => one.HasUnlistedKeys || one.Keys.Contains(queue.Text, StringComparer.Ordinal));
+            if (users.Any(user => !user.HasEnded && job.IsLeasedTo($"{new SessionId(name, user.Number)}")))
+                return true;
+        }
+
+        var reject = new RecipeCommand(RecipeOperation.Reject) { Token = version };
+        return (await consensus.ExecuteAsync(queue, reject.Encode(), default)).Outcome.Kind == OutcomeKind.Done;
     }
 
     private async Task<bool> EvictAsync(SessionId id, RegisterKey key)

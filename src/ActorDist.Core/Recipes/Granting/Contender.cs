@@ -9,6 +9,11 @@ namespace ActorDist.Core.Recipes.Granting;
 /// <param name="Data">What it says of itself.</param>
 public sealed record Contender(string Session, string Name, int Permits, long Token, int Depth, ReadOnlyMemory<byte> Data)
 {
+    /// <summary>
+    /// The node that will report the grant to a waiting call, or 0. A waiter stores it in place of its token, where older nodes keep it.
+    /// </summary>
+    internal long WaitsAt { get; init; }
+
     /// <summary>Whether it is this contender.</summary>
     public bool Is(string session, string name) =>
         string.Equals(Session, session, StringComparison.Ordinal) && string.Equals(Name, name, StringComparison.Ordinal);

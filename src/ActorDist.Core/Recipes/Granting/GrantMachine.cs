@@ -67,7 +67,7 @@ public abstract class GrantMachine(string kind, params RecipeOperation[] operati
         {
             // Another request of this session stands there, perhaps one that its client heard nothing of.
             return state.WaiterList[place].Permits == permits
-                ? Unchanged(RecipeStatus.Waiting, number: place + 1)
+                ? WaitInPlace(state, place, command)
                 : Unchanged(RecipeStatus.Mismatch, number: state.WaiterList[place].Permits);
         }
 
@@ -77,9 +77,26 @@ public abstract class GrantMachine(string kind, params RecipeOperation[] operati
             return Unchanged(RecipeStatus.Busy, number: state.WaiterList.Count);
         if (state.HolderList.Count + state.WaiterList.Count >= RecipeLimits.MaxContenders)
             return Unchanged(RecipeStatus.Full, number: RecipeLimits.MaxContenders);
-        state.WaiterList.Add(new Contender(command.Session, command.Name, permits, Token: 0, Depth: 1, command.Data));
+        state.WaiterList.Add(new Contender(command.Session, command.Name, permits, Token: 0, Depth: 1, command.Data)
+        {
+            WaitsAt = command.WaitsAt,
+        });
         Grant(state, version);
-        return isFree ? Changed(RecipeStatus.Ok, version, number: 1) : Changed(RecipeStatus.Waiting, number: state.WaiterList.Count);
+        return isFree
+            ? Changed(RecipeStatus.Ok, version, number: 1)
+            : Changed(RecipeStatus.Waiting, command.WaitsAt, state.WaiterList.Count);
+    }
+
+    /// <summary>The first node that waits for a place reports its grant. See <see cref="RecipeCommand.WaitsAt"/>.</summary>
+    private static (RecipeReply Reply, bool IsChanged) WaitInPlace(GrantState state, int place, RecipeCommand command)
+    {
+        var waiter = state.WaiterList[place];
+        if (command.WaitsAt == 0 || command.WaitsAt == waiter.WaitsAt)
+            return Unchanged(RecipeStatus.Waiting, command.WaitsAt, place + 1);
+        if (waiter.WaitsAt != 0)
+            return Unchanged(RecipeStatus.Waiting, -waiter.WaitsAt, place + 1);
+        state.WaiterList[place] = waiter with { WaitsAt = command.WaitsAt };
+        return Changed(RecipeStatus.Waiting, command.WaitsAt, place + 1);
     }
 
     private static (RecipeReply Reply, bool IsChanged) Reenter(GrantState state, int held, RecipeCommand command, int permits)
@@ -149,7 +166,7 @@ public abstract class GrantMachine(string kind, params RecipeOperation[] operati
         for (var available = state.Available; state.WaiterList.Count > 0 && state.WaiterList[0].Permits <= available;)
         {
             available -= state.WaiterList[0].Permits;
-            state.HolderList.Add(state.WaiterList[0] with { Token = version });
+            state.HolderList.Add(state.WaiterList[0] with { Token = version, WaitsAt = 0 });
             state.WaiterList.RemoveAt(0);
         }
     }

@@ -32,8 +32,8 @@ public sealed class GrantState : IRecipeState<GrantState>
     {
         var reader = new SpanReader(content.Span);
         var state = new GrantState { Limit = reader.Count("limit", RecipeLimits.MaxContenders) };
-        Read(ref reader, content, state.HolderList);
-        Read(ref reader, content, state.WaiterList);
+        Read(ref reader, content, state.HolderList, areWaiting: false);
+        Read(ref reader, content, state.WaiterList, areWaiting: true);
         reader.End("state");
         return state;
     }
@@ -46,18 +46,19 @@ public sealed class GrantState : IRecipeState<GrantState>
         Write(ref writer, WaiterList);
     }
 
-    private static void Read(ref SpanReader reader, ReadOnlyMemory<byte> content, List<Contender> contenders)
+    private static void Read(ref SpanReader reader, ReadOnlyMemory<byte> content, List<Contender> contenders, bool areWaiting)
     {
         var count = reader.Count("contenders", RecipeLimits.MaxContenders);
         for (var i = 0; i < count; i++)
         {
-            contenders.Add(new Contender(
+            var contender = new Contender(
                 reader.Text(content.Span, "session", SessionId.MaxBytes),
                 reader.Text(content.Span, "name", RecipeLimits.MaxNameBytes),
                 reader.Count("permits", RecipeLimits.MaxContenders),
                 reader.NonNegative("token"),
                 reader.Count("depth", int.MaxValue),
-                content[reader.Bytes("data", RecipeLimits.MaxDataBytes)]));
+                content[reader.Bytes("data", RecipeLimits.MaxDataBytes)]);
+            contenders.Add(areWaiting ? contender with { Token = 0, WaitsAt = contender.Token } : contender);
         }
     }
 
@@ -69,7 +70,7 @@ public sealed class GrantState : IRecipeState<GrantState>
             writer.Text(contender.Session);
             writer.Text(contender.Name);
             writer.Unsigned((ulong)contender.Permits);
-            writer.Unsigned((ulong)contender.Token);
+            writer.Unsigned((ulong)(contender.Token == 0 ? contender.WaitsAt : contender.Token));
             writer.Unsigned((ulong)contender.Depth);
             writer.Bytes(contender.Data.Span);
         }

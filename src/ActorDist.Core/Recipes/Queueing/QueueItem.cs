@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace ActorDist.Core.Recipes.Queueing;
 
 /// <summary>An item of a queue.</summary>
@@ -12,7 +14,19 @@ public sealed record QueueItem(
     long Id, ReadOnlyMemory<byte> Data, int Limit = 0, int Deliveries = 0, string Session = "", long Token = 0, bool IsDead = false)
 {
     /// <summary>Whether it can be taken.</summary>
-    public bool IsReady => !IsDead && Session.Length == 0;
+    public bool IsReady => !IsDead && Session.Length == 0 && Token == 0;
+
+    /// <summary>
+    /// Whether it was delivered from a queue that had no space for the session and token. <see cref="Token"/> then holds a one-byte hash
+    /// of the session, and the real token is the queue's version. Older nodes read it as a waiting item.
+    /// </summary>
+    public bool HasCompactLease => Session.Length == 0 && Token != 0;
+
+    /// <summary>Whether it is delivered to a session. A compact lease also matches one in 127 other sessions.</summary>
+    public bool IsLeasedTo(string session) =>
+        HasCompactLease ? Token == HashOf(session) : string.Equals(Session, session, StringComparison.Ordinal);
+
+    internal static long HashOf(string session) => 1 + (long)(StableHash.Of(Encoding.UTF8.GetBytes(session)) % 127);
 
     /// <summary>The item when its delivery has failed: it waits again in its old place, or is a dead letter.</summary>
     internal QueueItem Returned() => this with { Session = "", Token = 0, IsDead = Deliveries >= Limit };

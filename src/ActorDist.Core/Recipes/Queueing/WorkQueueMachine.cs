@@ -24,6 +24,9 @@ public sealed class WorkQueueMachine() : RecipeMachine<QueueState>(
 
     private const int ReservedDeliveries = 32;
 
+    /// <summary>More than a waiting item takes beside its data.</summary>
+    private const int MaxItemOverhead = 20;
+
     /// <inheritdoc/>
     protected override void Check(RecipeCommand command)
     {
@@ -49,7 +52,7 @@ public sealed class WorkQueueMachine() : RecipeMachine<QueueState>(
             RecipeOperation.Take => Take(state, command.Session, version),
             RecipeOperation.Evict => Evict(state, command.Session),
             RecipeOperation.Requeue or RecipeOperation.Drop => Revive(state, command, version),
-            _ => Finish(state, command),
+            _ => Finish(state, command, version),
         };
 
     /// <summary>Space for deliveries, and one byte per item because its delivery count may grow.</summary>
@@ -65,14 +68,22 @@ public sealed class WorkQueueMachine() : RecipeMachine<QueueState>(
         var place = state.ItemList.FindIndex(item => item.IsReady);
         if (place < 0)
             return Unchanged(RecipeStatus.Empty);
+        if (state.ItemList.Exists(item => item.HasCompactLease))
+            return Unchanged(RecipeStatus.Full, number: RegisterState.MaxContentBytes);
         var item = state.ItemList[place];
-        state.ItemList[place] = item with { Session = session, Token = version, Deliveries = item.Deliveries + 1 };
+        var leased = IsOverfull(state) ? item with { Token = QueueItem.HashOf(session) } : item with { Session = session, Token = version };
+        state.ItemList[place] = leased with { Deliveries = item.Deliveries + 1 };
         return (new RecipeReply(RecipeStatus.Ok) { Token = version, Number = item.Id, Data = item.Data }, true);
     }
 
-    private static (RecipeReply Reply, bool IsChanged) Finish(QueueState state, RecipeCommand command)
+    /// <summary>Earlier releases reserved no space, so a queue that they filled may have none for even one lease.</summary>
+    private static bool IsOverfull(QueueState state) => state.ItemList.TrueForAll(item => item.Session.Length == 0)
+        && state.ItemList.Sum(item => item.Data.Length + MaxItemOverhead) + DeliveryBytes > RegisterState.MaxContentBytes
+        && ContentOf(state).Length + DeliveryBytes > RegisterState.MaxContentBytes;
+
+    private static (RecipeReply Reply, bool IsChanged) Finish(QueueState state, RecipeCommand command, long version)
     {
-        var place = state.ItemList.FindIndex(item => item.Token == command.Token);
+        var place = state.ItemList.FindIndex(item => (item.HasCompactLease ? version - 1 : item.Token) == command.Token);
         if (place < 0)
             return Unchanged(RecipeStatus.Stale);
         var item = state.ItemList[place];
@@ -91,9 +102,10 @@ public sealed class WorkQueueMachine() : RecipeMachine<QueueState>(
         var returned = 0;
         for (var i = 0; i < state.ItemList.Count; i++)
         {
-            if (!string.Equals(state.ItemList[i].Session, session, StringComparison.Ordinal))
+            var item = state.ItemList[i];
+            if (!item.IsLeasedTo(session))
                 continue;
-            state.ItemList[i] = state.ItemList[i].Returned();
+            state.ItemList[i] = item.Returned();
             returned++;
         }
 
@@ -102,12 +114,13 @@ public sealed class WorkQueueMachine() : RecipeMachine<QueueState>(
 
     private static (RecipeReply Reply, bool IsChanged) Revive(QueueState state, RecipeCommand command, long version)
     {
-        // Earlier releases reserved no space. A queue that they filled can deliver only after a waiting item has been dropped.
-        var dropsWaiting = command.Operation == RecipeOperation.Drop && state.ItemList.TrueForAll(item => item.Token == 0)
-            && ContentOf(state).Length + DeliveryBytes > RegisterState.MaxContentBytes;
-        var place = state.ItemList.FindIndex(item => (item.IsDead || dropsWaiting) && item.Id == command.Number);
+        var place = state.ItemList.FindIndex(item => item.IsDead && item.Id == command.Number);
         if (place < 0)
             return Unchanged(RecipeStatus.NotFound);
+
+        // A new version invalidates the token of a compact lease.
+        if (state.ItemList.FindIndex(item => item.HasCompactLease) is >= 0 and var leased)
+            state.ItemList[leased] = state.ItemList[leased].Returned();
         var item = state.ItemList[place];
         state.ItemList.RemoveAt(place);
         return command.Operation == RecipeOperation.Drop
