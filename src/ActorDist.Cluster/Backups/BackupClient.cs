@@ -4,6 +4,7 @@ using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.CatchUp;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.Quorum;
 using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Cluster.Backups;
@@ -115,6 +116,7 @@ internal sealed class BackupClient(
         var (header, footer, count, highest) = (new Schema.Header(), new Schema.Footer(), new EntryCount(progress), 0L);
         var unmatched = options.Keys.Concat(options.Prefixes).ToHashSet(StringComparer.Ordinal);
         List<(RegisterKey, string)> leases = [];
+        HashSet<(string, BucketMode)> modes = [];
         await foreach (var entry in BackupFile.ReadAsync(from, cancellation))
         {
             (header, footer) = (entry.Header ?? header, entry.Footer ?? footer);
@@ -131,6 +133,8 @@ internal sealed class BackupClient(
                 part.Check(entry);
                 if (part.HasValue(entry))
                     unmatched.ExceptWith(options.Matches(key));
+                if (entry.Object is not null)
+                    modes.Add(ObjectPart.ModeOf(entry));
                 if (state is not null)
                     leases.AddRange(registers.LeasesIn(new RegisterKey(key), state));
             }
@@ -142,6 +146,7 @@ internal sealed class BackupClient(
 
         if (count.Value != new BackupProgress(footer.Registers, footer.Objects, footer.Replicated))
             throw new BackupException("The backup is damaged: its entries do not match the counts at its end.");
+        objects.CheckModes(modes);
         return unmatched.Count == 0
             ? (BackupFile.ReportOf(header, footer), Math.Max(highest, footer.Floor), leases)
             : throw new BackupException(

@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Runtime.CompilerServices;
 using ActorDist.Cluster.Crdts;
+using ActorDist.Cluster.Quorum.Channel;
 using Google.Protobuf;
 
 namespace ActorDist.Cluster.Backups;
@@ -11,8 +12,10 @@ internal static class BackupFile
     /// <summary>The version of the format.</summary>
     public const uint Version = 1;
 
-    /// <summary>Above the largest object with all its siblings.</summary>
-    private const int LargestEntry = 16 * 1024 * 1024;
+    /// <summary>Every object that can be replicated can be restored.</summary>
+    private const int LargestEntry = FramePieces.MaxFrameBytes;
+
+    private const int LargestHeader = 64 * 1024;
 
     /// <summary>Writes entries; the file is whole when this is disposed.</summary>
     public static Stream Write(Stream to) => new GZipStream(to, CompressionLevel.Fastest, leaveOpen: true);
@@ -98,7 +101,7 @@ internal static class BackupFile
                     break;
             }
 
-            if (length is < 0 or > LargestEntry)
+            if (length < 0 || length > (isFirst ? LargestHeader : LargestEntry))
                 throw isFirst ? NoBackup(cause: null) : new BackupException("The backup is damaged: an entry has an impossible length.");
             var bytes = new byte[length];
             from.ReadExactly(bytes);

@@ -26,6 +26,12 @@ public sealed class QuorumSerializer : ProtobufSerializer
         Bind("rd", Schema.Repaired.Parser, Encode, Decode);
         Bind("lo", Schema.ListObjects.Parser, Encode, Decode);
         Bind("ob", Schema.Objects.Parser, Encode, Decode);
+        Bind(
+            "rs", Schema.ReadSlice.Parser, (ReadSlice m) => new Schema.ReadSlice { Id = m.Id, Offset = m.Offset },
+            m => new ReadSlice(m.Id, m.Offset));
+        Bind(
+            "sl", Schema.Slice.Parser, (Slice m) => new Schema.Slice { Bytes = UnsafeByteOperations.UnsafeWrap(m.Bytes) },
+            m => new Slice(m.Bytes.Memory));
     }
 
     /// <inheritdoc />
@@ -85,13 +91,14 @@ public sealed class QuorumSerializer : ProtobufSerializer
 
     private static Schema.ListObjects Encode(ListObjects list)
     {
-        var schema = new Schema.ListObjects { After = list.After };
+        var schema = new Schema.ListObjects { After = list.After, AcceptsLarge = list.AcceptsLarge };
         if (list.HintFor is { } target)
             (schema.High, schema.Low) = (target.High, target.Low);
         return schema;
     }
 
-    private static ListObjects Decode(Schema.ListObjects schema) => new(schema.HasHigh ? new ReplicaId(schema.High, schema.Low) : null, schema.After);
+    private static ListObjects Decode(Schema.ListObjects schema) =>
+        new(schema.HasHigh ? new ReplicaId(schema.High, schema.Low) : null, schema.After, schema.AcceptsLarge);
 
     private static Schema.Objects Encode(Objects objects) => new()
     {
@@ -104,13 +111,15 @@ public sealed class QuorumSerializer : ProtobufSerializer
             }),
         },
         IsLast = objects.IsLast,
+        Large = objects.Large is { } large ? new Schema.LargeObject { Key = large.Key.Text, Id = large.Id, Length = large.Length } : null,
         Targets = { objects.Targets.SelectMany(target => (ulong[])[target.High, target.Low]) },
     };
 
     private static Objects Decode(Schema.Objects schema) => new(
         [.. schema.Page.Select(held => new QuorumProtocol.KeyedObject(new QuorumKey(held.Key), VersionedObjectEncoding.Decode(held.Object.Span)))],
         schema.IsLast,
-        [.. schema.Targets.Chunk(2).Select(halves => new ReplicaId(halves[0], halves[1]))]);
+        [.. schema.Targets.Chunk(2).Select(halves => new ReplicaId(halves[0], halves[1]))],
+        schema.Large is { } large ? new LargeObject(new QuorumKey(large.Key), large.Id, large.Length) : null);
 
     private static Schema.Repaired Encode(Repaired repaired) => new()
     {

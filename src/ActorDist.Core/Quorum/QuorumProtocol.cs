@@ -104,7 +104,11 @@ public static class QuorumProtocol
     public sealed record Absorb(IReadOnlyList<KeyedObject> Objects) : Message;
 
     /// <summary>An object with its key.</summary>
-    public readonly record struct KeyedObject(QuorumKey Key, VersionedObject Object);
+    public readonly record struct KeyedObject(QuorumKey Key, VersionedObject Object)
+    {
+        /// <summary>Whether its bucket has another mode on the sender, because the mode was changed after the object was written.</summary>
+        public bool HasFormerMode { get; init; }
+    }
 
     /// <summary>A key and the digest of what is held for it.</summary>
     public readonly record struct KeyDigest(QuorumKey Key, ulong Digest);

@@ -176,7 +176,9 @@ public sealed class QuorumReplica : IQuorumPort
     public string? Restore(Moment now, QuorumKey key, VersionedObject value, QuorumOutbox outbox)
     {
         Begin(now, outbox);
-        var fault = Ring.Members.Count == 0 ? "the replicas are not known yet" : _copies.AdmitStored(key, value, now.Wall);
+        var fault = Ring.Members.Count == 0
+            ? "the replicas are not known yet"
+            : _copies.AdmitStored(_copies.ForTransfer(key, value), now.Wall);
         if (fault is null)
             _builder.Share(key, value);
         _handOff.LookSoon();

@@ -109,7 +109,7 @@ public sealed class QuorumWireTests
     [InlineData(0, 0, 1)]
     [InlineData(1, 1, 1)]
     [InlineData(-1, 1, 1)]
-    [InlineData(0, 65, 1)]
+    [InlineData(0, (FramePieces.MaxFrameBytes / FramePieces.PieceBytes) + 1, 1)]
     [InlineData(0, 2, FramePieces.PieceBytes + 1)]
     public void A_part_that_cannot_be_one_is_refused(int index, int count, int bytes)
     {

@@ -25,6 +25,24 @@ public sealed class QuorumLimitTests
         Assert.Equal(OutcomeKind.Done, cluster.Put(1, "x", key: keys[4]).Kind);
     }
 
+    [Theory]
+    [InlineData(32, 1024 * 1024, "the limit is 33554432")]
+    [InlineData(4096, 0, "the limit is 4096")]
+    public void NoSetting_AllowsAnObjectThatCannotBeReplicated(int siblings, int bytes, string error)
+    {
+        var bucket = new BucketOptions { ObjectLimit = int.MaxValue, SiblingLimit = int.MaxValue };
+        var value = new Content(new byte[bytes], IsDeleted: false);
+
+        Assert.Null(Refusal(siblings));
+        Assert.Contains(error, Refusal(siblings + 1), StringComparison.Ordinal);
+
+        string? Refusal(int count)
+        {
+            var entry = new DottedEntry<Content>(new Origin(QuorumCluster.Id(1), 1), (ulong)count, [.. Enumerable.Repeat(value, count)]);
+            return ObjectLimits.Refusal(QuorumCluster.Key, null, new DottedObject(DottedVersionVectorSet<Content>.Of([entry], [])), bucket);
+        }
+    }
+
     [Fact]
     public void Hints_Drain_IfAnswersTakeLongerThanTheResendInterval()
     {

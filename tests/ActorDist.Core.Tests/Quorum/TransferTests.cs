@@ -98,6 +98,61 @@ public sealed class TransferTests
         Assert.Equal(OutcomeKind.Done, cluster.Get(1, new QuorumKey("test/missing")).Kind);
     }
 
+    [Fact]
+    public void ABucketWithObjectsOfTwoModes_MovesWhole()
+    {
+        var (cluster, later) = (new QuorumCluster(2, Latest), new QuorumKey("test/later"));
+        cluster.Install(1);
+        cluster.Put(1, "old");
+        RestartWith(cluster, 1, new BucketOptions());
+        RestartWith(cluster, 2, new BucketOptions());
+        cluster.Put(1, "new", key: later);
+
+        cluster.Place(new Placement(2, Ring(1), Ring(2)));
+        cluster.HandOver();
+
+        Assert.Equal(["new"], cluster.Held(2, later));
+        cluster.Install(2);
+        RestartWith(cluster, 2, Latest);
+        Assert.Equal(["old"], QuorumCluster.Texts(cluster.Get(2)));
+    }
+
+    [Theory]
+    [InlineData(BucketMode.LastWriteWins, BucketMode.Siblings)]
+    [InlineData(BucketMode.Siblings, BucketMode.PlainVectorClock)]
+    [InlineData(BucketMode.PlainVectorClock, BucketMode.LastWriteWins)]
+    public void OneKeyWrittenInTwoModes_KeepsBothValuesAsSiblings(BucketMode first, BucketMode second)
+    {
+        var cluster = new QuorumCluster(2, new BucketOptions { Mode = first });
+        RestartWith(cluster, 2, new BucketOptions { Mode = second });
+        cluster.Put(1, "a");
+        cluster.Put(2, "b");
+        RestartWith(cluster, 1, new BucketOptions());
+        RestartWith(cluster, 2, new BucketOptions());
+
+        cluster.BuildTrees();
+        cluster.Exchange(1, 2);
+
+        var both = cluster.Get(1);
+        Assert.Equal(["a", "b"], QuorumCluster.Texts(both).Order(StringComparer.Ordinal));
+        cluster.Put(2, "c", both.Context);
+        Assert.Equal(["c"], QuorumCluster.Texts(cluster.Get(1)));
+    }
+
+    [Fact]
+    public void AHintOfTheFormerMode_IsNotOverwritten()
+    {
+        var cluster = new QuorumCluster(2, Latest with { N = 1 });
+        var order = cluster.Order(QuorumCluster.Key);
+        cluster[order[0]].IsUp = false;
+        cluster.Believe(isReachable: false, order[0]);
+        Assert.Equal(OutcomeKind.Done, cluster.Put(order[1], "old").Kind);
+        RestartWith(cluster, order[1], new BucketOptions { N = 1 });
+        cluster.Believe(isReachable: false, order[0]);
+
+        Assert.Contains("buckets.test.mode", cluster.Put(order[1], "new").Reason, StringComparison.Ordinal);
+    }
+
     private static ReplicaRing Ring(int node) => new([QuorumCluster.Member(node)]);
 
     private static void RestartWith(QuorumCluster cluster, int node, BucketOptions bucket)

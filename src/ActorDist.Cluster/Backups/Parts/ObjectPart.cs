@@ -83,14 +83,28 @@ internal sealed class ObjectPart(
     public bool HasValue(Schema.Entry entry) => !Decode(entry).Value.IsDeleted;
 
     /// <inheritdoc/>
-    public void Check(Schema.Entry entry)
+    public void Check(Schema.Entry entry) => Decode(entry);
+
+    /// <summary>An entry's bucket and the mode that it was written in.</summary>
+    public static (string Bucket, BucketMode Mode) ModeOf(Schema.Entry entry)
     {
         var (key, value) = Decode(entry);
-        if (buckets.Of(key).Mode != value.Mode)
+        return (key.Bucket.ToString(), value.Mode);
+    }
+
+    /// <summary>A bucket whose mode was changed has objects of several modes, so it is enough that one of them is configured.</summary>
+    /// <exception cref="BackupException">No object of a bucket would be readable.</exception>
+    public void CheckModes(IReadOnlySet<(string Bucket, BucketMode Mode)> written)
+    {
+        foreach (var (bucket, mode) in written)
         {
-            throw new FormatException(
-                $"it was written in mode {value.Mode}, but bucket '{key.Bucket}' has mode {buckets.Of(key).Mode} here. "
-                + "Configure the bucket as in the cluster that wrote the backup");
+            var configured = buckets.Of(new QuorumKey(bucket, "x")).Mode;
+            if (!written.Contains((bucket, configured)))
+            {
+                throw new BackupException(
+                    $"This node cannot restore objects of mode {mode}: bucket '{bucket}' has mode {configured} here. "
+                    + "Configure the bucket as in the cluster that wrote the backup.");
+            }
         }
     }
 
@@ -100,7 +114,8 @@ internal sealed class ObjectPart(
         var (key, value) = Decode(entry);
         value = WithPlausibleTime(value, plan.Ended);
         var action = value.IsDeleted ? RestoreAction.None : RestoreAction.Create;
-        if (plan.Options.Compares && Done(key, await _client.GetAsync(key)) is { Context: { } token } current)
+        var isReadable = value.Mode == buckets.Of(key).Mode;
+        if (plan.Options.Compares && isReadable && Done(key, await _client.GetAsync(key)) is { Context: { } token } current)
         {
             var seen = token.Read(registers.Cluster!, key, value.Mode);
             var values = value.Siblings.Select(sibling => sibling.Content).Where(content => !content.IsDeleted).ToHashSet();
@@ -169,7 +184,7 @@ internal sealed class ObjectPart(
     {
         for (var attempt = 1; attempt <= Attempts; attempt++)
         {
-            if (await _survey.AskAsync<Objects>(source.Node, new ListObjects(source.HintFor, source.After)) is not { } objects)
+            if (await ReadPageAsync(source) is not { } objects)
                 continue;
             foreach (var held in objects.Page)
                 source.Page.Enqueue(held);
@@ -181,6 +196,24 @@ internal sealed class ObjectPart(
         }
 
         throw new BackupException($"{source.Node.Name} stopped answering. Start the backup again: it skips nodes that are down.");
+    }
+
+    /// <summary>The source's next page, with its large object. Null if a reply was lost.</summary>
+    private async Task<Objects?> ReadPageAsync(Source source)
+    {
+        var objects = await _survey.AskAsync<Objects>(source.Node, new ListObjects(source.HintFor, source.After, AcceptsLarge: true));
+        if (objects?.Large is not { } large)
+            return objects;
+        var encoded = new byte[large.Length];
+        for (var offset = 0; offset < encoded.Length;)
+        {
+            if (await _survey.AskAsync<Slice>(source.Node, new ReadSlice(large.Id, offset)) is not { Bytes.IsEmpty: false } slice)
+                return null;
+            slice.Bytes.CopyTo(encoded.AsMemory(offset));
+            offset += slice.Bytes.Length;
+        }
+
+        return objects with { Page = [.. objects.Page, new(large.Key, VersionedObjectEncoding.DecodeInPlace(encoded))] };
     }
 
     /// <summary>What a node keeps for itself or for another replica, page by page.</summary>

@@ -15,7 +15,7 @@ internal sealed class FramePieces
     public const int PieceBytes = 256 * 1024;
 
     /// <summary>Largest frame, in bytes: an object at its limit on every replica, merged, and more.</summary>
-    public const int MaxFrameBytes = 64 * PieceBytes;
+    public const int MaxFrameBytes = 4096 * PieceBytes;
 
     /// <summary>Senders whose frames are put together at once: the most replicas of a cluster, twice.</summary>
     private const int MaxSenders = 128;

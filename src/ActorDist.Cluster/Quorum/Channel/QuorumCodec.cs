@@ -179,10 +179,10 @@ internal static class QuorumCodec
     private static Dot Decode(Schema.Dot dot) => new(new Origin(ReplicaWire.Decode(dot.Replica), dot.Epoch), dot.Counter);
 
     private static IEnumerable<Schema.KeyedObject> Encode(IEnumerable<KeyedObject> objects) =>
-        objects.Select(each => new Schema.KeyedObject { Key = each.Key.Text, Object = Encode(each.Object) });
+        objects.Select(each => new Schema.KeyedObject { Key = each.Key.Text, Object = Encode(each.Object), FormerMode = each.HasFormerMode });
 
     private static KeyedObject[] Decode(RepeatedField<Schema.KeyedObject> objects) =>
-        [.. objects.Select(each => new KeyedObject(new QuorumKey(each.Key), Decode(each.Object)))];
+        [.. objects.Select(each => new KeyedObject(new QuorumKey(each.Key), Decode(each.Object)) { HasFormerMode = each.FormerMode })];
 
     private static IEnumerable<string> Encode(IEnumerable<QuorumKey> keys) => keys.Select(key => key.Text);
 

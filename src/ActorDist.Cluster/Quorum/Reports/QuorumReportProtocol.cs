@@ -41,12 +41,23 @@ internal static class QuorumReportProtocol
     /// <summary>Which objects do you keep? Answered with <see cref="Objects"/>.</summary>
     /// <param name="HintFor">Those kept for this replica; none for the node's own.</param>
     /// <param name="After">Behind this key; empty for the first.</param>
-    public sealed record ListObjects(ReplicaId? HintFor, string After) : IQuorumMessage;
+    /// <param name="AcceptsLarge">False from older nodes, which would overlook <see cref="Objects.Large"/>.</param>
+    public sealed record ListObjects(ReplicaId? HintFor, string After, bool AcceptsLarge) : IQuorumMessage;
 
     /// <summary>Answer to <see cref="ListObjects"/>: some objects in the order of their keys.</summary>
     /// <param name="Page">The objects.</param>
     /// <param name="IsLast">Whether no more follow.</param>
     /// <param name="Targets">The replicas for which the node keeps objects too.</param>
+    /// <param name="Large">An object that follows the page and does not fit into one message.</param>
     public sealed record Objects(
-        IReadOnlyList<QuorumProtocol.KeyedObject> Page, bool IsLast, IReadOnlyList<ReplicaId> Targets) : IQuorumMessage;
+        IReadOnlyList<QuorumProtocol.KeyedObject> Page, bool IsLast, IReadOnlyList<ReplicaId> Targets, LargeObject? Large) : IQuorumMessage;
+
+    /// <summary>An encoded object that the node keeps ready for <see cref="ReadSlice"/>.</summary>
+    public sealed record LargeObject(QuorumKey Key, long Id, int Length);
+
+    /// <summary>Reads part of a large object. Answered with <see cref="Slice"/>.</summary>
+    public sealed record ReadSlice(long Id, int Offset) : IQuorumMessage;
+
+    /// <summary>The next bytes of a large object. Empty if the node no longer keeps it ready.</summary>
+    public sealed record Slice(ReadOnlyMemory<byte> Bytes) : IQuorumMessage;
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorDist.Cluster.Quorum.Channel;
 using ActorDist.Cluster.Quorum.Replication;
 using ActorDist.Core.Quorum;
 using Akka.Actor;
@@ -7,18 +8,20 @@ using static ActorDist.Cluster.Quorum.Reports.QuorumReportProtocol;
 namespace ActorDist.Cluster.Quorum.Reports;
 
 /// <summary>Answers what any node may ask about this node's quorum replica.</summary>
-internal sealed class QuorumReporter : ReceiveActor
+internal sealed class QuorumReporter : ReceiveActor, IWithTimers
 {
     /// <summary>The actor's name under /user, the same on every node: peers are found by it.</summary>
     public const string Name = "quorum-reporter";
 
-    /// <summary>Of a page, which is one message: with the largest object behind the last byte it is below the largest frame.</summary>
+    /// <summary>Of a page, which is one message. An object above <see cref="MaxBytes"/> ends its page and is read in slices.</summary>
     private const int MaxObjects = 500;
 
     private const int MaxBytes = 1024 * 1024;
 
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan SliceTimeout = TimeSpan.FromSeconds(30);
     private readonly QuorumEngine _engine;
+    private readonly Dictionary<long, byte[]> _large = [];
 
     /// <summary>Made by <see cref="Props"/>.</summary>
     public QuorumReporter(QuorumEngine engine)
@@ -27,8 +30,15 @@ internal sealed class QuorumReporter : ReceiveActor
         Receive<AskReport>(_ => Answer(engine.CallAsync((on, _) => new Report(ReportOf(on)))));
         Receive<Inspect>(inspect => Answer(engine.CallAsync((on, _) => new Inspection(InspectionOf(inspect.Key, on)))));
         Receive<Repair>(_ => Answer(RepairAsync()));
-        Receive<ListObjects>(list => Answer(engine.CallAsync((on, _) => PageOf(list, on))));
+        Receive<ListObjects>(OnList);
+        Receive<Objects>(page => Sender.Tell(SetLargeAside(page)));
+        Receive<Status.Failure>(failure => Sender.Tell(failure));
+        Receive<ReadSlice>(read => Sender.Tell(new Slice(Read(read))));
+        Receive<Abandoned>(abandoned => { _large.Remove(abandoned.Id); });
     }
+
+    /// <inheritdoc/>
+    public ITimerScheduler Timers { get; set; } = null!;
 
     private ReplicaRing Ring => _engine.Replica?.Ring ?? ReplicaRing.Empty;
 
@@ -71,7 +81,33 @@ internal sealed class QuorumReporter : ReceiveActor
     private static Objects PageOf(ListObjects list, QuorumEngine engine)
     {
         var page = engine.Page(list.HintFor, list.After.Length == 0 ? null : new QuorumKey(list.After), MaxObjects, MaxBytes);
-        return new Objects([.. page.Records.Select(pair => new QuorumProtocol.KeyedObject(pair.Key, pair.Value.Object))], !page.IsFull, [.. engine.Hints.Keys]);
+        var objects = page.Records.Select(pair => new QuorumProtocol.KeyedObject(pair.Key, pair.Value.Object));
+        return new Objects([.. objects], !page.IsFull, [.. engine.Hints.Keys], Large: null);
+    }
+
+    private void OnList(ListObjects list) =>
+        _ = _engine.CallAsync((on, _) => PageOf(list, on)).PipeTo(list.AcceptsLarge ? Self : Sender, Sender);
+
+    private Objects SetLargeAside(Objects objects)
+    {
+        if (objects.Page is not [.., { Object.ValueBytes: > MaxBytes } last])
+            return objects;
+        var id = Random.Shared.NextInt64();
+        _large[id] = VersionedObjectEncoding.Encode(last.Object);
+        Timers.StartSingleTimer(id, new Abandoned(id), SliceTimeout);
+        return objects with { Page = [.. objects.Page.SkipLast(1)], Large = new LargeObject(last.Key, id, _large[id].Length) };
+    }
+
+    private ReadOnlyMemory<byte> Read(ReadSlice read)
+    {
+        if (!_large.TryGetValue(read.Id, out var encoded))
+            return default;
+        var length = Math.Min(FramePieces.PieceBytes, encoded.Length - read.Offset);
+        if (read.Offset + length == encoded.Length)
+            _large.Remove(read.Id);
+        else
+            Timers.StartSingleTimer(read.Id, new Abandoned(read.Id), SliceTimeout);
+        return encoded.AsMemory(read.Offset, length);
     }
 
     private void Answer<T>(Task<T> answer) => _ = answer.PipeTo(Sender, Self);
@@ -111,4 +147,6 @@ internal sealed class QuorumReporter : ReceiveActor
             await timer.WaitForNextTickAsync();
         }
     }
+
+    private sealed record Abandoned(long Id) : INoSerializationVerificationNeeded;
 }

@@ -260,7 +260,7 @@ internal sealed class AntiEntropy(
 
         // What is left of theirs is missing or different here, as far as it was compared.
         var wanted = theirs.Keys.Where(key => !isPartial || key <= batch.Through);
-        var objects = batch.Records.Select(pair => new KeyedObject(pair.Key, pair.Value.Object));
+        var objects = batch.Records.Select(pair => copies.ForTransfer(pair.Key, pair.Value.Object));
         return new QuorumReply(
             new KeysDiffer(compare.Exchange, [.. objects], [.. wanted], isPartial) { LastLeaf = Math.Max(compare.Leaf, compare.LastLeaf) }, after);
     }
@@ -289,9 +289,10 @@ internal sealed class AntiEntropy(
     private bool Take(ReplicaId peer, IReadOnlyList<KeyedObject> objects)
     {
         var isAllTaken = true;
-        foreach (var (key, value) in objects)
+        foreach (var stored in objects)
         {
-            if (copies.AdmitStored(key, value, port.Now.Wall) is { } reason)
+            var (key, value) = stored;
+            if (copies.AdmitStored(stored, port.Now.Wall) is { } reason)
             {
                 _rejections[peer] = reason;
                 isAllTaken = false;
@@ -318,7 +319,7 @@ internal sealed class AntiEntropy(
         {
             if (store.Load(hintFor: null, key, out var commit) is not { } record)
                 continue;
-            objects.Add(new KeyedObject(key, record.Object));
+            objects.Add(copies.ForTransfer(key, record.Object));
             bytes += record.Object.ValueBytes;
             after = Math.Max(after, commit);
             if (objects.Count < options.BatchObjects && bytes <= options.BatchBytes)

@@ -74,12 +74,12 @@ internal sealed class HintedHandOff(
     {
         List<QuorumKey> refused = [];
         var after = 0L;
-        foreach (var (key, value) in handOff.Objects)
+        foreach (var stored in handOff.Objects)
         {
-            if (copies.AdmitStored(key, value, port.Now.Wall) is null)
-                after = Math.Max(after, copies.Absorb(hintFor: null, key, value));
+            if (copies.AdmitStored(stored, port.Now.Wall) is null)
+                after = Math.Max(after, copies.Absorb(hintFor: null, stored.Key, stored.Object));
             else
-                refused.Add(key);
+                refused.Add(stored.Key);
         }
 
         return new QuorumReply(new HandedOff(handOff.Batch, refused), after);
@@ -100,7 +100,7 @@ internal sealed class HintedHandOff(
             return;
         }
 
-        Send(target, new HandOff(port.NextNumber(), [.. page.Select(hint => new KeyedObject(hint.Key, hint.Value.Object))]), after);
+        Send(target, new HandOff(port.NextNumber(), [.. page.Select(hint => copies.ForTransfer(hint.Key, hint.Value.Object))]), after);
     }
 
     private void Resend(ReplicaId target, HintBatch batch)

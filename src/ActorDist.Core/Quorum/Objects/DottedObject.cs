@@ -1,4 +1,5 @@
 using ActorDist.Core.Clocks;
+using ActorDist.Core.Consensus;
 
 namespace ActorDist.Core.Quorum;
 
@@ -39,6 +40,11 @@ public sealed class DottedObject : VersionedObject
         var others = Same<DottedObject>(other).Values;
         return Values.Compare(others) is Causality.Equal or Causality.After ? this : new DottedObject(Values.Sync(others));
     }
+
+    /// <summary>Converts an object of any mode. The dots derive from its digest, so every replica gets the same result.</summary>
+    internal static DottedObject Of(VersionedObject value) => value as DottedObject ?? new DottedObject(value.Siblings.Aggregate(
+        DottedVersionVectorSet<Content>.Empty,
+        (values, sibling) => values.Update(VectorClock.Empty, sibling.Content, new Origin(new ReplicaId(value.Digest, 0), 1))));
 
     internal static DottedObject Write(VersionedObject? held, CausalContext context, Content content, Origin origin)
     {

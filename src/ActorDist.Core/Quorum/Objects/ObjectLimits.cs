@@ -11,13 +11,17 @@ internal static class ObjectLimits
     /// <summary>A clock past the encoding's limit could be written but not read back. The margin is for merging concurrent writes.</summary>
     private const int MaxClockEntries = VectorClockEncoding.MaxEntries * 3 / 4;
 
+    /// <summary>These apply whatever the bucket allows, so that the merge of 16 replicas' copies can still be sent and decoded.</summary>
+    private const int MaxBytes = 32 * 1024 * 1024, MaxSiblings = VersionedObjectEncoding.MaxValues / 16;
+
     /// <summary>Why a write is refused, or null. One that makes the object no larger never is.</summary>
     public static string? Refusal(QuorumKey key, VersionedObject? before, VersionedObject after, BucketOptions bucket)
     {
-        if (after.SiblingCount > bucket.SiblingLimit && after.SiblingCount > (before?.SiblingCount ?? 0))
-            return $"{key} would have {after.SiblingCount} siblings, the limit is {bucket.SiblingLimit}: get it, and put with its context";
-        if (after.ValueBytes > bucket.ObjectLimit && after.ValueBytes > (before?.ValueBytes ?? 0))
-            return $"{key} would be {after.ValueBytes} bytes with its siblings, the limit is {bucket.ObjectLimit}";
+        var (siblings, bytes) = Of(bucket);
+        if (after.SiblingCount > siblings && after.SiblingCount > (before?.SiblingCount ?? 0))
+            return $"{key} would have {after.SiblingCount} siblings, the limit is {siblings}: get it, and put with its context";
+        if (after.ValueBytes > bytes && after.ValueBytes > (before?.ValueBytes ?? 0))
+            return $"{key} would be {after.ValueBytes} bytes with its siblings, the limit is {bytes}";
         if (after.Context.Clock.Count > Math.Max(MaxClockEntries, before?.Context.Clock.Count ?? 0))
             return $"{key} would have {after.Context.Clock.Count} clock entries, the limit is {MaxClockEntries}: use another key";
         return null;
@@ -26,10 +30,14 @@ internal static class ObjectLimits
     /// <summary>What to warn of, or null.</summary>
     public static string? Warning(QuorumKey key, VersionedObject after, BucketOptions bucket)
     {
+        var (siblings, bytes) = Of(bucket);
         if (after.SiblingCount > bucket.SiblingWarning)
-            return $"{key} has {after.SiblingCount} siblings; writes are refused beyond {bucket.SiblingLimit}";
+            return $"{key} has {after.SiblingCount} siblings; writes are refused beyond {siblings}";
         if (after.ValueBytes > bucket.ObjectWarning)
-            return $"{key} is {after.ValueBytes} bytes with its siblings; writes are refused beyond {bucket.ObjectLimit}";
+            return $"{key} is {after.ValueBytes} bytes with its siblings; writes are refused beyond {bytes}";
         return null;
     }
+
+    private static (int Siblings, int Bytes) Of(BucketOptions bucket) =>
+        (Math.Min(bucket.SiblingLimit, MaxSiblings), Math.Min(bucket.ObjectLimit, MaxBytes));
 }

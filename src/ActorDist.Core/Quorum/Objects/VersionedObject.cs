@@ -38,9 +38,11 @@ public abstract class VersionedObject
     /// <exception cref="FormatException">The other is of another mode.</exception>
     public abstract VersionedObject Merge(VersionedObject other);
 
-    /// <summary>The merge of what may be nothing.</summary>
+    /// <summary>Merges two copies that may be missing. The histories of two modes cannot be compared, so all values become siblings.</summary>
     public static VersionedObject? Merge(VersionedObject? left, VersionedObject? right) =>
-        left is null ? right : right is null ? left : left.Merge(right);
+        left is null || right is null ? left ?? right
+        : left.Mode == right.Mode ? left.Merge(right)
+        : DottedObject.Of(left).Merge(DottedObject.Of(right));
 
     /// <summary>An object after a write at one replica.</summary>
     /// <param name="mode">The bucket's mode.</param>

@@ -20,7 +20,7 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
     {
         var own = store.Load(hintFor: null, read.Key, out var commit);
         var hint = Hint(read.StandsFor, read.Key, ref commit);
-        if (ModeFault(read.Key, own?.Object) is { } fault)
+        if ((ModeFault(read.Key, own?.Object) ?? ModeFault(read.Key, hint?.Object)) is { } fault)
             return new QuorumReply(new Refused(read.Request, fault), 0);
         return new QuorumReply(new Holding(read.Request, VersionedObject.Merge(own?.Object, hint?.Object)), commit);
     }
@@ -31,7 +31,7 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
         var hintFor = NotSelf(mint.StandsFor);
         var own = store.Load(hintFor: null, mint.Key, out var commit);
         var hint = Hint(hintFor, mint.Key, ref commit);
-        if (ModeFault(mint.Key, own?.Object) is { } fault)
+        if ((ModeFault(mint.Key, own?.Object) ?? ModeFault(mint.Key, hint?.Object)) is { } fault)
             return new QuorumReply(new Refused(mint.Request, fault), 0);
         var held = VersionedObject.Merge(own?.Object, hint?.Object);
         if (held is not null && _recent.TryGet(from, mint.Request, out var known))
@@ -75,14 +75,19 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
 
     /// <summary>
     /// Checks an object that comes from another disk or a backup, and returns why it cannot be merged, or null. This may be its last copy,
-    /// so clocks and limits never reject it. Its timestamp advances the clock only if it is plausible.
+    /// so clocks and limits never reject it. Its timestamp advances the clock only if it is plausible. Its mode rejects it only if
+    /// the settings of the two nodes differ, which the operator can always correct.
     /// </summary>
-    public string? AdmitStored(QuorumKey key, VersionedObject value, long wall)
+    public string? AdmitStored(KeyedObject stored, long wall)
     {
-        if (value is LatestObject latest)
+        if (stored.Object is LatestObject latest)
             _ = _clock.Receive(latest.WrittenAt, wall);
-        return ModeFault(key, value) ?? ModeFault(key, store.Load(hintFor: null, key, out _)?.Object);
+        return stored.HasFormerMode ? null : ModeFault(stored.Key, stored.Object);
     }
+
+    /// <summary>Prepares a stored object for another replica's <see cref="AdmitStored"/>.</summary>
+    public KeyedObject ForTransfer(QuorumKey key, VersionedObject value) =>
+        new(key, value) { HasFormerMode = value.Mode != options.Buckets.Of(key).Mode };
 
     /// <summary>Adds an object without fault; the commit that makes it durable.</summary>
     public long Absorb(ReplicaId? hintFor, QuorumKey key, VersionedObject value)
@@ -90,10 +95,11 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
         var held = store.Load(hintFor, key, out var commit);
         if (held is null)
             return Save(hintFor, key, new QuorumRecord(Epoch: 0, value), before: null);
-        var merged = held.Object.Merge(value);
+        var merged = VersionedObject.Merge(held.Object, value)!;
         if (ReferenceEquals(merged, held.Object))
             return commit;
-        return Save(hintFor, key, new QuorumRecord(Trusted(held, merged.Context.Clock), merged), held.Object);
+        var epoch = merged.Mode == held.Object.Mode ? Trusted(held, merged.Context.Clock) : 0;
+        return Save(hintFor, key, new QuorumRecord(epoch, merged), held.Object);
     }
 
     /// <summary>Removes an object; the commit that makes it durable.</summary>
@@ -145,7 +151,7 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
             return null;
         var hint = store.Load(primary, key, out var after);
         commit = Math.Max(commit, after);
-        return ModeFault(key, hint?.Object) is null ? hint : null;
+        return hint;
     }
 
     private long Save(ReplicaId? hintFor, QuorumKey key, QuorumRecord? record, VersionedObject? before)
