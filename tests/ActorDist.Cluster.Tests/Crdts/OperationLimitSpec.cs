@@ -46,5 +46,46 @@ public sealed class OperationLimitSpec
         Task<T> AskAsync<T>(object message) => actor.Ask<T>(message, Eventually.Patience, Cancel);
     }
 
+    [Fact]
+    [FullTier]
+    public async Task Deleted_objects_free_their_places_and_all_reach_a_replica_that_was_away()
+    {
+        const int Deleted = 5000;
+        using var folder = new TemporaryDirectory();
+        using var first = NodeStorage.Open(folder["n1"], new NodeStorageOptions(), _ => { });
+        using var second = NodeStorage.Open(folder["n2"], new NodeStorageOptions(), _ => { });
+        await using var nodes = await RegisterNodes.StartAsync(2, Cancel);
+        var actor = Start(nodes["n1"], first);
+        foreach (var batch in Enumerable.Range(0, Deleted).Chunk(500))
+            await Task.WhenAll(batch.Select(i => AskAsync<CrdtOutcome>(actor, new Delete(Name($"c{i}"), CrdtLevel.Local))));
+        var full = await Assert.ThrowsAsync<CrdtRefusedException>(() => AskAsync<CrdtOutcome>(actor, new Create(Name("more"))));
+        Assert.Contains("max-keys", full.Message, StringComparison.Ordinal);
+        var question = new OperationFrame(DiskOf(nodes["n2"]), []);
+        Assert.Equal(4096, (await AskAsync<OperationFrame>(actor, question)).Items.Length);
+
+        var returned = Start(nodes["n2"], second);
+
+        await Eventually.HoldsAsync(async () => (await AskAsync<OperationFrame>(actor, question)).Items.IsEmpty);
+        var deleted = await Assert.ThrowsAsync<CrdtRefusedException>(() => AskAsync<Shown>(returned, new Show(Name($"c{Deleted - 1}"))));
+        Assert.Equal(CrdtRefusal.Conflict, deleted.Reason);
+
+        static Task<T> AskAsync<T>(IActorRef to, object message) => to.Ask<T>(message, Eventually.Patience, Cancel);
+
+        static ReplicaId DiskOf(RegisterNode node) =>
+            node.Replicas.View.Configuration.Members.Single(member => string.Equals(member.Name, node.Name, StringComparison.Ordinal)).Id;
+
+        static IActorRef Start(RegisterNode node, NodeStorage storage)
+        {
+            var system = (ExtendedActorSystem)node.Part<ActorSystem>();
+            var serializer = new OperationSerializer(system);
+            system.Serialization.AddSerializer("operations", serializer);
+            system.Serialization.AddSerializationMap(typeof(OperationFrame), serializer);
+            var parts = new OperationActor.Parts(
+                DiskOf(node), storage, node.Part<ReplicaEngine>(), node.Part<NodeDirectory>(), new CrdtCatalogue(system),
+                node.Part<NodeEventLog>(), CrdtSettings.Default with { MaxKeys = Deleted }, TimeProvider.System);
+            return system.ActorOf(OperationActor.Props(parts), OperationActor.Name);
+        }
+    }
+
     private static CrdtName Name(string name) => new(CrdtTypes.Named("op-counter"), name);
 }

@@ -15,6 +15,9 @@ internal sealed class CrdtCatchUp(ActorSystem system, NodeDirectory directory, C
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
 
+    /// <summary>How often replicas confirm their clocks to each other.</summary>
+    private static readonly TimeSpan ClockRound = TimeSpan.FromSeconds(1);
+
     /// <summary>Ends when this node has what each node that can be reached had at the call.</summary>
     /// <returns>The names of those that did not say what they have.</returns>
     /// <exception cref="CrdtUnansweredException">It does not get there.</exception>
@@ -23,15 +26,12 @@ internal sealed class CrdtCatchUp(ActorSystem system, NodeDirectory directory, C
         try
         {
             await system.ActorSelection($"/user/{CatchUpActor.Name}").Ask<Akka.Done>(new CatchUpProtocol.CompareWithAll(), Patience, cancellation);
-            var (survey, silent) = (new NodeSurvey(system, OperationActor.Name), new List<string>());
+            List<string> silent = [];
             var reachable = new ReachableNodes(Akka.Cluster.Cluster.Get(system), directory);
             foreach (var node in reachable.ByDisk().Values)
             {
-                if (await survey.AskAsync<OperationFrame>(node, OperationFrame.Question, settings.Timeout) is not { } has
-                    || !await DeliveredAsync(has, node, reachable, cancellation))
-                {
+                if (!await WithAsync(node, reachable, cancellation))
                     silent.Add(node.Name);
-                }
             }
 
             return silent;
@@ -40,6 +40,26 @@ internal sealed class CrdtCatchUp(ActorSystem system, NodeDirectory directory, C
         {
             throw new CrdtUnansweredException("this node did not compare its replicated objects with those of the others in time");
         }
+    }
+
+    /// <summary>Catches up with one node's operations. Returns false if it stops answering.</summary>
+    private async Task<bool> WithAsync(NodeDescription node, ReachableNodes reachable, CancellationToken cancellation)
+    {
+        var (survey, self) = (new NodeSurvey(system, OperationActor.Name), Akka.Cluster.Cluster.Get(system).SelfAddress);
+        var question = OperationFrame.Question(reachable.ByDisk().FirstOrDefault(one => Address.Parse(one.Value.Address).Equals(self)).Key);
+        for (var began = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(began) < Patience; await Task.Delay(ClockRound, cancellation))
+        {
+            if (await survey.AskAsync<OperationFrame>(node, question, settings.Timeout) is not { } has
+                || !await DeliveredAsync(has, node, reachable, cancellation))
+            {
+                return false;
+            }
+
+            if (has.Items.Length != OperationFrame.MaxClocks)
+                return true;
+        }
+
+        throw new CrdtUnansweredException($"this node did not catch up with the CRDTs of {node.Name} in time; use that node");
     }
 
     /// <summary>Waits until the operations that a node has are delivered here; false where it can no longer be reached before that.</summary>

@@ -25,8 +25,8 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
     /// <summary>Clients cannot create objects beyond this number. Objects that other replicas have accepted are always stored.</summary>
     private const int MaxObjects = 1024;
 
-    /// <summary>The same with tombstones, which are kept for ever. The clocks of all objects must fit into one message.</summary>
-    private const int MaxWithDeleted = 3 * MaxObjects;
+    /// <summary>Tombstones take turns in the periodic exchange of clocks, so its traffic does not grow with their number.</summary>
+    private const int TombstonesPerRound = 2048;
 
     /// <summary>How often the configuration is looked at; every fifth time all is told what this replica has.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
@@ -71,7 +71,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         Receive<Follow>(OnFollow);
         Receive<Unfollow>(unfollow => _objects.GetValueOrDefault(unfollow.Name)?.Unfollow(unfollow.Views));
         Receive<HandOver>(order => Sender.Tell(OnHandOver(order)));
-        Receive<OperationFrame>(frame => frame.Items.IsEmpty, _ => Sender.Tell(Delivered()));
+        Receive<OperationFrame>(frame => frame.Items.IsEmpty, question => Sender.Tell(Unconfirmed(question.From)));
         Receive<OperationFrame>(Take);
         Receive<FindLack>(find => Sender.Tell(new Lack(Lacked(find.Has), _view.Epoch == 0 || _view.Members.Contains(parts.Disk))));
         Receive<Committed>(OnCommitted);
@@ -162,10 +162,12 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         return new StoreReport(_view.Epoch, order.Round, Owed: null);
     }
 
-    private OperationFrame Delivered() => new(
+    /// <summary>The clocks of the objects that a node may lack operations of.</summary>
+    private OperationFrame Unconfirmed(ReplicaId by) => new(
         _parts.Disk,
         [
-            .. _objects.Values.Where(crdt => crdt.Broadcast.IsMember)
+            .. _objects.Values.Where(crdt => crdt.Broadcast.IsMember && !crdt.Broadcast.DeliveredAt(by).Descends(crdt.Broadcast.Delivered))
+                .Take(OperationFrame.MaxClocks)
                 .Select(crdt => new OperationFrame.Item(crdt.Name.Type.Name, crdt.Name.Name, new BroadcastMessage.Have(_view.Epoch, crdt.Broadcast.Delivered))),
         ]);
 
@@ -205,9 +207,10 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         FollowReplicas();
         _shared.Commit();
         var tells = ++_ticks % TellEvery == 0;
+        var (turn, turns) = (_ticks / TellEvery, 1 + (_objects.Count / TombstonesPerRound));
         foreach (var crdt in _objects.Values)
         {
-            if (tells)
+            if (tells && (!crdt.IsDeleted || turn++ % turns == 0))
                 crdt.Broadcast.Tick();
             crdt.Settle(Now);
         }
@@ -261,10 +264,14 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         if (_objects.Count < MaxObjects || _objects.ContainsKey(name))
             return Get(name);
         var live = _objects.Values.Count(crdt => !crdt.IsDeleted);
-        return live < MaxObjects && _objects.Count < MaxWithDeleted ? Get(name) : throw new CrdtRefusedException(
-            CrdtRefusal.TooLarge,
-            $"{name} was not created: there are {live} operation-based CRDTs (limit {MaxObjects}), {_objects.Count} with deleted ones "
-            + $"(limit {MaxWithDeleted}). Delete one, or use a state-based type");
+        if (live >= MaxObjects)
+            throw Full($"there are {live} operation-based CRDTs (limit {MaxObjects}). Delete one, or use a state-based type");
+        var (deleted, limit) = (_objects.Count - live, _parts.Settings.MaxKeys);
+        return deleted < limit
+            ? Get(name)
+            : throw Full($"{deleted} operation-based CRDTs were deleted (limit {limit}). Raise actordist.crdts.max-keys");
+
+        CrdtRefusedException Full(string reason) => new(CrdtRefusal.TooLarge, $"{name} was not created: {reason}");
     }
 
     private OperationObject Get(CrdtName name)

@@ -9,8 +9,11 @@ namespace ActorDist.Cluster.Crdts.Operations;
 /// <param name="Items">About each object, in order.</param>
 internal sealed record OperationFrame(ReplicaId From, ImmutableArray<OperationFrame.Item> Items)
 {
-    /// <summary>A frame about nothing asks what a node has delivered of each object. A version that does not know that passes it over.</summary>
-    public static OperationFrame Question { get; } = new(default, []);
+    /// <summary>An answer to <see cref="Question"/> with this many items may be incomplete.</summary>
+    public const int MaxClocks = 4096;
+
+    /// <summary>An empty frame asks for the clocks of the objects that its sender may be behind on. Old versions ignore it.</summary>
+    public static OperationFrame Question(ReplicaId from) => new(from, []);
 
     /// <summary>About one object.</summary>
     /// <param name="Type">The type's name.</param>

@@ -140,6 +140,8 @@ internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
     /// <param name="now">Milliseconds of the node's clock.</param>
     public void Settle(long now)
     {
+        if (_waiters.Count == 0)
+            return;
         foreach (var (dot, waiter) in _waiters.ToArray())
         {
             var (held, wanted) = Confirmed(dot, waiter.Level);
