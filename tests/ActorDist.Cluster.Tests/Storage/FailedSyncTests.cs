@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Storage.Journaling;
 using Xunit;
@@ -40,6 +42,23 @@ public sealed class FailedSyncTests : IDisposable
 
         Assert.Throws<IOException>(() => mark.SetJournaled(isJournaled: true));
     }
+
+    [Fact]
+    public async Task A_backup_that_cannot_be_synced_fails_and_leaves_no_file()
+    {
+        using var unsyncable = File.OpenHandle(Unsyncable("null"), access: FileAccess.Write, share: FileShare.ReadWrite);
+        var backups = new BackupFolder(_folder.Path);
+
+        // The backup creates its own file, so its descriptor is redirected instead.
+        var error = await Assert.ThrowsAsync<BackupException>(() => backups.WriteAsync(
+            backups.PathOf("monday"), file => Task.FromResult(Redirect(unsyncable, ((FileStream)file).SafeFileHandle))));
+
+        Assert.Contains("cannot be synced", error.Message, StringComparison.Ordinal);
+        Assert.Empty(Directory.GetFiles(_folder["backups"]));
+    }
+
+    [DllImport("libc", EntryPoint = "dup2")]
+    private static extern int Redirect(SafeHandle to, SafeHandle descriptor);
 
     private string Unsyncable(string name)
     {

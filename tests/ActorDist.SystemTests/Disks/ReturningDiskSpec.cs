@@ -1,3 +1,4 @@
+using System.Globalization;
 using ActorDist.Lab.Experiments.Quorum;
 using ActorDist.SystemTests.Page;
 using ActorDist.Testbed.Processes;
@@ -17,8 +18,7 @@ public sealed class ReturningDiskSpec(RealCluster cluster) : SystemSpec(cluster)
         await PutAsync(client, "before");
         node.CopyDisk();
         await PutAsync(client, "after");
-        // Whoever remembers is told a moment later.
-        await Task.Delay(TimeSpan.FromSeconds(1), Cancellation);
+        await PeersKnowHowFarItIsAsync(node);
         await node.KillAsync(Cancellation);
         node.PutCopyBack();
 
@@ -32,6 +32,20 @@ public sealed class ReturningDiskSpec(RealCluster cluster) : SystemSpec(cluster)
         await SaysAsync($"4 of 5 replicas answer: {node.Name} is up on another disk", answering: 4);
         await Cluster.TakeInAsync(node, Cancellation);
         await SaysAsync(reason: null, answering: 5);
+    }
+
+    /// <summary>Compares the sequence number in the node's synced mark with its line in the file 'disks' of every peer.</summary>
+    private async Task PeersKnowHowFarItIsAsync(NodeProcess node)
+    {
+        var synced = BitConverter.ToUInt64(await File.ReadAllBytesAsync(Path.Combine(node.DataFolder, "storage.synced"), Cancellation), 8);
+        var disk = Guid.Parse(Rows(node, "identity").Single(row => row is ["disk", ..])[^1]);
+        await Eventually.HoldsAsync(
+            () => Cluster.Nodes.Where(peer => peer != node).All(peer => Rows(peer, "disks").Any(row =>
+                Guid.TryParse(row[0], out var id) && id == disk && ulong.Parse(row[^1], CultureInfo.InvariantCulture) >= synced)),
+            $"every peer knows that {node.Name} has synced {synced} changes");
+
+        static IEnumerable<string[]> Rows(NodeProcess of, string file) =>
+            Directory.GetFiles(of.DataFolder, file).SelectMany(File.ReadAllLines).Select(line => line.Split(' '));
     }
 
     /// <summary>Any node works, and tells people and machines what is wanting.</summary>

@@ -168,6 +168,62 @@ public sealed class RepeatedKeySpec(RealCluster cluster) : SystemSpec(cluster)
         Assert.Equal(422, (await door.SendAsync("PUT", $"{route}%252Fa", "tea", "k")).Status);
     }
 
+    /// <summary>One case for each row of the table in docs/idempotency.md. In a route or body, @ is the resource and # a number.</summary>
+    [Theory]
+    [InlineData("POST", "v1/registers/@/increment", """{"delta":#}""", 422, false)]
+    [InlineData("POST", "v1/recipes/queue/@/put", """{"value":"#"}""", 422, false)]
+    [InlineData("POST", "v1/recipes/sessions", """{"leaseMs":#000,"owner":"@"}""", 422, true)]
+    [InlineData("POST", "v1/transactions", """{"success":[{"increment":"@","delta":#}]}""", 422, true)]
+    [InlineData("POST", "v1.0/@/groups/web/scale", """{"change":#}""", 422, false)]
+    [InlineData("PUT", "v1/quorum/again/@", "#", 422, false)]
+    [InlineData("POST", "v1/crdts/pncounter/@", """{"act":"inc","by":#}""", 422, false)]
+    [InlineData("PUT", "v1/requests/KEY", """{"groupId":"@","change":#}""", 409, true)]
+    public async Task Should_compare_and_scope_a_key_as_documented(string method, string route, string body, int mismatch, bool isClusterWide)
+    {
+        using var door = new KeyedDoor(Cluster.Nodes);
+        foreach (var tenant in route.Contains("groups", StringComparison.Ordinal) ? "ab" : "")
+            Assert.Equal(201, (await door.SendAsync("POST", $"v1.0/{_name}{tenant}/groups", Group("web"), _name)).Status);
+
+        Assert.InRange(await SendAsync("a", '1'), 200, 204);
+        Assert.Equal(mismatch, await SendAsync("a", '2'));
+        Assert.InRange(await SendAsync("a", '1'), 200, 204);
+        Assert.InRange(await SendAsync("b", '2'), isClusterWide ? mismatch : 200, isClusterWide ? mismatch : 204);
+
+        async Task<int> SendAsync(string resource, char number)
+        {
+            return (await door.SendAsync(method, Fill(route), Fill(body), $"{_name}-key")).Status;
+
+            string Fill(string text) => text.Replace('#', number)
+                .Replace("@", _name + resource, StringComparison.Ordinal).Replace("KEY", _name, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public async Task Should_replay_a_rejection_after_its_cause_is_gone()
+    {
+        using var door = new KeyedDoor(Cluster.Nodes);
+        var (register, queue, set) = ($"v1/registers/{_name}", $"v1/recipes/queue/{_name}", $"v1/crdts/2p-set/{_name}?w=all");
+        await door.OnceAsync("PUT", register, "text");
+        await door.OnceAsync("POST", Groups, Group("web"));
+        await door.OnceAsync("POST", $"{Groups}/web/pause");
+        var first = await SendAllAsync("first");
+        Assert.All(first, answer => Assert.InRange(answer.Status, 400, 499));
+
+        await door.OnceAsync("PUT", register, "1");
+        await door.OnceAsync("POST", $"{queue}/put", """{"value":"milk"}""");
+        await door.OnceAsync("POST", $"{Groups}/web/resume");
+        await door.OnceAsync("POST", set, """{"act":"add","element":"red"}""");
+
+        Assert.Equal(first, await SendAllAsync("first"));
+        Assert.All(await SendAllAsync("second"), answer => Assert.InRange(answer.Status, 200, 204));
+
+        Task<KeyedDoor.Answer[]> SendAllAsync(string key) => Task.WhenAll(
+            door.SendAsync("POST", $"{register}/increment", key: key),
+            door.SendAsync("POST", $"{queue}/take", "{}", key),
+            door.SendAsync("POST", $"{Groups}/web/scale", """{"change":1}""", key),
+            door.SendAsync("POST", set, """{"act":"remove","element":"red"}""", key));
+    }
+
     private static string Group(string name) => $$"""{"groupConfiguration":{"name":"{{name}}","cooldown":0,"minEntities":0},"launchConfiguration":{{Launch}}}""";
 
     private static async Task<string> SessionAsync(KeyedDoor door) =>
