@@ -73,7 +73,7 @@ internal static class BackupFile
             if (isFirst && entry.Header is not { Version: Version })
             {
                 throw entry.Header is { } header
-                    ? new BackupException($"The backup has version {header.Version} of the format; this node knows {Version}: use the version that made it.")
+                    ? new BackupException($"The backup has format version {header.Version}, but this node reads version {Version}. Use the release that wrote it.")
                     : NoBackup(cause: null);
             }
 

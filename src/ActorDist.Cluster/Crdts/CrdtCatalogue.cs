@@ -67,7 +67,7 @@ public sealed class CrdtCatalogue(ActorSystem system)
         {
             throw new CrdtRefusedException(
                 CrdtRefusal.TooLarge,
-                $"{name} is not made: the objects by states take {_keys.Count} keys, deleted ones too, and the limit is {maxKeys} (actordist.crdts.max-keys)");
+                $"{name} was not created: state-based CRDTs use {_keys.Count} keys with deleted ones (limit {maxKeys}). Raise actordist.crdts.max-keys");
         }
     }
 
@@ -97,7 +97,7 @@ public sealed class CrdtCatalogue(ActorSystem system)
         }
         catch (AskTimeoutException)
         {
-            throw new CrdtUnansweredException("this node's replicator did not tell its objects in time; nothing was changed");
+            throw new CrdtUnansweredException("timed out listing this node's CRDTs; nothing was changed");
         }
     }
 

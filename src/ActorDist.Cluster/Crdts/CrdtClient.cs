@@ -55,9 +55,9 @@ internal sealed class CrdtClient(ActorSystem system, CrdtCatalogue catalogue, No
             return known switch
             {
                 [var only] => new CrdtName(only, name),
-                [] => throw new CrdtRefusedException(CrdtRefusal.NotFound, $"there is no '{name}' here; with its type it is made"),
+                [] => throw new CrdtRefusedException(CrdtRefusal.NotFound, $"CRDT '{name}' was not found on this node; pass its type to create it"),
                 _ => throw new CrdtRefusedException(
-                    CrdtRefusal.Conflict, $"'{name}' was made as {string.Join(" and as ", known.Select(each => each.Name))} at once; say which"),
+                    CrdtRefusal.Conflict, $"'{name}' was created concurrently as {string.Join(" and as ", known.Select(each => each.Name))}; pass the type"),
             };
         }
 
@@ -198,8 +198,8 @@ internal sealed class CrdtClient(ActorSystem system, CrdtCatalogue catalogue, No
         OutcomeKind.Unknown,
         answer switch
         {
-            Unanswered => $"this node's replicator did not say in time whether it changed {name}",
-            StoreFailure => $"{name} was changed in the memory of this node, and not on its disk",
+            Unanswered => $"timed out updating {name} on this node; the update may have been applied",
+            StoreFailure => $"{name} was updated in this node's memory, but could not be written to disk",
             _ => $"{name} was changed at this node and spreads, but not confirmed by {(level == CrdtLevel.All ? "all" : "a majority")} in time",
         });
 
@@ -213,7 +213,7 @@ internal sealed class CrdtClient(ActorSystem system, CrdtCatalogue catalogue, No
         if (answers.Any(answer => answer is DataDeleted))
             throw CrdtRefusedException.Deleted(name);
         if (answers.Any(answer => answer is Unanswered))
-            throw new CrdtUnansweredException($"this node's replicator did not show {name} in time");
+            throw new CrdtUnansweredException($"timed out reading {name} on this node");
         if (answers.Any(answer => answer is GetFailure))
             throw new CrdtUnansweredException($"{name} was not read from {(level == CrdtLevel.All ? "all" : "a majority")} in time");
         IReplicatedData[] parts = [.. answers.OfType<GetSuccess>().Select(answer => answer.Data).Cast<IReplicatedData>()];

@@ -25,7 +25,7 @@ public static class CrdtLevels
         null or "" or "local" => CrdtLevel.Local,
         "majority" => CrdtLevel.Majority,
         "all" => CrdtLevel.All,
-        _ => throw new CrdtRefusedException(CrdtRefusal.Malformed, $"a level is local, majority or all; it is '{name}'"),
+        _ => throw new CrdtRefusedException(CrdtRefusal.Malformed, $"the level must be local, majority or all; it is '{name}'"),
     };
 
     internal static IWriteConsistency Writing(this CrdtLevel level, TimeSpan timeout) => level switch

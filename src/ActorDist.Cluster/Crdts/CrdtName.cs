@@ -22,7 +22,7 @@ public sealed record CrdtName(CrdtType Type, string Name)
         foreach (var unit in name)
         {
             if (!char.IsAsciiLetterOrDigit(unit) && unit is not ('.' or '_' or '-' or ':'))
-                throw new CrdtRefusedException(CrdtRefusal.Malformed, $"a name has letters, digits and . _ - : only; '{unit}' is none of these");
+                throw new CrdtRefusedException(CrdtRefusal.Malformed, $"a name may contain only letters, digits and . _ - : but this one contains '{unit}'");
         }
 
         return name;

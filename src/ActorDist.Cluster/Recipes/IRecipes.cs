@@ -62,7 +62,7 @@ public interface IRecipes
     /// <param name="cancellation">Ends the wait.</param>
     /// <exception cref="FormatException">The kind, the name or the command makes no sense; the message says why.</exception>
     Task<RecipeResult> QueueAsync(string kind, string name, RecipeCommand command, TimeSpan patience, CancellationToken cancellation) =>
-        throw new NotSupportedException("these recipes keep no places");
+        throw new NotSupportedException("this IRecipes implementation does not support QueueAsync");
 
     /// <summary>The same under an idempotency key: it takes a place once, and once its turn has come it is answered that.</summary>
     /// <exception cref="FormatException">The kind, the name or the command makes no sense; the message says why.</exception>

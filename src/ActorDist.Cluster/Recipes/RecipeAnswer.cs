@@ -39,7 +39,7 @@ public static class RecipeAnswer
         if (!result.IsOk)
             json["error"] = RecipeWords.Of(result.Reply);
         if (operation == RecipeOperation.Take && result.Is(RecipeStatus.Full))
-            json["error"] = "the queue has no space for another delivery; acknowledge a job or, if none is taken, show the queue and drop one";
+            json["error"] = "the queue has no space for another delivery; acknowledge a job first";
         if (operation == RecipeOperation.Take)
             RecipeView.Put(json, result.Reply.Data);
         return json;

@@ -144,7 +144,7 @@ internal sealed class RecipeClient(
         string kind, string name, RecipeCommand command, string? idempotencyKey, TimeSpan patience, CancellationToken cancellation)
     {
         if (command.Operation != RecipeOperation.Acquire || command.Reentrant || command.NoWait)
-            throw new FormatException("only an acquisition that may wait and is not re-entrant keeps its place");
+            throw new FormatException("keepPlace requires an acquire without noWait or reentrant");
         var result = await ExecuteAsync(kind, name, command, idempotencyKey, patience, keepsPlace: true, cancellation);
         return Held(result);
     }
@@ -155,7 +155,7 @@ internal sealed class RecipeClient(
         if (Interlocked.Increment(ref _waits) > settings.MaxWaits)
         {
             Interlocked.Decrement(ref _waits);
-            var error = $"{settings.MaxWaits} callers wait at this node, which is the limit; try again";
+            var error = $"this node has reached its limit of {settings.MaxWaits} waiting callers (actordist.recipes.max-waits); try again";
             return NotSent(new RecipeResult(OutcomeKind.Failed, default, Error: error), idempotencyKey);
         }
 

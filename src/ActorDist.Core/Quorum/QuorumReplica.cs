@@ -222,7 +222,7 @@ public sealed class QuorumReplica : IQuorumPort
         switch (envelope.Message)
         {
             case Read or Mint or Store when IsOutdated(envelope):
-                Reply(from, new QuorumReply(new Refused(RequestOf(envelope.Message), "the replicas have changed; ask again"), 0));
+                Reply(from, new QuorumReply(new Refused(RequestOf(envelope.Message), "the replica set changed; try again"), 0));
                 break;
             case Read read:
                 Reply(from, _copies.Read(read));

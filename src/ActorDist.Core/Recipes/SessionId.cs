@@ -24,7 +24,7 @@ public readonly record struct SessionId(string Group, long Number)
             || text[dot + 1] == '0')
         {
             throw new FormatException(
-                $"'{text}' is no session ID. Expected group.number, without leading zeros, in at most {MaxBytes} bytes");
+                $"'{text}' is not a session ID. Expected group.number, without leading zeros, in at most {MaxBytes} bytes");
         }
 
         return new SessionId(text[..dot], number);

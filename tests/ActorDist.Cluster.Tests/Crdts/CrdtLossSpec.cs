@@ -105,7 +105,7 @@ public sealed class CrdtLossSpec : IAsyncLifetime
         var list = Assert.ThrowsAsync<CrdtUnansweredException>(() => _nodes["n1"].ListAsync(Cancel));
         var outcome = await change;
         Assert.Equal(OutcomeKind.Unknown, outcome.Kind);
-        Assert.Contains("did not say in time", outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("may have been applied", outcome.Error, StringComparison.Ordinal);
         await Task.WhenAll(read, list);
     }
 

@@ -107,7 +107,7 @@ public sealed class CrdtSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes>
 
     public static TheoryData<string, CrdtChange, CrdtRefusal, string> Bad => new()
     {
-        { "pncounter", Add("x"), CrdtRefusal.Malformed, "'add' cannot be done to a pncounter; what can: inc, dec" },
+        { "pncounter", Add("x"), CrdtRefusal.Malformed, "type pncounter does not support 'add'; its operations: inc, dec" },
         { "gcounter", Inc(-1), CrdtRefusal.Malformed, "must not be negative" },
         { "aw-set", new("add"), CrdtRefusal.Malformed, "add needs 'element'" },
         { "aw-set", Add("\uD800"), CrdtRefusal.Malformed, "surrogate" },
@@ -122,9 +122,9 @@ public sealed class CrdtSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes>
         { "map", new("remove") { Path = "a", Field = "list" }, CrdtRefusal.Malformed, "it is 'list'" },
         { "text", new("edit") { Index = 5, Insert = "x" }, CrdtRefusal.Malformed, "position 5 is not within the text" },
         { "text", new("edit") { Delete = 1 }, CrdtRefusal.Malformed, "0 units after position 0" },
-        { "orset", Add("\uDC00"), CrdtRefusal.Malformed, "'element' has a surrogate without its partner" },
+        { "orset", Add("\uDC00"), CrdtRefusal.Malformed, "'element' contains an unpaired surrogate" },
         { "lww-map", Set(new string('x', 6000)) with { Path = "a" }, CrdtRefusal.TooLarge, "the limit is 16384" },
-        { "text", new("edit") { Insert = "\uD83D" }, CrdtRefusal.Malformed, "surrogate without its partner" },
+        { "text", new("edit") { Insert = "\uD83D" }, CrdtRefusal.Malformed, "unpaired surrogate" },
     };
 
     [Theory]

@@ -74,7 +74,7 @@ public sealed class QuorumPaletteSpec : IAsyncLifetime
     [InlineData("context: not base64url", "put", "-k", "cart/a", "-v", "x", "-c", "%%")]
     [InlineData("cart/a | failed | context: 3 bytes are too few for one", "delete", "-k", "cart/a", "-c", "AAAA")]
     [InlineData("'timeout' must be a duration such as 500ms, 5s or 1m from 1ms to 60s, not '2h'", "get", "-k", "cart/a", "-t", "2h")]
-    [InlineData("resolve needs either --value or --pick: the value that takes the siblings' place", "resolve", "-k", "cart/a")]
+    [InlineData("resolve needs either --value or --pick, to choose the value that replaces the siblings", "resolve", "-k", "cart/a")]
     public async Task What_makes_no_sense_is_refused_with_the_limit_and_changes_nothing(string message, params string[] words)
     {
         await _pbm.AssertFailsAsync(message, ["quorum", .. words]);

@@ -86,7 +86,7 @@ public sealed class RecipeEncodingTests
 
     [Theory]
     [InlineData(RecipeOperation.Take, "no operation take")]
-    [InlineData(RecipeOperation.Acquire, "is no session")]
+    [InlineData(RecipeOperation.Acquire, "is not a session")]
     public void A_command_of_another_kind_or_without_a_session_is_refused(RecipeOperation operation, string named) => Assert.Contains(
         named,
         Assert.Throws<FormatException>(() => new LockMachine().IsRead(new RecipeCommand(operation).Encode())).Message,

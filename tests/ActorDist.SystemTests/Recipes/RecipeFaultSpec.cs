@@ -196,7 +196,7 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
         foreach (var (path, body, code, said) in new[]
                  {
                      ("lock/x/acquire", "{", HttpStatusCode.BadRequest, "The body must be"),
-                     ("lock/x/acquire", """{"session": "nobody"}""", HttpStatusCode.BadRequest, "is no session"),
+                     ("lock/x/acquire", """{"session": "nobody"}""", HttpStatusCode.BadRequest, "is not a session"),
                      ("lock/x/acquire", """{"session": "nobody.7"}""", HttpStatusCode.Gone, "the session has ended"),
                      ("lock/x/acquire", """{"colour": 1}""", HttpStatusCode.BadRequest, "colour"),
                      ("lock/x/acquire", """{"waitMs": 60001}""", HttpStatusCode.BadRequest, "60000"),

@@ -116,7 +116,7 @@ internal sealed class OperationPart(ICrdts crdts, RestoreNotes notes) : IBackupP
         // From the end, so that each piece goes to the beginning.
         ("op-text", _) => Pieces(Before(value.GetValue<string>(), shown?.GetValue<string>() ?? ""))
             .Reverse().Select(piece => new CrdtChange("edit") { Index = 0, Insert = piece }),
-        _ => throw new FormatException($"an object of type {type} shows {value.GetValueKind()}"),
+        _ => throw new FormatException($"a CRDT of type {type} cannot have a value of kind {value.GetValueKind()}"),
     };
 
     /// <summary>A text without its end; nothing where it ends otherwise, since somebody has written since.</summary>

@@ -97,7 +97,7 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings) 
         try
         {
             return system.Serialization.Deserialize(replicated.State.ToByteArray(), replicated.Serializer, replicated.Manifest) as IReplicatedData
-                ?? throw new FormatException($"{replicated.Key} is no replicated object");
+                ?? throw new FormatException($"{replicated.Key} is not the key of a CRDT");
         }
         catch (Exception e) when (e is not FormatException)
         {

@@ -30,5 +30,5 @@ internal sealed class RestoreNotes(IConsensus consensus, ReplicaEngine engine)
 
     /// <summary>A note that is made twice is one.</summary>
     private async Task<ReadOnlyMemory<byte>> AskAsync(OpId note, byte[] command) => (await Majority.AskAsync(
-        async () => (await consensus.ExecuteAsync(ReceiptStateMachine.KeyOf(note), command, default)).Outcome, "The restore did not get to its end")).Reply;
+        async () => (await consensus.ExecuteAsync(ReceiptStateMachine.KeyOf(note), command, default)).Outcome, "The restore did not finish")).Reply;
 }

@@ -38,7 +38,7 @@ internal sealed class CrdtCatchUp(ActorSystem system, NodeDirectory directory, C
         }
         catch (AskTimeoutException)
         {
-            throw new CrdtUnansweredException("this node did not compare its replicated objects with those of the others in time");
+            throw new CrdtUnansweredException("timed out comparing this node's CRDTs with the other nodes");
         }
     }
 
@@ -70,9 +70,9 @@ internal sealed class CrdtCatchUp(ActorSystem system, NodeDirectory directory, C
         while (await own.Ask<OperationProtocol.Lack>(new OperationProtocol.FindLack(has), settings.Timeout, cancellation) is { Object: { } lacked } lack)
         {
             if (!lack.IsReplica)
-                throw new CrdtUnansweredException($"this node is no replica, and only those have objects by operations such as {lacked}; ask {node.Name}");
+                throw new CrdtUnansweredException($"this node is no replica, so it has no operation-based CRDTs such as {lacked}; use {node.Name}");
             if (Stopwatch.GetElapsedTime(began) > Patience)
-                throw new CrdtUnansweredException($"this node has not got {lacked} as {node.Name} has it in time; ask that one");
+                throw new CrdtUnansweredException($"timed out fetching {lacked} from {node.Name}; use that node");
             if (!reachable.IsReachable(Address.Parse(node.Address)))
                 return false;
             await timer.WaitForNextTickAsync(cancellation);

@@ -129,7 +129,7 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
         if (_readers.Count == DocumentPresence.MaxWriters)
         {
             Sender.Tell(new DocumentProtocol.Refused(new CrdtUnansweredException(
-                $"{DocumentPresence.MaxWriters} pages have the document open at this node, which is the limit; ask another node")));
+                $"the document has reached its limit of {DocumentPresence.MaxWriters} editors on this node; use another node")));
             return;
         }
 
@@ -178,7 +178,7 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
         else if (_waiting.Count < MaxWaiting)
             _waiting.Enqueue(write);
         else
-            write.Asker.Tell(new DocumentProtocol.Refused(new CrdtUnansweredException($"{MaxWaiting} edits wait already, which is the limit")));
+            write.Asker.Tell(new DocumentProtocol.Refused(new CrdtUnansweredException($"the document has reached its limit of {MaxWaiting} queued edits; try again")));
     }
 
     private void Begin(Waiting write)
@@ -187,7 +187,7 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
         if (!_presence.Has(edit.Session))
             write.Asker.Tell(Unknown(edit.Session));
         else if (edit.Delete == 0 && edit.Insert.Length == 0)
-            write.Asker.Tell(DocumentProtocol.Refused.For(CrdtRefusal.Malformed, "an edit deletes or inserts something"));
+            write.Asker.Tell(DocumentProtocol.Refused.For(CrdtRefusal.Malformed, "an edit must delete or insert text"));
         else if (edit.Revision != _document.Revision)
             write.Asker.Tell(Stale(edit));
         else
@@ -221,7 +221,7 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
             default:
                 TakeOwn(write.Edit, update.State!);
                 write.Asker.Tell(new DocumentOutcome(
-                    DocumentOutcomeKind.Unknown, _document.Revision, $"{_name} was changed in the memory of this node, and not on its disk"));
+                    DocumentOutcomeKind.Unknown, _document.Revision, $"{_name} was updated in this node's memory, but could not be written to disk"));
                 break;
         }
 
@@ -321,12 +321,12 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
     }
 
     private DocumentOutcome Stale(DocumentEdit edit) => new(
-        DocumentOutcomeKind.Stale, _document.Revision, $"the text is at revision {_document.Revision}, not {edit.Revision}; take what has changed first");
+        DocumentOutcomeKind.Stale, _document.Revision, $"the text is at revision {_document.Revision}, not {edit.Revision}; apply the newer changes and resend the edit");
 
     private DocumentProtocol.Refused Deleted() => DocumentProtocol.Refused.For(CrdtRefusal.Conflict, $"{_name} was deleted");
 
     private static DocumentProtocol.Refused Unknown(string session) =>
-        DocumentProtocol.Refused.For(CrdtRefusal.NotFound, $"the session '{session}' does not have the document open at this node; follow its changes first");
+        DocumentProtocol.Refused.For(CrdtRefusal.NotFound, $"session '{session}' does not have the document open on this node; open its event stream first");
 
     /// <summary>What its timers say.</summary>
     private enum Signal

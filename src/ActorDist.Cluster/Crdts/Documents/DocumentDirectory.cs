@@ -36,7 +36,7 @@ internal sealed class DocumentDirectory : ReceiveActor
             if (_open.Count == MaxOpen)
             {
                 Sender.Tell(new DocumentProtocol.Refused(new CrdtUnansweredException(
-                    $"{MaxOpen} documents are open at this node, which is the limit; ask another node")));
+                    $"this node has reached its limit of {MaxOpen} open documents; use another node")));
                 return;
             }
 
@@ -51,7 +51,7 @@ internal sealed class DocumentDirectory : ReceiveActor
         if (_open.TryGetValue(message.Document, out var actor))
             actor.Forward(message);
         else if (message is not DocumentProtocol.Close)
-            Sender.Tell(DocumentProtocol.Refused.For(CrdtRefusal.NotFound, $"nobody has the document '{message.Document}' open at this node; follow its changes first"));
+            Sender.Tell(DocumentProtocol.Refused.For(CrdtRefusal.NotFound, $"document '{message.Document}' is not open on this node; open its event stream first"));
     }
 
     private void Remove(string document, IActorRef actor)

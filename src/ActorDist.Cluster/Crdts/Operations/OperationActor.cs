@@ -131,7 +131,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
             }
             catch (Exception e) when (e is FormatException or CrdtRefusedException)
             {
-                _log.Warning("What {Node} told of {Type}/{Name} was refused: {Reason}", NameOf(frame.From), item.Type, item.Name, e.Message);
+                _log.Warning("Rejected a message from {Node} about {Type}/{Name}: {Reason}", NameOf(frame.From), item.Type, item.Name, e.Message);
             }
         }
 
@@ -181,7 +181,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
     {
         if (committed.Failure is { } failure)
         {
-            _log.Error(failure, "Objects by operations end at this node: {Object} was not stored", committed.Object.Name);
+            _log.Error(failure, "Stopping operation-based CRDTs on this node: {Object} could not be stored", committed.Object.Name);
             Context.Stop(Self);
             return;
         }
@@ -279,7 +279,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         if (_objects.TryGetValue(name, out var crdt))
             return crdt;
         if (name.Type is not OperationType)
-            throw new CrdtRefusedException(CrdtRefusal.Malformed, $"{name} is not replicated by operations");
+            throw new CrdtRefusedException(CrdtRefusal.Malformed, $"{name} is not an operation-based CRDT");
         return Add(new OperationObject(name, _shared, BroadcastCheckpoint.None, [], place: 0));
     }
 

@@ -31,7 +31,7 @@ internal sealed class OperationClient(ActorSystem system, CrdtSettings settings)
     /// <summary>What an object shows here.</summary>
     public async Task<CrdtView> GetAsync(CrdtName name, CrdtLevel level, CancellationToken cancellation) => level == CrdtLevel.Local
         ? new CrdtView(name, (await ShowAsync(name, cancellation)).Value, [])
-        : throw new CrdtRefusedException(CrdtRefusal.Malformed, $"a {name.Type.Name} is read at this node only: operations come by themselves");
+        : throw new CrdtRefusedException(CrdtRefusal.Malformed, $"type {name.Type.Name} supports only the read level 'local'");
 
     /// <summary>What this node holds of an object.</summary>
     public async Task<JsonArray> GetRawAsync(CrdtName name, CancellationToken cancellation) =>
@@ -61,7 +61,7 @@ internal sealed class OperationClient(ActorSystem system, CrdtSettings settings)
         }
         catch (AskTimeoutException)
         {
-            return new CrdtOutcome(OutcomeKind.Unknown, "this node did not say what became of it in time");
+            return new CrdtOutcome(OutcomeKind.Unknown, "timed out on this node; the update may have been applied");
         }
     }
 
@@ -73,7 +73,7 @@ internal sealed class OperationClient(ActorSystem system, CrdtSettings settings)
         }
         catch (AskTimeoutException)
         {
-            throw new CrdtUnansweredException($"this node did not show {name} in time");
+            throw new CrdtUnansweredException($"timed out reading {name} on this node");
         }
     }
 

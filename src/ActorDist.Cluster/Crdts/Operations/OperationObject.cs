@@ -117,11 +117,11 @@ internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
         {
             case BroadcastRefusal.NotAMember:
                 client.Tell(new CrdtOutcome(
-                    OutcomeKind.Failed, "this node is no replica, or leaves them or comes to them just now (pbm replicas show): operations are made where the registers are kept"));
+                    OutcomeKind.Failed, "operation-based CRDTs require a replica that is not joining or leaving; see 'pbm replicas show'"));
                 break;
             case BroadcastRefusal.LogFull:
                 client.Tell(new CrdtOutcome(
-                    OutcomeKind.Failed, $"{_all.Options.MaxUnstable} operations of this node have not reached all replicas; evict one that is dead (pbm replicas)"));
+                    OutcomeKind.Failed, $"{_all.Options.MaxUnstable} operations have not reached all replicas; start or replace the missing replica"));
                 break;
             default:
                 _waiters.Add(dot, new Waiter(level, client, until));

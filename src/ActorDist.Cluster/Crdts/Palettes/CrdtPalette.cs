@@ -63,8 +63,8 @@ public sealed class CrdtPalette(ICrdts crdts) : CommandPaletteHandler(Definition
         argument.WithName("element").WithDescription("the element or vertex").WithSwitch("-e").WithSwitch("-E").WithSwitch("--element").IsMandatory(mandatory);
 
     private static void From(ArgumentDefinitionBuilder argument) =>
-        argument.WithName("from").WithDescription("where an edge begins; of a dag, what a vertex comes after").WithSwitch("--from");
+        argument.WithName("from").WithDescription("the edge's source; in a dag, the new vertex's predecessor").WithSwitch("--from");
 
     private static void To(ArgumentDefinitionBuilder argument) =>
-        argument.WithName("to").WithDescription("where an edge ends; of a dag, what a vertex comes before").WithSwitch("--to");
+        argument.WithName("to").WithDescription("the edge's target; in a dag, the new vertex's successor").WithSwitch("--to");
 }

@@ -19,7 +19,7 @@ internal static class CrdtRows
 
     /// <summary>The objects.</summary>
     public static CommandResponse Names(IReadOnlyList<CrdtName> names) => new(
-        names.Count == 0 ? "none yet: crdt types shows what can be made" : string.Join('\n', names.Select(name => RowText.Of($"{name.Name} | {name.Type.Name}"))),
+        names.Count == 0 ? "no CRDTs yet; 'crdt types' lists the types that you can create" : string.Join('\n', names.Select(name => RowText.Of($"{name.Name} | {name.Type.Name}"))),
         data: names.Select(name => new { Key = name.Name, Type = name.Type.Name }).ToArray());
 
     /// <summary>What an object shows, after something was done to it or not.</summary>

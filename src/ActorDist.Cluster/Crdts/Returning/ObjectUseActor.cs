@@ -108,7 +108,7 @@ internal sealed class ObjectUseActor : ReceiveActor, IWithTimers
         }
         else if (now - _outsideSince > _marksLast.TotalMilliseconds)
         {
-            _parts.OnFatal(new StartAgainException("The node was in no cluster for so long that its replicated objects must be compared before they are used: it starts again."));
+            _parts.OnFatal(new StartAgainException("The node is restarting to compare its CRDTs with its peers, because it was outside the cluster for too long."));
             return;
         }
 
@@ -141,7 +141,7 @@ internal sealed class ObjectUseActor : ReceiveActor, IWithTimers
         }
 
         _log.Warning(
-            "The node was away for {Days:0.#} days, and the others went on: it takes their replicated objects in place of its own", Away.TotalDays);
+            "The node was away for {Days:0.#} days. Replacing its CRDTs with the copies of its peers", Away.TotalDays);
         foreach (var peer in peers)
             _ahead.Enqueue(peer);
         Ask(_ahead.Peek());
@@ -192,7 +192,7 @@ internal sealed class ObjectUseActor : ReceiveActor, IWithTimers
             return;
         }
 
-        _log.Info("{Count} replicated objects, or parts of them, are taken from the others", _dropped);
+        _log.Info("Copied {Count} CRDT keys from the other nodes", _dropped);
         _used = _return!.Used;
         Open();
     }

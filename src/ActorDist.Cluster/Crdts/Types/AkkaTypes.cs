@@ -23,7 +23,7 @@ internal static class AkkaTypes
             state => state.State),
         new AkkaType<PNCounter>(
             "pncounter",
-            "a counter that grows and falls",
+            "a counter that can increase and decrease",
             ["inc", "dec"],
             _ => PNCounter.Empty,
             (state, change, on) => change.Act is "inc" ? state.Increment(on.Node, change.Signed) : state.Decrement(on.Node, change.Signed),
@@ -42,7 +42,7 @@ internal static class AkkaTypes
             parts: OwnTypes.SetParts),
         new AkkaType<ORSet<string>>(
             "orset",
-            "a set; added and removed concurrently, an element is there",
+            "a set; an add wins over a concurrent remove",
             ["add", "remove"],
             _ => ORSet<string>.Empty,
             (state, change, on) => change.Act is "add" ? state.Add(on.Node, Element(change)) : state.Remove(on.Node, Element(change)),
@@ -58,7 +58,7 @@ internal static class AkkaTypes
             states => JsonValue.Create(states[0].Enabled)),
         new AkkaType<LWWRegister<string>>(
             "lww-register",
-            "a value; of concurrent writes the one with the later clock stays",
+            "a value; the write with the latest timestamp wins",
             ["set"],
             node => new LWWRegister<string>(node, "", 0L),
             (state, change, on) => state.WithValue(on.Node, change.Need(change.Value, "value"), Later<string>(on)),
@@ -67,7 +67,7 @@ internal static class AkkaTypes
             state => [KeyValuePair.Create(state.UpdatedBy, (ulong)state.Timestamp)]),
         new AkkaType<LWWDictionary<string, string>>(
             "lww-map",
-            "values by key; of concurrent writes of a key the one with the later clock stays",
+            "values by key; the write with the latest timestamp wins",
             ["set", "remove"],
             _ => LWWDictionary<string, string>.Empty,
             (state, change, on) => change.Act is "set"
@@ -90,7 +90,7 @@ internal static class AkkaTypes
             size: state => state.Entries.Sum(pair => Size(pair.Key))),
         new AkkaType<ORMultiValueDictionary<string, string>>(
             "multimap",
-            "a set by key; added and removed concurrently, an element is there",
+            "sets by key; an add wins over a concurrent remove",
             ["add", "remove"],
             _ => ORMultiValueDictionary<string, string>.Empty,
             (state, change, on) => change switch

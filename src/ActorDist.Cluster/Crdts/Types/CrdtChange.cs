@@ -43,7 +43,7 @@ public sealed record CrdtChange(string Act)
     internal bool IsRestored { get; init; }
 
     /// <summary>How much, where it must not be negative.</summary>
-    internal ulong Amount => By is null ? 1 : By >= 0 ? (ulong)By : throw Refused($"'by' must not be negative; it is {By}. There are inc and dec.");
+    internal ulong Amount => By is null ? 1 : By >= 0 ? (ulong)By : throw Refused($"'by' must not be negative; it is {By}. Use inc to add and dec to subtract.");
 
     /// <summary>How much.</summary>
     internal long Signed => By ?? 1;
@@ -71,7 +71,7 @@ public sealed record CrdtChange(string Act)
         }
         catch (EncoderFallbackException)
         {
-            throw Refused($"'{name}' has a surrogate without its partner");
+            throw Refused($"'{name}' contains an unpaired surrogate");
         }
     }
 

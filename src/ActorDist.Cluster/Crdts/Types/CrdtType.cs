@@ -23,7 +23,7 @@ public abstract class CrdtType(string name, string description, IReadOnlyList<st
     internal void Require(CrdtChange change)
     {
         if (!acts.Contains(change.Act, StringComparer.Ordinal))
-            throw CrdtChange.Refused($"'{change.Act}' cannot be done to a {name}; what can: {string.Join(", ", acts)}");
+            throw CrdtChange.Refused($"type {name} does not support '{change.Act}'; its operations: {string.Join(", ", acts)}");
         var (isMap, isGraph) = (name.EndsWith("map", StringComparison.Ordinal), acts.Contains("edge", StringComparer.Ordinal));
         (string Name, bool IsGiven, bool IsUsed)[] values =
         [
@@ -39,6 +39,6 @@ public abstract class CrdtType(string name, string description, IReadOnlyList<st
             ("insert", change.Insert is not null, change.Act is "edit"),
         ];
         if (Array.Find(values, value => value.IsGiven && !value.IsUsed) is { IsGiven: true } useless)
-            throw CrdtChange.Refused($"'{change.Act}' of a {name} has no use for '{useless.Name}'");
+            throw CrdtChange.Refused($"'{change.Act}' of a {name} does not take '{useless.Name}'");
     }
 }

@@ -11,14 +11,14 @@ internal static class OperationTypes
     [
         new OperationType<OperationCounter>(
             "op-counter",
-            "a counter that grows and falls",
+            "a counter that can increase and decrease",
             ["inc", "dec"],
             _ => new OperationCounter(),
             (_, change) => OperationCounter.Add(change.Act is "inc" ? change.Signed : checked(-change.Signed)),
             state => StateJson.Number(state.Value)),
         new OperationType<OperationSet>(
             "op-set",
-            "a set; added and removed concurrently, an element is there",
+            "a set; an add wins over a concurrent remove",
             ["add", "remove"],
             _ => new OperationSet(),
             (state, change) => change.Act is "add"
@@ -28,7 +28,7 @@ internal static class OperationTypes
             (state, json) => json.Of(state.Entries)),
         new OperationType<OperationRegister>(
             "op-register",
-            "a value; concurrent writes all stay until one has seen them",
+            "a value; concurrent writes are all kept until a later write replaces them",
             ["set"],
             _ => new OperationRegister(),
             (state, change) => state.Set(change.Need(change.Value, "value")),
@@ -36,14 +36,14 @@ internal static class OperationTypes
             (state, json) => json.Of(state.Entries)),
         new OperationType<OperationText>(
             "op-text",
-            "a text that many edit; an operation inserts or deletes",
+            "collaborative text; each operation either inserts or deletes",
             ["edit"],
             origin => new OperationText(origin),
             (state, change) => (change.Delete ?? 0, change.Insert ?? "") switch
             {
                 (0, var insert) => state.Insert(change.Index ?? 0, insert),
                 (var delete, "") => state.Delete(change.Index ?? 0, delete),
-                _ => throw CrdtChange.Refused("an operation inserts or deletes; do one after the other"),
+                _ => throw CrdtChange.Refused("an operation cannot both insert and delete; send two operations"),
             },
             state => JsonValue.Create(state.Text)),
     ];

@@ -25,7 +25,7 @@ internal static class OwnTypes
     [
         new StateType<MultiValueRegister>(
             "mv-register",
-            "a value; concurrent writes all stay until one has seen them",
+            "a value; concurrent writes are all kept until a later write replaces them",
             ["set"],
             (state, origin, change, _) => state.Set(origin, change.Need(change.Value, "value")),
             states => StateJson.Texts(states[0].Values),
@@ -51,7 +51,7 @@ internal static class OwnTypes
     [
         new StateType<EnableWinsFlag>(
             "ew-flag",
-            "a flag; enabled and disabled concurrently, it is on",
+            "a flag; an enable wins over a concurrent disable",
             ["enable", "disable"],
             (state, origin, change, _) => change.Act is "enable" ? state.Enable(origin) : state.Disable(),
             states => JsonValue.Create(states[0].Value),
@@ -59,7 +59,7 @@ internal static class OwnTypes
             state => state.Context.Clock),
         new StateType<DisableWinsFlag>(
             "dw-flag",
-            "a flag; enabled and disabled concurrently, it is off",
+            "a flag; a disable wins over a concurrent enable",
             ["enable", "disable"],
             (state, origin, change, _) => change.Act is "enable" ? state.Enable(origin) : state.Disable(origin),
             states => JsonValue.Create(states[0].Value),
@@ -71,7 +71,7 @@ internal static class OwnTypes
     [
         new StateType<AddWinsSet>(
             "aw-set",
-            "a set; added and removed concurrently, an element is there",
+            "a set; an add wins over a concurrent remove",
             ["add", "remove"],
             (state, origin, change, _) => change.Act is "add" ? state.Add(origin, Element(change)) : state.Remove(Element(change)),
             states => StateJson.Texts(states.SelectMany(state => state.Elements)),
@@ -80,7 +80,7 @@ internal static class OwnTypes
             SetParts),
         new StateType<RemoveWinsSet>(
             "rw-set",
-            "a set; added and removed concurrently, an element is gone",
+            "a set; a remove wins over a concurrent add",
             ["add", "remove"],
             (state, origin, change, _) => change.Act is "add" ? state.Add(origin, Element(change)) : state.Remove(origin, Element(change)),
             states => StateJson.Texts(states.SelectMany(state => state.Elements)),
@@ -89,7 +89,7 @@ internal static class OwnTypes
             SetParts),
         new StateType<TwoPhaseSet>(
             "2p-set",
-            "a set; what is removed never comes back",
+            "a set; a removed element cannot be added again",
             ["add", "remove"],
             (state, _, change, _) => change.Act is "add" ? TwoPhaseSet.Add(Element(change)) : state.Remove(Element(change)),
             states => StateJson.Texts(states.SelectMany(state => state.Elements)),
@@ -101,7 +101,7 @@ internal static class OwnTypes
             parts: SetParts),
         new StateType<LastWriteWinsElementSet>(
             "lww-set",
-            "a set; of an element's adds and removes the one with the later clock counts",
+            "a set; the add or remove with the latest timestamp wins",
             ["add", "remove"],
             (_, _, change, on) => change.Act is "add"
                 ? LastWriteWinsElementSet.Add(Element(change), on.Clock())
@@ -122,7 +122,7 @@ internal static class OwnTypes
     [
         new StateType<BoundedCounter>(
             "bounded-counter",
-            "a counter that never falls below 0: a node may take away what it has rights to, which it gets by adding or from another",
+            "a counter that never falls below 0; a node can subtract only the rights that it added or received by transfer",
             ["inc", "dec", "transfer"],
             (state, origin, change, on) => change.Act switch
             {
@@ -141,7 +141,7 @@ internal static class OwnTypes
             state => state.Granted.Aggregate(state.Used, (sum, pair) => Plus(sum, pair.Key, Total(pair.Value)))),
         new StateType<ResettableCounter>(
             "resettable-counter",
-            "a counter that can be set back to 0; what was counted concurrently with that stays",
+            "a counter that can be reset to 0; concurrent increments survive the reset",
             ["inc", "dec", "reset"],
             (state, origin, change, _) => change.Act switch
             {
@@ -164,7 +164,7 @@ internal static class OwnTypes
     [
         new StateType<AddWinsGraph>(
             "aw-graph",
-            "a directed graph; an edge brings its ends back when one was removed concurrently",
+            "a directed graph; adding an edge wins over a concurrent removal of its vertices",
             ["add", "remove", "edge"],
             (state, origin, change, _) => change switch
             {
@@ -178,7 +178,7 @@ internal static class OwnTypes
             state => state.Context.Clock),
         new StateType<TwoPhaseGraph>(
             "2p2p-graph",
-            "a directed graph; what is removed never comes back, an edge needs both its ends, a vertex with an edge cannot be removed",
+            "a directed graph; removals are permanent, an edge requires both vertices, and a vertex with an edge cannot be removed",
             ["add", "remove", "edge"],
             (state, _, change, _) => change switch
             {
@@ -195,7 +195,7 @@ internal static class OwnTypes
             }),
         new StateType<AddOnlyDag>(
             "dag",
-            "a directed graph from ^ to $ without circles: a vertex goes between two that a path connects, an edge where a path leads already",
+            "a directed acyclic graph from ^ to $; a new vertex or edge must follow an existing path",
             ["add", "edge"],
             (state, origin, change, _) => change.Act is "add"
                 ? state.AddBetween(origin, change.From ?? AddOnlyDag.First, Element(change), change.To ?? AddOnlyDag.Last)
@@ -206,7 +206,7 @@ internal static class OwnTypes
 
     private static CrdtType Map => new StateType<ResetRemoveMap>(
         "map",
-        "fields by path: sets, registers, flags, counters and maps; removing a field takes away what the remover had seen of it",
+        "nested sets, registers, flags, counters and maps; concurrent updates survive the removal of a field",
         ["inc", "dec", "add", "remove", "set", "enable", "disable"],
         (state, origin, change, _) => change.Act switch
         {
@@ -225,7 +225,7 @@ internal static class OwnTypes
 
     private static CrdtType Text => new StateType<ReplicatedText>(
         "text",
-        "a text that many edit; what two write in one place does not mix",
+        "collaborative text; concurrent insertions do not interleave",
         ["edit"],
         (state, origin, change, _) => state.Edit(origin, change.Index ?? 0, change.Delete ?? 0, change.Insert ?? ""),
         states => JsonValue.Create(states[0].Value),

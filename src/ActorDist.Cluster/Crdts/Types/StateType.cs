@@ -44,7 +44,7 @@ internal sealed class StateType<T>(
         {
             next = ((Replicated<T>)part).Change(context.Node, (state, origin) =>
                 change(state, origin, asked, context)
-                ?? throw new CrdtRefusedException(CrdtRefusal.Conflict, $"the {Name} as it is here does not allow {asked.Act}: {Description}"));
+                ?? throw new CrdtRefusedException(CrdtRefusal.Conflict, $"the {Name} does not allow {asked.Act} in its state on this node: {Description}"));
         }
         catch (ArgumentException e)
         {

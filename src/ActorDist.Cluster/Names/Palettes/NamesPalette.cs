@@ -11,7 +11,7 @@ public sealed class NamesPalette(ExistingNames names) : CommandPaletteHandler(De
     public const int MaxNames = 1000;
 
     /// <summary>The commands of <c>names</c>.</summary>
-    public static CommandPalette Definition { get; } = new("names", "the names that exist, which Tab offers at the prompt",
+    public static CommandPalette Definition { get; } = new("names", "lists existing names, as used by Tab completion",
     [
         new CommandDefinitionBuilder().WithName("list").WithDescription("names of a kind: names list -k lock -b dep")
             .WithArgument(b => b.WithName("kind").WithDescription("the kind of object to list").WithSwitch("-k").WithSwitch("-K").WithSwitch("--kind").IsMandatory(true)

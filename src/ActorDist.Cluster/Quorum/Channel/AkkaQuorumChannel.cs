@@ -31,7 +31,7 @@ internal sealed class AkkaQuorumChannel(ActorSystem system, NodeDirectory direct
         if (size > FramePieces.MaxFrameBytes)
         {
             _log.Error(
-                "A frame of {Size} bytes for replica {Replica} was not sent, the limit is {Limit}: an object has grown beyond all limits",
+                "A frame of {Size} bytes for replica {Replica} exceeds the limit of {Limit} and was not sent. Resolve the object's siblings",
                 size, to, FramePieces.MaxFrameBytes);
             return;
         }

@@ -116,7 +116,7 @@ internal sealed class QuorumCommands : CommandHandlerActor
     {
         var (key, value, pick) = (Key(arguments), arguments.ArgumentValue("value"), arguments.ArgumentValue("pick"));
         if (value is null == pick is null)
-            throw new CommandRefusedException("resolve needs either --value or --pick: the value that takes the siblings' place");
+            throw new CommandRefusedException("resolve needs either --value or --pick, to choose the value that replaces the siblings");
         var number = pick is null ? 0 : arguments.Integer("pick", 1, int.MaxValue);
         var (reading, writing) = (Common(arguments) with { R = Size(arguments, "r") }, Writing(arguments));
         Answer(ResolveAsync(key, value is null ? null : Bytes(value), number, reading, writing), response => response);

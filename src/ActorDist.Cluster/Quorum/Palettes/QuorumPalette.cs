@@ -9,7 +9,7 @@ namespace ActorDist.Cluster.Quorum.Palettes;
 public sealed class QuorumPalette(IQuorum quorum, IQuorumReplicas replicas) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>quorum</c>.</summary>
-    public static CommandPalette Definition { get; } = new("quorum", "the available store: tunable n, r, w; concurrent writes kept as siblings",
+    public static CommandPalette Definition { get; } = new("quorum", "the quorum store: tunable n, r, w; concurrent writes are kept as siblings",
     [
         Read(new CommandDefinitionBuilder().WithName("get")
             .WithDescription("the values, their clock and the context that replaces them: quorum get -k cart/alice -r 2")).Build(),
@@ -22,13 +22,13 @@ public sealed class QuorumPalette(IQuorum quorum, IQuorumReplicas replicas) : Co
             .WithDescription("every sibling with its dot, and what each replica holds")).Build(),
         Write(new CommandDefinitionBuilder().WithName("resolve")
             .WithDescription("replaces all current siblings with one value: quorum resolve -k cart/alice --pick 1"))
-            .WithArgument(b => Value(b)).WithArgument(b => b.WithName("pick").WithDescription("the sibling that stays, by its number")
+            .WithArgument(b => Value(b)).WithArgument(b => b.WithName("pick").WithDescription("the number of the sibling to keep")
                 .WithSwitch("-p").WithSwitch("-P").WithSwitch("--pick"))
             .WithArgument(Replies).Build(),
         new CommandDefinitionBuilder().WithName("repair")
             .WithDescription("runs anti-entropy between all replicas now").Build(),
         new CommandDefinitionBuilder().WithName("hints").WithDescription("shows the writes waiting for hinted hand-off").Build(),
-        new CommandDefinitionBuilder().WithName("preflist").WithDescription("the replicas of a key in its order: primaries, then fallbacks")
+        new CommandDefinitionBuilder().WithName("preflist").WithDescription("shows a key's preference list: primaries, then fallbacks")
             .WithArgument(Key).Build(),
         new CommandDefinitionBuilder().WithName("stat").WithDescription("shows each replica's activity, repairs and traffic").Build(),
     ]);
@@ -39,7 +39,7 @@ public sealed class QuorumPalette(IQuorum quorum, IQuorumReplicas replicas) : Co
     private static CommandDefinitionBuilder Read(CommandDefinitionBuilder command) => Request(command)
         .WithArgument(Replies)
         .WithArgument(b => b.WithName("pr").WithDescription("replies that must come from primaries").WithSwitch("-pr").WithSwitch("--pr"))
-        .WithArgument(b => b.WithName("blocking-repair").WithDescription("answers only when no later get can show less")
+        .WithArgument(b => b.WithName("blocking-repair").WithDescription("repairs stale replicas before replying, so later gets cannot return older values")
             .WithSwitch("-b").WithSwitch("-B").WithSwitch("--blocking-repair").IsFlag());
 
     private static CommandDefinitionBuilder Write(CommandDefinitionBuilder command) => Request(command)
@@ -49,7 +49,7 @@ public sealed class QuorumPalette(IQuorum quorum, IQuorumReplicas replicas) : Co
 
     private static CommandDefinitionBuilder Request(CommandDefinitionBuilder command) => command
         .WithArgument(Key)
-        .WithArgument(b => b.WithName("n").WithDescription("replicas of the key").WithSwitch("-n").WithSwitch("-N").WithSwitch("--n"))
+        .WithArgument(b => b.WithName("n").WithDescription("the number of copies of the key").WithSwitch("-n").WithSwitch("-N").WithSwitch("--n"))
         .WithArgument(b => b.WithName("sloppy").WithDescription("fallbacks may stand in for primaries").WithSwitch("--sloppy").IsFlag())
         .WithArgument(b => b.WithName("strict").WithDescription("uses only primaries").WithSwitch("--strict").IsFlag())
         .WithArgument(b => b.WithName("session")

@@ -32,7 +32,7 @@ internal sealed class ReplicaCensus(ActorSystem system, ReplicaEngine registers,
             new(store, members.Count, [.. members.Where(member => !answers(member)).Select(Describe)]);
 
         string Describe(Core.Consensus.Member member) => reachable.Values.Any(node => string.Equals(node.Name, member.Name, StringComparison.Ordinal))
-            ? $"{member.Name} is up on another disk, which is none until it takes the old one's place (replicas replace -o {member.Name})"
+            ? $"{member.Name} is up on another disk, which is not in the replica set (run 'replicas replace -o {member.Name}')"
             : $"{member.Name} does not answer";
     }
 }

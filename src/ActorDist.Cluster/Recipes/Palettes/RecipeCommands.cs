@@ -243,7 +243,7 @@ internal sealed class RecipeCommands : CommandHandlerActor
 
     /// <summary>The lease of the session that a command opens; one that there is has its own.</summary>
     private TimeSpan LeaseOfNew(CommandArguments arguments, string? session) => session is "" ? Lease(arguments)
-        : arguments.Takes("lease") && arguments.Has("lease") ? throw new CommandRefusedException("'lease' is for a new session; that one has its own")
+        : arguments.Takes("lease") && arguments.Has("lease") ? throw new CommandRefusedException("'lease' applies only to a new session; omit it or the session")
         : default;
 
     /// <summary>Whoever says how long to wait waits.</summary>

@@ -162,7 +162,7 @@ public sealed class SetPartitioner : IAsyncDisposable
     {
         if (!state.Members.Any(member => Is(member.Name, Member) && Is(member.Session, _session.Id.ToString())))
         {
-            Fail("it is no member any more");
+            Fail("it is no longer a member");
             return;
         }
 

@@ -81,7 +81,7 @@ public sealed class TextDocument
         if (text.IsEmpty)
             return;
         if (text.Length == 1 ? char.IsSurrogate(text[0]) : !BatchCheck.IsWellFormed(text))
-            throw new ArgumentException("the text holds a surrogate without its partner", nameof(text));
+            throw new ArgumentException("the text contains an unpaired surrogate", nameof(text));
         _sequence.Type(RoomFor(text.Length, text.Length), index, text);
     }
 

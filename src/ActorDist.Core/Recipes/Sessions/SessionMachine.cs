@@ -161,5 +161,5 @@ public sealed class SessionMachine() : RecipeMachine<SessionGroupState>(
     private static long Number(string text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? number
-            : throw new FormatException($"'{text}' is no number of a session");
+            : throw new FormatException($"'{text}' is not a session number");
 }

@@ -77,7 +77,7 @@ public sealed class DocumentActorSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes
     [InlineData(2, 0, "x", CrdtRefusal.Malformed, "surrogate")]
     [InlineData(0, 2, "", CrdtRefusal.Malformed, "surrogate")]
     [InlineData(0, 0, Lone, CrdtRefusal.Malformed, "surrogate")]
-    [InlineData(0, 0, "", CrdtRefusal.Malformed, "deletes or inserts")]
+    [InlineData(0, 0, "", CrdtRefusal.Malformed, "must delete or insert")]
     public async Task Should_refuse_what_makes_no_sense_and_change_nothing(int index, int delete, string insert, CrdtRefusal reason, string why)
     {
         var name = New();

@@ -59,7 +59,7 @@ public sealed class RecipePaletteSpec(RecipeNodes shared) : IClassFixture<Recipe
     {
         var (a, b) = (await OpenAsync(), await OpenAsync());
         var gaveUp = await RunAsync($"recipe double-barrier enter -k D -s {a} -n a -c 2 -f 100ms");
-        Assert.Equal("D | waiting | not in time; nobody waits for it any more", gaveUp.Msg);
+        Assert.Equal("D | waiting | timed out and stopped waiting", gaveUp.Msg);
         Assert.True((await RunAsync($"recipe double-barrier enter -k D -s {b} -n b -c 2 -f 100ms")).IsError);
 
         async Task<string> OpenAsync() => Data(await RunAsync("recipe session open")).GetProperty("session").GetString()!;
@@ -86,10 +86,10 @@ public sealed class RecipePaletteSpec(RecipeNodes shared) : IClassFixture<Recipe
     [Theory]
     [InlineData("recipe counter add -k c -d 5", "c | ok | token 1 | 5")]
     [InlineData("recipe barrier raise -k up", "up | ok | token 1")]
-    [InlineData("recipe barrier lift -k down", "down | not-found | there is no such thing")]
+    [InlineData("recipe barrier lift -k down", "down | not-found | not found")]
     [InlineData("recipe fenced put -k f -t 7 -v x", "f | ok | token 7")]
     [InlineData("recipe semaphore acquire -k s -m 0", "'limit' must be a whole number from 1 to 256, not '0'")]
-    [InlineData("recipe lock release -k x -s nobody", "'nobody' is no session ID. Expected group.number, without leading zeros, in at most 96 bytes")]
+    [InlineData("recipe lock release -k x -s nobody", "'nobody' is not a session ID. Expected group.number, without leading zeros, in at most 96 bytes")]
     [InlineData("recipe watch -k color", "key 'color' is not of the form kind/name")]
     [InlineData("recipe locks acquire -k x", "unknown command 'recipe locks acquire'; commands of 'recipe': session open, session renew")]
     [InlineData("recipe session keep -s x.1", "x.1 | expired | the session has ended")]
