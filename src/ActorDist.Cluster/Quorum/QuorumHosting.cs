@@ -47,8 +47,7 @@ public static class QuorumHosting
             return provider.GetService<IReplicaStreams>() is { } streams ? new StreamQuorumChannel(streams, akka) : akka;
         });
         services.AddSingleton<IStreamPassenger, QuorumPassenger>();
-        services.AddSingleton(provider => new QuorumEngine(
-            options, store, provider.GetRequiredService<IQuorumChannel>(), provider.GetRequiredService<NodeEventLog>()));
+        services.AddSingleton(options).AddSingleton(store).AddSingleton<QuorumEngine>();
         services.AddSingleton<IReplicatedStore, QuorumHandOver>();
         services.AddSingleton<IQuorum, QuorumClient>();
         services.AddSingleton<IQuorumReplicas, QuorumAdministration>();

@@ -43,6 +43,9 @@ public sealed record ReplicaOptions(ReplicaId Self, long Incarnation, string Clu
     /// </summary>
     public int MaxBatch { get; init; } = RegisterState.MaxOperations / 2;
 
+    /// <summary>The most operations without an idempotency key that a register remembers. Simulations lower it.</summary>
+    public int RememberedOperations { get; init; } = RegisterState.MaxOperations;
+
     /// <summary>Milliseconds for which the next round of a busy register may wait for the clients that the last one has answered; null for never.</summary>
     public long? GatherFor { get; init; }
 

@@ -42,6 +42,9 @@ public sealed class StateEvaluation
     /// </summary>
     internal long InheritedVersion { get; init; } = long.MaxValue;
 
+    /// <inheritdoc cref="Consensus.ReplicaOptions.RememberedOperations"/>
+    internal int RememberedOperations { get; init; } = RegisterState.MaxOperations;
+
     /// <summary>The state after all commands so far.</summary>
     public RegisterState Result() =>
         Changed ? new RegisterState(_version, _forgotten, _exists, _content, Remembered.ToArray(), _locks) : _base;
@@ -224,10 +227,16 @@ public sealed class StateEvaluation
         }
 
         _operations.Add(new OperationRecord(command.Id, command.Settled, _version, reply));
-        if (_operations.Count <= RegisterState.MaxOperations)
+        if (_operations.Count <= RegisterState.MaxOperations
+            && (_operations.Count <= RememberedOperations || _operations.Count(CanBeForgotten) <= RememberedOperations))
+        {
             return;
-        var oldest = Math.Max(_operations.FindIndex(operation => !operation.IsKeyed && !operation.IsReleaseMark), 0);
+        }
+
+        var oldest = Math.Max(_operations.FindIndex(CanBeForgotten), 0);
         _forgotten = Math.Max(_forgotten, _operations[oldest].Version);
         _operations.RemoveAt(oldest);
+
+        static bool CanBeForgotten(OperationRecord operation) => !operation.IsKeyed && !operation.IsReleaseMark;
     }
 }

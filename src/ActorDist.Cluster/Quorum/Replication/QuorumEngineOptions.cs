@@ -13,7 +13,10 @@ namespace ActorDist.Cluster.Quorum.Replication;
 internal sealed record QuorumEngineOptions(
     Member Node, long Incarnation, QuorumSettings Settings, NodeClock Clock, Action<Exception> OnFatal)
 {
-    public QuorumReplicaOptions ReplicaOptions(string cluster) => new(Node.Id, Incarnation, cluster, Settings.Buckets)
+    /// <summary>Changes limits that have no setting. The simulator shrinks them.</summary>
+    public Func<QuorumReplicaOptions, QuorumReplicaOptions> Adjust { get; init; } = static options => options;
+
+    public QuorumReplicaOptions ReplicaOptions(string cluster) => Adjust(new(Node.Id, Incarnation, cluster, Settings.Buckets)
     {
         FallbackAfter = (long)Settings.FallbackAfter.TotalMilliseconds,
         MaxRequests = Settings.MaxRequests,
@@ -21,5 +24,5 @@ internal sealed record QuorumEngineOptions(
         MaxHints = Settings.MaxHints,
         HandOffEvery = (long)Settings.HandOffEvery.TotalMilliseconds,
         ExchangeEvery = (long)Settings.ExchangeEvery.TotalMilliseconds,
-    };
+    });
 }

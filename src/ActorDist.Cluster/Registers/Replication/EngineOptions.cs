@@ -45,7 +45,10 @@ internal sealed record EngineOptions(
     /// <summary>A session that nothing else uses.</summary>
     public static ulong NewSession() => BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong)));
 
-    public ReplicaOptions ReplicaOptions(string cluster) => new(
+    /// <summary>Changes limits that have no setting. The simulator shrinks them.</summary>
+    public Func<ReplicaOptions, ReplicaOptions> Adjust { get; init; } = static options => options;
+
+    public ReplicaOptions ReplicaOptions(string cluster) => Adjust(new(
         Self, Incarnation, cluster, Machines, new JitteredBackoff(ShortestBackoff, LongestBackoff, Random.Shared.NextDouble))
     {
         Quorums = Quorums,
@@ -58,5 +61,5 @@ internal sealed record EngineOptions(
         RepairAfter = RepairAfter,
         GatherFor = GatherFor,
         PreparedBytes = Settings.PreparedBytes,
-    };
+    });
 }

@@ -13,7 +13,7 @@ internal sealed class RegisterRound(RegisterKey key, IStateMachine machine, Prop
     private const int MostDoublings = 4;
 
     private readonly List<Pending> _waiting = [];
-    private readonly RoundBatch _batch = new();
+    private readonly RoundBatch _batch = new(options.RememberedOperations);
     private VoteTally _tally;
     private Regulars _regulars;
     private Ballot _ballot;

@@ -3,7 +3,7 @@ using ActorDist.Core.StateMachines;
 namespace ActorDist.Core.Consensus;
 
 /// <summary>The requests for one register that share a round: commands apply one after the other, each to the result of the last.</summary>
-internal sealed class RoundBatch
+internal sealed class RoundBatch(int remembered)
 {
     private readonly List<Pending> _items = [];
 
@@ -57,7 +57,7 @@ internal sealed class RoundBatch
     /// </summary>
     public StateEvaluation Evaluate(RegisterState state, IStateMachine machine, long inheritedVersion)
     {
-        var evaluation = new StateEvaluation(state, machine) { InheritedVersion = inheritedVersion };
+        var evaluation = new StateEvaluation(state, machine) { InheritedVersion = inheritedVersion, RememberedOperations = remembered };
         foreach (var isRead in (ReadOnlySpan<bool>)[false, true])
         {
             foreach (var item in _items)
