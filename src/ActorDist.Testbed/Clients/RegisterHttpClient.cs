@@ -15,10 +15,11 @@ internal sealed class RegisterHttpClient(Uri node, TimeSpan patience)
     /// <param name="name">The register's name.</param>
     /// <param name="command">What is asked.</param>
     /// <param name="cancellation">Ends the wait.</param>
+    /// <param name="idempotencyKey">Null for none.</param>
     /// <returns>Whether it was done, certainly not done, or neither is known; and the reply if it was done.</returns>
     /// <exception cref="HttpRequestException">The node took it for malformed: an error of the caller.</exception>
     public async Task<(OperationOutcome Outcome, RegisterReply Reply)> DoAsync(
-        string name, RegisterCommand command, CancellationToken cancellation)
+        string name, RegisterCommand command, CancellationToken cancellation, string? idempotencyKey = null)
     {
         var at = At(name);
         (HttpMethod Method, string Route, HttpContent? Body) ask = command.Function switch
@@ -32,6 +33,7 @@ internal sealed class RegisterHttpClient(Uri node, TimeSpan patience)
         };
         var reply = await NodeHttp.SendAsync(
             ask.Method, new Uri(at + ask.Route), ask.Body, patience, cancellation,
+            ("Idempotency-Key", idempotencyKey),
             ("If-None-Match", command.IfVersion is 0 ? "*" : null),
             ("If-Match", command.IfVersion is { } version and not 0 ? string.Create(CultureInfo.InvariantCulture, $"\"{version}\"") : null));
         return reply.Outcome == Outcome.Decided

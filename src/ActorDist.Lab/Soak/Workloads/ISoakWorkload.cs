@@ -37,6 +37,12 @@ internal interface ISoakWorkload
     /// <exception cref="HttpRequestException">It could not be read.</exception>
     Task FinishAsync(CancellationToken cancellation) => Task.CompletedTask;
 
+    /// <summary>Checks a new cluster to which a backup from during the run was restored.</summary>
+    /// <param name="backupBegan">On the run's clock.</param>
+    /// <returns>The violation, or null. Also null if the workload has no such check.</returns>
+    /// <exception cref="HttpRequestException">The cluster did not answer.</exception>
+    Task<string?> CheckRestoredAsync(long backupBegan) => Task.FromResult<string?>(null);
+
     /// <summary>Judges it all, a judgement a property.</summary>
     IEnumerable<Judgement> Judge();
 }

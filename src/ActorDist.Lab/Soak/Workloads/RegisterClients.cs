@@ -8,7 +8,7 @@ using ActorDist.Verification.Models.VersionedRegister;
 namespace ActorDist.Lab.Soak.Workloads;
 
 /// <summary>Registers through any node: reads, writes, conditional writes, compare-and-swap, appends and deletions are linearizable.</summary>
-internal sealed class RegisterClients(WorkloadPlace place) : ISoakWorkload
+internal class RegisterClients(WorkloadPlace place) : ISoakWorkload
 {
     private const string Judged = "versioned-register";
     private const int Registers = 6;
@@ -23,16 +23,24 @@ internal sealed class RegisterClients(WorkloadPlace place) : ISoakWorkload
     public ClientHistory History { get; } = place.History(place.Nodes.Count);
 
     /// <inheritdoc/>
-    public IReadOnlyList<string> Kinds { get; } = ["get", "put", "cas", "append", "delete"];
+    public virtual IReadOnlyList<string> Kinds { get; } = ["get", "put", "cas", "append", "delete"];
 
     /// <inheritdoc/>
     public IReadOnlyList<string> Judges { get; } = [Judged];
 
     /// <inheritdoc/>
-    public Task RunAsync(CancellationToken stop) => place.EachAsync(History.Clients, Think, StepAsync, stop);
+    public virtual Task RunAsync(CancellationToken stop) => place.EachAsync(History.Clients, Think, StepAsync, stop);
 
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge() => [StoreJudging.Judge(Judged, History.Events()) with { Property = Judged }];
+
+    protected WorkloadPlace Place => place;
+
+    /// <summary>Sends a command once, without an idempotency key.</summary>
+    protected virtual Task<(OperationOutcome Outcome, RegisterReply Reply)> SendAsync(ClientChance random, string name, RegisterCommand command) =>
+        AnyNode(random).DoAsync(name, command, CancellationToken.None);
+
+    protected RegisterHttpClient AnyNode(ClientChance random) => random.NextDoor(_doors);
 
     private async Task StepAsync(int client, ClientChance random)
     {
@@ -40,9 +48,11 @@ internal sealed class RegisterClients(WorkloadPlace place) : ISoakWorkload
         var (name, seen) = ($"{place.Prefix}-{register}", _seen[client]);
         var command = RegisterWorkload.Next(random, seen.GetValueOrDefault(register), $"{client}.{_written[client]++}");
         var (function, value) = Codec.WriteInput(command);
+        if (!Kinds.Contains(function, StringComparer.Ordinal))
+            return;
         await History.DoAsync(client, function, name, value, async () =>
         {
-            var (outcome, reply) = await random.NextDoor(_doors).DoAsync(name, command, CancellationToken.None);
+            var (outcome, reply) = await SendAsync(random, name, command);
             if (outcome != OperationOutcome.Ok)
                 return (outcome, null);
             seen[register] = reply;

@@ -122,7 +122,7 @@ internal sealed class RequestClients : ISoakWorkload
         while (_sent < _requests.Count && !stop.IsCancellationRequested)
         {
             yield return _requests[_sent++];
-            await Task.Delay(Gap * Math.Max(1, (_sent - Answered) / UsuallyOpen), cancellation);
+            await Task.Delay((_place.Think / 2 ?? Gap) * Math.Max(1, (_sent - Answered) / UsuallyOpen), cancellation);
         }
     }
 }

@@ -11,6 +11,9 @@ internal static class SoakWorkloads
         new SortedDictionary<string, Func<WorkloadPlace, ISoakWorkload>>(StringComparer.Ordinal)
         {
             ["registers"] = place => new RegisterClients(place),
+            ["keyed-registers"] = place => new KeyedRegisterClients(place),
+            ["client"] = place => new LibraryRegisterClients(place),
+            ["quorum-objects"] = place => new QuorumObjectClients(place),
             ["quorum-set"] = place => new QuorumSetClients(place),
             ["quorum-sessions"] = place => new QuorumSessionClients(place),
             ["lock"] = place => new LockClients(place),

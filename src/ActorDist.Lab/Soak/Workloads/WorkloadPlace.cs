@@ -1,5 +1,6 @@
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Processes;
+using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Soak.Workloads;
 
@@ -14,8 +15,13 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
     /// <summary>How long all nodes may take, when nothing is broken any more, to show the same.</summary>
     public static readonly TimeSpan Convergence = TimeSpan.FromSeconds(60);
 
+    private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(100);
+
     /// <summary>How long clients think between two steps, where that is not left to the workload.</summary>
     public TimeSpan? Think { get; init; }
+
+    /// <summary>How long a client resends a request under one idempotency key. It must be below the nodes' retention.</summary>
+    public TimeSpan RetryFor { get; init; } = Convergence;
 
     /// <summary>The first part of the names of what it works on, which no other round has.</summary>
     public string Prefix => $"{Name}-{Seed}";
@@ -25,6 +31,23 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
 
     /// <summary>A client's chance. Every second client is wary; the others keep asking nodes that are cut off, which must not answer wrongly.</summary>
     public ClientChance Chance(int client) => new(unchecked((Seed * 31) + client), isWary: client % 2 == 1, TimeProvider.System);
+
+    /// <summary>Resends a keyed request until it succeeds. One in four is sent once more, as if its reply had been lost.</summary>
+    public async Task<OperationOutcome> RetryAsync(Random random, Func<Task<OperationOutcome>> send)
+    {
+        var (known, until) = (OperationOutcome.Failed, Run.Now + RetryFor.TotalNanoseconds);
+        for (var left = random.Next(4) == 0 ? 2 : 1; left > 0 && Run.Now < until;)
+        {
+            var outcome = await send();
+            known = known == OperationOutcome.Ok || outcome == OperationOutcome.Failed ? known : outcome;
+            if (outcome == OperationOutcome.Ok)
+                left--;
+            else
+                await Task.Delay(RetryPause, CancellationToken.None);
+        }
+
+        return known;
+    }
 
     /// <summary>Lets clients work in steps until told to stop; the steps under way then are waited for.</summary>
     /// <param name="clients">How many.</param>

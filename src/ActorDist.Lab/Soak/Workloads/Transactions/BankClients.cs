@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using ActorDist.Testbed.Clients;
 using ActorDist.Verification.Histories;
@@ -14,15 +15,13 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
 {
     private const int Each = 100;
     private const int Most = 20;
-
-    /// <summary>One transfer in so many is sent once more.</summary>
-    private const int Impatient = 4;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(7);
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(60);
     private static readonly BankCodec Codec = new();
     private readonly TransactionHttpClient[] _doors = [.. place.Nodes.Select(node => new TransactionHttpClient(node.Spec.Http, Patience))];
     private readonly string[] _accounts = [.. Enumerable.Range(1, 5).Select(number => $"{place.Prefix}-{number}")];
     private readonly string _count = $"{place.Prefix}-transfers";
+    private readonly ConcurrentQueue<(BankInput Input, TransactionAsk Request)> _sent = new();
     private int _transfers;
     private long? _counted;
 
@@ -49,10 +48,29 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
     public async Task FinishAsync(CancellationToken cancellation)
     {
         await ReadAsync(0, place.Chance(0));
-        var counted = await _doors[0].SendAsync(new TransactionAsk(AskedStep.Read(_count)), cancellation);
-        _counted = counted.Outcome == OperationOutcome.Ok
-            ? long.Parse(counted.Responses[0].Value ?? "0", CultureInfo.InvariantCulture)
-            : throw new HttpRequestException($"the transfers could not be counted: {counted.Error}");
+        _counted = (await TotalsAsync(cancellation))[^1];
+    }
+
+    /// <summary>The backup has every transfer that was acknowledged before it, and resending all transfers applies exactly the others.</summary>
+    public async Task<string?> CheckRestoredAsync(long backupBegan)
+    {
+        var acknowledged = History.Operations.Count(each => each is { Function: "transfer", Outcome: OperationOutcome.Ok } && each.Return < backupBegan);
+        if ((await TotalsAsync(CancellationToken.None))[^1] is var restored && restored < acknowledged)
+            return $"{acknowledged} transfers were acknowledged before the backup, but {restored} were restored.";
+        long[] expected = [.. _accounts.Select(_ => Each), _transfers];
+        var random = place.Chance(0);
+        foreach (var (input, request) in _sent)
+        {
+            if (await SendAsync(request, random) != OperationOutcome.Ok)
+                throw new HttpRequestException($"the transfer '{request.Name}' could not be resent");
+            expected[Array.IndexOf(_accounts, input.From)] -= input.Amount!.Value;
+            expected[Array.IndexOf(_accounts, input.To)] += input.Amount.Value;
+        }
+
+        var actual = await TotalsAsync(CancellationToken.None);
+        return actual.SequenceEqual(expected)
+            ? null
+            : $"After all transfers were resent, the balances and the count are {string.Join(", ", actual)} instead of {string.Join(", ", expected)}.";
     }
 
     /// <inheritdoc/>
@@ -74,22 +92,21 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
         var name = $"{place.Prefix} {Interlocked.Increment(ref _transfers)}";
         var input = new BankInput(_accounts[random.Next(_accounts.Length)], _accounts[random.Next(_accounts.Length)], random.Next(1, Most));
         var transfer = new TransactionAsk(AskedStep.Add(input.From, -input.Amount!.Value), AskedStep.Add(input.To, input.Amount.Value), AskedStep.Add(_count, 1)) { Name = name };
+        _sent.Enqueue((input, transfer));
         return History.DoAsync(client, "transfer", key: null, Codec.WriteInput(input).Value, async () =>
-        {
-            var (wasUnknown, until) = (false, Environment.TickCount64 + (long)WorkloadPlace.Convergence.TotalMilliseconds);
-            for (var left = random.Next(Impatient) == 0 ? 2 : 1; left > 0;)
-            {
-                var reply = await random.NextDoor(_doors).SendAsync(transfer, CancellationToken.None);
-                left -= reply.Outcome == OperationOutcome.Ok ? 1 : 0;
-                wasUnknown |= reply.Outcome == OperationOutcome.Unknown;
-                if (left > 0 && Environment.TickCount64 >= until)
-                    return (wasUnknown ? OperationOutcome.Unknown : reply.Outcome, null);
-                if (reply.Outcome != OperationOutcome.Ok)
-                    await Task.Delay(Think);
-            }
+            (await SendAsync(transfer, random), Codec.WriteInput(input).Value));
+    }
 
-            return (OperationOutcome.Ok, Codec.WriteInput(input).Value);
-        });
+    private Task<OperationOutcome> SendAsync(TransactionAsk transfer, ClientChance random) =>
+        place.RetryAsync(random, async () => (await random.NextDoor(_doors).SendAsync(transfer, CancellationToken.None)).Outcome);
+
+    /// <summary>The balances, followed by the number of transfers.</summary>
+    private async Task<long[]> TotalsAsync(CancellationToken cancellation)
+    {
+        var reply = await _doors[0].SendAsync(new TransactionAsk([.. _accounts.Append(_count).Select(AskedStep.Read)]), cancellation);
+        return reply.Outcome == OperationOutcome.Ok
+            ? [.. reply.Responses.Select(found => long.Parse(found.Value ?? "0", CultureInfo.InvariantCulture))]
+            : throw new HttpRequestException($"the accounts could not be read: {reply.Error}");
     }
 
     private Task ReadAsync(int client, ClientChance random) => History.DoAsync(client, "read", key: null, input: null, async () =>
