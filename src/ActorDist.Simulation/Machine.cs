@@ -44,12 +44,16 @@ internal sealed class Machine(string name)
     /// <summary>Runs an action in the process, as a signal handler would.</summary>
     public void Signal(Action handler) => Scheduler.After(TimeSpan.Zero, _process!, handler);
 
-    /// <summary>Stops the process for a while, like SIGSTOP. Its sockets still accept connections and data.</summary>
-    public void Pause(TimeSpan duration)
+    /// <summary>Stops the process, like SIGSTOP. Its sockets still accept connections and data.</summary>
+    /// <returns>The action that resumes it.</returns>
+    public Action Pause()
     {
-        if (_process!.PausedUntil < Scheduler.Now + duration)
-            _process.PausedUntil = Scheduler.Now + duration;
+        var process = _process!;
+        process.Pauses++;
+        return () => Scheduler.Resume(process);
     }
+
+    public void Pause(TimeSpan duration) => Scheduler.At(Scheduler.Now + duration, Pause());
 
     /// <summary>Ends the process like SIGKILL. Its sockets close, and its unsynced writes stay in the page cache.</summary>
     public void Kill()

@@ -31,6 +31,17 @@ internal static class Probe
             + $"{new object().GetHashCode()} {StringComparer.Ordinal.GetHashCode("text")} {HashCode.Combine(1, 2)}");
     }
 
+    public static async Task AbortedAccept()
+    {
+        using var listener = new TcpListener(Address);
+        listener.Start();
+        var accept = Task.Run(listener.AcceptSocket);
+        await Task.Delay(TimeSpan.FromSeconds(1));
+        listener.Stop();
+        await Task.WhenAny(accept);
+        Console.WriteLine($"{accept.Status}; standard input is open: {Path.Exists("/proc/self/fd/0")}");
+    }
+
     public static async Task Faults()
     {
         var server = new Machine("server");

@@ -69,6 +69,10 @@ internal static unsafe class SocketHooks
         return WritePeer(connection, address, length);
     }
 
+    /// <summary>If its listener is closed, a blocking accept that waits for events closes this descriptor, whose default is 0.</summary>
+    [Hook("System.Net.Sockets.SocketAsyncContext/AcceptOperation::.ctor", Sockets, Before = true)]
+    public static void ClearAccepted(object operation) => operation.GetType().GetField("AcceptedFileDescriptor")!.SetValue(operation, (nint)(-1));
+
     [Hook("Interop/Sys::Connect", Sockets)]
     [Hook("Interop/Sys::Connectx", Sockets)]
     public static Errno Connect(SafeHandle handle, byte* address, int length)

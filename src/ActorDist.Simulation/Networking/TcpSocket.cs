@@ -171,7 +171,7 @@ internal sealed class TcpSocket
 
     private void Deliver(byte[] bytes)
     {
-        Trace.Packet(bytes);
+        Trace.Packet(Peer!.Local.Port, Local.Port, bytes);
         if (_closed)
             SendReset();
         else

@@ -71,6 +71,15 @@ internal static class Scheduler
         }
     }
 
+    /// <summary>Ends one pause of a process.</summary>
+    public static void Resume(SimulatedProcess process)
+    {
+        if (--process.Pauses > 0)
+            return;
+        process.Deferred.ForEach(step => Add(Now, step));
+        process.Deferred.Clear();
+    }
+
     /// <summary>No step of the process runs again, not even a <c>finally</c> block.</summary>
     public static void End(SimulatedProcess process)
     {
@@ -149,8 +158,8 @@ internal static class Scheduler
             Now = new TimeSpan(due.Ticks);
             if (step.Process is null)
                 ((Action)Queue.Dequeue().Work!)();
-            else if (Now < step.Process.PausedUntil)
-                Add(step.Process.PausedUntil, Queue.Dequeue());
+            else if (step.Process.Pauses > 0)
+                step.Process.Deferred.Add(Queue.Dequeue());
             else
                 return step;
         }

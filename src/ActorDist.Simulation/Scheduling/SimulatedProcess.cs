@@ -13,8 +13,11 @@ internal sealed class SimulatedProcess(Machine machine)
 
     public bool HasEnded { get; set; }
 
-    /// <summary>Its steps are deferred until this virtual time.</summary>
-    public TimeSpan PausedUntil { get; set; }
+    /// <summary>The number of overlapping pauses.</summary>
+    public int Pauses { get; set; }
+
+    /// <summary>The steps that became due while it was paused.</summary>
+    public List<Step> Deferred { get; } = [];
 
     public int QueuedWorkItems { get; set; }
 }

@@ -20,12 +20,12 @@ internal static class Trace
         Log?.WriteLine($"{time} {process.Name} {work.GetType()}");
     }
 
-    public static void Packet(byte[] bytes)
+    public static void Packet(int from, int to, byte[] bytes)
     {
         var state = State;
         foreach (var value in bytes)
             state = (state ^ value) * FnvPrime;
         State = state;
-        Log?.WriteLine($"  {Encoding.Latin1.GetString(bytes).ReplaceLineEndings(" ")}");
+        Log?.WriteLine($"  {from}>{to} {Encoding.Latin1.GetString(bytes).ReplaceLineEndings(" ")}");
     }
 }

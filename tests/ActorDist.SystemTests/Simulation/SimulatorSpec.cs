@@ -9,6 +9,7 @@ public sealed class SimulatorSpec : SimulationTest
     [InlineData("Time", "72 hours; 2030-01-14\n")]
     [InlineData("Faults", "healthy: echo after 0 s; paused: echo after 5 s; partitioned: echo after 9 s; killed: closed after 0 s; "
         + "ConnectionRefused; no power: ConnectionReset after 9 s; ")]
+    [InlineData("AbortedAccept", "Faulted; standard input is open: True\n")]
     [InlineData("Disk", "exit: b; power loss: a; power loss: ab\n")]
     [InlineData("Unsupported", "new Socket(InterNetwork, Dgram) is not simulated. Only TCP is.; The DNS lookup of 'localhost' is not simulated.")]
     [InlineData("Deadlock", "Deadlock: every thread is blocked")]
