@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Backups;
 using ActorDist.Lab.Runs;
 using ActorDist.Lab.Simulation.WholeNode;
 using ActorDist.Simulation;
@@ -7,7 +8,7 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.SimulationHost;
 
 /// <summary>Carries out scheduled faults, and records the observed effect of each.</summary>
-internal sealed class FaultInjector(IReadOnlyList<SimulatedNode> nodes, Operator @operator, RunRecorder run)
+internal sealed class FaultInjector(IReadOnlyList<SimulatedNode> nodes, Operator @operator, BackupOperator backups, RunRecorder run)
 {
     /// <summary>How long a fault waits for its nodes to run, and how much longer it lasts if it has had no effect yet.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(90);
@@ -15,9 +16,23 @@ internal sealed class FaultInjector(IReadOnlyList<SimulatedNode> nodes, Operator
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
     // One operator does one thing at a time. Other faults overlap with it freely.
-    private readonly SemaphoreSlim _operatorTurn = new(1);
+    private readonly SemaphoreSlim _operatorTurn = new(0);
 
-    public async Task InjectAsync(ScheduledFault fault)
+    public async Task RunAsync(ClusterPlan plan)
+    {
+        var faults = Task.WhenAll(plan.Faults.Select(InjectAsync));
+        if (plan.GrowsFromOne)
+        {
+            // The single replica gets some data first.
+            await SleepAsync(1);
+            await @operator.RepairAsync(RepairTimeout);
+        }
+
+        _operatorTurn.Release();
+        await faults;
+    }
+
+    private async Task InjectAsync(ScheduledFault fault)
     {
         await SleepAsync(fault.At);
         var byOperator = fault.Kind >= ClusterFault.RemoveReplica;
@@ -104,6 +119,14 @@ internal sealed class FaultInjector(IReadOnlyList<SimulatedNode> nodes, Operator
                 var change = @operator.ChangeReplicasAsync(new { Remove = fault.Nodes });
                 await SleepAsync(Random.Shared.NextDouble() / 5);
                 return $"{await @operator.ChangeReplicasAsync(new { Cancel = true })}; {await change}";
+            case ClusterFault.ReplaceMachines:
+                return await ReplaceAsync(targets, amount);
+            case ClusterFault.Backup:
+                return await backups.SaveAsync(targets[0]);
+            case ClusterFault.Restore:
+                var saved = await backups.SaveAsync(targets[0]);
+                await SleepAsync(fault.For);
+                return saved is null ? null : await backups.RestoreAsync(targets[0], new RestoreOptions());
             default:
                 var loss = HoldDownAsync(fault, targets, node => node.Machine.LosePower());
                 disks.ForEach(disk => disk.Wipe());
@@ -113,5 +136,25 @@ internal sealed class FaultInjector(IReadOnlyList<SimulatedNode> nodes, Operator
         }
 
         static List<Link> Links(List<Machine> senders, List<Machine> receivers) => [.. senders.SelectMany(_ => receivers, Network.Between)];
+    }
+
+    private async Task<string> ReplaceAsync(List<SimulatedNode> targets, TimeSpan clockError)
+    {
+        List<Machine> replaced = [];
+        foreach (var node in targets)
+        {
+            if (await @operator.RepairAsync(RepairTimeout) is not null || !await @operator.RetireAsync(node))
+                continue;
+            node.Terminate();
+            await UntilAsync(() => !node.Machine.IsRunning);
+            node.Machine.LosePower();
+            node.Machine.Disk.Wipe();
+            node.Machine.ClockOffset += clockError;
+            replaced.Add(node.Machine);
+        }
+
+        await @operator.RepairAsync(RepairTimeout);
+        replaced.ForEach(machine => machine.ClockOffset -= clockError);
+        return $"{replaced.Count} machines were replaced, and {targets.Count - replaced.Count} removals were not confirmed";
     }
 }

@@ -10,7 +10,7 @@ using ActorDist.Simulation.Scheduling;
 
 namespace ActorDist.SimulationHost;
 
-/// <summary>Restarts itself on the patched runtime, runs the plan in a folder, and writes the outcome there.</summary>
+/// <summary>Restarts itself on the patched runtime, runs a test or the plan in a folder, and writes the outcome there.</summary>
 internal static class Launcher
 {
     private const int CannotRun = 2;
@@ -20,16 +20,16 @@ internal static class Launcher
 
     private static int Main(string[] args)
     {
-        if (args is not [var argument] || argument is "--help")
-            return Reject("Usage: actordist-sim FOLDER | --prepare | --compile. Use it through: lab.sh simulate cluster");
+        if (args is not [var argument and not "--help", .. var test] || test.Length is not (0 or 3))
+            return Reject("Usage: actordist-sim FOLDER [ASSEMBLY CLASS TEST] | --prepare | --compile. Use it through: lab.sh simulate cluster");
         if (Hooks.AreAvailable)
-            Simulate(argument);
+            Simulate(argument, test);
         try
         {
             var crossgen = AppContext.GetData("ActorDist.Simulation.Crossgen") as string;
             var runtime = PrivateRuntime.Prepare(
                 Path.Combine(AppContext.BaseDirectory, "../../../simulation-runtime"), argument is "--compile" && File.Exists(crossgen) ? crossgen : null);
-            return argument is "--prepare" or "--compile" ? 0 : Restart(runtime, Path.GetFullPath(argument));
+            return argument is "--prepare" or "--compile" ? 0 : Restart(runtime, Path.GetFullPath(argument), test);
         }
         catch (PlatformNotSupportedException e)
         {
@@ -46,14 +46,17 @@ internal static class Launcher
     private static ClusterPlan ReadPlan(string folder) =>
         JsonSerializer.Deserialize<ClusterPlan>(File.ReadAllText(Path.Combine(folder, ClusterOutcome.PlanFile)), ClusterPlan.Json)!;
 
-    private static int Restart(PrivateRuntime runtime, string folder)
+    private static int Restart(PrivateRuntime runtime, string folder, string[] test)
     {
         var (plan, mutants) = (ReadPlan(folder), Mutant.All.Select(mutant => mutant.Name).ToList());
         if (plan.Mutant is not null && !mutants.Contains(plan.Mutant, StringComparer.Ordinal))
             return Reject($"'{plan.Mutant}' is not a mutant. Choose one of: {string.Join(", ", mutants)}");
 
-        var start = runtime.StartInfo(plan.Seed, typeof(Launcher).Assembly.Location, folder);
+        var start = runtime.StartInfo(plan.Seed, [typeof(Launcher).Assembly.Location, folder, .. test]);
         start.WorkingDirectory = Directory.CreateDirectory(Path.Combine(folder, $"disks-{Guid.NewGuid():N}")).FullName;
+        start.Environment["TMPDIR"] = "/proc/self/cwd";
+        // Each collection scans the stacks of all simulated threads, so fewer are faster. This is 128 MiB in hexadecimal.
+        start.Environment.TryAdd("DOTNET_GCgen0size", "8000000");
         // Settings from the caller's environment would make a plan mean different things to different people.
         foreach (var name in start.Environment.Keys.Where(IsNodeSetting).ToList())
             start.Environment.Remove(name);
@@ -78,7 +81,7 @@ internal static class Launcher
         }
     }
 
-    private static void Simulate(string folder)
+    private static void Simulate(string folder, string[] test)
     {
         // The disk model sees the framework's sync, but not the node's direct call to libc.
         AppContext.SetSwitch("ActorDist.Storage.PortableSync", isEnabled: true);
@@ -91,7 +94,7 @@ internal static class Launcher
         Simulation.Scheduling.Trace.Log = trace;
 
         ClusterOutcome? outcome = null;
-        var failure = Simulator.Run(plan.Seed, async () => outcome = await new Scenario(plan, folder, log).RunAsync(), StepTimeout, RunTimeout);
+        var failure = Simulator.Run(plan.Seed, async () => outcome = await RunAsync(), StepTimeout, RunTimeout);
         if (failure is not null && outcome?.Verdict != Verdict.Violated)
             outcome = new ClusterOutcome(plan.Seed, Verdict.Unknown, $"simulator: {failure}");
         outcome = outcome! with
@@ -101,6 +104,27 @@ internal static class Launcher
         };
         trace?.Flush();
         File.WriteAllText(Path.Combine(folder, ClusterOutcome.OutcomeFile), JsonSerializer.Serialize(outcome, ClusterPlan.Json));
+        SaveCoverage();
         Simulator.Exit(0);
+
+        async Task<ClusterOutcome> RunAsync()
+        {
+            if (test is not [var assembly, var type, var method])
+                return await new Scenario(plan, folder, log).RunAsync();
+            await TestRun.RunAsync(assembly, type, method);
+            return new ClusterOutcome(plan.Seed, Verdict.Held, Reason: null);
+        }
+    }
+
+    /// <summary>Coverlet saves its counts in an exit handler, and the simulator runs none.</summary>
+    private static void SaveCoverage()
+    {
+        if (Environment.GetEnvironmentVariable("ACTORDIST_SIMULATION_COVERAGE") is not "1")
+            return;
+        foreach (var tracker in AppDomain.CurrentDomain.GetAssemblies().Where(each => each.FullName!.StartsWith("actordist", StringComparison.OrdinalIgnoreCase))
+            .SelectMany(each => each.GetTypes()).Where(type => type.Namespace is "Coverlet.Core.Instrumentation.Tracker"))
+        {
+            tracker.GetMethod("UnloadModule")!.Invoke(null, [null, EventArgs.Empty]);
+        }
     }
 }

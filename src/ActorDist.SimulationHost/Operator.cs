@@ -1,3 +1,6 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using ActorDist.Client;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 
@@ -6,29 +9,47 @@ namespace ActorDist.SimulationHost;
 /// <summary>Watches the cluster and changes its replica set through the HTTP API.</summary>
 internal sealed class Operator(IReadOnlyList<SimulatedNode> nodes, MachineLog log)
 {
+    /// <summary>How long a cluster without faults may take to serve again.</summary>
+    public static readonly TimeSpan RecoveryTimeout = TimeSpan.FromSeconds(180);
+
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     /// <summary>Sends one request to a random running node, and describes the reply.</summary>
-    public async Task<string> ChangeReplicasAsync(object change)
+    public async Task<string> ChangeReplicasAsync(object change) => (await SendAsync(change)).Text;
+
+    /// <summary>Removes a replica. Returns whether the cluster said that its disk may be discarded.</summary>
+    public async Task<bool> RetireAsync(SimulatedNode node) =>
+        (await SendAsync(new { Remove = (string[])[node.Name] })).Reply is { IsDone: true } reply && reply.Json["passedOver"] is not JsonArray { Count: > 0 };
+
+    /// <summary>Waits until all nodes are ready. Returns the remaining problem, or null.</summary>
+    /// <param name="timeout">How long to wait.</param>
+    /// <param name="addReplicas">Also adds or replaces the nodes that are not replicas.</param>
+    public async Task<string?> RepairAsync(TimeSpan timeout, bool addReplicas = true)
+    {
+        string? problem = null;
+        await Polling.UntilAsync(async _ => (problem = await RepairOnceAsync(addReplicas)) is null, timeout, Interval, CancellationToken.None);
+        return problem;
+    }
+
+    /// <exception cref="ClusterException">The cluster did not recover.</exception>
+    public async Task RequireHealthyAsync()
+    {
+        if (await RepairAsync(RecoveryTimeout) is { } problem)
+            throw new ClusterException(problem);
+    }
+
+    private async Task<(Reply Reply, string Text)> SendAsync(object change)
     {
         var node = nodes.Shuffle().OrderBy(each => !each.Machine.IsRunning).First();
         var reply = await NodeHttp.SendAsync(
             HttpMethod.Post, new Uri(node.Spec.Http, "v1/replicas"), NodeHttp.Json(change), RequestTimeout, CancellationToken.None);
-        var answer = $"{node.Name} answered {System.Text.Json.JsonSerializer.Serialize(change, NodeHttp.Format)}: {(reply.IsDone ? "done" : reply.Error)}";
-        Console.WriteLine(answer);
-        return answer;
+        var text = $"{node.Name} answered {JsonSerializer.Serialize(change, NodeHttp.Format)}: {(reply.IsDone ? "done" : reply.Error)}";
+        Console.WriteLine(text);
+        return (reply, text);
     }
 
-    /// <summary>Waits until all nodes are ready replicas, and adds or replaces those that are not. Returns the remaining problem, or null.</summary>
-    public async Task<string?> RepairAsync(TimeSpan timeout)
-    {
-        string? problem = null;
-        await Polling.UntilAsync(async _ => (problem = await RepairOnceAsync()) is null, timeout, Interval, CancellationToken.None);
-        return problem;
-    }
-
-    private async Task<string?> RepairOnceAsync()
+    private async Task<string?> RepairOnceAsync(bool addReplicas)
     {
         if (nodes.FirstOrDefault(node => !node.Machine.IsRunning) is { } ended)
             return $"{ended.Name} is not running. Its log ends with: {log.LastLineOf(ended.Name)}";
@@ -43,6 +64,8 @@ internal sealed class Operator(IReadOnlyList<SimulatedNode> nodes, MachineLog lo
                     return $"{node.Name} is not ready: {string.Join("; ", await node.Client.ReasonsAsync(CancellationToken.None))}";
             }
 
+            if (!addReplicas)
+                return null;
             var view = await nodes[0].Client.ReplicasAsync(CancellationToken.None);
             if (view.Joint)
                 return await ChangeReplicasAsync(new { Cancel = true });

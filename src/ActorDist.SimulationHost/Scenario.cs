@@ -17,7 +17,7 @@ internal sealed class Scenario
 {
     private const string Claim = "No acknowledged operation is lost, repeated or reordered, and the cluster serves again after the faults end.";
 
-    private static readonly TimeSpan RecoveryTimeout = TimeSpan.FromSeconds(180);
+    private static readonly TimeSpan RecoveryTimeout = Operator.RecoveryTimeout;
     private static readonly TimeSpan BootstrapTimeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
 
@@ -28,6 +28,7 @@ internal sealed class Scenario
     private readonly string _folder;
     private readonly List<SimulatedNode> _nodes;
     private readonly Operator _operator;
+    private readonly BackupOperator _backups;
     private readonly List<(string Name, ISoakWorkload Clients)> _workloads;
 
     public Scenario(ClusterPlan plan, string folder, MachineLog log)
@@ -37,7 +38,13 @@ internal sealed class Scenario
         _home.Save(ClusterSpec.Of(plan.Nodes, plan.Profile, freePorts: false, plan.Settings) with { Cloud = CloudSpec.Of(freePort: false) });
         _nodes = [.. _home.Spec.Nodes.Select(node => new SimulatedNode(node, _home.Spec, plan))];
         _operator = new Operator(_nodes, log);
-        _workloads = [.. plan.Workloads.Select(name => (name, SoakWorkloads.All[name](new WorkloadPlace(_home.Nodes, _home.Cloud, _run, name, plan.Seed))))];
+        _backups = new BackupOperator(_nodes, _operator, _run);
+        var place = new WorkloadPlace(_home.Nodes, _home.Cloud, _run, "", plan.Seed)
+        {
+            Think = plan.Think is { } seconds ? TimeSpan.FromSeconds(seconds) : null,
+            RetryFor = plan.ShortRetention ? LeakCheck.RetryFor : WorkloadPlace.Convergence,
+        };
+        _workloads = [.. plan.Workloads.Select(name => (name, SoakWorkloads.All[name](place with { Name = name })))];
     }
 
     public async Task<ClusterOutcome> RunAsync()
@@ -81,7 +88,7 @@ internal sealed class Scenario
     /// <summary>Returns what kept the run from reaching its end, or null.</summary>
     private async Task<(Verdict, string)?> ExerciseAsync()
     {
-        if (await _operator.RepairAsync(BootstrapTimeout) is { } notStarted)
+        if (await _operator.RepairAsync(BootstrapTimeout, addReplicas: !_plan.GrowsFromOne) is { } notStarted)
             return (Verdict.Unknown, $"bootstrap: {notStarted}");
         try
         {
@@ -90,7 +97,7 @@ internal sealed class Scenario
             var working = Task.WhenAll(_workloads.Select(each => each.Clients.RunAsync(stop.Token)));
 
             _run.Phase("faults");
-            await Task.WhenAll(_plan.Faults.Select(new FaultInjector(_nodes, _operator, _run).InjectAsync));
+            await new FaultInjector(_nodes, _operator, _backups, _run).RunAsync(_plan);
 
             _run.Phase("recovery");
             var stuck = await _operator.RepairAsync(RecoveryTimeout) ?? await UnansweredAsync();
@@ -107,12 +114,31 @@ internal sealed class Scenario
 
             _run.Phase("final reads");
             await Task.WhenAll(_workloads.Select(each => each.Clients.FinishAsync(CancellationToken.None))).WaitAsync(RecoveryTimeout, CancellationToken.None);
-            return null;
+            return (await CheckLeaksAsync() ?? await CheckBackupAsync()) is { } violation ? (Verdict.Violated, violation) : null;
         }
         catch (Exception e) when (e is HttpRequestException or ClusterException or TimeoutException)
         {
-            return (Verdict.Unknown, $"{_run.CurrentPhase}: a workload could not finish: {e.Message}");
+            return (Verdict.Unknown, $"{_run.CurrentPhase}: the run could not finish: {e.Message}");
         }
+    }
+
+    private async Task<string?> CheckLeaksAsync()
+    {
+        if (!_plan.ShortRetention)
+            return null;
+        _run.Phase("retention");
+        return await new LeakCheck(_nodes, _operator).RunAsync() is { } leak ? $"leak: {leak}" : null;
+    }
+
+    private async Task<string?> CheckBackupAsync()
+    {
+        if (_backups.Began is not { } began || !_plan.Faults.Any(fault => fault.Kind == ClusterFault.Backup))
+            return null;
+        _run.Phase("restore");
+        if (!await _backups.RebuildAsync())
+            return "restore: a healthy new cluster could not restore the backup. See nodes.log";
+        var violations = await Task.WhenAll(_workloads.Select(each => each.Clients.CheckRestoredAsync(began)));
+        return violations.OfType<string>().Select(violation => $"restore: {violation}").FirstOrDefault();
     }
 
     /// <summary>Waits until each kind of operation has succeeded again. Returns one that has not, or null.</summary>

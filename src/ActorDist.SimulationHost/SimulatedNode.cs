@@ -4,21 +4,30 @@ using ActorDist.Node.Configuration;
 using ActorDist.Simulation;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 
 namespace ActorDist.SimulationHost;
 
 /// <summary>The shipped node on a simulated machine, under a supervisor that restarts it as systemd would.</summary>
 internal sealed class SimulatedNode
 {
+    /// <summary>Meters are static, so each node would report the measurements of all.</summary>
+    public const string NoTelemetry = "actordist.telemetry.enabled=off";
+
     private static readonly TimeSpan RestartInterval = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(120);
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
 
     private readonly NodeOptions _options;
     private readonly Mutant _mutant;
+    private readonly int? _tinyLimit;
     private CancellationTokenSource? _terminate;
+    private IServiceProvider? _services;
 
     public SimulatedNode(NodeSpec spec, ClusterSpec cluster, ClusterPlan plan)
     {
-        Spec = spec;
+        (Spec, _tinyLimit) = (spec, plan.TinyLimit);
         Client = new NodeClient(spec.Http);
         Machine = new Machine(spec.Name) { Crashed = OnCrash };
         // On real processes this mutant filters system calls. Here the disk plays its part.
@@ -36,8 +45,11 @@ internal sealed class SimulatedNode
             Replicas = plan.GrowsFromOne ? 1 : plan.Nodes,
             Seeds = [.. cluster.Seeds().Select(seed => seed.Address)],
             Profile = plan.Profile,
-            // Meters are static, so each node would report the measurements of all.
-            Overrides = ["actordist.telemetry.enabled=off", $"actordist.autoscale.cloud.url=\"{cluster.Cloud!.Http}\"", .. plan.Settings, .. _mutant.Settings],
+            Overrides =
+            [
+                NoTelemetry, $"actordist.autoscale.cloud.url=\"{cluster.Cloud!.Http}\"", .. plan.ShortRetention ? LeakCheck.Settings : [],
+                .. plan.Settings, .. _mutant.Settings,
+            ],
         };
     }
 
@@ -63,13 +75,41 @@ internal sealed class SimulatedNode
             if (Machine.IsRunning || HeldDown > 0)
                 continue;
             Console.WriteLine($"starting {Name}");
-            _terminate = new CancellationTokenSource();
-            Machine.Start(() => Node.Hosting.NodeProcess.RunAsync(_options with { Data = Machine.Disk.Root }, _mutant.Replace, _terminate.Token));
+            (_terminate, _services) = (new CancellationTokenSource(), null);
+            Machine.Start(() => Node.Hosting.NodeProcess.RunAsync(_options with { Data = Machine.Disk.Root }, Configure, _terminate.Token));
         }
     }
 
     /// <summary>Asks the node to leave and exit, as SIGTERM does.</summary>
     public void Terminate() => Machine.Signal(_terminate!.Cancel);
+
+    /// <summary>Calls a service inside the node's process.</summary>
+    /// <exception cref="ClusterException">The node is not serving, stopped during the call, or took too long.</exception>
+    public async Task<TResult> CallAsync<TService, TResult>(Func<TService, Task<TResult>> call)
+        where TService : notnull
+    {
+        var services = _services;
+        Task<TResult>? task = null;
+        Machine.Signal(() => task = IsServing() ? call(services!.GetRequiredService<TService>()) : null);
+        // Awaiting the task would move the caller into the node's process.
+        await Polling.UntilAsync(_ => Task.FromResult(!IsServing() || task is { IsCompleted: true }), CallTimeout, Interval, CancellationToken.None);
+        return IsServing() && task is { IsCompleted: true } ? await task : throw new ClusterException($"{Name} did not answer");
+
+        bool IsServing() => Machine.IsRunning && services is not null && services == _services;
+    }
+
+    private void Configure(IServiceCollection services)
+    {
+        _mutant.Replace(services);
+        if (_tinyLimit is { } limit)
+            TinyLimits.Apply(services, limit);
+        services.Replace<IHostApplicationLifetime>((lifetime, provider) =>
+        {
+            lifetime.ApplicationStarted.Register(() => _services = provider);
+            lifetime.ApplicationStopping.Register(() => _services = null);
+            return lifetime;
+        });
+    }
 
     private void OnCrash(Exception exception)
     {

@@ -14,7 +14,7 @@ internal static class FreePorts
     private static readonly Lock Gate = new();
 
     // Two laboratories that start at once should not walk the same ports.
-    private static int Candidate = First + ((Environment.ProcessId * 61) % (Last - First));
+    private static int Candidate = Random.Shared.Next(First, Last);
 
     /// <summary>A port that is free now and that this process was not given before.</summary>
     /// <exception cref="ClusterException">Every port of the range is taken.</exception>

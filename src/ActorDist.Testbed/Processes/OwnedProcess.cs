@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace ActorDist.Testbed.Processes;
 
 /// <summary>
@@ -12,7 +10,7 @@ internal abstract class OwnedProcess(string folder, string name)
 {
     private static readonly TimeSpan SignalTimeout = TimeSpan.FromSeconds(10);
 
-    private Process? _started;
+    private Func<int>? _exitCode;
 
     /// <summary>What it is called.</summary>
     public string Name => name;
@@ -35,20 +33,7 @@ internal abstract class OwnedProcess(string folder, string name)
     };
 
     /// <summary>How the process ended; null while it runs, and where another process started it.</summary>
-    public int? ExitCode
-    {
-        get
-        {
-            if (_started is null || State != NodeState.Ended)
-            {
-                return null;
-            }
-
-            // It has ended, so this only waits until the runtime has collected its exit code.
-            _started.WaitForExit();
-            return _started.ExitCode;
-        }
-    }
+    public int? ExitCode => State == NodeState.Ended ? _exitCode?.Invoke() : null;
 
     private string PidFile => Path.Combine(folder, "pid");
 
@@ -57,7 +42,7 @@ internal abstract class OwnedProcess(string folder, string name)
     {
         var process = Running();
         process.Send(Signal.Kill);
-        await ExpectAsync(() => !process.IsAlive, "is still there after SIGKILL", SignalTimeout, cancellation);
+        await ExpectAsync(() => !process.IsAlive, "is still running after SIGKILL", SignalTimeout, cancellation);
     }
 
     /// <summary>Ends it whatever it does: SIGTERM, and SIGKILL once the time is over. Returns false where that was needed.</summary>
@@ -77,7 +62,7 @@ internal abstract class OwnedProcess(string folder, string name)
         }
 
         process.Send(Signal.Kill);
-        await ExpectAsync(() => !process.IsAlive, "is still there after SIGKILL", SignalTimeout, cancellation);
+        await ExpectAsync(() => !process.IsAlive, "is still running after SIGKILL", SignalTimeout, cancellation);
         return false;
     }
 
@@ -98,7 +83,7 @@ internal abstract class OwnedProcess(string folder, string name)
         }
 
         process.Send(Signal.Continue);
-        await ExpectAsync(() => State != NodeState.Paused, "did not go on after SIGCONT", SignalTimeout, cancellation);
+        await ExpectAsync(() => State != NodeState.Paused, "did not resume after SIGCONT", SignalTimeout, cancellation);
     }
 
     /// <summary>The last lines that it printed.</summary>
@@ -141,7 +126,8 @@ internal abstract class OwnedProcess(string folder, string name)
         if (!File.Exists(executable))
         {
             throw new ClusterException(
-                $"{Name} has no program: {executable} does not exist, and PATH has none. In the sources run: dotnet build -c Release; elsewhere: dotnet tool install ActorDist.Node");
+                $"{Name} cannot start: {executable} does not exist and is not on PATH. In a source checkout, run 'dotnet build -c Release'. "
+                + "Otherwise run 'dotnet tool install ActorDist.Node'.");
         }
 
         foreach (var port in ports)
@@ -155,8 +141,8 @@ internal abstract class OwnedProcess(string folder, string name)
 
         Directory.CreateDirectory(folder);
         string[] words = [.. through ?? [], executable, .. arguments];
-        _started = DetachedProcess.Start(words[0], words[1..], ConsoleLog);
-        if (ProcessIdentity.Of(_started.Id) is { } identity)
+        (var started, _exitCode) = ProcessTable.Current.Start(words[0], words[1..], ConsoleLog);
+        if (started is { } identity)
         {
             AtomicFile.WriteAllText(PidFile, identity.ToString());
         }

@@ -16,8 +16,7 @@ internal readonly record struct ProcessIdentity(int Pid, long StartTicks)
     public static ProcessIdentity? Of(int pid) => ProcStat.Read(pid) is { } stat ? new ProcessIdentity(pid, stat.StartTicks) : null;
 
     /// <summary>What the process does now: one letter of <see cref="ProcStat.State"/>, or null where it ended.</summary>
-    public char? State =>
-        ProcStat.Read(Pid) is { HasEnded: false } stat && stat.StartTicks == StartTicks ? stat.State : null;
+    public char? State => ProcessTable.Current.StateOf(this);
 
     /// <summary>Whether the process has not ended.</summary>
     public bool IsAlive => State is not null;
@@ -45,7 +44,7 @@ internal readonly record struct ProcessIdentity(int Pid, long StartTicks)
     }
 
     /// <summary>Sends a signal; does nothing and returns false where the process ended.</summary>
-    public bool Send(Signal signal) => IsAlive && Signals.Send(Pid, signal);
+    public bool Send(Signal signal) => IsAlive && ProcessTable.Current.Send(this, signal);
 
     /// <summary>Waits until the process ended; false where it still runs when the time is over.</summary>
     public Task<bool> WaitEndedAsync(TimeSpan timeout, CancellationToken cancellation)

@@ -39,4 +39,13 @@ internal enum ClusterFault
 
     /// <summary>A disk is lost for good, and the operator first asks to remove a healthy replica by mistake.</summary>
     RemoveWrongReplica,
+
+    /// <summary>The operator replaces machines one after another by empty ones, whose clocks may be wrong.</summary>
+    ReplaceMachines,
+
+    /// <summary>The operator takes a backup. After the run, all disks are lost and the backup is restored to a new cluster.</summary>
+    Backup,
+
+    /// <summary>The operator takes a backup, and later restores it to the running cluster by mistake. That must change nothing.</summary>
+    Restore,
 }

@@ -12,24 +12,25 @@ internal static class SimulationHostProcess
 
     /// <summary>Creates the patched runtime if necessary. Returns why the simulator cannot run here, or null.</summary>
     public static async Task<string?> PrepareAsync(bool compile, CancellationToken cancellation) => File.Exists(Program)
-        ? await ErrorOfAsync(compile ? "--compile" : "--prepare", cancellation)
+        ? await ErrorOfAsync([compile ? "--compile" : "--prepare"], cancellation)
         : "The simulator is not part of the packages. Run ./scripts/lab.sh simulate cluster in a source checkout.";
 
     /// <summary>Runs a plan, and leaves the plan, the nodes' logs and the report in a folder.</summary>
-    public static async Task<ClusterOutcome> RunAsync(ClusterPlan plan, string folder, CancellationToken cancellation)
+    /// <remarks>Given the assembly, class and method of a test, it runs that test with the plan's seed instead.</remarks>
+    public static async Task<ClusterOutcome> RunAsync(ClusterPlan plan, string folder, CancellationToken cancellation, params string[] test)
     {
         Directory.CreateDirectory(folder);
         await File.WriteAllTextAsync(Path.Combine(folder, ClusterOutcome.PlanFile), JsonSerializer.Serialize(plan, ClusterPlan.Json), cancellation);
-        return await ErrorOfAsync(folder, cancellation) is { } error
+        return await ErrorOfAsync([folder, .. test], cancellation) is { } error
             ? new ClusterOutcome(plan.Seed, Verdict.Unknown, $"simulator: {error}")
             : JsonSerializer.Deserialize<ClusterOutcome>(
                 await File.ReadAllTextAsync(Path.Combine(folder, ClusterOutcome.OutcomeFile), cancellation), ClusterPlan.Json)!;
     }
 
     // The host's watchdog bounds this wait.
-    private static async Task<string?> ErrorOfAsync(string argument, CancellationToken cancellation)
+    private static async Task<string?> ErrorOfAsync(string[] arguments, CancellationToken cancellation)
     {
-        using var process = Process.Start(new ProcessStartInfo("dotnet", [Program, argument]) { UseShellExecute = false, RedirectStandardError = true })!;
+        using var process = Process.Start(new ProcessStartInfo("dotnet", [Program, .. arguments]) { UseShellExecute = false, RedirectStandardError = true })!;
         await using var kill = cancellation.Register(() => process.Kill(entireProcessTree: true));
         var error = (await process.StandardError.ReadToEndAsync(CancellationToken.None)).Trim();
         await process.WaitForExitAsync(CancellationToken.None);

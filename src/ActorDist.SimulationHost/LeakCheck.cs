@@ -1,0 +1,64 @@
+using ActorDist.Cluster.Quorum.Replication;
+using ActorDist.Cluster.Registers.Replication;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.Recipes.Sessions;
+using ActorDist.Core.StateMachines;
+using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.Transactions;
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.SimulationHost;
+
+/// <summary>Reads the disks after the clients have stopped, until everything with a retention is gone.</summary>
+internal sealed class LeakCheck(IReadOnlyList<SimulatedNode> nodes, Operator @operator)
+{
+    /// <summary>The shortest retention that the node accepts.</summary>
+    public static readonly string[] Settings =
+        ["actordist.idempotency.remember=24s", "actordist.registers.collect-after=6s", "actordist.registers.operation-timeout=3s"];
+
+    /// <summary>Clients stop retrying well within that retention.</summary>
+    public static readonly TimeSpan RetryFor = TimeSpan.FromSeconds(8);
+
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(300);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
+
+    /// <summary>Returns the leak, or null.</summary>
+    public async Task<string?> RunAsync()
+    {
+        // Expiry needs only a majority. Collecting tombstones needs every replica.
+        var down = nodes.Shuffle().First();
+        down.HeldDown++;
+        down.Machine.Kill();
+        if (await WaitForNoneAsync(nodes.Where(node => node != down), node => FindAsync(node, Expiring)) is { } unexpired)
+            return $"with {down.Name} down, {unexpired}";
+        down.HeldDown--;
+        await @operator.RequireHealthyAsync();
+        return await WaitForNoneAsync(nodes, node => FindAsync(node, Garbage))
+            ?? await WaitForNoneAsync(nodes, node => node.CallAsync((QuorumEngine store) => Task.FromResult(store.Hints.Count > 0 ? "hints" : null)));
+    }
+
+    private static string? Expiring(RegisterKey key, RegisterState state) =>
+        state.Exists && key.Kind is ReceiptStateMachine.KindName or TransactionResultStateMachine.KindName ? "the idempotency record" : null;
+
+    private static string? Garbage(RegisterKey key, RegisterState state) =>
+        !state.Exists ? "the tombstone"
+        : key.Kind is SessionMachine.KindName && !SessionGroupState.Decode(state.Content).IsEmpty ? "an abandoned session in"
+        : Expiring(key, state);
+
+    private static Task<string?> FindAsync(SimulatedNode node, Func<RegisterKey, RegisterState, string?> describe) =>
+        node.CallAsync((AcceptorStore store) => Task.FromResult(store.Scan(after: null, int.MaxValue, out _)
+            .Select(each => describe(each.Key, RegisterState.Decode(each.Value.State)) is { } kind ? $"{kind} {each.Key}" : null)
+            .FirstOrDefault(found => found is not null)));
+
+    private static async Task<string?> WaitForNoneAsync(IEnumerable<SimulatedNode> nodes, Func<SimulatedNode, Task<string?>> find)
+    {
+        foreach (var node in nodes)
+        {
+            string? found = null;
+            if (!await Polling.UntilAsync(async _ => (found = await find(node)) is null, Timeout, Interval, CancellationToken.None))
+                return $"{node.Name} still stores {found} after {Timeout.TotalSeconds:0} s without clients";
+        }
+
+        return null;
+    }
+}
