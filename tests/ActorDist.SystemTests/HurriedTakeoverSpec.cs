@@ -18,7 +18,7 @@ public sealed class HurriedTakeoverSpec() : ClusterTest(RealCluster.Of(3, Downin
 
     private static readonly TimeSpan BeforeAnyRound = TimeSpan.FromSeconds(5);
 
-    [Fact]
+    [SimulatedFact]
     public async Task Should_answer_what_was_sent_to_the_oldest_as_it_died_without_being_asked_again()
     {
         var oldest = Home.Node((await Home.Nodes[0].Client.MembersAsync(Cancellation)).OldestName!);

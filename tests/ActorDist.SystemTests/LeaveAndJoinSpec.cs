@@ -36,7 +36,7 @@ public sealed class LeaveAndJoinSpec(RealCluster cluster) : SystemSpec(cluster)
         await load.HoldsOnAsync(others, Cancellation);
     }
 
-    [Fact]
+    [SimulatedFact]
     public async Task Should_move_shards_to_a_node_that_joins()
     {
         var load = await AcknowledgedLoad.StartAsync(Cluster, Cluster.Nodes, Cancellation);

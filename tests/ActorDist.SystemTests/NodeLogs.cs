@@ -5,7 +5,7 @@ namespace ActorDist.SystemTests;
 /// <summary>Keeps the logs of node processes with the results of the test run.</summary>
 internal static class NodeLogs
 {
-    private static readonly string Results = Environment.GetEnvironmentVariable("ACTORDIST_TEST_RESULTS")
+    public static readonly string Results = Environment.GetEnvironmentVariable("ACTORDIST_TEST_RESULTS")
         ?? Path.GetFullPath(Path.Combine(AppContext.BaseDirectory, "../../../test-results/direct"));
 
     /// <summary>Copies every process log below a folder to <c>nodes/TEST/</c> in the results, then deletes the folder.</summary>

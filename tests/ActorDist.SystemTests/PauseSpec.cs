@@ -7,7 +7,7 @@ namespace ActorDist.SystemTests;
 [FullTier]
 public sealed class PauseSpec() : ClusterTest(RealCluster.Of(5, Downing.OnCrashOrTimeout))
 {
-    [Fact]
+    [SimulatedFact]
     public async Task Should_remove_a_node_paused_for_longer_than_the_detector_allows_and_end_it_when_it_goes_on()
     {
         var paused = Cluster.Others(await Cluster.OldestAsync(Cancellation))[^1];

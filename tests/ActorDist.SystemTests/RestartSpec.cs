@@ -6,7 +6,7 @@ namespace ActorDist.SystemTests;
 [FullTier]
 public sealed class RestartSpec(RealCluster cluster) : SystemSpec(cluster)
 {
-    [Fact]
+    [SimulatedFact]
     public async Task Should_take_a_killed_node_back_under_the_same_name_and_port()
     {
         var node = Cluster.Others(await Cluster.OldestAsync(Cancellation))[0];

@@ -149,10 +149,13 @@ public sealed class BackupSpec : IAsyncLifetime
         Assert.Equal(Elements, (await restored.ElementsAsync("op-set", "tags", Cancellation)).Count);
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Should_know_the_keys_and_the_versions_of_what_was_deleted(bool isCollected)
+    [SimulatedFact]
+    public Task Should_know_the_keys_and_the_versions_of_what_was_deleted() => RestoreDeletedAsync(isCollected: false);
+
+    [SimulatedFact]
+    public Task Should_know_the_keys_and_the_versions_of_what_was_collected() => RestoreDeletedAsync(isCollected: true);
+
+    private async Task RestoreDeletedAsync(bool isCollected)
     {
         var file = Path.Combine(_folder, "deleted.backup");
         var lost = await StartAsync(1, isCollected ? CollectSoon : []);
@@ -171,7 +174,7 @@ public sealed class BackupSpec : IAsyncLifetime
         Assert.True(await NextVersionAsync(after, "orders") > taken);
     }
 
-    [Fact]
+    [SimulatedFact]
     public async Task Should_not_bring_back_by_a_second_restore_what_was_deleted_after_the_first()
     {
         var file = Path.Combine(_folder, "twice.backup");
@@ -189,7 +192,7 @@ public sealed class BackupSpec : IAsyncLifetime
         Assert.Equal(404, (await after.SendAsync("POST", "v1/recipes/queue/orders/take", "{}")).Status);
     }
 
-    [Fact]
+    [SimulatedFact]
     public async Task Should_bring_back_a_set_that_is_full_and_let_it_be_made_smaller()
     {
         var file = Path.Combine(_folder, "full.backup");
@@ -218,11 +221,25 @@ public sealed class BackupSpec : IAsyncLifetime
             Assert.Contains("max-state", (await Assert.ThrowsAsync<HttpRequestException>(() => ChangeAsync("add", letter))).Message, StringComparison.Ordinal);
     }
 
-    /// <summary><c>./scripts/bench.sh backup</c> runs it with more.</summary>
-    [Fact]
-    public async Task Should_restore_about_as_fast_as_clients_have_written()
+    /// <summary>Virtual time counts round trips and syncs, so this fails if a restore stops batching them.</summary>
+    [SimulatedFact]
+    public async Task Should_restore_in_about_as_many_round_trips_as_clients_needed()
     {
-        var each = int.Parse(Environment.GetEnvironmentVariable("ACTORDIST_BACKUP_ENTRIES") ?? "5000", CultureInfo.InvariantCulture);
+        var (written, restored) = await WriteAndRestoreAsync(2000);
+        Assert.InRange(restored, TimeSpan.Zero, (3 * written) + TimeSpan.FromSeconds(2));
+    }
+
+    /// <summary><c>./scripts/bench.sh backup</c> runs it.</summary>
+    [Fact]
+    public Task Should_restore_about_as_fast_as_clients_have_written()
+    {
+        var entries = Environment.GetEnvironmentVariable("ACTORDIST_BACKUP_ENTRIES");
+        Assert.SkipWhen(entries is null, "This is a benchmark: ./scripts/bench.sh backup");
+        return WriteAndRestoreAsync(int.Parse(entries, CultureInfo.InvariantCulture));
+    }
+
+    private async Task<(TimeSpan Written, TimeSpan Restored)> WriteAndRestoreAsync(int each)
+    {
         var file = Path.Combine(_folder, "large.backup");
         var lost = await StartAsync(3);
         using var door = new NodeConnection(lost[0].Spec.Http2);
@@ -242,7 +259,7 @@ public sealed class BackupSpec : IAsyncLifetime
             CultureInfo.InvariantCulture,
             $"{each:N0} registers and as many objects: written in {written.TotalSeconds:0.0} s, saved in {saved.TotalSeconds:0.0} s, restored in {restored.TotalSeconds:0.0} s");
         await Console.Out.WriteLineAsync(text);
-        Assert.True(restored < (3 * written) + TimeSpan.FromSeconds(5), text);
+        return (written, restored);
 
         static async Task<TimeSpan> TimeAsync(Func<Task> workAsync)
         {
@@ -288,12 +305,12 @@ public sealed class BackupSpec : IAsyncLifetime
         return cluster.Nodes;
     }
 
-    private async Task<JsonElement> PbmAsync(NodeProcess node, string command, string file, TimeSpan? within = null)
+    private static async Task<JsonElement> PbmAsync(NodeProcess node, string command, string file, TimeSpan? within = null)
     {
-        using var pbm = Script.Start("scripts/pbm", _folder, "--json", At(node), "backup", command, "-f", file);
-        var result = await pbm.EndAsync(within);
-        Assert.True(result.ExitCode == 0, $"backup {command}: {result}");
-        return JsonDocument.Parse(result.LastLine).RootElement;
+        using var pbm = await PbmSocket.ConnectAsync(node.Spec.PbmPort, Cancellation);
+        var (text, _) = await pbm.RunAsync(["backup", command, "-f", file], isStreaming: false, Cancellation).WaitAsync(within ?? RealCluster.Deadline, Cancellation);
+        Assert.False(pbm.LastFrame.TryGetProperty("error", out var error) && error.GetBoolean(), $"backup {command}: {text}");
+        return pbm.LastFrame.GetProperty("data");
     }
 
     private async Task PutAsync(NodeProcess node, string route, string value)

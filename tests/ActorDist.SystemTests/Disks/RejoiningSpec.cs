@@ -30,7 +30,7 @@ public sealed class RejoiningSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCr
         return base.DisposeAsync();
     }
 
-    [Fact]
+    [SimulatedFact]
     public async Task Should_come_back_to_its_cluster_after_a_kill_a_cut_and_a_stop_of_all()
     {
         await N1.KillAsync(Cancellation);
@@ -58,7 +58,7 @@ public sealed class RejoiningSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCr
         Assert.Equal("written", await _http.GetStringAsync(new Uri(N1.Spec.Http, "v1/registers/kept"), Cancellation));
     }
 
-    [Fact]
+    [SimulatedFact]
     public async Task Should_leave_a_cluster_that_an_empty_disk_founded_by_itself()
     {
         await N1.KillAsync(Cancellation);

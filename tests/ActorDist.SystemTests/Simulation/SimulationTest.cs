@@ -7,9 +7,11 @@ public abstract class SimulationTest : IAsyncLifetime
 {
     private protected TemporaryDirectory Folder { get; } = new();
 
-    public async ValueTask InitializeAsync()
+    public async ValueTask InitializeAsync() => await RequireSimulatorAsync();
+
+    internal static async Task RequireSimulatorAsync()
     {
-        var prepared = await Script.RunAsync("artifacts/bin/ActorDist.SimulationHost/release/actordist-sim", Folder.Path, "--prepare");
+        var prepared = await Script.RunAsync("artifacts/bin/ActorDist.SimulationHost/release/actordist-sim", Path.GetTempPath(), "--prepare");
         Assert.SkipWhen(prepared.ExitCode == 2 && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("CI")), prepared.Error);
         Assert.True(prepared.ExitCode == 0, prepared.Error);
     }
