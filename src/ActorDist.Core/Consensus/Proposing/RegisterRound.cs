@@ -297,7 +297,7 @@ internal sealed class RegisterRound(RegisterKey key, IStateMachine machine, Prop
         var own = port.Peek(key);
         (_knownBallot, _knownState) = (own.Accepted, own.State);
         _asked = proposer.ReadTargets();
-        Arm(now + options.WidenReadAfter);
+        Arm(now + (_asked == port.Configuration.All ? Patience : options.WidenReadAfter));
         port.Send(_asked, AskedRead());
     }
 
