@@ -2,8 +2,8 @@
 # Starts a cluster, sends it scaling requests, kills a node with SIGKILL and checks that no request was lost or repeated:
 #   demo.sh [--nodes 5] [--requests 1000] [--kill NAME] [--seed N] [--keep] [--json]
 # Ends with one JSON object. Exit code 0: held, 1: violated, 2: bad options, 3: unknown.
-#   demo.sh --stage [--port 8060]
-# shows the talk live on one page, with a cluster to break, until Ctrl+C.
+#   demo.sh --stage [--port 8060] [--export FILE]
+# serves the guided tour until Ctrl+C, or records it as one HTML file.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$root/scripts/short-lived.env"

@@ -42,6 +42,7 @@ internal sealed class ClusterTrial(IClusterExperiment experiment, DemoTimeline t
                     await timeline.StartingAsync(progress => control.StartAllAsync(spec, progress, cancellation));
                     recorder.Say("up", Names.Of(home.Nodes.Select(node => node.Name)));
                     Shown?.Invoke(home);
+                    await using var sampler = MemberSampler.Start(home, recorder.Timeline);
                     var cluster = new ExperimentCluster(home, (ILinks?)namespaces ?? new FaultSwitchLinks(() => home.Nodes), recorder, seed);
                     var found = await experiment.RunAsync(cluster, cancellation);
                     return found.Verdict == Verdict.Held ? found.Given(await cluster.CoverageAsync(cancellation)) : found;
@@ -55,7 +56,7 @@ internal sealed class ClusterTrial(IClusterExperiment experiment, DemoTimeline t
             if (finding?.Verdict == (Mutant is null ? Verdict.Held : Verdict.Violated) && !keep)
                 Directory.Delete(home.Folder, recursive: true);
             else
-                await Console.Error.WriteLineAsync($"The nodes' logs and data are left for a look: {home.Folder}");
+                await Console.Error.WriteLineAsync($"The nodes' logs and data are kept in {home.Folder}");
         }
 
         return new Trial(finding, [.. spec.Nodes.Select(node => node.Name)], spec.Settings);
@@ -65,7 +66,7 @@ internal sealed class ClusterTrial(IClusterExperiment experiment, DemoTimeline t
     /// An experiment that was stopped, or could not do what it needs, such as start its nodes, leaves its claim open; what it recorded until
     /// then is judged.
     /// </summary>
-    private static async Task<Finding> FindAsync(Func<Task<Finding>> experiment, CancellationToken cancellation)
+    public static async Task<Finding> FindAsync(Func<Task<Finding>> experiment, CancellationToken cancellation)
     {
         try
         {
@@ -77,7 +78,7 @@ internal sealed class ClusterTrial(IClusterExperiment experiment, DemoTimeline t
         }
         catch (HttpRequestException e)
         {
-            return Finding.Unknown($"a node that should have answered did not: {e.Message}");
+            return Finding.Unknown($"a node did not answer: {e.Message}");
         }
         catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
         {

@@ -30,7 +30,6 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan EvidenceTimeout = TimeSpan.FromSeconds(20);
     private readonly FaultyCluster _faults = new(home, links, run);
-    private readonly Dictionary<string, QuorumHttpClient> _quorum = new(StringComparer.Ordinal);
 
     /// <summary>A cluster on free ports both sides of which stay members while links are broken.</summary>
     /// <param name="nodes">How many nodes.</param>
@@ -55,12 +54,7 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
     public NodeProcess Node(string name) => home.Node(name);
 
     /// <summary>The quorum store through one node.</summary>
-    public QuorumHttpClient Quorum(string node)
-    {
-        if (!_quorum.TryGetValue(node, out var client))
-            _quorum.Add(node, client = new QuorumHttpClient(home.Node(node).Spec.Http));
-        return client;
-    }
+    public QuorumHttpClient Quorum(string node) => new(home.Node(node).Spec.Http);
 
     /// <summary>Replicated objects through one node.</summary>
     public CrdtHttpClient Crdts(string node) => new(home.Node(node).Spec.Http);
@@ -86,7 +80,7 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
     {
         var node = home.Node(name);
         node.Start(home.Spec, [node.Spec]);
-        Say("started", $"{name}, by itself");
+        Say("started", $"{name} shut itself down");
     }
 
     /// <summary>Starts the process of a node that the cluster does not have yet, with one to join through; does not wait for it.</summary>
@@ -124,7 +118,7 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
     {
         await UntilLinkFaultShowsAsync(cancellation);
         var lost = await _faults.EndAsync(new BrokenLinks([], "links are broken"), cancellation);
-        Say("healed", $"every link is whole{(lost is null ? "" : "; " + lost)}");
+        Say("healed", $"all links{(lost is null ? "" : "; " + lost)}");
     }
 
     /// <summary>
@@ -167,7 +161,7 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
     /// <exception cref="ClusterException">It did not come to believe it.</exception>
     public async Task UntilReachesAsync(string node, IReadOnlyCollection<string> others, CancellationToken cancellation)
     {
-        var what = $"{node} reaches {Names.Of(others)} and nobody else";
+        var what = $"{node} reaches only {Names.Of(others)}";
         await UntilAsync(
             async token =>
             {
@@ -209,6 +203,6 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
     public static async Task UntilAsync(Func<CancellationToken, Task<bool>> condition, string what, CancellationToken cancellation)
     {
         if (!await Polling.UntilAsync(condition, Patience, Interval, cancellation))
-            throw new ClusterException($"Not within {Patience.TotalSeconds:0} s: {what}.");
+            throw new ClusterException($"Timed out after {Patience.TotalSeconds:0} s waiting until {what}.");
     }
 }

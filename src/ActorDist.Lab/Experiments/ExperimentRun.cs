@@ -56,6 +56,8 @@ internal sealed class ExperimentRun(IExperiment experiment, string world, int se
                 Recorder.Availability)
             {
                 Tables = Recorder.Tables,
+                Marks = Recorder.Timeline.After(0),
+                Summary = finding.Summary,
             },
             Recorder.Histories());
         return finding;

@@ -11,7 +11,13 @@ namespace ActorDist.Lab.Experiments;
 internal sealed record Finding(Verdict Verdict, string? Reason, IReadOnlyDictionary<string, long> Counts)
 {
     /// <summary>Why a claim is open whose experiment was stopped.</summary>
-    public const string Stopped = "it was stopped before its end; the histories until then are judged";
+    public const string Stopped = "the run was stopped early; the histories up to that point were checked";
+
+    /// <summary>The result in one sentence, with its numbers.</summary>
+    public string? Summary { get; init; }
+
+    /// <summary>Held or violated, with a sentence that states the observation.</summary>
+    public static Finding Of(bool held, string observation) => held ? Held() with { Summary = observation } : Violated(observation);
 
     /// <summary>The claim held.</summary>
     public static Finding Held(params (string Name, long Count)[] counts) => new(Verdict.Held, Reason: null, Named(counts));

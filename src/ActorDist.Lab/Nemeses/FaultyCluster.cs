@@ -1,5 +1,8 @@
 using System.Diagnostics;
+using ActorDist.Lab.Nemeses.Clocks;
+using ActorDist.Lab.Nemeses.Links;
 using ActorDist.Lab.Nemeses.Machines;
+using ActorDist.Lab.Nemeses.Nodes;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
@@ -86,7 +89,7 @@ internal sealed class FaultyCluster(ClusterHome home, ILinks links, RunRecorder 
             throw e as ClusterException ?? new ClusterException($"{fault.What}: {e.Message}", e);
         }
 
-        run.FaultBegan(fault.On, fault.What);
+        run.FaultBegan(fault.On, fault.What, ShapeOf(fault));
         run.Say("broken", fault.What);
         if (seen is not null)
             run.Observed(fault.On, seen);
@@ -145,6 +148,18 @@ internal sealed class FaultyCluster(ClusterHome home, ILinks links, RunRecorder 
 
         if (notEnded is not null)
             throw notEnded;
+    }
+
+    private FaultShape ShapeOf(Fault fault)
+    {
+        string[] nodes = [.. home.Nodes.Select(node => node.Name)];
+        return fault switch
+        {
+            BrokenLinks broken => FaultShape.OfLinks(
+                broken.Faults is [LinkFault.Slow slow, ..] ? slow.Delay ?? "slow" : "cut", broken.Faults.SelectMany(each => each.On(nodes))),
+            WrongClock => new FaultShape("wrong clock", [.. nodes.Where(node => WrongClock.ClockOf(node).Equals(fault.On, StringComparison.Ordinal))]),
+            _ => new FaultShape(fault switch { KilledNode => "dead", PausedNode => "paused", _ => "faulty" }, [fault.On]),
+        };
     }
 
     private async Task KeepUpAsync(Fault fault, CancellationToken cancellation)

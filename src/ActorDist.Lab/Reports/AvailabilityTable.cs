@@ -18,7 +18,7 @@ internal static class AvailabilityTable
             .. run.Phases.Select(phase => phase.Name).Append(RunRecorder.AcrossPhases).Distinct(StringComparer.Ordinal)
                 .Where(name => run.Availability.Any(each => string.Equals(each.Phase, name, StringComparison.Ordinal))),
         ];
-        var html = new StringBuilder("<h2>Who was answered</h2><p>")
+        var html = new StringBuilder("<h2>Availability</h2><p>")
             .Append(Part(EventType.Ok, "answered")).Append(Part(EventType.Fail, "certainly not done")).Append(Part(EventType.Info, "unknown, may have been done"))
             .Append("</p><table><tr><th>store</th><th>side</th>").AppendJoin("", phases.Select(phase => $"<th>{Svg.Text(phase)}</th>")).Append("</tr>\n");
         foreach (var row in run.Availability.GroupBy(each => (each.Store, each.Side)))

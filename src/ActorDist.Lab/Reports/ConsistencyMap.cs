@@ -44,14 +44,14 @@ internal static class ConsistencyMap
     private static readonly Dictionary<string, string> Promises = new(StringComparer.Ordinal)
     {
         [StoreJudging.Linearizable] = "Every operation seems to happen at one instant between its call and its answer, as if there were one copy.",
-        ["sequential"] = "All see the operations in one order that keeps each client's own, but it may lag behind real time.",
-        ["causal"] = "Nobody sees an effect without its cause.",
-        ["writes-follow-reads"] = "Who sees a write sees what its writer had read before.",
-        [Pram] = "All see the writes of one client in the order in which it made them.",
+        ["sequential"] = "All clients see the operations in one order that keeps each client's own, but it may lag behind real time.",
+        ["causal"] = "No client sees an effect without its cause.",
+        ["writes-follow-reads"] = "A client that sees a write also sees the writes that its author had read.",
+        [Pram] = "All clients see the writes of one client in the order in which it made them.",
         ["monotonic-reads"] = "A client never reads something older than it has read before.",
-        ["monotonic-writes"] = "Nobody sees a client's later write without its earlier ones.",
+        ["monotonic-writes"] = "A client's later write is never visible without its earlier ones.",
         ["read-your-writes"] = "A client sees its own writes.",
-        ["fresh-reads"] = "No read returns what had been replaced before it began.",
+        ["fresh-reads"] = "No read returns a value that was replaced before it began.",
     };
 
     /// <summary>What a model promises, for those who do not know it; empty where it is none of these.</summary>
@@ -78,7 +78,7 @@ internal static class ConsistencyMap
                 (_, _, not Verdict.Unknown) => new ModelCell(ownWord, own!.Sentence, IsImplied: false),
                 ({ } held, _, _) => new ModelCell(Verdict.Held, $"{held} held, which is stronger.", IsImplied: true),
                 (_, { } violated, _) => new ModelCell(Verdict.Violated, $"{violated} was violated, which is weaker.", IsImplied: true),
-                _ => new ModelCell(Verdict.Unknown, own?.Sentence ?? "There is no judge of it, and no other model decides it.", IsImplied: false),
+                _ => new ModelCell(Verdict.Unknown, own?.Sentence ?? "It was not checked, and no other verdict implies it.", IsImplied: false),
             });
         }
 
@@ -122,5 +122,5 @@ internal static class ConsistencyMap
         Weaker[than].Any(each => string.Equals(each, model, StringComparison.Ordinal) || IsWeaker(model, each));
 
     private static ModelCell Disagreement(string model, string other, string word, string otherWord) => new(
-        Verdict.Unknown, $"The judges disagree, so one of them is wrong: {model} {word}, {other} {otherWord}.", IsImplied: false);
+        Verdict.Unknown, $"The checkers disagree, so one of them is wrong: {model} {word}, {other} {otherWord}.", IsImplied: false);
 }

@@ -32,7 +32,7 @@ internal static class MessageDiagram
         ];
         var width = Left + ((moments.Count + 2) * Step);
         var svg = new StringBuilder("<h2>Messages</h2><p>").Append(CultureInfo.InvariantCulture, $"{run.Messages.Count} messages, ")
-            .Append(CultureInfo.InvariantCulture, $"{run.Messages[0].Sent / 1e9:0.000} to {run.Messages[^1].Sent / 1e9:0.000} s; not to scale, every sending and arrival is a step. Red: lost.</p><div class=\"drawing\">")
+            .Append(CultureInfo.InvariantCulture, $"{run.Messages[0].Sent / 1e9:0.000} to {run.Messages[^1].Sent / 1e9:0.000} s; not to scale, each send and receive is one step. Red: lost.</p><div class=\"drawing\">")
             .Append(Svg.Open(width, (lines.Length * Row) + Top));
         foreach (var (place, name) in lines.Index())
         {

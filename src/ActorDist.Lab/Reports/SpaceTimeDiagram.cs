@@ -34,7 +34,7 @@ internal static class SpaceTimeDiagram
         var height = (history.Clients * Row) + 50;
         var svg = new StringBuilder(Svg.Open(Width, height));
         svg.Append(CultureInfo.InvariantCulture, $"""
-            <text x="{Left}" y="14">{drawn.Length} of {operations.Count} operations, {from:0.000} to {to:0.000} s; blue: answered, orange: certainly not done, violet: unknown, red frame: of a violation's witness; a line leads from a write to who read it, [c0:3] is a vector clock</text>
+            <text x="{Left}" y="14">{drawn.Length} of {operations.Count} operations, {from:0.000} to {to:0.000} s; blue: answered, orange: certainly not done, violet: unknown, red frame: part of a counterexample; lines join writes to their reads, [c0:3] is a vector clock</text>
 
             """);
         foreach (var fault in run.Faults.Where(fault => fault.NotMade is null && fault.From < to && fault.To > from))

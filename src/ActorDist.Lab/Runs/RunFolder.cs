@@ -94,7 +94,7 @@ internal sealed class RunFolder(string folder)
     /// <summary>A store's name comes from a file when a run is read: it must not lead out of the folder.</summary>
     private string HistoryFile(string store) => store.Length > 0 && store.All(c => char.IsAsciiLetterOrDigit(c) || c == '-')
         ? Path.Combine(folder, $"history-{store}.jsonl")
-        : throw new FormatException($"'{store}' is no name of a store: letters, digits and hyphens.");
+        : throw new FormatException($"'{store}' is not a valid store name. Use letters, digits and hyphens.");
 
     private sealed record Verdicts(
         string Store, int Clients, IReadOnlyDictionary<string, Judgement> Models, IReadOnlyList<string>? Judges = null);

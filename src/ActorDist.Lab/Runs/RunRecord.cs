@@ -40,4 +40,10 @@ internal sealed record RunRecord(
 
     /// <summary>Messages that are drawn, in the order in which they were sent; none where nobody saw them.</summary>
     public IReadOnlyList<RunMessage> Messages { get; init; } = [];
+
+    /// <summary>The run's <see cref="Timeline"/>.</summary>
+    public IReadOnlyList<Mark> Marks { get; init; } = [];
+
+    /// <summary>The result in one sentence, with its numbers.</summary>
+    public string? Summary { get; init; }
 }

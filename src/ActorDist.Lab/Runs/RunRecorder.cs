@@ -27,6 +27,9 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
     private readonly List<RunTable> _tables = [];
     private readonly Dictionary<string, IReadOnlyDictionary<string, Judgement>> _verdicts = new(StringComparer.Ordinal);
 
+    /// <summary>The marks for the player.</summary>
+    public Timeline Timeline => LazyInitializer.EnsureInitialized(ref field, () => new Timeline(() => Seconds));
+
     /// <summary>Told of every operation when it has ended; null where nobody looks.</summary>
     public Action<SeenOperation>? Seen { get; set; }
 
@@ -72,7 +75,10 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
         get
         {
             lock (_lock)
-                return [.. _faults.Select(fault => new RunFault(fault.What, fault.From, fault.To ?? Seconds, [.. fault.Evidence], fault.NotMade))];
+            {
+                return [.. _faults.Select(fault =>
+                    new RunFault(fault.What, fault.From, fault.To ?? Seconds, [.. fault.Evidence], fault.NotMade) { Shape = fault.Shape })];
+            }
         }
     }
 
@@ -127,10 +133,11 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
     /// <summary>A fault was made.</summary>
     /// <param name="on">What is broken: what the fault ends and is observed under.</param>
     /// <param name="what">In words for people.</param>
-    public void FaultBegan(string on, string what)
+    /// <param name="shape">Where the player draws it.</param>
+    public void FaultBegan(string on, string what, FaultShape? shape = null)
     {
         lock (_lock)
-            _faults.Add(new OpenFault(on, what, Seconds));
+            _faults.Add(new OpenFault(on, what, Seconds) { Shape = shape });
     }
 
     /// <summary>A fault could not be made.</summary>
@@ -246,5 +253,7 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
         public List<string> Evidence { get; } = [];
 
         public string? NotMade { get; init; }
+
+        public FaultShape? Shape { get; init; }
     }
 }

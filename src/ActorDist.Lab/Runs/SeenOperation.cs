@@ -13,4 +13,14 @@ namespace ActorDist.Lab.Runs;
 /// <param name="Began">When it was asked, in the time of histories.</param>
 /// <param name="Ended">When it ended.</param>
 internal sealed record SeenOperation(
-    string Store, string Node, string Key, CasRegisterInput Input, OperationOutcome Outcome, CasRegisterOutput Output, long Began, long Ended);
+    string Store, string Node, string Key, CasRegisterInput Input, OperationOutcome Outcome, CasRegisterOutput Output, long Began, long Ended)
+{
+    /// <summary>Whether it is a read that missed an acknowledged write.</summary>
+    public bool IsStale { get; init; }
+
+    /// <summary>The operation on the timeline.</summary>
+    public Mark ToMark() => new(
+        Began / 1e9, MarkKind.Operation, Store, Node,
+        Input.Function == CasRegisterFunction.Read ? $"read {Output.Value}" : $"{Input.Function.ToString().ToLowerInvariant()} {Input.Value}",
+        IsStale ? "stale" : Outcome switch { OperationOutcome.Ok => "ok", OperationOutcome.Failed => "failed", _ => "unknown" }, Until: Ended / 1e9);
+}

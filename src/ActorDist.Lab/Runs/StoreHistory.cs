@@ -14,6 +14,7 @@ internal sealed class StoreHistory(RunRecorder run, string store, int clients, F
     private readonly Lock _lock = new();
     private readonly HistoryRecorder<CasRegisterInput, CasRegisterOutput> _history = new(clients);
     private readonly Dictionary<(string Phase, string Side), int[]> _ends = [];
+    private readonly StaleReads _staleReads = new();
 
     /// <summary>The store's name.</summary>
     public string Store => store;
@@ -61,7 +62,11 @@ internal sealed class StoreHistory(RunRecorder run, string store, int clients, F
                 break;
         }
 
-        run.Seen?.Invoke(new SeenOperation(store, node, key, input, outcome, output, began, run.Now));
+        var seen = new SeenOperation(store, node, key, input, outcome, output, began, run.Now);
+        lock (_lock)
+            seen = seen with { IsStale = _staleReads.Take(seen) };
+        run.Timeline.Add(seen.ToMark());
+        run.Seen?.Invoke(seen);
 
         // What was asked before the links were cut, or answered after they were whole, says nothing about who is available meanwhile.
         phase = string.Equals(phase, run.CurrentPhase, StringComparison.Ordinal) ? phase : RunRecorder.AcrossPhases;

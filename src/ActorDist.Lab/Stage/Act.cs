@@ -1,47 +1,88 @@
 using ActorDist.Lab.Experiments;
+using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
+using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Stage;
 
-/// <summary>An experiment on the stage, while it runs and after it.</summary>
-/// <param name="experiment">Its name.</param>
-/// <param name="recorder">What happens in it.</param>
-internal sealed class Act(string experiment, RunRecorder recorder)
+/// <summary>One run of a tour step or an experiment on the stage, while it runs and afterwards. Thread-safe.</summary>
+internal sealed class Act(string experiment, RunRecorder recorder, int number)
 {
-    /// <summary>The experiment's name.</summary>
+    private static readonly TimeSpan SpeakerTimeout = TimeSpan.FromHours(1);
+
+    private volatile Prompt? _prompt;
+    private volatile Ending? _ending;
+
     public string Experiment => experiment;
 
-    /// <summary>What it came to; null while it runs.</summary>
-    public Finding? Finding { get; private set; }
+    public RunRecorder Recorder => recorder;
 
-    /// <summary>Where its report is, below the stage's address; null before there is one.</summary>
-    public string? Report { get; private set; }
+    /// <summary>The name of its report's folder.</summary>
+    public string Id => $"{experiment}-{number}";
 
-    private double _ended;
+    /// <summary>If set, the step continues after this time instead of waiting for a speaker.</summary>
+    public TimeSpan? Unattended { get; init; }
 
-    /// <summary>It has ended.</summary>
-    public void End(Finding finding, string? report)
+    /// <summary>Whether its marks have a clock of their own, to which the elapsed time does not apply.</summary>
+    public bool HasModelTime { get; init; }
+
+    /// <summary>Offers a button and waits until <see cref="Continue"/> is called.</summary>
+    /// <exception cref="ClusterException">The button was not pressed in time.</exception>
+    public async Task WaitForSpeakerAsync(string button, CancellationToken stop)
     {
-        _ended = Seconds;
-        (Report, Finding) = (report, finding);
+        var prompt = _prompt = new Prompt(button, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
+        try
+        {
+            await (Unattended is { } pause ? Task.Delay(pause, stop) : prompt.Pressed.Task.WaitAsync(SpeakerTimeout, stop));
+        }
+        catch (TimeoutException e)
+        {
+            throw new ClusterException($"\"{button}\" was not pressed within an hour. Run the step again.", e);
+        }
+        finally
+        {
+            _prompt = null;
+        }
     }
 
-    /// <summary>What the page shows of it.</summary>
-    public ActBody View() => new(
-        experiment,
-        recorder.CurrentPhase,
-        Finding is null ? Seconds : _ended,
-        [.. recorder.Events.Select(line => new LineBody(line.Seconds, line.What, line.Detail))],
-        Finding?.Verdict.ToString().ToLowerInvariant(),
-        Finding?.Reason,
-        Report);
+    /// <summary>Presses the button. False if the step offers none.</summary>
+    public bool Continue() => _prompt?.Pressed.TrySetResult() ?? false;
 
-    private double Seconds => recorder.Now / 1e9;
+    public void End(Finding finding, string? report, IReadOnlyList<Counterexample> violations) =>
+        _ending = new Ending(finding, report, violations, recorder.Timeline.Now);
+
+    /// <summary>Its entry in <c>/stage/state</c>.</summary>
+    public ActBody View()
+    {
+        var ending = _ending;
+        return new ActBody(
+            experiment, recorder.CurrentPhase, ending?.Seconds ?? recorder.Timeline.Now, recorder.Events, ending?.Verdict, ending?.Finding.Reason, ending?.Report);
+    }
+
+    /// <summary>Its recording so far, without the first <paramref name="known"/> marks.</summary>
+    public TakeBody Take(int known)
+    {
+        // Read first: a body with a verdict must have all marks, and an open fault must last until Seconds.
+        var (ending, seconds) = (_ending, recorder.Timeline.Now);
+        return new TakeBody(
+            Id, experiment, HasModelTime ? 0 : ending?.Seconds ?? seconds,
+            _prompt is { Pressed.Task.IsCompleted: false } prompt ? prompt.Button : null,
+            ending?.Verdict, ending?.Finding.Reason ?? ending?.Finding.Summary, ending?.Report,
+            new Playback([], recorder.Timeline.After(known), [], recorder.Faults) { Violations = ending?.Violations ?? [] });
+    }
+
+    private sealed record Prompt(string Button, TaskCompletionSource Pressed);
+
+    private sealed record Ending(Finding Finding, string? Report, IReadOnlyList<Counterexample> Violations, double Seconds)
+    {
+        public string Verdict => Finding.Verdict.ToString().ToLowerInvariant();
+    }
 }
 
-/// <summary>An act as the page shows it.</summary>
+/// <summary>The progress of an act.</summary>
 internal sealed record ActBody(
-    string Experiment, string Phase, double Seconds, IReadOnlyList<LineBody> Lines, string? Verdict, string? Reason, string? Report);
+    string Experiment, string Phase, double Seconds, IReadOnlyList<RunEvent> Lines, string? Verdict, string? Reason, string? Report);
 
-/// <summary>Something that happened in an act.</summary>
-internal sealed record LineBody(double Seconds, string What, string Detail);
+/// <summary>One run of a tour step. <c>Prompt</c> is the label of the button that it waits for.</summary>
+internal sealed record TakeBody(
+    string Id, string Step, double Seconds, string? Prompt, string? Verdict, string? Result, string? Report, Playback Playback);

@@ -1,5 +1,6 @@
 using ActorDist.Lab.Demo;
 using ActorDist.Lab.Experiments;
+using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
@@ -7,21 +8,25 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Stage;
 
 /// <summary>
-/// Decides what is on the stage: a standing cluster that people play with, and, while an experiment runs, the experiment's own. One experiment
-/// runs at a time.
+/// Runs one act at a time. Tour steps use the standing cluster. An experiment starts its own, which the dashboard shows meanwhile.
 /// </summary>
 /// <param name="standing">The standing cluster.</param>
 /// <param name="reports">The folder of the reports.</param>
-internal sealed class Director(ClusterHome standing, string reports) : IAsyncDisposable
+/// <param name="withClients">Whether background clients use the standing cluster between acts.</param>
+internal sealed class Director(ClusterHome standing, string reports, bool withClients) : IAsyncDisposable
 {
     private readonly Lock _lock = new();
     private readonly FreePlay _play = new(standing, new FaultSwitchLinks(() => standing.Nodes), new OperationFeed());
     private readonly Dictionary<string, ActBody> _verdicts = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Act> _steps = new(StringComparer.Ordinal);
     private Scene _scene = new(standing, 0);
     private CancellationTokenSource _stop = new();
     private Task _running = Task.CompletedTask;
     private Act? _act;
     private int _runs;
+
+    /// <summary>Completes when the current act has ended.</summary>
+    public Task Running => _running;
 
     /// <summary>What clients are told.</summary>
     public OperationFeed Feed => _play.Feed;
@@ -47,7 +52,8 @@ internal sealed class Director(ClusterHome standing, string reports) : IAsyncDis
     public async Task StartAsync(ClusterSpec spec, IProgress<string> progress, CancellationToken cancellation)
     {
         await new ClusterControl(standing).StartAllAsync(spec, progress, cancellation);
-        _play.Begin();
+        if (withClients)
+            _play.Begin(++_runs);
     }
 
     /// <summary>Begins an experiment, or judges what the clients of the standing cluster were told.</summary>
@@ -56,15 +62,52 @@ internal sealed class Director(ClusterHome standing, string reports) : IAsyncDis
     {
         var experiment = ExperimentCommand.Experiments.FirstOrDefault(each => string.Equals(each.Name, name, StringComparison.Ordinal));
         if (experiment is null && name is not FreePlay.Name)
-            throw new ClusterException($"There is no experiment '{name}'; lab.sh list has them.");
-        lock (_lock)
+            throw new ClusterException($"There is no experiment '{name}'. Run 'lab list' to see the names.");
+        Start(stop => experiment is null ? JudgeAsync() : RunAsync(experiment, stop));
+    }
+
+    /// <summary>Stops the current act and begins a tour step.</summary>
+    /// <exception cref="ClusterException">There is no step of that name.</exception>
+    public async Task BeginStepAsync(string name, TimeSpan? unattended = null)
+    {
+        var step = TourStep.All.FirstOrDefault(each => string.Equals(each.Name, name, StringComparison.Ordinal))
+            ?? throw new ClusterException($"There is no tour step '{name}'. The steps are {Names.Of(TourStep.All.Select(each => each.Name))}.");
+        Stop();
+        await _running;
+        Start(stop =>
         {
-            if (!_running.IsCompleted)
-                throw new ClusterException($"{_act!.Experiment} still runs; stop it, or wait for its end.");
-            _stop.Dispose();
-            _stop = new CancellationTokenSource();
-            _running = experiment is null ? JudgeAsync() : RunAsync(experiment, _stop.Token);
-        }
+            var seed = ++_runs;
+            var act = _act = _steps[name] = new Act(name, new RunRecorder(new DemoTimeline(silent: true)), seed)
+            {
+                Unattended = unattended,
+                HasModelTime = step.Model is not null,
+            };
+            // The background clients finish their last requests while the step begins.
+            var clientsEnded = _play.EndAsync();
+            return Task.Run(
+                () => EndAsync(act, async folder =>
+                {
+                    var running = StepRun.RunAsync(step, standing, act, seed, folder, stop);
+                    await clientsEnded;
+                    return await running;
+                }),
+                CancellationToken.None);
+        });
+    }
+
+    /// <summary>The latest run of a tour step, or null.</summary>
+    public Act? Step(string name)
+    {
+        lock (_lock)
+            return _steps.GetValueOrDefault(name);
+    }
+
+    /// <summary>Lets the current step go on.</summary>
+    /// <exception cref="ClusterException">No step is waiting.</exception>
+    public void Continue()
+    {
+        if (_act?.Continue() is not true)
+            throw new ClusterException("No tour step is waiting to continue.");
     }
 
     /// <summary>Ends the experiment that runs; what was recorded until then is judged.</summary>
@@ -99,43 +142,60 @@ internal sealed class Director(ClusterHome standing, string reports) : IAsyncDis
         _stop.Dispose();
     }
 
+    private void Start(Func<CancellationToken, Task> act)
+    {
+        lock (_lock)
+        {
+            if (!_running.IsCompleted)
+                throw new ClusterException($"{_act!.Experiment} is still running. Stop it or wait until it ends.");
+            _stop.Dispose();
+            _stop = new CancellationTokenSource();
+            _running = act(_stop.Token);
+        }
+    }
+
     private async Task RunAsync(IExperiment experiment, CancellationToken stop)
     {
         var seed = ++_runs;
         var run = new ExperimentRun(experiment, Worlds.Of(experiment)[0], seed, new DemoTimeline(silent: true)) { Shown = home => Show(home ?? standing) };
         run.Recorder.Seen = Feed.Take;
-        var act = _act = new Act(experiment.Name, run.Recorder);
+        var act = _act = new Act(experiment.Name, run.Recorder, seed);
         await _play.EndAsync();
         Feed.Begin();
-        run.Recorder.Say("starts", experiment is IClusterExperiment ? "nodes of its own" : "in this process");
+        run.Recorder.Say("starts", experiment is IClusterExperiment ? "a separate cluster" : "in this process");
         await EndAsync(act, folder => run.RunAsync(folder, stop));
     }
 
     private async Task JudgeAsync()
     {
-        _runs++;
-        var act = _act = new Act(FreePlay.Name, _play.Recorder);
+        var act = _act = new Act(FreePlay.Name, _play.Recorder, ++_runs);
         await _play.EndAsync();
         await EndAsync(act, folder => Task.Run(() => _play.Judge(folder, [.. standing.Nodes.Select(node => node.Name)])));
     }
 
     private async Task EndAsync(Act act, Func<RunFolder, Task<Finding>> find)
     {
-        var run = $"{act.Experiment}-{_runs}";
-        Finding finding;
         try
         {
-            finding = await find(new RunFolder(Path.Combine(reports, run)));
+            var finding = await find(new RunFolder(Path.Combine(reports, act.Id)));
+            act.End(finding, $"/stage/reports/{act.Id}", [.. act.Recorder.Histories().SelectMany(Playback.ShortestViolation)]);
         }
-        catch (Exception e) when (e is ClusterException or HttpRequestException or IOException)
+        catch (Exception e)
         {
-            finding = Finding.Unknown(e.Message);
+            // Any failure must end the act. Otherwise the tour would hang in front of an audience and leave its nodes running at exit.
+            await Console.Error.WriteLineAsync($"{act.Experiment} failed: {e}");
+            act.End(Finding.Unknown(e.Message), report: null, []);
         }
 
-        act.End(finding, Report(run) is null ? null : $"/stage/reports/{run}");
         lock (_lock)
-            _verdicts[act.Experiment] = act.View();
-        _play.Begin();
+        {
+            // A step is not a run of the experiment with the same name.
+            if (!_steps.ContainsValue(act))
+                _verdicts[act.Experiment] = act.View();
+        }
+
+        if (withClients)
+            _play.Begin(++_runs);
     }
 
     private void Show(ClusterHome home)

@@ -23,7 +23,7 @@ internal sealed class FreePlay(ClusterHome home, ILinks links, OperationFeed fee
     public const string Name = "free-play";
 
     /// <summary>What is to be shown.</summary>
-    public const string Claim = "Whatever you break, the registers stay linearizable; the quorum store answers, and does not.";
+    public const string Claim = "Whatever you break, the registers stay linearizable; the quorum store stays available instead.";
 
     /// <summary>A few operations a second at each node: enough to see, and to judge minutes of them at once.</summary>
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(500);
@@ -45,13 +45,13 @@ internal sealed class FreePlay(ClusterHome home, ILinks links, OperationFeed fee
     /// <summary>What happens since the clients began.</summary>
     public RunRecorder Recorder { get; private set; } = new(new DemoTimeline(silent: true));
 
-    /// <summary>Lets clients begin, with objects that nobody has written.</summary>
-    public void Begin()
+    /// <summary>Starts the clients. The seed names their keys, so it must be new to the cluster.</summary>
+    public void Begin(int seed)
     {
         feed.Begin();
         Recorder = new RunRecorder(new DemoTimeline(silent: true)) { Seen = feed.Take };
         Recorder.Phase(Name);
-        var cluster = new ExperimentCluster(home, links, Recorder, ++_take);
+        var cluster = new ExperimentCluster(home, links, Recorder, _take = seed);
         _stop = new CancellationTokenSource();
         (_registers, _quorum) = (Recorder.Store("registers", cluster.Nodes.Count, static node => node), Recorder.Store("quorum", cluster.Nodes.Count, static node => node));
         _clients = Task.WhenAll(
@@ -78,7 +78,10 @@ internal sealed class FreePlay(ClusterHome home, ILinks links, OperationFeed fee
         folder.Write(
             new RunRecord(
                 Name, Claim, Worlds.Processes, _take, "./scripts/demo.sh --stage", DateTimeOffset.UtcNow - TimeSpan.FromMicroseconds(Recorder.Now / 1000), nodes, [],
-                finding.Verdict, finding.Reason, finding.Counts, Recorder.Events, Recorder.Phases, Recorder.Faults, Recorder.Availability),
+                finding.Verdict, finding.Reason, finding.Counts, Recorder.Events, Recorder.Phases, Recorder.Faults, Recorder.Availability)
+            {
+                Marks = Recorder.Timeline.After(0),
+            },
             Recorder.Histories());
         return finding;
     }

@@ -27,7 +27,7 @@ internal sealed class NodeDoor(IHttpForwarder forwarder, Director director) : ID
         var scene = director.Scene;
         return scene.Home.Running.Count > 0
             ? SendAsync(http, scene, scene.Home.Running[0], http.Request.Path)
-            : StageJson.RefuseAsync(http, StatusCodes.Status503ServiceUnavailable, "No node of the cluster on the stage runs.");
+            : StageJson.RefuseAsync(http, StatusCodes.Status503ServiceUnavailable, "No node is running. Start a tour step to restart them.");
     }
 
     /// <summary>Passes a request on to one node.</summary>

@@ -10,23 +10,16 @@ internal sealed class OperationFeed
     /// <summary>More than come between two looks of a page.</summary>
     private const int Kept = 4000;
 
-    /// <summary>Writes of an object that a read may still miss.</summary>
-    private const int KeptWrites = 256;
-
     private readonly Lock _lock = new();
     private readonly Queue<OperationRow> _rows = new();
-    private readonly Dictionary<(string Store, string Key), Queue<SeenOperation>> _writes = [];
     private readonly List<string> _stores = [];
     private long _last;
 
-    /// <summary>Forgets the stores and the writes: what comes is about others.</summary>
+    /// <summary>Forgets the stores: what comes is about others.</summary>
     public void Begin()
     {
         lock (_lock)
-        {
             _stores.Clear();
-            _writes.Clear();
-        }
     }
 
     /// <summary>Takes an operation that has ended.</summary>
@@ -37,8 +30,6 @@ internal sealed class OperationFeed
             if (!_stores.Contains(operation.Store, StringComparer.Ordinal))
                 _stores.Add(operation.Store);
             var isRead = operation.Input.Function == CasRegisterFunction.Read;
-            if (!isRead)
-                Remember(operation);
             _rows.Enqueue(new OperationRow(
                 ++_last,
                 // The page has two strips: the first store that is asked agrees, the second does not.
@@ -47,7 +38,7 @@ internal sealed class OperationFeed
                 isRead ? "read" : "write",
                 operation.Outcome switch { OperationOutcome.Ok => "ok", OperationOutcome.Failed => "refused", _ => "unknown" },
                 DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(),
-                isRead && operation.Outcome == OperationOutcome.Ok && IsMissed(operation)));
+                operation.IsStale));
             if (_rows.Count > Kept)
                 _rows.Dequeue();
         }
@@ -58,26 +49,6 @@ internal sealed class OperationFeed
     {
         lock (_lock)
             return (_last, [.. _rows.Where(row => row.Number > number)]);
-    }
-
-    private void Remember(SeenOperation write)
-    {
-        if (!_writes.TryGetValue((write.Store, write.Key), out var writes))
-            _writes.Add((write.Store, write.Key), writes = new Queue<SeenOperation>());
-        writes.Enqueue(write);
-        if (writes.Count > KeptWrites)
-            writes.Dequeue();
-    }
-
-    /// <summary>Whether a write was acknowledged before the read began, and began after the one that was read had ended: no order explains that.</summary>
-    private bool IsMissed(SeenOperation read)
-    {
-        if (!_writes.TryGetValue((read.Store, read.Key), out var writes))
-            return false;
-        var found = read.Output.Value is { } value ? writes.FirstOrDefault(write => write.Input.Value == value) : null;
-        if (read.Output.Value is not null && found is not { Outcome: OperationOutcome.Ok })
-            return false;
-        return writes.Any(write => write.Outcome == OperationOutcome.Ok && write.Ended < read.Began && (found is null || write.Began > found.Ended));
     }
 }
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using ActorDist.Bench.Commands;
 using ActorDist.Lab.Processes;
+using ActorDist.Lab.Stage.Steps;
 using ActorDist.Testbed.Processes;
 using Microsoft.Extensions.Hosting;
 
@@ -17,33 +18,52 @@ internal static class StageCommand
     {
         var port = BoundedOption.Number("--port", "The tour's port on loopback.", DefaultPort, 1, ushort.MaxValue);
         var nodes = BoundedOption.Number("--nodes", "The size of the interactive cluster. Experiments start their own.", DefaultNodes, 3, NodeSpec.MaxNodes);
-        var freePorts = new Option<bool>("--free-ports") { Description = "Give the nodes ports that are free instead of the documented ones." };
-        return new Command("stage", "Serve a guided tour with a live cluster. Example: demo.sh --stage")
+        var freePorts = new Option<bool>("--free-ports") { Description = "Use free ports for the nodes instead of the default ports." };
+        var export = new Option<FileInfo?>("--export")
         {
-            port, nodes, freePorts,
-        }.WithAction((parsed, cancellation) => RunAsync(parsed.GetValue(port), parsed.GetValue(nodes), parsed.GetValue(freePorts), cancellation));
+            Description = "Run every step and save the tour as one HTML file that plays offline. Exit code 0: all held, 1: violated, 3: unknown.",
+        };
+        export.Validators.Add(result =>
+        {
+            if (result.GetValueOrDefault<FileInfo?>() is { } file && (file.Directory is not { Exists: true } || Directory.Exists(file.FullName)))
+                result.AddError($"--export requires a file in an existing directory, but got '{file}'.");
+        });
+        return new Command("stage", "Serve a guided tour with a live cluster. Examples: demo.sh --stage; demo.sh --stage --export tour.html")
+        {
+            port, nodes, freePorts, export,
+        }.WithAction((parsed, cancellation) =>
+            RunAsync(parsed.GetValue(port), parsed.GetValue(nodes), parsed.GetValue(freePorts), parsed.GetValue(export), cancellation));
     }
 
-    private static async Task<int> RunAsync(int port, int nodes, bool freePorts, CancellationToken cancellation)
+    private static async Task<int> RunAsync(int port, int nodes, bool freePorts, FileInfo? export, CancellationToken cancellation)
     {
         var address = $"http://{NodeSpec.Loopback}:{port}/";
         var folder = Directory.CreateTempSubdirectory("actordist-stage-").FullName;
-        var spec = ClusterSpec.Of(nodes, "stage", freePorts, [$"actordist.stage.url=\"{address}\"", "actordist.quorum.exchange-every=2s"]) with
-        {
-            Cloud = CloudSpec.Of(freePorts),
-        };
+        string[] settings =
+        [
+            $"actordist.stage.url=\"{address}\"", "actordist.quorum.exchange-every=2s",
+            // Phi rises slowly enough to watch, and every node monitors every other.
+            $"akka.cluster.failure-detector.threshold={NetworkSteps.PhiThreshold}", "akka.cluster.failure-detector.min-std-deviation=300ms",
+            $"akka.cluster.failure-detector.monitored-by-nr-of-members={nodes}",
+        ];
+        freePorts |= export is not null;
+        var spec = ClusterSpec.Of(nodes, "stage", freePorts, settings) with { Cloud = CloudSpec.Of(freePorts) };
         try
         {
-            await using var director = new Director(new ClusterHome(Path.Combine(folder, "cluster")), Path.Combine(folder, "reports"));
+            await using var director = new Director(
+                new ClusterHome(Path.Combine(folder, "cluster")), Path.Combine(folder, "reports"), withClients: export is null);
             await StartProgress.ShowAsync($"starting {nodes} nodes", progress => director.StartAsync(spec, progress, cancellation));
+            if (export is not null)
+                return await TourExport.RunAsync(director, export, cancellation);
             await using var host = await StageHost.StartAsync(port, director, cancellation);
             Console.WriteLine($"The stage: {address}   Ctrl+C ends it.");
             await host.WaitForShutdownAsync(cancellation);
             return CommandAction.Done;
         }
-        catch (IOException e)
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new ClusterException($"The page cannot be served at {address}: {e.Message} Take another --port.", e);
+            throw new ClusterException(
+                export is null ? $"Cannot serve the tour at {address}: {e.Message} Use another --port." : $"Cannot write {export}: {e.Message}", e);
         }
         finally
         {

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorDist.Lab.Experiments;
+using ActorDist.Lab.Reports;
 using ActorDist.Testbed.Processes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -31,9 +32,31 @@ internal static class StageHost
         app.UseStageGuard();
         app.UseWebSockets();
         app.UseRouting();
+        MapSteps(app, director);
         Map(app, director, app.Services.GetRequiredService<NodeDoor>());
         await app.StartAsync(cancellation);
         return app;
+    }
+
+    private static void MapSteps(WebApplication app, Director director)
+    {
+        app.MapPost("/stage/steps/{name}", http => DoAsync(http, () => director.BeginStepAsync((string)http.Request.RouteValues["name"]!)));
+        app.MapGet("/stage/steps/{name}", http =>
+        {
+            var act = director.Step((string)http.Request.RouteValues["name"]!);
+            _ = int.TryParse(http.Request.Query["after"], NumberStyles.None, CultureInfo.InvariantCulture, out var after);
+            return StageJson.WriteAsync(http, act?.Take(string.Equals(http.Request.Query["id"], act.Id, StringComparison.Ordinal) ? after : 0));
+        });
+        app.MapPost("/stage/act/continue", http => DoAsync(http, () =>
+        {
+            director.Continue();
+            return Task.CompletedTask;
+        }));
+        app.MapGet("/stage/export", http =>
+        {
+            http.Response.ContentType = "text/html; charset=utf-8";
+            return http.Response.WriteAsync(TourExport.Page(director), http.RequestAborted);
+        });
     }
 
     private static void Map(WebApplication app, Director director, NodeDoor nodes)
@@ -67,7 +90,7 @@ internal static class StageHost
             if (director.Report((string)http.Request.RouteValues["run"]!) is not { } file)
                 return StageJson.RefuseAsync(http, StatusCodes.Status404NotFound, "There is no such report.");
             http.Response.ContentType = "text/html; charset=utf-8";
-            http.Response.Headers.ContentSecurityPolicy = "default-src 'none'; style-src 'unsafe-inline'";
+            http.Response.Headers.ContentSecurityPolicy = PlayerPage.Policy;
             return http.Response.SendFileAsync(file, http.RequestAborted);
         });
         app.Map("/stage/nodes/{name}/http/{**path}", http => nodes.ToAsync(http, (string)http.Request.RouteValues["name"]!, PathBehind(http)));

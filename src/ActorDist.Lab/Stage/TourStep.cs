@@ -1,85 +1,101 @@
+using System.Text.Json.Serialization;
+using ActorDist.Lab.Experiments;
+using ActorDist.Lab.Experiments.Consensus;
+using ActorDist.Lab.Experiments.Overload;
+using ActorDist.Lab.Stage.Steps;
+
 namespace ActorDist.Lab.Stage;
 
-/// <summary>A step of the tour: one claim of the talk, and the experiment that shows it.</summary>
-/// <param name="Title">What it is about.</param>
-/// <param name="Claim">One sentence.</param>
-/// <param name="Watch">Where to look meanwhile.</param>
-/// <param name="Button">What the button says.</param>
-/// <param name="Experiment">The experiment that it starts.</param>
+/// <summary>One claim of the talk and its demonstration, which is either <see cref="Live"/> or a <see cref="Model"/>.</summary>
+/// <param name="Title">The topic.</param>
+/// <param name="Claim">Must fit on one line of the slide.</param>
+/// <param name="Watch">Completes the sentence "Watch ...".</param>
+/// <param name="Button">The label of the button that starts the step.</param>
+/// <param name="Experiment">The experiment that tests the topic in depth.</param>
 internal sealed record TourStep(string Title, string Claim, string Watch, string Button, string Experiment)
 {
+    /// <summary>Its name in URLs.</summary>
+    public string Name { get; init; } = Experiment;
+
+    /// <summary>Tells the audience where the data comes from.</summary>
+    public string Source { get; init; } = "Real cluster";
+
+    [JsonIgnore]
+    public Func<StepCluster, Task<Finding>>? Live { get; init; }
+
+    [JsonIgnore]
+    public ISimulatedExperiment? Model { get; init; }
+
     /// <summary>The talk, in its order.</summary>
     public static IReadOnlyList<TourStep> All { get; } =
     [
         new(
-            "The network is not reliable",
-            "A message can be delayed, lost or blocked, and the sender cannot tell which.",
-            "the links: slow ones are dashed, the cut one loses everything; the table in the report has the round trips.",
-            "Slow and cut the links", "fallacies"),
+            "The network is not reliable", "A message can be delayed or lost, and the sender cannot tell which.",
+            "the read time as links get slow, then drop messages.", "Slow the links", "fallacies")
+        { Live = NetworkSteps.LatencyAsync },
         new(
-            "Partial failure: slow or dead?",
-            "A timeout cannot tell a slow node from a dead one. A failure detector only estimates.",
-            "the table in the report: a higher threshold suspects fewer living nodes, and finds a crash later.",
-            "Simulate failure detectors", "phi"),
+            "Slow or dead?", "A timeout cannot tell a slow node from a dead one. A failure detector only estimates.",
+            "phi rise to its threshold while a node is paused.", "Pause a node", "phi")
+        { Live = NetworkSteps.PhiAsync },
         new(
-            "Queues and back-pressure",
-            "A queue without a bound turns one dead server into a dead system; refusing some work saves the rest.",
-            "servers fail one after another with unbounded queues, and survive with bounded ones.",
-            "Simulate an overload", "cascade"),
+            "Gossip", "An update reaches every node as long as some path leads there.",
+            "one update travel from neighbour to neighbour.", "Spread an update", "set-merge")
+        { Name = "gossip", Live = CrdtSteps.GossipAsync },
         new(
-            "CAP",
-            "During a network partition, a store stays consistent or stays available. Not both.",
-            "the two strips below: in the minority, registers refuse (✕) while the quorum store answers and misses writes (▲).",
-            "Partition the cluster 3 / 2", "cap"),
+            "Queues and back-pressure", "Unbounded queues turn one dead server into a dead system. Rejecting some work saves the rest.",
+            "the queues fill, first without a bound and then with one.", "Crash a server", "cascade")
+        { Source = "Queueing model", Model = new Cascade() },
         new(
-            "A majority that fools you",
-            "A node that reaches both sides gives each a majority. Counting replies is not consensus.",
-            "n3 between the two sides: both sides write, the quorum store keeps both as siblings, a register takes one.",
-            "Leave one bridge", "bridge"),
+            "Quorum writes", "A write goes to every replica, but waits only for the fastest w acknowledgements.",
+            "acknowledgements return from near and far replicas.", "Send the write", "quorum-majority")
+        { Name = "quorum-write", Live = QuorumSteps.AcknowledgementsAsync },
         new(
-            "Stale reads",
-            "With r=1 and w=1, a client can miss its own writes.",
-            "the orange triangles while clients move between the sides.",
-            "Move the clients", "session-guarantees"),
+            "CAP", "During a network partition, a store stays consistent or stays available. Not both.",
+            "the minority: registers stop answering, and the quorum store returns stale values.", "Partition the cluster", "cap")
+        { Live = ConsensusSteps.CapAsync },
         new(
-            "Reordered reads",
-            "Two people see the same two writes in opposite orders, and both are right about what they saw.",
-            "what the two nodes answered, in the lines beside this.",
-            "Write at two nodes", "reorder"),
+            "A majority that fools you", "A node that reaches both sides gives each a majority. Counting replies is not consensus.",
+            "two buyers book the same seat in each store.", "Leave one bridge", "bridge")
+        { Live = ConsensusSteps.BridgeAsync },
         new(
-            "Last write wins, and others lose",
-            "With last-write-wins, a wrong clock silently discards acknowledged writes.",
-            "n2: its clock is behind, and its writes are gone.",
-            "Write with a wrong clock", "lww-loss"),
+            "Stale reads", "With r=1 and w=1, a client can miss its own write.",
+            "the client's reads when it moves to another node.", "Write during a partition", "session-guarantees")
+        { Live = QuorumSteps.StaleReadAsync },
         new(
-            "Serializable is not linearizable",
-            "An answer may fit some order of events, and still be old.",
-            "the minority returns an outdated local value and reports its possible age.",
-            "Read during a partition", "serializable-read"),
+            "Reordered reads", "Two observers can see the same two writes in opposite orders.",
+            "which write each side sees first.", "Write on both sides", "reorder")
+        { Live = QuorumSteps.ReorderAsync },
         new(
-            "Clocks that count instead of ticking",
-            "Wall clocks do not capture causality. Vector clocks do.",
-            "the output: vector clocks order two writes only if one saw the other.",
-            "Write and compare", "vector-clocks"),
+            "Last write wins", "With last-write-wins, a wrong clock silently discards acknowledged writes.",
+            "the second write, which comes from a node with a slow clock.", "Write with a wrong clock", "lww-loss")
+        { Live = QuorumSteps.LastWriteWinsAsync },
         new(
-            "Consensus, and why it may never end",
-            "No protocol is sure to decide when any message may be late; random backoff ends the duel.",
-            "two proposers that overtake each other for ever, until they wait for a random time.",
-            "Simulate duelling proposers", "flp"),
+            "Serializable is not linearizable", "A read can fit some order of events and still be out of date.",
+            "the minority answer from its local copy.", "Read during a partition", "serializable-read")
+        { Live = ConsensusSteps.LocalReadAsync },
         new(
-            "Locks, fencing, and a set divided",
-            "A paused client does not know that it has lost its lock. The resource must reject its writes.",
-            "the killed node's number: it gets another owner, and a write under the old token is refused.",
-            "Kill an owner", "partition-of-a-set"),
+            "Vector clocks", "Vector clocks detect concurrent writes, so that neither is lost.",
+            "two clocks diverge, become siblings and get resolved.", "Write concurrently", "vector-clocks")
+        { Live = QuorumSteps.VectorClocksAsync },
         new(
-            "Data that cannot conflict",
-            "If merging is independent of order, replicas converge without consensus.",
-            "both sides change the cart during the partition; after the heal nothing is missing.",
-            "Shop on both sides", "cart"),
+            "Consensus may never finish (FLP)", "If any message can be late, no protocol is sure to decide. Random backoff ends the duel.",
+            "two proposers overtake each other's ballots.", "Start the duel", "flp")
+        { Source = "Simulation of the real protocol", Model = new DuellingProposers() },
         new(
-            "\"Get rid of two of my servers\"",
-            "Sent twice, it removes four servers, unless the request has an ID and an owner.",
-            "the cloud's ledger in the output: two servers are deleted with an ID, eight without.",
-            "Remove two servers", "remove-two"),
+            "Locks and fencing tokens", "A stalled client does not know that it lost its lock. The resource must reject its writes.",
+            "the fencing token on each write.", "Take the lock", "partition-of-a-set")
+        { Live = ConsensusSteps.FencingAsync },
+        new(
+            "CRDTs", "If merging is independent of order, replicas converge without consensus.",
+            "the carts diverge during a partition and merge after it.", "Shop on both sides", "cart")
+        { Live = CrdtSteps.CartAsync },
+        new(
+            "Failover and rebalancing", "When a node dies, its shards move to the survivors and no acknowledged request is lost.",
+            "the shards leave a killed node and return after its restart.", "Show the shards", "rebalance-under-load")
+        { Name = "rebalance", Live = ShardingSteps.RebalanceAsync },
+        new(
+            "\"Get rid of two of my servers\"", "Every retry removes two more servers, unless the request has an ID and an owner.",
+            "the number of servers after each retry.", "Create the servers", "remove-two")
+        { Source = "Real cluster, simulated cloud", Live = ShardingSteps.RemoveTwoAsync },
     ];
 }

@@ -34,8 +34,11 @@ internal abstract record LinkFault
     /// <param name="Loss">The share of frames that TCP must send again, such as 20%; null for none.</param>
     public sealed record Slow(string? Delay = null, string? Rate = null, string? Loss = null) : LinkFault
     {
+        /// <summary>If set, only the links of that fault are slow.</summary>
+        public LinkFault? Only { get; init; }
+
         /// <inheritdoc/>
-        public override IEnumerable<(string From, string To)> On(IReadOnlyList<string> nodes) =>
+        public override IEnumerable<(string From, string To)> On(IReadOnlyList<string> nodes) => Only?.On(nodes) ??
             nodes.SelectMany(from => nodes.Where(to => !string.Equals(from, to, StringComparison.Ordinal)).Select(to => (from, to)));
 
         /// <inheritdoc/>

@@ -20,8 +20,8 @@ public sealed class CascadeSpec
 
     [Theory]
     [InlineData(1_000_000, "survivors died")]
-    [InlineData(500, "are answered")]
-    [InlineData(0, "are answered")]
+    [InlineData(500, "were answered")]
+    [InlineData(0, "were answered")]
     public async Task Should_find_back_pressure_that_does_not_help(int limit, string reason)
     {
         var (finding, _) = await Simulated.RunAsync(new Cascade(limit), 1);

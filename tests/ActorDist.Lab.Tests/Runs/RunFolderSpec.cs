@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ActorDist.Lab.Reports;
 using ActorDist.Lab.Runs;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Histories.Formats;
@@ -51,9 +52,9 @@ public sealed partial class RunFolderSpec : IDisposable
         Assert.Contains("href=\"#quorum-monotonic-reads\"", page, StringComparison.Ordinal);
         Assert.Contains("<tr id=\"quorum-monotonic-reads\"><td>monotonic-reads</td><td class=\"violated\">violated</td>", page, StringComparison.Ordinal);
         Assert.Contains("class=\"witness\"", page, StringComparison.Ordinal);
-        Assert.Contains("nothing was observed of it", page, StringComparison.Ordinal);
+        Assert.Contains("no effect was observed", page, StringComparison.Ordinal);
         Assert.Contains("n1 reaches n2 and nobody else", page, StringComparison.Ordinal);
-        Assert.Contains("not made</b>: no rights", page, StringComparison.Ordinal);
+        Assert.Contains("not injected</b>: no rights", page, StringComparison.Ordinal);
         Assert.DoesNotMatch(Fetched(), page);
         Assert.True(File.Exists(Path.Combine(_folder, "map-quorum.svg")));
     }
@@ -68,10 +69,37 @@ public sealed partial class RunFolderSpec : IDisposable
     [Fact]
     public void Should_write_text_as_text()
     {
-        new RunFolder(_folder).Write(Run("<script>alert(1)</script>"), []);
+        const string Markup = "</script><script>alert(1)</script>";
+        new RunFolder(_folder).Write(Run(Markup) with { Summary = Markup, Marks = [new Mark(0, MarkKind.Caption, Markup)] }, []);
         var page = File.ReadAllText(new RunFolder(_folder).Report);
-        Assert.DoesNotContain("<script", page, StringComparison.OrdinalIgnoreCase);
-        Assert.Contains("keeps no history", page, StringComparison.Ordinal);
+        Assert.DoesNotContain("<script>", page, StringComparison.OrdinalIgnoreCase);
+        Assert.Equal(2, page.AsSpan().Count("</script"));
+    }
+
+    [Fact]
+    public void Should_lead_with_the_conclusion_and_omit_empty_sections()
+    {
+        var page = ReportPage.Of(Run("a claim") with { Summary = "All 4 survived.", Faults = [], Availability = [] }, []);
+        var sections = page.Split("<h2>");
+        Assert.Contains("<p class=\"conclusion\">All 4 survived.</p>", sections[0], StringComparison.Ordinal);
+        Assert.Equal(["Totals", "Events", "Run it again"], sections[1..].Select(section => section.Split('<')[0]), StringComparer.Ordinal);
+    }
+
+    [Fact]
+    public void Should_play_a_run_that_was_stored_without_a_timeline()
+    {
+        new RunFolder(_folder).Write(Run("a claim"), [Judged(GoesBack)]);
+        File.WriteAllText(Path.Combine(_folder, "run.json"), """
+            {"experiment":"cap","claim":"c","world":"processes","seed":7,"command":"lab.sh run cap","began":"1970-01-01T00:00:00+00:00",
+             "nodes":["n1"],"settings":[],"verdict":"held","reason":null,"counts":{},"events":[],"phases":[],
+             "faults":[{"what":"a cut","from":0,"to":1,"evidence":[],"notMade":null}],"availability":[],"tables":[],"messages":[]}
+            """);
+
+        var (run, histories) = new RunFolder(_folder).Read();
+        var playback = Playback.Of(run, histories);
+
+        Assert.Equal("write x 1, write x 2, read x 2, read x 1, read x 2", string.Join(", ", playback.Marks.Select(mark => mark.Text)));
+        Assert.Contains(0.006, Assert.Single(playback.Violations).Operations.Select(operation => operation.At));
     }
 
     [Fact]

@@ -39,7 +39,7 @@ internal sealed class Browser : IAsyncDisposable
         {
             ExecutablePath = Chromium,
             // As root there is no sandbox; the only pages shown are ours.
-            Args = ["--no-sandbox", "--enable-precise-memory-info"],
+            Args = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--enable-precise-memory-info"],
         });
         return new Browser(playwright, browser);
     }
@@ -50,8 +50,9 @@ internal sealed class Browser : IAsyncDisposable
         var page = await _browser.NewPageAsync(new BrowserNewPageOptions
         {
             ColorScheme = scheme,
-            ViewportSize = new ViewportSize { Width = 1500, Height = 1300 },
+            ViewportSize = new ViewportSize { Width = 1366, Height = 768 },
         });
+        page.SetDefaultTimeout((float)Patience.TotalMilliseconds);
         page.PageError += (_, error) => Complain(error);
         page.Console += (_, message) =>
         {
@@ -90,13 +91,20 @@ internal sealed class Browser : IAsyncDisposable
             await page.WaitForFunctionAsync(
                 $"() => {{ try {{ return ({condition})(); }} catch (error) {{ if (error instanceof TypeError) return false; throw error; }} }}",
                 arg: null,
-                new PageWaitForFunctionOptions { Timeout = (float)Patience.TotalMilliseconds });
+                new PageWaitForFunctionOptions { Timeout = (float)Patience.TotalMilliseconds, PollingInterval = 100 });
         }
         catch (TimeoutException)
         {
             await PictureAsync(page, "failed");
             Assert.Fail($"Not within {Patience.TotalSeconds:0} s: {what}. The page shows: {await page.InnerTextAsync("body")}");
         }
+    }
+
+    /// <summary>Opens a view of the dashboard through its link.</summary>
+    public static async Task ViewAsync(IPage page, string view)
+    {
+        await page.ClickAsync($"nav a[href='#{view}']");
+        await page.Locator($"[data-view={view}]").WaitForAsync();
     }
 
     /// <summary>What axe-core finds that is serious or worse.</summary>

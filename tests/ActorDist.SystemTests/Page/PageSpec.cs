@@ -26,25 +26,28 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         await Browser.ShowsAsync(page, "every shard has an owner", $"() => {Owned} === {Shards} && {Unowned} === 0");
         await Browser.ShowsAsync(page, "the way of a request is drawn", "() => document.querySelectorAll('#spacetime circle').length >= 4");
         await Browser.ShowsAsync(page, "phi of every pair is drawn", "() => document.querySelectorAll('#matrix polyline').length === 25");
+        Assert.Equal(Shards, await page.Locator("#ring .bead").CountAsync());
         Assert.InRange(await CellsOfAsync(page, victim), 1, 2 * ExpectedPerNode);
-        Assert.Empty(await Browser.AccessibilityFaultsAsync(page, Cancellation));
+        await Browser.ViewAsync(page, "data");
         await LookUpRegisterAsync(page, own);
         await LookUpSiblingsAsync(page, own);
+        await Browser.ViewAsync(page, "autoscaling");
         await ShowGroupAsync(page, own);
-        await Browser.PictureAsync(page, "cluster-light");
+        await CheckViewsAsync(page, "light");
         var dark = await browser.OpenAsync(own.Spec.Http, ColorScheme.Dark);
         await Browser.ShowsAsync(dark, "every node is up in the dark", "() => document.querySelectorAll('#nodes tr[data-state=up]').length === 5");
-        Assert.Empty(await Browser.AccessibilityFaultsAsync(dark, Cancellation));
-        await Browser.PictureAsync(dark, "cluster-dark");
+        await CheckViewsAsync(dark, "dark");
         await dark.CloseAsync();
         Assert.Empty(browser.Complaints);
 
+        await Browser.ViewAsync(page, "cluster");
         await KillByButtonAsync(page, victim);
         await Browser.ShowsAsync(page, $"{victim.Name} is gone", $"() => document.querySelector('#nodes tr[data-node={victim.Name}][data-state=gone]') !== null");
         Assert.Equal("up unreachable down", await page.EvaluateAsync<string>(StatesByEvents, own.Name));
         await SendAsync(own, EveryShard);
         await Browser.ShowsAsync(page, "every shard has an owner again", $"() => {Owned} === {Shards} && {Unowned} === 0");
         Assert.Equal(0, await CellsOfAsync(page, victim));
+        await Browser.ViewAsync(page, "events");
         foreach (var kind in (string[])["member-unreachable", "member-down", "member-removed"])
         {
             await page.FillAsync("#contains", kind);
@@ -54,8 +57,7 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         await KeepHintsAsync(page, own);
         await page.FillAsync("#contains", "shard-recovered");
         await Browser.ShowsAsync(page, "the move of a shard is told", $"() => {Told("shard-recovered", victim.Name)}");
-        await Browser.PictureAsync(page, "node-gone");
-        Assert.Empty(await Browser.AccessibilityFaultsAsync(page, Cancellation));
+        await CheckViewsAsync(page, "node-gone");
         await page.FillAsync("#contains", "");
         await PauseAndScrubAsync(page);
         // While a node dies another may say that it cannot answer now, which the browser itself notes.
@@ -65,7 +67,7 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         await own.KillAsync(Cancellation);
         await Browser.ShowsAsync(page, "the page goes on with another node", "() => document.getElementById('connection').dataset.state === 'elsewhere'");
         var gap = Cluster.Clock.Elapsed - killedAt;
-        Assert.DoesNotContain($"on with {own.Name} ", await page.Locator("#connection").TextContentAsync() ?? "", StringComparison.Ordinal);
+        Assert.DoesNotContain($"Switched to {own.Name} ", await page.Locator("#connection").TextContentAsync() ?? "", StringComparison.Ordinal);
         await page.FillAsync("#contains", "member-unreachable");
         await Browser.ShowsAsync(page, $"{own.Name} is seen unreachable by the others", $"() => {Told("member-unreachable", own.Name)}");
         await Browser.PictureAsync(page, "own-node-gone");
@@ -125,6 +127,18 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         Assert.Equal(count, flow.Acknowledged.Count);
     }
 
+    /// <summary>Ends on the Events view.</summary>
+    private static async Task CheckViewsAsync(IPage page, string picture)
+    {
+        foreach (var view in (string[])["cluster", "shards", "data", "autoscaling", "tour", "events"])
+        {
+            await Browser.ViewAsync(page, view);
+            Assert.Equal(($"#{view}", 1), (new Uri(page.Url).Fragment, await page.Locator("[data-view]:visible").CountAsync()));
+            Assert.Empty(await Browser.AccessibilityFaultsAsync(page, Cancellation));
+            await Browser.PictureAsync(page, $"{view}-{picture}");
+        }
+    }
+
     private static Task<int> CellsOfAsync(IPage page, NodeProcess node) =>
         page.EvaluateAsync<int>("name => document.querySelectorAll(`#shards [data-owner=\"${name}\"]`).length", node.Name);
 
@@ -164,9 +178,9 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
              "launchConfiguration":{"type":"launch_server","args":{"server":{"flavorRef":"1"}}}}
             """), Cancellation);
         made.EnsureSuccessStatusCode();
-        await Browser.ShowsAsync(page, "the group is shown", "() => [...document.querySelectorAll('#groups tbody tr')].some(row => row.textContent.includes('3 of 3 to 9'))");
+        await Browser.ShowsAsync(page, "the group is shown", "() => [...document.querySelectorAll('#groups tbody tr')].some(row => row.textContent.includes('3 (min 3, max 9)'))");
         await page.Locator("#groups tbody button").First.ClickAsync();
-        await Browser.ShowsAsync(page, "the group is converged on demand", "() => document.getElementById('group-result').textContent.includes('compared')");
+        await Browser.ShowsAsync(page, "the group is converged on demand", "() => document.getElementById('group-result').textContent.includes('Reconciling')");
     }
 
     private static async Task KillByButtonAsync(IPage page, NodeProcess victim)
@@ -187,7 +201,9 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
             put.EnsureSuccessStatusCode();
         }
 
+        await Browser.ViewAsync(page, "data");
         await Browser.ShowsAsync(page, "hints are shown", "() => Number(document.getElementById('hints').dataset.hints) > 0");
+        await Browser.ViewAsync(page, "events");
         await page.FillAsync("#contains", "hint-stored");
         await Browser.ShowsAsync(page, "hints are told", "() => document.querySelectorAll('#timeline tr[data-kind=hint-stored]').length > 0");
     }

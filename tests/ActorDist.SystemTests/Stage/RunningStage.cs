@@ -15,11 +15,17 @@ public sealed class RunningStage : IAsyncDisposable
 
     public Uri Address { get; } = new($"http://localhost:{FreePorts.Next()}/");
 
-    /// <summary>Closes the page of the previous test and opens a new one.</summary>
-    public async Task<IPage> OpenAsync()
+    /// <summary>Opens a view. The tab of the previous test is reused if it still shows the tour, as in a talk.</summary>
+    public async Task<IPage> OpenAsync(string view)
     {
         _browser ??= await Browser.StartAsync();
         _script ??= Script.Start("scripts/demo.sh", _home, "--stage", "--nodes", "3", "--free-ports", "--port", $"{Address.Port}");
+        if (_page?.Url.StartsWith($"{Address}#tour", StringComparison.Ordinal) is true)
+        {
+            await _page.EvaluateAsync("view => { location.hash = view; dispatchEvent(new Event('hashchange')); }", view);
+            return _page;
+        }
+
         if (_page is not null)
             await _page.CloseAsync();
 
@@ -28,7 +34,20 @@ public sealed class RunningStage : IAsyncDisposable
             async () => (await client.GetStringAsync("stage/tour", TestContext.Current.CancellationToken)).Length > 0,
             "the stage answers",
             TimeSpan.FromSeconds(90));
-        return _page = await _browser.OpenAsync(Address);
+        _page = await _browser.OpenAsync(new Uri("about:blank"));
+        // Animation without a graphics card takes CPU time from the nodes.
+        await _page.EmulateMediaAsync(new PageEmulateMediaOptions { ReducedMotion = ReducedMotion.Reduce });
+        await _page.GotoAsync($"{Address}#{view}");
+        return _page;
+    }
+
+    /// <summary>Saves the tour as a file and returns its address.</summary>
+    public async Task<Uri> ExportAsync()
+    {
+        using var client = new HttpClient { BaseAddress = Address };
+        var (file, cancellation) = (Path.Combine(_home, "tour.html"), TestContext.Current.CancellationToken);
+        await File.WriteAllTextAsync(file, await client.GetStringAsync("stage/export", cancellation), cancellation);
+        return new Uri(file);
     }
 
     public async ValueTask DisposeAsync()

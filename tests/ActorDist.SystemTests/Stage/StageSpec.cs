@@ -1,3 +1,4 @@
+using System.Net.Http.Json;
 using ActorDist.Lab.Stage;
 using ActorDist.SystemTests.Page;
 using Microsoft.Playwright;
@@ -9,59 +10,193 @@ namespace ActorDist.SystemTests.Stage;
 [FullTier]
 public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
 {
-    private const string HasVerdict = "!document.getElementById('tour-do').disabled && document.getElementById('tour-verdict').dataset.verdict";
+    /// <summary>The parts of a slide that are empty, outside the viewport or scrolled out of their box.</summary>
+    private const string Misfits = """
+        () => ['html', '#tour-claim', '.picture', '.evidence', '.evidence figure', '.caption', '.transport', '#tour-do', '#tour-verdict'].filter(selector => {
+          const part = document.querySelector(selector), box = part?.getBoundingClientRect();
+          return !part?.textContent || !box.height || box.top < 0 || box.left < 0 || box.bottom > innerHeight || box.right > innerWidth
+            || part.scrollHeight > part.clientHeight + 1 || part.scrollWidth > part.clientWidth + 1;
+        })
+        """;
 
-    public static TheoryData<int, string> Steps => [.. TourStep.All.Select((step, index) => (index + 1, step.Experiment))];
+    private const string CutLinks = ".edge[data-look=cut]";
+
+    public static TheoryData<string> Steps => [.. TourStep.All.Select(step => step.Name)];
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Should_show_a_partition_and_a_kill_and_check_the_history()
     {
-        var page = await stage.OpenAsync();
+        var page = await stage.OpenAsync("cluster");
         await BreakAsync(page);
-        Assert.Empty(await Browser.AccessibilityFaultsAsync(page, TestContext.Current.CancellationToken));
-        await JudgeAsync(page);
+        Assert.Empty(await Browser.AccessibilityFaultsAsync(page, Cancellation));
+        await Browser.ViewAsync(page, "experiments");
+        await RunExperimentAsync(page, "free-play");
     }
 
     [Fact]
     public async Task Should_show_that_a_stale_fencing_token_is_rejected()
     {
-        var page = await stage.OpenAsync();
-        await Browser.ShowsAsync(page, "the cluster is healthy", "() => document.getElementById('story').textContent.includes('All 3 nodes hear each other')");
+        var page = await stage.OpenAsync("data");
+        await Browser.ShowsAsync(page, "the cluster is healthy", "() => document.getElementById('story').textContent.includes('All 3 nodes are reachable')");
         await FenceAsync(page);
+        await page.ClickAsync("#key-kinds :text-is('Locks')");
+        await InspectAsync(page, "stage", "holders");
     }
 
     [Theory]
     [MemberData(nameof(Steps))]
-    public async Task Should_confirm_the_claim_of_a_tour_step(int step, string experiment)
+    public async Task Should_confirm_the_claim_of_a_tour_step_on_one_screen(string step)
     {
-        var page = await stage.OpenAsync();
-        // Animation without a graphics card takes CPU time from the nodes.
-        await page.EmulateMediaAsync(new PageEmulateMediaOptions { ReducedMotion = ReducedMotion.Reduce });
-        for (var shown = 1; shown < step; shown++)
-            await page.ClickAsync("#tour-next");
+        var page = await StartAsync(step);
+        await FinishAsync(page, step);
 
-        var hasVerdict = $"document.getElementById('tour-verdict').dataset.experiment === '{experiment}' && {HasVerdict}";
+        using var client = new HttpClient();
+        Assert.Contains($"<title>{step}: held", await client.GetStringAsync(await ReportAsync(page), Cancellation), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Should_hold_a_partition_for_the_speaker_and_replay_it_offline()
+    {
+        var page = await StartAsync("cap");
+        Assert.Equal("Heal", await PromptAsync(page));
+        await page.ReloadAsync();
+        await page.ClickAsync(".card[data-node=n3]");
+        await page.Locator(".card[data-node=n1][data-state=unreachable]").WaitForAsync();
+        Assert.Equal(("Heal", 2), (await PromptAsync(page), await page.Locator(CutLinks).CountAsync()));
+        await page.GetByText("Back to the evidence").ClickAsync();
+        var result = await FinishAsync(page, "cap");
+        foreach (var scheme in (ColorScheme[])[ColorScheme.Dark, ColorScheme.Light])
+        {
+            await page.EmulateMediaAsync(new PageEmulateMediaOptions { ColorScheme = scheme });
+            Assert.Empty(await Browser.AccessibilityFaultsAsync(page, Cancellation));
+        }
+
+        await page.Context.SetOfflineAsync(true);
+        await page.GotoAsync($"{await stage.ExportAsync()}#tour/quorum-write");
+        await page.Keyboard.PressAsync("PageDown");
+        await page.GetByLabel("Jump to the end").ClickAsync();
+        Assert.Equal(result, $"{await page.TextContentAsync("#tour-verdict")}Report");
+        Assert.Empty(await page.EvaluateAsync<string[]>(Misfits));
+        Assert.Equal(0, await page.Locator(CutLinks).CountAsync());
+
+        await page.GetByText("Show the violation").ClickAsync();
+        Assert.Contains("quorum-store violates", await page.TextContentAsync(".evidence"), StringComparison.Ordinal);
+        Assert.Contains("read", await page.TextContentAsync(".offenders"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Should_scrub_step_and_play_a_report_in_slow_motion()
+    {
+        var page = await StartAsync("cascade");
+        await FinishAsync(page, "cascade");
+        await page.Clock.InstallAsync();
+        await page.GotoAsync($"{await ReportAsync(page)}");
+        await Assertions.Expect(page.Locator(".evidence polyline").First).ToBeInViewportAsync();
+        await Browser.PictureAsync(page, "report-cascade");
+        await page.Clock.PauseAtAsync(DateTime.UtcNow.AddHours(1));
+
+        await page.FillAsync(".scrubber input", "480");
+        Assert.Equal(5, await page.Locator(".card[data-state=dead]").CountAsync());
+        await page.FillAsync(".scrubber input", "0");
+        Assert.Equal(0, await page.Locator(".card[data-state=dead]").CountAsync());
+        await page.Keyboard.TypeAsync("...,");
+        Assert.Equal(2, await TimeAsync());
+
+        // The model plays four of its seconds per second, so a quarter speed is real time.
+        await page.GetByLabel("Speed").SelectOptionAsync("0.25");
+        await page.Keyboard.PressAsync("k");
+        await page.Clock.RunForAsync(3000);
+        await page.Keyboard.PressAsync("k");
+        await page.Clock.RunForAsync(3000);
+        Assert.InRange(await TimeAsync(), 4.5, 5.5);
+
+        Task<double> TimeAsync() => page.EvaluateAsync<double>("() => Number(document.getElementById('player').dataset.time)");
+    }
+
+    [Fact]
+    public async Task Should_remove_the_fault_of_a_stopped_step()
+    {
+        var page = await StartAsync("phi");
+        Assert.Equal("Resume n3", await PromptAsync(page));
+        await page.ClickAsync("#tour-stop");
+        await page.Locator("#tour-verdict[data-verdict=unknown]").WaitForAsync();
+        Assert.Equal("running", await page.EvaluateAsync<string>("async () => (await (await fetch('cluster/overview')).json()).processes.n3"));
+    }
+
+    [Fact]
+    public async Task Should_run_an_experiment_on_its_own_cluster()
+    {
+        var page = await stage.OpenAsync("experiments");
+        await RunExperimentAsync(page, "lww-loss");
+    }
+
+    [Fact]
+    public async Task Should_browse_registers_and_crdts()
+    {
+        var page = await stage.OpenAsync("data");
+        using var client = new HttpClient { BaseAddress = stage.Address };
+        for (var i = 0; i <= 50; i++)
+            (await client.PutAsync($"v1/registers/shelf%2F{i:00}", new StringContent($"<b>{i}</b>"), Cancellation)).EnsureSuccessStatusCode();
+        (await client.PostAsJsonAsync("v1/crdts/aw-set/shelf", new { act = "add", element = "jam" }, Cancellation)).EnsureSuccessStatusCode();
+
+        await page.FillAsync("#register-name", "shelf");
+        await page.Locator("#keys li:first-child:has-text('shelf/00')").WaitForAsync();
+        await page.GetByText("Next page").ClickAsync();
+        await InspectAsync(page, "shelf/50", "<b>50</b>");
+        await page.ClickAsync("#key-kinds :text-is('CRDTs')");
+        await InspectAsync(page, "shelf", "jam");
+    }
+
+    private static async Task InspectAsync(IPage page, string key, string expected)
+    {
+        await page.ClickAsync($"#keys button:text-is('{key}')");
+        await Browser.ShowsAsync(page, $"{key} is shown", $"() => document.getElementById('register').textContent.includes('{expected}')");
+    }
+
+    private async Task<Uri> ReportAsync(IPage page) => new(stage.Address, await page.GetAttributeAsync("#tour-verdict a", "href"));
+
+    private async Task<IPage> StartAsync(string step)
+    {
+        var page = await stage.OpenAsync($"tour/{step}");
         await page.ClickAsync("#tour-do");
-        await Browser.ShowsAsync(page, "the step breaks a link or ends", $"() => document.querySelector('#ring .wire[data-look=cut]') || ({hasVerdict})");
-        await Browser.PictureAsync(page, $"stage-{step:00}");
-        await Browser.ShowsAsync(page, "the step has a verdict", $"() => {hasVerdict}");
-        var verdict = await page.Locator("#tour-verdict").TextContentAsync();
-        Assert.True(verdict!.StartsWith("Held", StringComparison.Ordinal), verdict);
+        return page;
+    }
 
-        await page.GotoAsync($"{new Uri(stage.Address, await page.Locator("#tour-verdict a").GetAttributeAsync("href"))}");
-        Assert.Contains(experiment, await page.TitleAsync(), StringComparison.Ordinal);
+    /// <summary>Waits for the step's next button and returns its label, or null if the step has ended.</summary>
+    private static async Task<string?> PromptAsync(IPage page)
+    {
+        await Browser.ShowsAsync(page, "the step waits or ends", "() => document.getElementById('tour-do').ariaDisabled === 'false'");
+        await page.GetByLabel("Jump to the end").ClickAsync();
+        return await page.GetAttributeAsync("#tour-do", "data-prompt");
+    }
+
+    private static async Task<string> FinishAsync(IPage page, string step)
+    {
+        while (await PromptAsync(page) is not null)
+        {
+            Assert.Empty(await page.EvaluateAsync<string[]>(Misfits));
+            await page.ClickAsync("#tour-do");
+        }
+
+        await Browser.PictureAsync(page, $"stage-{step}");
+        var result = await page.TextContentAsync("#tour-verdict") ?? "";
+        Assert.True(result.StartsWith("Confirmed.", StringComparison.Ordinal) && result.Any(char.IsDigit), result);
+        Assert.Empty(await page.EvaluateAsync<string[]>(Misfits));
+        return result;
     }
 
     /// <summary>The picture, the words beside it and both stores under the same hand.</summary>
     private static async Task BreakAsync(IPage page)
     {
         await Browser.ShowsAsync(page, "three nodes are up in the picture", "() => document.querySelectorAll('#ring .node[data-state=up]').length === 3");
-        await Browser.ShowsAsync(page, "all is said to be well", "() => document.getElementById('story').textContent.includes('All 3 nodes hear each other')");
+        await Browser.ShowsAsync(page, "all is said to be well", "() => document.getElementById('story').textContent.includes('All 3 nodes are reachable')");
         await Browser.ShowsAsync(page, "both stores answer", "() => ['registers', 'quorum'].every(store => document.getElementById(`count-${store}`).textContent.includes('answered'))");
         await page.Locator("#ring .node[data-node=n3]").ClickAsync();
         Assert.Equal("n3", await page.Locator("#fault-node").InputValueAsync());
         await page.ClickAsync("#fault-isolate");
-        await Browser.ShowsAsync(page, "n3 is said to refuse", "() => document.getElementById('story').textContent.includes('n3 sees 1 of 3 replicas: registers refuse')");
+        await Browser.ShowsAsync(page, "n3 is said to refuse", "() => document.getElementById('story').textContent.includes('n3 sees 1 of 3 replicas: registers are unavailable')");
         Assert.Equal(2, await page.Locator("#ring .wire[data-look=cut]").CountAsync());
         await page.SelectOptionAsync("#work-node", "n3");
         await page.SelectOptionAsync("#work-do", "write");
@@ -73,7 +208,7 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
         await page.ClickAsync("#fault-kill");
         await Browser.ShowsAsync(page, "n3 is dead in the picture", "() => document.querySelector('#ring .node[data-node=n3]').dataset.state === 'dead'");
         await page.ClickAsync("#fault-start");
-        await Browser.ShowsAsync(page, "all is well again", "() => document.getElementById('story').textContent.includes('All 3 nodes hear each other')");
+        await Browser.ShowsAsync(page, "all is well again", "() => document.getElementById('story').textContent.includes('All 3 nodes are reachable')");
     }
 
     /// <summary>Who stood still writes with an old token, and is refused.</summary>
@@ -85,7 +220,7 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
         await Browser.ShowsAsync(page, "Ada holds the lock", "() => document.getElementById('lock-state').textContent.includes('Ada holds')");
         await bob.GetByText("Take the lock").ClickAsync();
         await Browser.ShowsAsync(page, "Bob waits", "() => document.getElementById('lock-state').textContent.includes('Bob waits')");
-        await ada.GetByLabel("stands still").CheckAsync();
+        await ada.GetByLabel("stalled").CheckAsync();
         await Browser.ShowsAsync(page, "Bob holds the lock", "() => document.getElementById('lock-state').textContent.includes('Bob holds')");
         await bob.GetByText("Write").ClickAsync();
         await Browser.ShowsAsync(page, "Bob writes", "() => document.getElementById('lock-state').textContent.includes(\"'Bob' was written\")");
@@ -94,14 +229,11 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
         await page.ClickAsync("#lock-details summary");
     }
 
-    /// <summary>What clients were told while somebody played is judged when he likes.</summary>
-    private static async Task JudgeAsync(IPage page)
+    private static async Task RunExperimentAsync(IPage page, string name)
     {
-        await page.ClickAsync("#experiments-details summary");
-        await page.ClickAsync("#experiments tr[data-experiment=free-play] button");
-        await Browser.ShowsAsync(
-            page, "the registers held while they were broken",
-            "() => document.querySelector('#experiments tr[data-experiment=free-play]').cells[2].textContent === 'Held'");
-        await page.ClickAsync("#experiments-details summary");
+        var row = $"#experiments tr[data-experiment={name}]";
+        await page.ClickAsync($"{row} button");
+        await Browser.ShowsAsync(page, $"{name} has a verdict", $"() => document.querySelector('{row} a')");
+        Assert.True(await page.TextContentAsync($"{row} a") is "held", await page.TextContentAsync("#experiment-status"));
     }
 }

@@ -12,7 +12,7 @@ internal static class Duel
     private const int Proposers = 2;
 
     /// <summary>When the first one proposes: all have installed their configuration by then.</summary>
-    private const int First = 20;
+    public const int First = 20;
 
     /// <summary>Milliseconds after the first at which the second proposes: as the first has its promises.</summary>
     private const int Behind = 5;
@@ -23,13 +23,23 @@ internal static class Duel
     /// <param name="seed">Decides what a randomised backoff waits.</param>
     /// <param name="backoff">Wait after a conflict, made of a source of uniform numbers in [0, 1).</param>
     /// <param name="ballots">It ends after so many ballots.</param>
-    public static DuelResult Run(int seed, Func<Func<double>, IBackoff> backoff, int ballots)
+    /// <param name="sent">Called with each message and its travel time in milliseconds.</param>
+    public static DuelResult Run(int seed, Func<Func<double>, IBackoff> backoff, int ballots, Action<SimulatedWorld, Envelope, long>? sent = null)
     {
         var plan = new Plan(
             seed, Spares: 0, Keys: 1, Clients: [], Faults: [], LossPerMille: 0, DuplicatePerMille: 0, LatePerMille: 0, LongestDelay: 1,
             LongestSync: 1, SkewedClocks: false);
         var schedule = new DuelSchedule();
-        var world = new SimulatedWorld(plan, new Replicas(backoff), trace: null) { Detour = schedule.Detour };
+        SimulatedWorld? world = null;
+        world = new SimulatedWorld(plan, new Replicas(backoff), trace: null)
+        {
+            Detour = envelope =>
+            {
+                var detour = schedule.Detour(envelope);
+                sent?.Invoke(world!, envelope, plan.LongestDelay + detour);
+                return detour;
+            },
+        };
         foreach (var node in world.Nodes)
             world.Start(node);
         for (var i = 0; i < Proposers; i++)

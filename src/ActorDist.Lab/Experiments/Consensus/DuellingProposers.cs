@@ -31,7 +31,7 @@ internal sealed class DuellingProposers : ISimulatedExperiment
 
     /// <inheritdoc/>
     public string Claim =>
-        "Under a fair but unlucky schedule two proposers refuse each other in 1,000 ballots and none is chosen; with randomised backoff they decide.";
+        "Under a fair but unlucky schedule two proposers pre-empt each other for 1,000 ballots and none is chosen; with randomised backoff they decide.";
 
     /// <inheritdoc/>
     public IReadOnlyDictionary<string, ISimulatedExperiment> Mutants => new Dictionary<string, ISimulatedExperiment>(StringComparer.Ordinal)
@@ -42,7 +42,8 @@ internal sealed class DuellingProposers : ISimulatedExperiment
     /// <inheritdoc/>
     public Task<Finding> RunAsync(RunRecorder run, int seed, CancellationToken cancellation)
     {
-        run.Say("schedule", $"accepts travel {DuelSchedule.AcceptDelay} ms longer than all else, which travels 1 ms; every message is delivered, nobody fails");
+        DuelTimeline.Draw(run.Timeline, seed, _backoff);
+        run.Say("schedule", $"accepts travel {DuelSchedule.AcceptDelay} ms longer than other messages, which take 1 ms. No message is lost and no node fails");
         run.Phase("without-backoff");
         var without = Duel.Run(seed, _ => new AtOnce(), Ballots);
         run.Say("duel", $"{without.Prepared} ballots in {without.Milliseconds} ms, {without.Proposed} promised by a majority, {without.Chosen} chosen");
@@ -57,7 +58,7 @@ internal sealed class DuellingProposers : ISimulatedExperiment
 
         run.Say("decided", $"{with.Count(duel => duel.IsDecided)} of {with.Count} duels, the longest after {with.Max(duel => duel.Milliseconds)} ms");
         run.Measured(new RunTable(
-            "Duels of two proposers, by their backoff",
+            "Duelling proposers, with and without backoff",
             ["backoff", "duels", "decided", "ballots begun, median", "most", "ms until both are answered, median", "most"],
             [Row("none", [without]), Row($"random up to {ShortestBackoff} ms, doubling to {LongestBackoff} ms", with)]));
 
@@ -70,10 +71,14 @@ internal sealed class DuellingProposers : ISimulatedExperiment
         var broken = with.Prepend(without).Select(duel => duel.Violation).FirstOrDefault(violation => violation is not null);
         var open = with.FindIndex(duel => !duel.IsDecided);
         return Task.FromResult(
-            broken is not null ? Finding.Violated($"safety was broken: {broken}", counts)
+            broken is not null ? Finding.Violated($"safety was violated: {broken}", counts)
             : open >= 0 ? Finding.Violated($"with backoff and seed {unchecked(seed + open)} nothing was decided in {with[open].Prepared} ballots", counts)
             : without.Chosen > 0 ? Finding.Unknown($"the schedule was not unlucky enough: a ballot was chosen after {without.Milliseconds} ms", counts)
-            : Finding.Held(counts));
+            : Finding.Held(counts) with
+            {
+                Summary = $"Without backoff {without.Prepared} ballots chose nothing, and with random backoff "
+                    + $"all {with.Count} duels ended within {with.Max(duel => duel.Prepared)} ballots.",
+            });
     }
 
     private static IReadOnlyList<string> Row(string backoff, List<DuelResult> duels) =>

@@ -35,7 +35,7 @@ internal sealed class PhiThresholds : ISimulatedExperiment
     public string Name => "phi";
 
     /// <inheritdoc/>
-    public string Claim => "The higher the threshold of phi, the fewer mistakes and the later a crash is detected: no threshold is best at both.";
+    public string Claim => "A higher phi threshold causes fewer false suspicions but detects a crash later. No threshold is best at both.";
 
     /// <inheritdoc/>
     public IReadOnlyDictionary<string, ISimulatedExperiment> Mutants => new Dictionary<string, ISimulatedExperiment>(StringComparer.Ordinal)
@@ -52,7 +52,8 @@ internal sealed class PhiThresholds : ISimulatedExperiment
         var processes = Enumerable.Range(0, Processes).Select(_ => Heartbeats.Of(random, HeartbeatsEach)).ToList();
         var alive = processes.Sum(process => process.Crash) / 1000.0;
         run.Say("alive", string.Create(
-            CultureInfo.InvariantCulture, $"{Processes} processes, {alive:0} s together, a heartbeat every {Heartbeats.Interval} ms; then each crashes"));
+            CultureInfo.InvariantCulture,
+                $"{Processes} processes run for {alive:0} s in total, with a heartbeat every {Heartbeats.Interval} ms, and then crash"));
 
         run.Phase("detectors");
         var rows = new List<ThresholdRow>();
@@ -63,9 +64,12 @@ internal sealed class PhiThresholds : ISimulatedExperiment
             if (results.Find(result => result.Judgement.Verdict != Verdict.Held) is { } missed)
                 return Task.FromResult(Finding.Violated(string.Create(CultureInfo.InvariantCulture, $"threshold {threshold}: {missed.Judgement.Sentence}")));
             rows.Add(ThresholdRow.Of(threshold, results, alive));
+            run.Timeline.Bar("False suspicions", $"threshold {threshold}", rows[^1].Mistakes);
+            run.Timeline.Bar("Mean time to detect a crash (ms)", $"threshold {threshold}", rows[^1].MeanDetection);
         }
 
-        run.Measured(new RunTable("Phi's threshold against mistakes and detection", ThresholdRow.Columns, [.. rows.Select(row => row.Cells)]));
+        run.Measured(new RunTable(
+            "False suspicions and detection time by phi threshold", ThresholdRow.Columns, [.. rows.Select(row => row.Cells)]));
         var (first, last) = (rows[0], rows[^1]);
         (string, long)[] counts =
         [
@@ -78,11 +82,16 @@ internal sealed class PhiThresholds : ISimulatedExperiment
         return Task.FromResult(
             against is ({ } low, { } high) ? Finding.Violated(string.Create(
                 CultureInfo.InvariantCulture,
-                $"threshold {high.Threshold} made {high.Mistakes} mistakes and took {high.MeanDetection} ms, {low.Threshold} made {low.Mistakes} and took {low.MeanDetection} ms"), counts)
-            : first.Mistakes == 0 ? Finding.Unknown("no threshold made a mistake: the heartbeats were too regular", counts)
-            : first.Mistakes == last.Mistakes ? Finding.Violated($"every threshold made the same {first.Mistakes} mistakes", counts)
+                $"threshold {high.Threshold} had {high.Mistakes} false suspicions and took {high.MeanDetection} ms, while {low.Threshold} "
+                + $"had {low.Mistakes} and took {low.MeanDetection} ms"), counts)
+            : first.Mistakes == 0 ? Finding.Unknown("no threshold had a false suspicion, because the heartbeats were too regular", counts)
+            : first.Mistakes == last.Mistakes ? Finding.Violated($"every threshold had the same {first.Mistakes} false suspicions", counts)
             : first.MeanDetection == last.MeanDetection ? Finding.Violated($"every threshold detected a crash after the same {first.MeanDetection} ms", counts)
-            : Finding.Held(counts));
+            : Finding.Held(counts) with
+            {
+                Summary = $"Raising the threshold from {first.Threshold} to {last.Threshold} cut false suspicions from {first.Mistakes} "
+                    + $"to {last.Mistakes} and slowed detection from {first.MeanDetection} to {last.MeanDetection} ms.",
+            });
     }
 
     private static PhiAccrualFailureDetector Phi(double threshold, Clock clock) =>

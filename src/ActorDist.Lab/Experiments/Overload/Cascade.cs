@@ -30,7 +30,7 @@ internal sealed class Cascade : ISimulatedExperiment
 
     /// <inheritdoc/>
     public string Claim =>
-        "The load of one dead server takes the survivors down one after another; with bounded queues that refuse the rest they live and answer what they can.";
+        "The load of one dead server overloads the survivors one after another. With bounded queues they reject the excess and keep serving.";
 
     /// <inheritdoc/>
     public IReadOnlyDictionary<string, ISimulatedExperiment> Mutants => new Dictionary<string, ISimulatedExperiment>(StringComparer.Ordinal)
@@ -42,17 +42,20 @@ internal sealed class Cascade : ISimulatedExperiment
     /// <inheritdoc/>
     public Task<Finding> RunAsync(RunRecorder run, int seed, CancellationToken cancellation)
     {
-        run.Say("servers", $"{OverloadModel.Servers}, each of {OverloadModel.TicksPerSecond} requests a second; {OverloadModel.LoadPerSecond} come, and from {OverloadModel.KillAfter} s on one server is dead");
+        run.Say("servers", $"{OverloadModel.Servers} at {OverloadModel.TicksPerSecond} requests/s each, under {OverloadModel.LoadPerSecond} requests/s. One crashes at {OverloadModel.KillAfter} s");
         run.Phase("without-back-pressure");
         var without = OverloadRun.Of(new OverloadModel(QueueLimit: null), seed);
         foreach (var death in without.Deaths)
-            run.Say("died", string.Create(CultureInfo.InvariantCulture, $"a survivor, of its queue, at {death:0.0} s"));
+            run.Say("died", string.Create(CultureInfo.InvariantCulture, $"a survivor ran out of memory at {death:0.0} s"));
         run.Phase("with-back-pressure");
         var with = OverloadRun.Of(new OverloadModel(_limit), seed);
-        run.Say("lived", string.Create(CultureInfo.InvariantCulture, $"{with.Alive} of {Survivors} survivors; {with.AnsweredAtTheEnd:0} a second are answered at the end"));
+        run.Say("lived", string.Create(CultureInfo.InvariantCulture,
+            $"{with.Alive} of {Survivors} survivors, answering {with.AnsweredAtTheEnd:0} requests/s at the end"));
+        CascadeTimeline.Draw(run.Timeline, without, with);
         run.Measured(new RunTable(
             "One of five servers dies",
-            ["back-pressure", "survivors at the end", "answered a second before", "at the end", "never answered", "refused", "served in vain", "longest queue"],
+            ["back-pressure", "survivors at the end",
+                "answers/s before", "at the end", "never answered", "refused", "served too late", "longest queue"],
             [Row("none", without), Row(_limit is null ? "queues without a bound" : string.Create(CultureInfo.InvariantCulture, $"queues of {_limit}"), with)]));
 
         (string, long)[] counts =
@@ -64,9 +67,14 @@ internal sealed class Cascade : ISimulatedExperiment
         return Task.FromResult(
             with.Deaths.Count > 0 ? Finding.Violated($"{with.Deaths.Count} survivors died in spite of back-pressure", counts)
             : with.AnsweredAtTheEnd < Enough * Survivors * OverloadModel.TicksPerSecond ? Finding.Violated(string.Create(
-                CultureInfo.InvariantCulture, $"with back-pressure only {with.AnsweredAtTheEnd:0} a second are answered, and {Survivors * OverloadModel.TicksPerSecond} could be"), counts)
-            : without.Deaths.Count < Survivors ? Finding.Unknown($"{without.Alive} survivors lived without back-pressure: the load was not too much", counts)
-            : Finding.Held(counts));
+                CultureInfo.InvariantCulture, $"with back-pressure only {with.AnsweredAtTheEnd:0} requests/s were answered, of a capacity "
+                    + $"of {Survivors * OverloadModel.TicksPerSecond}"), counts)
+            : without.Deaths.Count < Survivors ? Finding.Unknown($"{without.Alive} survivors lived without back-pressure: the load was too low", counts)
+            : Finding.Held(counts) with
+            {
+                Summary = $"With unbounded queues all {without.Deaths.Count} survivors died, and with queues of {_limit} "
+                    + $"all {with.Alive} lived and answered {with.AnsweredAtTheEnd:0} requests a second.",
+            });
     }
 
     private static IReadOnlyList<string> Row(string name, OverloadResult result) =>

@@ -11,6 +11,7 @@ internal sealed class OverloadRun
     private readonly SeededRandom _random;
     private readonly List<int> _deaths = [];
     private int _tick;
+    private int _answered;
     private int _answeredBefore;
     private int _answeredAtTheEnd;
     private int _refused;
@@ -27,6 +28,7 @@ internal sealed class OverloadRun
     {
         const int End = OverloadModel.Duration * OverloadModel.TicksPerSecond;
         const int KillAt = OverloadModel.KillAfter * OverloadModel.TicksPerSecond;
+        var (all, seconds) = (_servers.ToArray(), new List<OverloadSecond>());
         for (; _tick < End; _tick++)
         {
             if (_tick == KillAt)
@@ -36,11 +38,15 @@ internal sealed class OverloadRun
             while (_timers.TryPeek(out var timer) && timer.Due <= _tick)
                 AskAgain(_timers.Dequeue().Client);
             Serve();
+            if (_tick % OverloadModel.TicksPerSecond != 0)
+                continue;
+            seconds.Add(new OverloadSecond([.. all.Select(queue => _servers.Contains(queue) ? queue.Count : (int?)null)], _answered));
+            _answered = 0;
         }
 
         return new OverloadResult(
             [.. _deaths.Select(tick => (double)tick / OverloadModel.TicksPerSecond)], (double)_answeredBefore / OverloadModel.KillAfter,
-            (double)_answeredAtTheEnd / OverloadModel.Measured, _refused, _gaveUp, _wasted, _longestQueue, _servers.Count);
+            (double)_answeredAtTheEnd / OverloadModel.Measured, _refused, _gaveUp, _wasted, _longestQueue, _servers.Count, seconds);
     }
 
     /// <summary>How many new clients come in a tick: Poisson, by Knuth's product of uniform numbers.</summary>
@@ -102,6 +108,7 @@ internal sealed class OverloadRun
             }
 
             client.IsOver = true;
+            _answered++;
             if (_tick < OverloadModel.KillAfter * OverloadModel.TicksPerSecond)
                 _answeredBefore++;
             else if (_tick >= (OverloadModel.Duration - OverloadModel.Measured) * OverloadModel.TicksPerSecond)
@@ -126,6 +133,7 @@ internal sealed class OverloadRun
 /// <param name="Wasted">Requests served for clients that had their answer or had given up.</param>
 /// <param name="LongestQueue">Most requests that waited at one server.</param>
 /// <param name="Alive">Servers at the end.</param>
+/// <param name="Seconds">The state at each second.</param>
 internal sealed record OverloadResult(
     IReadOnlyList<double> Deaths,
     double AnsweredBefore,
@@ -134,4 +142,8 @@ internal sealed record OverloadResult(
     int GaveUp,
     int Wasted,
     int LongestQueue,
-    int Alive);
+    int Alive,
+    IReadOnlyList<OverloadSecond> Seconds);
+
+/// <summary>Each server's queue length, null if it is dead, and the clients answered in the last second.</summary>
+internal sealed record OverloadSecond(IReadOnlyList<int?> Queues, int Answered);

@@ -21,7 +21,7 @@ internal sealed class RemoveTwo : IClusterExperiment
 
     /// <inheritdoc/>
     public string Claim =>
-        "\"Remove two servers\", asked of every node again and again while one of them dies, removes two, since the request has a name; without a name each copy removes two more.";
+        "\"Remove two servers\" removes two if it has an idempotency key, even if it is retried on every node while one dies. Without a key, each retry removes two more.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(5, "lab", freePorts: true, []) with { Cloud = CloudSpec.Of(freePort: true, "100ms") };
@@ -45,26 +45,26 @@ internal sealed class RemoveTwo : IClusterExperiment
                 again.AddRange(await Task.WhenAll(living.Select(node => Door(node).ExecuteAsync(named, Removed, $"two-{cluster.Seed}", Patience, token))));
                 return again.TakeLast(living.Count).All(reply => reply.Outcome == SubmitOutcome.Executed);
             },
-            "every living node acknowledges the request",
+            "every surviving node acknowledges the request",
             cancellation);
-        cluster.Say("asked", $"{first.Length + again.Count} times under one name, of every node, while {Victim} was killed");
+        cluster.Say("asked", $"{first.Length + again.Count} times with one idempotency key, on every node, while {Victim} was killed");
         foreach (var node in living)
             await UntilExecutedAsync(node, nameless, $"{Guid.NewGuid()}", cancellation);
-        cluster.Say("asked", $"{living.Count} times without a name that stays the same");
+        cluster.Say("asked", $"{living.Count} times with a new key each time");
 
         cluster.Run.Phase("judging");
         await UntilHasAsync(living[0], named, Grown + Removed, cancellation);
         await UntilHasAsync(living[0], nameless, Grown + (living.Count * Removed), cancellation);
         var (kept, feared) = (await DeletedAsync(cluster, named, cancellation), await DeletedAsync(cluster, nameless, cancellation));
-        cluster.Say("ledger", $"with a name {kept} servers were deleted, without one {feared}");
+        cluster.Say("ledger", $"{kept} servers were deleted with an idempotency key, {feared} without");
         (string, long)[] counts =
         [
             ("times that \"remove two\" was asked under one name", first.Length + again.Count), ("servers deleted for it", kept),
             ("times that it was asked without a name", living.Count), ("servers deleted for that", feared),
         ];
-        return kept != -Removed ? Finding.Violated($"two servers were to go; the cloud's ledger shows that {kept} went", counts)
-            : feared <= kept ? Finding.Unknown("the requests without a name did no harm: nothing was tested", counts)
-            : Finding.Held(counts);
+        return kept != -Removed ? Finding.Violated($"expected 2 deletions, but the cloud's ledger shows {kept}", counts)
+            : feared <= kept ? Finding.Unknown("the requests without a key deleted no extra servers: nothing was tested", counts)
+            : Finding.Held(counts) with { Summary = $"The retries deleted {kept} servers with an idempotency key and {feared} without one." };
     }
 
     private static GroupClient Door(NodeProcess node) => new(node.Spec.Http, "talk");
@@ -106,7 +106,7 @@ internal sealed class RemoveTwo : IClusterExperiment
             cancellation);
         // A wrong number is the ledger's to judge, not a reason to give up.
         if (!has && seen is null)
-            throw new ClusterException($"{node.Name} does not tell what {group.Name} has");
+            throw new ClusterException($"{node.Name} did not return the state of {group.Name}");
     }
 
     private static async Task<int> DeletedAsync(ExperimentCluster cluster, GroupHandle group, CancellationToken cancellation) =>

@@ -12,7 +12,8 @@ internal sealed class CapTheorem : IClusterExperiment
 
     /// <inheritdoc/>
     public string Claim =>
-        "In a partition the registers stay linearizable and the minority gets no answer; the quorum store answers both sides and is not linearizable.";
+        "In a partition, registers stay linearizable but are unavailable in the minority. The quorum store stays available on both sides "
+        + "but is not linearizable.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => TwoSides.Cluster;
@@ -33,10 +34,14 @@ internal sealed class CapTheorem : IClusterExperiment
         ];
         return consistent.Verdict == Verdict.Violated ? Finding.Violated($"the registers are not linearizable: {consistent.Sentence}", counts)
             : minority > 0 ? Finding.Violated($"the minority's registers answered {minority} operations in the partition", counts)
-            : left > 0 && right == 0 ? Finding.Violated("the quorum store answered nothing to the minority", counts)
-            : majority == 0 || left == 0 ? Finding.Unknown("the majority was not answered in the partition: nothing was tested", counts)
+            : left > 0 && right == 0 ? Finding.Violated("the quorum store answered no operation in the minority", counts)
+            : majority == 0 || left == 0 ? Finding.Unknown(
+                "the majority answered no operation during the partition, so nothing was tested", counts)
             : consistent.Verdict == Verdict.Unknown ? Finding.Unknown($"the registers: {consistent.Sentence}", counts)
             : available.Verdict != Verdict.Violated ? Finding.Unknown($"the quorum store: {available.Sentence}", counts)
-            : Finding.Held(counts);
+            : Finding.Held(counts) with
+            {
+                Summary = $"In the minority, registers answered {minority} operations and stayed linearizable. The quorum store answered {right} and did not.",
+            };
     }
 }

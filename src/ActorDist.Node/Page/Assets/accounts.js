@@ -1,3 +1,4 @@
+import { request } from './access.js';
 import { byId, element, setText } from './dom.js';
 
 const interval = 1000;
@@ -53,10 +54,9 @@ async function tell(done, transaction) {
 }
 
 async function send(transaction) {
-  const token = byId('token').value;
-  const answer = await fetch('/v1/transactions', {
+  const answer = await request('/v1/transactions', {
     method: 'POST',
-    headers: { 'Content-Type': 'application/json', ...(token ? { Authorization: `Bearer ${token}` } : {}) },
+    headers: { 'Content-Type': 'application/json' },
     body: JSON.stringify(transaction),
     signal: AbortSignal.timeout(6000),
   });

@@ -1,3 +1,4 @@
+import { request } from './access.js';
 import { Stream } from './stream.js';
 
 // Follows the cluster through one node at a time: polls its overview and reads a stream of its own. When the node dies another one is
@@ -18,6 +19,7 @@ export class Connection {
   #source = null;
   #openedAt = -Infinity;
   #failing = false;
+  #needsToken = false;
   #model;
   #feed;
   #tell;
@@ -47,11 +49,11 @@ export class Connection {
     this.#openedAt = performance.now();
     const source = this.#source = new Stream((this.base || location.origin) + this.#feed.path);
     this.#feed.attach(source);
-    source.onerror = () => { if (source === this.#source) this.#fail(); };
+    source.onerror = () => { if (source === this.#source && !this.#needsToken) this.#fail(); };
   }
 
   async get(path, options = {}) {
-    return await fetch(this.base + path, { signal: AbortSignal.timeout(5000), ...options });
+    return await request(this.base + path, { signal: AbortSignal.timeout(5000), ...options });
   }
 
   async #poll() {
@@ -59,7 +61,8 @@ export class Connection {
       const overview = await this.#overview();
       if (overview) {
         this.node = overview.selfNode;
-        if (this.#model.takeOverview(overview, performance.now())) this.reopen();
+        if (this.#model.takeOverview(overview, performance.now()) || this.#needsToken) this.reopen();
+        this.#needsToken = false;
         if (!this.#failing) this.#say();
       } else if (overview === null) {
         await this.#fail();
@@ -68,11 +71,16 @@ export class Connection {
     }
   }
 
-  /** What the node tells; null where it does not answer, undefined where the request waits though the node lives. */
+  /** What the node tells; null where it does not answer, undefined if it is alive but slow or requires a token. */
   async #overview() {
     try {
       const peers = this.#model.nodes.size > many ? '?peers=unusual' : '';
-      const answer = await fetch(`${this.base}/cluster/overview${peers}`, { signal: AbortSignal.timeout(3000), cache: 'no-store' });
+      const answer = await request(`${this.base}/cluster/overview${peers}`, { signal: AbortSignal.timeout(3000), cache: 'no-store' });
+      if (answer.status === 401) {
+        this.#needsToken = true;
+        this.#tell('lost', 'Enter a valid access token.');
+        return undefined;
+      }
       return answer.ok ? await answer.json() : null;
     } catch (error) {
       return error.name === 'TimeoutError' && this.#source.isAlive ? undefined : null;
@@ -106,7 +114,7 @@ export class Connection {
 
   #say() {
     if (this.isElsewhere) {
-      this.#tell('elsewhere', `The node of this page does not answer; it goes on with ${this.node} at ${this.base.split('//')[1]}.`);
+      this.#tell('elsewhere', `This node does not answer. Switched to ${this.node} at ${this.base.split('//')[1]}.`);
     } else {
       this.#tell('here', `Connected to ${this.node}.`);
     }

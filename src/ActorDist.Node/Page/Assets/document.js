@@ -1,3 +1,4 @@
+import { request } from './access.js';
 import { Connection } from './connection.js';
 import { DocumentFeed } from './documentfeed.js';
 import { byId, setText } from './dom.js';
@@ -10,7 +11,6 @@ const postTimeout = 20_000;
 
 const name = new URLSearchParams(location.search).get('name') ?? '';
 document.body.classList.toggle('framed', window.top !== window);
-byId('token-form').onsubmit = submit => submit.preventDefault();
 if (name) open(); else ask();
 
 function ask() {
@@ -124,12 +124,12 @@ function open() {
     const unsent = draft.unsent;
     const state = !isOpen ? 'opening' : unsent ? 'unsent' : 'kept';
     byId('kept').dataset.state = state;
-    setText(byId('kept'), { opening: 'Opening …', unsent: 'Not yet kept.', kept: 'Everything is kept.' }[state]);
+    setText(byId('kept'), { opening: 'Opening …', unsent: 'Saving …', kept: 'Saved.' }[state]);
     setText(byId('refused'), outbox.refused);
     const link = byId('elsewhere');
     link.hidden = !connection.isElsewhere;
     link.href = `${connection.base}/document?${new URLSearchParams({ name })}`;
-    setText(link, `Go on writing at ${connection.node}`);
+    setText(link, `Continue editing on ${connection.node}`);
   }
 
   function end() {
@@ -155,11 +155,10 @@ function open() {
   }
 
   function post(what, body) {
-    const token = byId('token').value;
-    return fetch(`${path}/${what}`, {
+    return request(`${path}/${what}`, {
       method: 'POST',
       signal: AbortSignal.timeout(postTimeout),
-      headers: { 'Content-Type': 'application/json', ...(token ? { Authorization: `Bearer ${token}` } : {}) },
+      headers: { 'Content-Type': 'application/json' },
       body: JSON.stringify(body),
     });
   }

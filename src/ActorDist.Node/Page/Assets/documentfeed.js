@@ -1,3 +1,5 @@
+import { request } from './access.js';
+
 /** The changes of a document for a connection: from the revision where the last one ended. */
 export class DocumentFeed {
   /** The revision that was taken last; empty for none, and then the whole text comes. */
@@ -30,8 +32,8 @@ export class DocumentFeed {
   async refusal(base) {
     const leaving = new AbortController();
     try {
-      const answer = await fetch(base + this.path, { signal: AbortSignal.any([leaving.signal, AbortSignal.timeout(2000)]) });
-      return answer.status >= 400 && answer.status < 500 ? (await answer.json()).error : null;
+      const answer = await request(base + this.path, { signal: AbortSignal.any([leaving.signal, AbortSignal.timeout(2000)]) });
+      return answer.status >= 400 && answer.status < 500 && answer.status !== 401 ? (await answer.json()).error : null;
     } catch {
       return null;
     } finally {

@@ -39,8 +39,8 @@ export function keyed(parent, keys, make, update) {
   });
 }
 
-/** Golden-angle hues: neighbours differ, dark text stays readable on all of them. */
-export const colour = index => `hsl(${(index * 137.508) % 360} 70% 78%)`;
+/** Cyan to violet, because red and green mean health. Neighbours differ, and dark text is readable on all of them. */
+export const colour = index => `hsl(${190 + (25 + index * 68) % 110} 85% ${index % 2 ? 86 : 78}%)`;
 
 export const seconds = value =>
   value < 90 ? `${Math.round(value)} s` : value < 5400 ? `${Math.round(value / 60)} min` : `${(value / 3600).toFixed(1)} h`;

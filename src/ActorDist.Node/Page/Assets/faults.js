@@ -1,3 +1,4 @@
+import { request } from './access.js';
 import { byId, element, setText } from './dom.js';
 
 const interval = 1000;
@@ -14,18 +15,18 @@ export class Faults {
     const [from, to] = this.#ends;
     const node = this.#node;
     const link = () => ({ from: from.value, to: to.value, oneWay: byId('fault-one-way').checked });
-    const way = () => `${from.value} sends to ${to.value}${byId('fault-one-way').checked ? '' : ' and back'}`;
+    const way = () => `the link from ${from.value} to ${to.value}${byId('fault-one-way').checked ? '' : ' and back'}`;
     const on = (name, question, method, route, body) => {
       byId(`fault-${name}`).onclick = () => this.#change(method, route, body?.() ?? null, question());
     };
     on('isolate', () => `Isolate ${node.value} from all others?`, 'POST', '', () => ({ shape: 'isolate', nodes: [node.value] }));
-    on('pause', () => `Let the process of ${node.value} stand still for 5 s?`, 'POST', '/process', () => ({ node: node.value, fault: 'pause', for: '5s' }));
-    on('kill', () => `Kill the process of ${node.value}? It does not come back by itself.`, 'POST', '/process', () => ({ node: node.value, fault: 'kill' }));
+    on('pause', () => `Pause ${node.value} for 5 s?`, 'POST', '/process', () => ({ node: node.value, fault: 'pause', for: '5s' }));
+    on('kill', () => `Kill the process of ${node.value}? It will not restart by itself.`, 'POST', '/process', () => ({ node: node.value, fault: 'kill' }));
     on('late', () => `Set the clock of ${node.value} back by 5 s?`, 'PUT', '/clock', () => ({ node: node.value, skew: '-5s' }));
-    on('right', () => `Set the clock of ${node.value} right?`, 'PUT', '/clock', () => ({ node: node.value, skew: '0s' }));
-    on('cut', () => `Cut what ${way()}?`, 'POST', '', () => ({ shape: 'cut', ...link() }));
-    on('slow', () => `Slow what ${way()} by 300 ms?`, 'POST', '', () => ({ shape: 'slow', ...link(), delay: '300ms' }));
-    on('mend', () => `Mend what ${way()}?`, 'POST', '', () => ({ shape: 'mend', ...link() }));
+    on('right', () => `Reset the clock of ${node.value}?`, 'PUT', '/clock', () => ({ node: node.value, skew: '0s' }));
+    on('cut', () => `Cut ${way()}?`, 'POST', '', () => ({ shape: 'cut', ...link() }));
+    on('slow', () => `Slow ${way()} by 300 ms?`, 'POST', '', () => ({ shape: 'slow', ...link(), delay: '300ms' }));
+    on('mend', () => `Heal ${way()}?`, 'POST', '', () => ({ shape: 'mend', ...link() }));
     on('heal', () => 'Heal all links?', 'DELETE', '');
     byId('fault-start').onclick = () => this.#start();
     this.#poll();
@@ -50,7 +51,7 @@ export class Faults {
       const isHere = features?.includes('faults') ?? false;
       byId('faults-section').hidden = !isHere;
       byId('faults-off').hidden = !features || isHere;
-      if (isHere) await this.#show();
+      if (isHere && document.body.dataset.shows === 'cluster') await this.#show();
       await new Promise(done => setTimeout(done, interval));
     }
   }
@@ -82,10 +83,9 @@ export class Faults {
   /** On the stage nobody is asked whether he is sure. */
   async #change(method, route, body, question) {
     if (!this.#model.processes && !this.#model.features.includes('stage') && !confirm(question)) return;
-    const token = byId('token').value;
     await this.#ask(`/v1/faults${route}`, {
       method,
-      headers: { ...(body ? { 'Content-Type': 'application/json' } : {}), ...(token ? { Authorization: `Bearer ${token}` } : {}) },
+      headers: body ? { 'Content-Type': 'application/json' } : {},
       body: body ? JSON.stringify(body) : undefined,
     });
   }
@@ -97,14 +97,14 @@ export class Faults {
     await this.#ask(`/stage/nodes/${name}/start`, { method: 'POST' });
   }
 
-  async #ask(path, request) {
+  async #ask(path, options) {
     const result = byId('fault-result');
     try {
-      const answer = await fetch(path, request);
+      const answer = await request(path, options);
       const said = await answer.json();
-      setText(result, answer.ok ? `Done: ${said.fault ?? path.split('/').at(-1)}.` : said.error ?? `Not everywhere: ${JSON.stringify(said.nodes)}`);
+      setText(result, answer.ok ? `Done: ${said.fault ?? path.split('/').at(-1)}.` : said.error ?? `Failed on some nodes: ${JSON.stringify(said.nodes)}`);
     } catch {
-      setText(result, 'No answer; whether it was done is unknown.');
+      setText(result, 'No reply. The outcome is unknown.');
     }
   }
 }
@@ -118,5 +118,5 @@ function told(rules) {
     if (isBack && from > to) continue;
     byRule.set(rule, [...byRule.get(rule) ?? [], `${from} ${isBack ? '–' : '→'} ${to}`]);
   }
-  return byRule.size === 0 ? 'All links are whole.' : [...byRule].map(([rule, links]) => `${rule}: ${links.join(', ')}`).join('; ');
+  return byRule.size === 0 ? 'No link faults.' : [...byRule].map(([rule, links]) => `${rule}: ${links.join(', ')}`).join('; ');
 }

@@ -1,18 +1,13 @@
+import { request } from './access.js';
 import { byId, element, keyed, setText } from './dom.js';
+import { whileShown } from './views.js';
 
 const interval = 2000;
 const looks = { active: 'good', converging: 'warn', paused: 'warn', error: 'bad', deleting: 'warn' };
 
 /** The scaling groups: how many servers each wants and has. */
 export function startGroups(connection) {
-  poll();
-
-  async function poll() {
-    for (;;) {
-      if (!document.hidden) await show();
-      await new Promise(done => setTimeout(done, interval));
-    }
-  }
+  whileShown(['autoscaling'], interval, show);
 
   async function show() {
     try {
@@ -34,11 +29,11 @@ export function startGroups(connection) {
       const group = all.get(name);
       const { cells } = row;
       row.dataset.status = group.status;
-      setText(cells[1], group.name);
+      setText(cells[0], group.name);
       setText(cells[2].firstChild, group.status);
       cells[2].firstChild.className = `state-${looks[group.status] ?? 'warn'}`;
       cells[2].title = group.error ?? '';
-      setText(cells[3].firstChild, `${group.desired} of ${group.least} to ${group.most}`);
+      setText(cells[3].firstChild, `${group.desired} (min ${group.least}, max ${group.most})`);
       setText(cells[4].lastChild, String(group.active));
       const bar = cells[4].firstChild;
       [bar.max, bar.value] = [Math.max(group.desired, group.active, 1), group.active];
@@ -50,25 +45,23 @@ export function startGroups(connection) {
 
   function makeRow(name) {
     return element('tr', {},
-      element('th', { scope: 'row', title: name }, name.length > 20 ? `${name.slice(0, name.indexOf('/') + 9)}…` : name),
-      element('td'), element('td', {}, element('span')), element('td', {}, element('span')),
+      element('th', { scope: 'row' }), element('td', { className: 'quiet' }, name),
+      element('td', {}, element('span')), element('td', {}, element('span')),
       element('td', {}, element('meter', { min: 0, ariaLabel: `Active servers of ${name}` }), ' ', element('span')),
       element('td'), element('td'),
       element('td', {}, element('button', { type: 'button', ariaLabel: `Converge ${name}`, onclick: () => converge(name) }, 'Converge')));
   }
 
   async function converge(name) {
-    const token = byId('token').value;
     const result = byId('group-result');
     const [tenant, group] = name.split('/');
     try {
-      const answer = await fetch(`/v1.0/${encodeURIComponent(tenant)}/groups/${group}/converge`, {
+      const answer = await request(`/v1.0/${encodeURIComponent(tenant)}/groups/${group}/converge`, {
         method: 'POST',
-        headers: token ? { Authorization: `Bearer ${token}` } : {},
       });
-      result.textContent = answer.ok ? `${name} is compared with the cloud.` : (await answer.json()).error?.message ?? `The node answered ${answer.status}.`;
+      result.textContent = answer.ok ? `Reconciling ${name} with the cloud.` : (await answer.json()).error?.message ?? `The node answered ${answer.status}.`;
     } catch {
-      result.textContent = 'No answer; asking again does no harm.';
+      result.textContent = 'No reply. It is safe to try again.';
     }
   }
 }

@@ -1,3 +1,4 @@
+import { request } from './access.js';
 import { byId, element, setText } from './dom.js';
 
 // A lock, two who want it, and a value that only the newest holder may write.
@@ -22,8 +23,8 @@ function makePerson(called) {
   const person = { called, session: '', token: 0, said: element('p', { role: 'status' }), stands: element('input', { type: 'checkbox' }) };
   const button = (text, act) => element('button', { type: 'button', onclick: () => act(person) }, text);
   person.drawn = element('fieldset', {}, element('legend', {}, called),
-    button('Take the lock', take), ' ', button('Write', write), ' ', button('Give it back', release), ' ',
-    element('label', {}, person.stands, ' stands still'), person.said);
+    button('Take the lock', take), ' ', button('Write', write), ' ', button('Release', release), ' ',
+    element('label', {}, person.stands, ' stalled'), person.said);
   return person;
 }
 
@@ -47,7 +48,7 @@ async function write(person) {
 
 async function release(person) {
   const released = await ask(`lock/${name}/release`, { session: person.session, token: person.token });
-  say(person, released, 'gave it back');
+  say(person, released, 'released it');
   await show();
 }
 
@@ -60,8 +61,8 @@ async function renew(person) {
 
 async function show() {
   const [{ state: lock, error }, { state: value }] = await Promise.all([ask(`lock/${name}`), ask(`fenced/${name}`)]);
-  if (!lock) return setText(byId('lock-state'), `The lock: ${error ?? 'nobody has asked for it'}.`);
-  const who = session => people.find(person => person.session === session)?.called ?? 'somebody who has gone';
+  if (!lock) return setText(byId('lock-state'), `The lock: ${error ?? 'not used yet'}.`);
+  const who = session => people.find(person => person.session === session)?.called ?? 'another client';
   for (const { session, token } of lock.holders) {
     // Whoever stands still hears nothing.
     const person = people.find(each => each.session === session && !each.stands.checked && each.token !== token);
@@ -80,15 +81,14 @@ function say(person, { outcome, error }, done) {
 }
 
 async function ask(path, body) {
-  const token = byId('token').value;
   try {
-    const reply = await fetch(`/v1/recipes/${path}`, {
+    const reply = await request(`/v1/recipes/${path}`, {
       method: body ? 'POST' : 'GET',
-      headers: { ...(body ? { 'Content-Type': 'application/json' } : {}), ...(token ? { Authorization: `Bearer ${token}` } : {}) },
+      headers: body ? { 'Content-Type': 'application/json' } : {},
       body: body ? JSON.stringify(body) : undefined,
     });
     return await reply.json();
   } catch {
-    return { error: 'no answer: whether it was done is unknown' };
+    return { error: 'no reply, so the outcome is unknown' };
   }
 }

@@ -70,5 +70,5 @@ function drawMap(model, names, box) {
     });
   });
   canvas.setAttribute('aria-label', `${names.length} by ${names.length} nodes, ${wrong.length} pairs unreachable`);
-  setText(list, wrong.length === 0 ? 'Everybody reaches everybody.' : `Unreachable: ${wrong.slice(0, 40).join(', ')}${wrong.length > 40 ? ' …' : ''}`);
+  setText(list, wrong.length === 0 ? 'All nodes are reachable.' : `Unreachable: ${wrong.slice(0, 40).join(', ')}${wrong.length > 40 ? ' …' : ''}`);
 }

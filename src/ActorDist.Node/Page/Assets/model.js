@@ -125,6 +125,7 @@ export class Model {
       const delta = report.requestsAnswered - before.requestsAnswered;
       node.rate = node.fresh ? delta * 1000 / (now - node.reportedAt) : 0;
     }
+    if (before?.incarnation !== report.incarnation) node.startedAt = Date.now() - report.uptimeSeconds * 1000;
     node.report = report;
     node.reportedAt = now;
     for (const peer of report.peers.length < mostWithCharts ? report.peers : []) {

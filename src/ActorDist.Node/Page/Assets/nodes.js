@@ -1,8 +1,7 @@
+import { request } from './access.js';
 import { byId, colour, element, keyed, seconds, setText } from './dom.js';
 
 const looks = { up: 'good', unreachable: 'bad', down: 'bad', gone: 'bad', unknown: 'warn' };
-
-byId('token-form').onsubmit = submit => submit.preventDefault();
 
 /** The table of nodes, and what may be asked of a member. */
 export function drawNodes(model, connection) {
@@ -15,12 +14,12 @@ export function drawNodes(model, connection) {
     const cells = row.cells;
     setText(cells[1].firstChild, node.state);
     cells[1].firstChild.className = `state-${looks[node.state] ?? 'warn'}`;
-    setText(cells[2], node.fresh ? String(report.shards.length) : '');
+    setText(cells[2], node.fresh ? String(model.shardsOf(name).length) : '');
     setText(cells[3], node.fresh ? String(report.shards.reduce((sum, shard) => sum + shard.entities, 0)) : '');
     setText(cells[4], node.fresh ? String(report.requestsUnderWay) : '');
     setText(cells[5], node.fresh ? node.rate.toFixed(0) : '');
     setText(cells[6], node.fresh ? `${Math.round(report.memoryBytes / 1048576)} MiB` : '');
-    setText(cells[7], report ? String(report.incarnation) : '');
+    setText(cells[7], report ? new Date(node.startedAt).toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' }) : '');
     setText(cells[8], node.fresh ? seconds(report.uptimeSeconds) : '');
     const [leave, down] = cells[9].children;
     leave.disabled = connection.isElsewhere || node.state !== 'up';
@@ -41,17 +40,15 @@ function makeRow(model, connection, name) {
 }
 
 async function change(name, operation) {
-  if (!confirm(operation === 'leave' ? `Let ${name} leave the cluster? Its process ends.` : `Declare ${name} dead? Its shards start elsewhere.`)) return;
-  const token = byId('token').value;
+  if (!confirm(operation === 'leave' ? `Let ${name} leave the cluster? Its process will shut down.` : `Declare ${name} dead? Its shards start elsewhere.`)) return;
   const result = byId('action-result');
   try {
-    const answer = await fetch(`/cluster/members/${encodeURIComponent(name)}?operation=${operation}`, {
+    const answer = await request(`/cluster/members/${encodeURIComponent(name)}?operation=${operation}`, {
       method: 'PUT',
-      headers: token ? { Authorization: `Bearer ${token}` } : {},
     });
     const body = await answer.json();
-    result.textContent = answer.ok ? `${name}: ${operation} was asked for.` : body.error;
+    result.textContent = answer.ok ? `${name}: ${operation} requested.` : body.error;
   } catch {
-    result.textContent = `No answer; whether ${name} got it is unknown.`;
+    result.textContent = `No reply. The request for ${name} may or may not have arrived.`;
   }
 }

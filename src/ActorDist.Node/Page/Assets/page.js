@@ -9,7 +9,7 @@ import { drawMatrix } from './matrix.js';
 import { Model } from './model.js';
 import { drawNodes } from './nodes.js';
 import { startQuorum } from './quorum.js';
-import { startRegisters } from './registers.js';
+import { startKeyBrowser } from './registers.js';
 import { drawRequests } from './requests.js';
 import { Ring } from './ring.js';
 import { drawShards } from './shards.js';
@@ -17,12 +17,14 @@ import { SpaceTime } from './spacetime.js';
 import { Stores } from './stores.js';
 import { tell } from './story.js';
 import { Timeline } from './timeline.js';
-import { Tour } from './tour.js';
+import { startTour } from './tour.js';
+import { startViews } from './views.js';
 
 // Events may come by the hundred; what is seen changes a few times a second.
 const drawInterval = 250;
 const lookInterval = 50;
 
+startViews();
 const model = new Model();
 const connection = new Connection(model, new EventFeed(model), (state, sentence) => {
   const place = byId('connection');
@@ -34,13 +36,12 @@ const timeline = new Timeline(model, subject => {
   spaceTime.show(subject);
   byId('spacetime-heading').focus();
 });
-startRegisters(connection);
+startKeyBrowser(connection);
 startQuorum(model, connection);
 startGroups(connection);
 const faults = new Faults(model, connection);
 const ring = new Ring(byId('ring'), model, chosen => faults.choose(chosen));
 const stores = new Stores(model, connection);
-const tour = new Tour(stores);
 startLook();
 byId('lock-details').addEventListener('toggle', startLock, { once: true });
 byId('accounts-details').addEventListener('toggle', startAccounts, { once: true });
@@ -48,11 +49,13 @@ byId('writers-details').addEventListener('toggle', () => byId('two-writers').rep
   ...['One', 'Other'].map(title => element('iframe', { title: `${title} writer`, src: 'document?name=stage' }))), { once: true });
 connection.start();
 
+let isDirected = false;
 let drawnVersion = -1;
 let drawnAt = -Infinity;
+addEventListener('hashchange', () => { drawnVersion = -1; });
 // Not by animation frames: asking for one keeps the browser drawing, also where nothing changes.
 setInterval(() => {
-  if (document.hidden) return;
+  if (document.hidden || (isDirected && document.body.dataset.shows === 'tour')) return;
   const now = performance.now();
   if (now - drawnAt >= drawInterval && model.version !== drawnVersion) {
     [drawnAt, drawnVersion] = [now, model.version];
@@ -65,10 +68,8 @@ setInterval(() => {
     timeline.follow(now);
     spaceTime.draw();
   }
-  stores.draw();
+  if (document.body.dataset.shows === 'cluster') stores.draw();
 }, lookInterval);
-
-let isDirected = false;
 
 /** The picture, what it means, and what belongs to it. */
 function drawScene() {
@@ -77,13 +78,15 @@ function drawScene() {
   keyed(byId('story'), said.map(({ text }) => text), text => element('p', {}, text),
     (line, text) => { line.dataset.look = said.find(each => each.text === text).look; });
   byId('on-stage').hidden = !model.processes && !model.features.includes('stage');
-  byId('tour-hint').hidden = Boolean(model.tour || model.processes);
-  const link = byId('tour-link');
-  link.hidden = !model.tour || Boolean(model.processes);
-  if (model.tour) link.href = model.tour;
-  if (isDirected || !model.processes) return;
+  if (isDirected || model.nodes.size === 0) return;
+  byId('tour-hint').hidden = Boolean(model.processes);
+  byId('tour-link').hidden = !model.tour;
+  if (model.tour) byId('tour-link').href = model.tour;
+  if (!model.processes) return;
   isDirected = true;
-  tour.start();
+  byId('experiments-link').hidden = false;
+  if (!location.hash) location.replace('#tour');
+  startTour(model, stores);
 }
 
 /** For the last row of a room: larger, and only what people are to see. */
@@ -97,7 +100,7 @@ function startLook() {
 
 function drawTotals() {
   const nodes = [...model.nodes.values()];
-  const totals = { 'nodes up': nodes.filter(node => node.state === 'up').length, shards: model.owners.size, 'events kept': model.events.length };
+  const totals = { 'nodes up': nodes.filter(node => node.state === 'up').length, shards: model.owners.size, events: model.events.length };
   keyed(byId('totals'), Object.keys(totals), name => element('div', {}, element('dt', {}, name), element('dd')),
     (entry, name) => setText(entry.lastChild, String(totals[name])));
 }

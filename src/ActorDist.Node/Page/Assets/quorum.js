@@ -1,4 +1,5 @@
 import { byId, colour, element, keyed, setText } from './dom.js';
+import { whileShown } from './views.js';
 
 const interval = 3000;
 
@@ -8,7 +9,7 @@ export function startQuorum(model, connection) {
     submit.preventDefault();
     lookUp(byId('quorum-key').value);
   };
-  poll();
+  whileShown(['data'], interval, hints);
 
   async function lookUp(text) {
     const place = byId('quorum');
@@ -31,7 +32,7 @@ export function startQuorum(model, connection) {
   /** Siblings side by side, each with the event that wrote it; what they have in common is the clock that covers all of them. */
   function siblings(object) {
     if (!object) return [element('p', {}, 'There is no such object.')];
-    const many = object.siblings.length > 1 ? `${object.siblings.length} siblings: written without knowing of each other` : 'One value';
+    const many = object.siblings.length > 1 ? `${object.siblings.length} siblings from concurrent writes` : 'One value';
     return [
       element('p', {}, `${many}. `, ...(object.clock ? ['Clock ', chips(object.clock)] : [])),
       element('ul', { className: 'siblings', ariaLabel: 'Siblings' }, ...object.siblings.map(sibling => element('li', {},
@@ -44,7 +45,7 @@ export function startQuorum(model, connection) {
     const held = new Map(placement.inspections.map(inspection => [inspection.node, inspection]));
     const digests = [...new Set(placement.inspections.map(inspection => inspection.digest).filter(Boolean))];
     return [element('div', { className: 'wide', tabIndex: 0, role: 'region', ariaLabel: 'What each replica holds of the object' }, element('table', {},
-      element('caption', {}, digests.length > 1 ? 'The replicas differ: what they hold has not met yet' : 'What each replica holds'),
+      element('caption', {}, digests.length > 1 ? 'The replicas have not converged yet' : 'What each replica holds'),
       element('thead', {}, element('tr', {}, ...['Replica', 'Role', 'Siblings', 'Clock', 'History'].map(title => element('th', { scope: 'col' }, title)))),
       element('tbody', {}, ...placement.preferenceList.map(place => {
         const own = held.get(place.node);
@@ -67,19 +68,12 @@ export function startQuorum(model, connection) {
     }));
   }
 
-  async function poll() {
-    for (;;) {
-      if (!document.hidden) await hints();
-      await new Promise(done => setTimeout(done, interval));
-    }
-  }
-
   async function hints() {
     const place = byId('hints');
     try {
       const { nodes } = await (await connection.get('/v1/quorum')).json();
       const kept = nodes.flatMap(node => Object.entries(node.hints).map(([target, count]) => `${node.node} keeps ${count} for ${target}`));
-      const lines = kept.length > 0 ? kept : ['Nobody keeps hints: every replica that could not be reached has what was written meanwhile.'];
+      const lines = kept.length > 0 ? kept : ['No writes are waiting for hinted hand-off.'];
       keyed(place, lines, line => element('p', {}, line), () => {});
       place.dataset.hints = String(kept.length);
     } catch {

@@ -1,14 +1,14 @@
 import uPlot from './uplot.js';
 import { byId, setText } from './dom.js';
 
-const height = 120;
+const height = 220;
 let chart = null;
 
 /** Requests per second and under way over the last minute. */
 export function drawRequests(model) {
   const last = model.rates.at(-1);
   if (!last) return;
-  setText(byId('request-rate'), `${last.rate.toFixed(0)} requests/s answered, ${last.underWay} under way, all nodes together.`);
+  setText(byId('request-rate'), `${last.rate.toFixed(0)} requests/s answered, ${last.underWay} in flight (dashed), across all nodes.`);
   const place = byId('request-chart');
   const data = [
     model.rates.map(sample => (sample.now - last.now) / 1000), model.rates.map(sample => sample.rate), model.rates.map(sample => sample.underWay),
@@ -21,7 +21,7 @@ function make(place, data) {
   const style = getComputedStyle(document.documentElement);
   const of = name => style.getPropertyValue(name).trim();
   place.setAttribute('role', 'img');
-  place.setAttribute('aria-label', 'Requests per second and requests under way over the last minute; the numbers stand above.');
+  place.setAttribute('aria-label', 'Requests per second and requests in flight over the last minute.');
   const axis = { stroke: of('--quiet'), grid: { stroke: of('--line'), width: 1 }, ticks: { show: false }, font: '12px system-ui' };
   return new uPlot({
     width: place.clientWidth || 600,

@@ -3,11 +3,12 @@ import { byName } from './model.js';
 
 // The cluster as a ring: nodes, the links between them, shards as beads on their owners, and what travels.
 
-const [width, height] = [1000, 640];
+const [width, height] = [1000, 660];
 /** Of more nodes only the links are drawn that are not whole. */
 const mostWithLinks = 12;
-const fullRadius = 56;
-const beadsShown = 20;
+const fullRadius = 62;
+const beadsPerRow = 13;
+const beadsShown = 3 * beadsPerRow;
 const mostPulses = 40;
 const still = matchMedia('(prefers-reduced-motion: reduce)');
 
@@ -61,8 +62,8 @@ export class Ring {
     this.#radius = few ? fullRadius : Math.max(6, 330 / names.length);
     this.#at = new Map(names.map((name, i) => {
       const angle = (i / Math.max(names.length, 1) - 0.25) * 2 * Math.PI;
-      const [x, y] = few ? [360, 235] : [440, 285];
-      return [name, { x: width / 2 + x * Math.cos(angle), y: height / 2 + y * Math.sin(angle), angle }];
+      const [x, y] = few ? [360, 225] : [440, 285];
+      return [name, { x: width / 2 + x * Math.cos(angle), y: height / 2 + 10 + y * Math.sin(angle), angle }];
     }));
   }
 
@@ -84,7 +85,7 @@ export class Ring {
         for (const [name, value] of Object.entries({ x1: a.x, y1: a.y, x2: b.x, y2: b.y })) set(drawn, name, value.toFixed(0));
       }
       set(link, 'data-look', look);
-      set(link, 'aria-label', `Link ${from} – ${to}: ${word || 'whole'}`);
+      set(link, 'aria-label', `Link ${from} – ${to}: ${word || 'healthy'}`);
       // Beside the middle, where all links of a ring would meet.
       set(label, 'x', (a.x * 0.6 + b.x * 0.4).toFixed(0));
       set(label, 'y', (a.y * 0.6 + b.y * 0.4 - 6).toFixed(0));
@@ -114,14 +115,14 @@ export class Ring {
       const clock = this.#model.clocks.get(name);
       setText(title, few || look !== 'good' ? name : '');
       setText(word, few ? state : '');
-      setText(more, few ? (clock ? `clock ${clock}` : shards > beadsShown ? `${shards} shards` : '') : '');
+      setText(more, few ? (clock ? `clock ${clock}` : `${shards} shards`) : '');
       set(drawn, 'aria-label', `${name} ${state}, ${shards} shards${clock ? `, clock wrong by ${clock}` : ''}`);
     });
   }
 
   #makeNode(name) {
     const node = svg('g', { class: 'node', tabindex: 0, role: 'button', 'data-node': name },
-      svg('path'), svg('text', { class: 'name', y: -2 }), ' ', svg('text', { class: 'word', y: 20 }), ' ', svg('text', { class: 'more', y: 36 }));
+      svg('path'), svg('text', { class: 'name', y: -14 }), ' ', svg('text', { class: 'word', y: 10 }), ' ', svg('text', { class: 'more', y: 32 }));
     node.firstChild.style.fill = colour(this.#model.colourOf(name));
     whenChosen(node, () => this.#choose({ node: name }));
     return node;
@@ -133,10 +134,13 @@ export class Ring {
     if (nodes.length <= mostWithLinks) {
       for (const { name } of nodes) {
         const { x, y, angle } = this.#at.get(name);
-        const beads = this.#model.shardsOf(name).slice(0, beadsShown);
+        const shards = this.#model.shardsOf(name);
+        // All or none: a part of them would contradict the count on the node.
+        const beads = shards.length <= beadsShown ? shards : [];
         beads.forEach((shard, i) => {
-          const turn = angle + (i - (beads.length - 1) / 2) * 0.24;
-          at.set(shard, { x: x + (this.#radius + 16) * Math.cos(turn), y: y + (this.#radius + 16) * Math.sin(turn), name });
+          const turn = angle + (i % beadsPerRow - (Math.min(beads.length, beadsPerRow) - 1) / 2) * 0.21;
+          const distance = this.#radius + 16 + 15 * Math.floor(i / beadsPerRow);
+          at.set(shard, { x: x + distance * Math.cos(turn), y: y + distance * Math.sin(turn), name });
         });
       }
     }
@@ -176,7 +180,7 @@ export class Ring {
 
   #pulse(from, to, look) {
     const [a, b] = [this.#at.get(from), this.#at.get(to)];
-    if (still.matches || document.hidden || !a || !b || a === b || this.#layers.pulses.children.length >= mostPulses) return;
+    if (still.matches || document.hidden || document.body.dataset.shows !== 'cluster' || !a || !b || a === b || this.#layers.pulses.children.length >= mostPulses) return;
     const dot = svg('circle', { r: look === 'heartbeat' ? 3 : 7, class: `pulse ${look}` });
     this.#layers.pulses.append(dot);
     // From rim to rim, so that names stay readable.

@@ -2,7 +2,7 @@ import { byId, colour, element, keyed, setText } from './dom.js';
 import { byName } from './model.js';
 
 // A shard starts when something in it is asked for, on one node after another when its own has died.
-const unasked = 'not asked for yet';
+const unasked = 'not started';
 const unowned = '(no owner)';
 const still = matchMedia('(prefers-reduced-motion: reduce)');
 const mostAnimated = 60;

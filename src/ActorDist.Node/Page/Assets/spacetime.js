@@ -40,7 +40,7 @@ export class SpaceTime {
     if (state === this.#drawn) return;
     this.#drawn = state;
     if (events.length === 0) {
-      place.replaceChildren(element('p', { className: 'quiet' }, `No kept event is about ${key}.`));
+      place.replaceChildren(element('p', { className: 'quiet' }, `No recent event mentions ${key}.`));
       return;
     }
     const nodes = [...new Set(events.map(event => event.node))].sort(byName);

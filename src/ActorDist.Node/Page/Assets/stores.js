@@ -1,3 +1,4 @@
+import { request } from './access.js';
 import { byId, element, setText } from './dom.js';
 import { Strip } from './strip.js';
 
@@ -81,23 +82,22 @@ export class Stores {
     const [node, what, key] = [byId('work-node').value, byId('work-do').value, encodeURIComponent(byId('work-key').value)];
     const answer = byId(`answer-${name}`);
     const began = performance.now();
-    setText(answer, `${node} is asked …`);
+    setText(answer, `Sending to ${node} …`);
     const ask = (method, path, body) => this.#ask(this.#way(node), method, path, body);
     const { outcome, text } = await stores[name][what](ask, key, byId('work-value').value, byId('work-expected').value);
     const took = `${Math.round(performance.now() - began)} ms`;
     answer.dataset.outcome = outcome;
-    setText(answer, { ok: `${node}: ${text || 'done'}`, refused: `${node} refuses: ${text}`, unknown: `${node} did not answer: it may have been done or not` }[outcome] + ` (${took})`);
+    setText(answer, { ok: `${node}: ${text || 'done'}`, refused: `${node} rejected it: ${text}`, unknown: `${node} did not reply. The outcome is unknown` }[outcome] + ` (${took})`);
     this.#strips[name].take({ node, kind: what === 'read' ? 'read' : 'write', outcome, at: Date.now() });
   }
 
   async #ask(way, method, path, body) {
-    const token = byId('token').value;
     try {
-      const reply = await fetch(`${way}/v1/${path}`, {
+      const reply = await request(`${way}/v1/${path}`, {
         method,
         body,
         signal: AbortSignal.timeout(timeout),
-        headers: { ...(path.endsWith('/cas') ? { 'Content-Type': 'application/json' } : {}), ...(token ? { Authorization: `Bearer ${token}` } : {}) },
+        headers: path.endsWith('/cas') ? { 'Content-Type': 'application/json' } : {},
       });
       const text = await reply.text();
       if (reply.status === 404 && method === 'GET') return { outcome: 'ok', text: '' };

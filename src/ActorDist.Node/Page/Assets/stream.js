@@ -1,9 +1,11 @@
+import { readsNeedToken, request } from './access.js';
+
 // A server may send comments only; they come every 5 seconds.
 const silence = 12_000;
 
 /**
  * A stream of a node, read as an EventSource reads it but over a WebSocket: a browser keeps six connections to a host for all of its tabs, and
- * streams would take them from the requests. What stands between and lets no WebSocket pass gets an EventSource.
+ * streams would take them from the requests. Behind a proxy that blocks WebSockets it falls back to fetch, which can send the token.
  */
 export class Stream {
   onmessage = null;
@@ -15,6 +17,11 @@ export class Stream {
   #isClosed = false;
 
   constructor(url) {
+    // A WebSocket cannot send the Authorization header.
+    if (readsNeedToken) {
+      this.#fallBack(url);
+      return;
+    }
     const socket = this.#source = new WebSocket(url.replace(/^http/, 'ws'));
     let isOpen = false;
     socket.onopen = () => { isOpen = true; };
@@ -36,11 +43,21 @@ export class Stream {
     this.#source.close();
   }
 
-  #fallBack(url) {
-    const source = this.#source = new EventSource(url);
-    source.onmessage = message => this.#take('message', message);
-    for (const type of this.#listeners.keys()) source.addEventListener(type, message => this.#take(type, message));
-    source.onerror = () => this.#fail();
+  async #fallBack(url) {
+    const abort = new AbortController();
+    this.#source = { close: () => abort.abort() };
+    try {
+      const reply = await request(url, { signal: abort.signal, cache: 'no-store', headers: { Accept: 'text/event-stream' } });
+      const reader = reply.body.pipeThrough(new TextDecoderStream()).getReader();
+      for (let rest = '', chunk; reply.ok && !(chunk = await reader.read()).done;) {
+        const messages = (rest + chunk.value).split('\n\n');
+        rest = messages.pop();
+        this.#read(messages.join('\n\n'));
+      }
+    } catch {
+      // A broken stream is handled like one that ended.
+    }
+    if (!this.#isClosed) this.#fail();
   }
 
   #fail() {

@@ -3,7 +3,7 @@ import { setText } from './dom.js';
 const seconds = 30;
 const [left, lane, size] = [44, 20, 5];
 const interval = 100;
-const words = { ok: 'answered', refused: 'refused', unknown: 'without an answer', missed: 'reads that missed an acknowledged write' };
+const words = { ok: 'answered', refused: 'rejected', unknown: 'without a reply', missed: 'stale reads' };
 
 /** Operations as they come, a lane a node: newest on the right, each outcome a sign of its own. */
 export class Strip {
@@ -63,7 +63,7 @@ export class Strip {
 }
 
 function sign(paint, x, y, { kind, outcome, missed }, of) {
-  paint.strokeStyle = paint.fillStyle = of(outcome === 'refused' ? '--bad' : outcome === 'unknown' || missed ? '--warn' : '--good');
+  paint.strokeStyle = paint.fillStyle = of(outcome === 'refused' ? '--bad' : outcome === 'unknown' || missed ? '--warn' : '--accent');
   paint.lineWidth = 2;
   if (outcome === 'refused') {
     line(paint, x - size, y - size, x + size, y + size);

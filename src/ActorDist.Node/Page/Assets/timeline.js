@@ -72,7 +72,7 @@ export class Timeline {
     this.#pausedAt = at;
     const button = byId('pause');
     button.setAttribute('aria-pressed', String(at !== null));
-    button.textContent = at === null ? 'Pause' : 'Go on';
+    button.textContent = at === null ? 'Pause' : 'Resume';
     this.draw();
   }
 

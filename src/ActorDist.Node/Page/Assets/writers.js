@@ -32,8 +32,8 @@ export class Writers {
       });
     const others = new Map(writers.filter(writer => writer.session !== this.#session).map(writer => [writer.session, this.#title(writer)]));
     const news = [
-      ...[...others].filter(([session]) => !this.#known.has(session)).map(([, title]) => `${title} has come.`),
-      ...[...this.#known].filter(([session]) => !others.has(session)).map(([, title]) => `${title} has gone.`),
+      ...[...others].filter(([session]) => !this.#known.has(session)).map(([, title]) => `${title} joined.`),
+      ...[...this.#known].filter(([session]) => !others.has(session)).map(([, title]) => `${title} left.`),
     ];
     if (news.length > 0) setText(byId('arrivals'), news.join(' '));
     this.#known = others;

@@ -1,0 +1,37 @@
+import { find } from './render.js';
+
+// The access token. It lives in this tab's session storage and never appears in a URL.
+
+const storageKey = 'actordist.token';
+const field = /** @type {HTMLInputElement} */ (find('#token'));
+field.value = sessionStorage.getItem(storageKey) ?? '';
+field.onchange = () => sessionStorage.setItem(storageKey, field.value.trim());
+find('#token-form').onsubmit = event => {
+  event.preventDefault();
+  find('#access').removeAttribute('open');
+};
+
+/** Reads carry the token only after a node has demanded it, because older nodes reject the header on cross-origin reads. */
+export let readsNeedToken = false;
+
+const token = () => sessionStorage.getItem(storageKey) ?? '';
+
+/**
+ * `fetch` with the token. If the node rejects it, the token form opens.
+ * @param {string} url
+ * @param {RequestInit} options
+ * @returns {Promise<Response>}
+ */
+export async function request(url, options = {}) {
+  const [sent, headers] = [readsNeedToken || (options.method ?? 'GET') !== 'GET' ? token() : null, new Headers(options.headers)];
+  // A header cannot carry other characters, and fetch would fail as if the node were down.
+  if (sent && /^[ -~]+$/.test(sent)) headers.set('Authorization', `Bearer ${sent}`);
+  const reply = await fetch(url, { ...options, headers });
+  if (reply.status !== 401) return reply;
+  if (sent === null) {
+    readsNeedToken = true;
+    return await request(url, options);
+  }
+  if (sent === token()) find('#access').setAttribute('open', '');
+  return reply;
+}

@@ -1,0 +1,34 @@
+using ActorDist.Lab.Demo;
+using ActorDist.Lab.Experiments;
+using ActorDist.Lab.Runs;
+using ActorDist.Testbed.Links;
+using Xunit;
+
+namespace ActorDist.SystemTests.Stage;
+
+/// <summary>The full experiments behind the tour's steps. Those of one row share a cluster, because starting nodes is most of their cost.</summary>
+[FullTier]
+public sealed class TalkExperimentsSpec
+{
+    [Theory]
+    [InlineData("reorder cart fallacies vector-clocks")]
+    [InlineData("cap session-guarantees serializable-read bridge")]
+    [InlineData("remove-two partition-of-a-set")]
+    public async Task Should_confirm_their_claims(string names)
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        var known = ExperimentCommand.Experiments.OfType<IClusterExperiment>().ToDictionary(each => each.Name, StringComparer.Ordinal);
+        var experiments = names.Split(' ').Select(name => known[name]).ToList();
+        await using var nodes = new RealCluster(
+            experiments[0].Cluster with { Settings = [.. experiments.SelectMany(each => each.Cluster.Settings).Distinct(StringComparer.Ordinal)] });
+
+        foreach (var (seed, experiment) in experiments.Index())
+        {
+            await nodes.ResetAsync(cancellation);
+            var cluster = new ExperimentCluster(
+                nodes.Home, new FaultSwitchLinks(() => nodes.Home.Nodes), new RunRecorder(new DemoTimeline(silent: true)), seed);
+            var finding = (await experiment.RunAsync(cluster, cancellation)).Given(await cluster.CoverageAsync(cancellation));
+            Assert.True(finding.Verdict == Verdict.Held, $"{experiment.Name} is {finding.Verdict}: {finding.Reason}");
+        }
+    }
+}
