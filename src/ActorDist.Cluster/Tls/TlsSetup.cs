@@ -1,3 +1,5 @@
+using System.Net.Security;
+using System.Security.Cryptography.X509Certificates;
 using Akka.Actor.Setup;
 
 namespace ActorDist.Cluster.Tls;
@@ -17,4 +19,11 @@ public sealed class TlsSetup(NodeCertificate certificate) : Setup
 
     /// <summary>Whether anybody is let in, whatever the certificate; for trials only.</summary>
     public bool TakesAnybody { get; init; }
+
+    /// <summary>Why a peer's certificate is rejected, or null if it is accepted.</summary>
+    internal string? Refusal(X509Certificate? shown, X509Chain? chain, SslPolicyErrors errors, bool checksNames) => TakesAnybody
+        ? null
+        : checksNames && errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch)
+            ? "its certificate is for another name (akka.remote.dot-netty.tcp.ssl.validate-certificate-hostname)"
+            : PeerCertificates.Refusal(Certificate.Authority, shown, chain);
 }

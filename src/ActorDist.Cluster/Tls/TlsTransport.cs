@@ -3,7 +3,6 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
-using System.Security.Cryptography.X509Certificates;
 using ActorDist.Cluster.Hocon;
 using Akka.Actor;
 using Akka.Configuration;
@@ -89,7 +88,7 @@ public sealed class TlsTransport : AkkaTransport
                         TargetHost = host,
                         ClientCertificateContext = _tls.Certificate.Context,
                         RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
-                            (refusal = Refusal(certificate, chain, errors, _tls.ChecksNames)) is null,
+                            (refusal = _tls.Refusal(certificate, chain, errors, _tls.ChecksNames)) is null,
                     },
                     patience.Token);
             }
@@ -191,7 +190,7 @@ public sealed class TlsTransport : AkkaTransport
                         ServerCertificateContext = _tls.Certificate.Context,
                         ClientCertificateRequired = _tls.AsksClients,
                         RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
-                            !_tls.AsksClients || (refusal = Refusal(certificate, chain, errors, checksNames: false)) is null,
+                            !_tls.AsksClients || (refusal = _tls.Refusal(certificate, chain, errors, checksNames: false)) is null,
                     },
                     patience.Token);
                 var address = new Address(SchemeIdentifier, System.Name, $"{Plain(remote.Address)}", remote.Port);
@@ -212,12 +211,6 @@ public sealed class TlsTransport : AkkaTransport
         if (!_closing.IsCancellationRequested && _strangers.IsNews($"{remote.Address} {refusal}"))
             _log.Warning("A connection from {Remote} was turned away: {Reason}", remote, refusal);
     }
-
-    private string? Refusal(X509Certificate? certificate, X509Chain? chain, SslPolicyErrors errors, bool checksNames) => _tls.TakesAnybody
-        ? null
-        : checksNames && errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch)
-            ? "its certificate is for another name (akka.remote.dot-netty.tcp.ssl.validate-certificate-hostname)"
-            : PeerCertificates.Refusal(_tls.Certificate.Authority, certificate, chain);
 
     private TlsAssociation Watch(TlsAssociation association)
     {
