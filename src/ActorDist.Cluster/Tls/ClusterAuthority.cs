@@ -52,7 +52,7 @@ public sealed class ClusterAuthority : IDisposable
         }
         catch (ArgumentException e)
         {
-            throw new CryptographicException("the authority's key belongs to another certificate", e);
+            throw new CryptographicException("the CA key belongs to another certificate", e);
         }
     }
 
@@ -83,8 +83,15 @@ public sealed class ClusterAuthority : IDisposable
 
         request.CertificateExtensions.Add(names.Build());
         var (first, last) = (new DateTimeOffset(_root.NotBefore), new DateTimeOffset(_root.NotAfter));
+        if (last < now - ClockSlack)
+            throw new CryptographicException($"the CA expired on {last:yyyy-MM-dd}");
+        using var rsa = _root.GetRSAPrivateKey();
+        using var ecdsa = _root.GetECDsaPrivateKey();
         using var certificate = request.Create(
-            _root,
+            _root.SubjectName,
+            rsa is null
+                ? X509SignatureGenerator.CreateForECDsa(ecdsa!)
+                : X509SignatureGenerator.CreateForRSA(rsa, RSASignaturePadding.Pkcs1),
             now - ClockSlack > first ? now - ClockSlack : first,
             now + validity < last ? now + validity : last,
             RandomNumberGenerator.GetBytes(16));

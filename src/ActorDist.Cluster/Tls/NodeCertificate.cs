@@ -19,7 +19,9 @@ public sealed class NodeCertificate
     private NodeCertificate(CertificateFiles files, TimeProvider time)
     {
         string[] paths = [files.Certificate, files.Key.Length > 0 ? files.Key : files.Certificate, .. files.Authority.Length > 0 ? (string[])[files.Authority] : []];
-        _state = new WatchedFiles<State>(paths, content => Load(files, content), e => IsUnreadable(e) ? Sentence(files, e) : null, time);
+        State? last = null;
+        _state = new WatchedFiles<State>(
+            paths, content => last = Load(files, content, last), e => IsUnreadable(e) ? Sentence(files, e) : null, time);
     }
 
     /// <summary>What a server shows, and a client that is asked.</summary>
@@ -29,7 +31,7 @@ public sealed class NodeCertificate
     public X509Certificate2 Certificate => Current.Context.TargetCertificate;
 
     /// <summary>
-    /// Roots of the cluster's own authority: those of its file, else those among the node's own chain. Empty where the certificate comes from
+    /// The cluster's trust anchors: the CAs in its file, else the roots in the node's own chain. Empty where the certificate comes from
     /// a public authority, which the system knows.
     /// </summary>
     public X509Certificate2Collection Authority => Current.Authority;
@@ -58,15 +60,35 @@ public sealed class NodeCertificate
         }
     }
 
-    private static State Load(CertificateFiles files, byte[][] content)
+    private static State Load(CertificateFiles files, byte[][] content, State? previous)
     {
         var (own, others) = CertificateReader.Read(files, content[0], content[1]);
-        var authority = files.Authority.Length > 0 ? CertificateReader.ReadAll(content[2]) : Collection([own, .. others]);
-        var roots = Collection([.. authority.Where(IsRoot)]);
-        if (files.Authority.Length > 0 && roots.Count == 0)
-            throw new CryptographicException($"the authority's file {files.Authority} has no root, a certificate that is signed by itself");
-        return new State(SslStreamCertificateContext.Create(own, others, offline: true), roots);
+        if (files.Authority.Length == 0)
+        {
+            var roots = Collection([.. others.Prepend(own).Where(IsRoot)]);
+            return new State(SslStreamCertificateContext.Create(own, others, offline: true), roots);
+        }
+
+        var anchors = Anchors(CertificateReader.ReadAll(content[2]));
+        if (anchors.Count == 0)
+            throw new CryptographicException($"{files.Authority} has no root or intermediate CA certificate");
+        var refusal = TrustAnchors.Refusal(anchors, own, others);
+        // A separate HTTP certificate may never have come from the cluster CA, so only a loss of trust is an error.
+        if (refusal is not null && previous is { IsTrusted: true })
+            throw new CryptographicException($"{refusal} (checked against {files.Authority})");
+        return new State(SslStreamCertificateContext.Create(own, others, offline: true), anchors, IsTrusted: refusal is null);
     }
+
+    /// <summary>The lowest CA of each chain in a file. Trusting its issuer too would admit the certificates of sibling CAs.</summary>
+    private static X509Certificate2Collection Anchors(X509Certificate2Collection file)
+    {
+        var all = file.Where(each => IsRoot(each) || IsAuthority(each)).ToList();
+        var issuers = all.Where(each => !IsRoot(each)).Select(each => each.Issuer).ToHashSet(StringComparer.Ordinal);
+        return Collection([.. all.Where(each => !issuers.Contains(each.Subject))]);
+    }
+
+    private static bool IsAuthority(X509Certificate2 certificate) =>
+        certificate.Extensions.OfType<X509BasicConstraintsExtension>().Any(constraints => constraints.CertificateAuthority);
 
     private static X509Certificate2Collection Collection(X509Certificate2[] certificates) => new(certificates);
 
@@ -78,5 +100,5 @@ public sealed class NodeCertificate
     private static string Sentence(CertificateFiles files, Exception e) =>
         $"The certificate {files.Certificate}{(files.Key.Length > 0 ? $" with the key {files.Key}" : "")} cannot be used: {e.Message.TrimEnd('.')}.";
 
-    private sealed record State(SslStreamCertificateContext Context, X509Certificate2Collection Authority);
+    private sealed record State(SslStreamCertificateContext Context, X509Certificate2Collection Authority, bool IsTrusted = false);
 }

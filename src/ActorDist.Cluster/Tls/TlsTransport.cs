@@ -94,7 +94,7 @@ public sealed class TlsTransport : AkkaTransport
             }
             catch (AuthenticationException e)
             {
-                throw new InvalidAssociationException($"No TLS with {remoteAddress}: {refusal ?? e.Message}");
+                throw new InvalidAssociationException($"TLS handshake with {remoteAddress} failed: {refusal ?? e.Message}");
             }
 
             return Watch(new TlsAssociation(_self, remoteAddress, stream, MaximumPayloadBytes, Ended));
@@ -175,7 +175,7 @@ public sealed class TlsTransport : AkkaTransport
     {
         var remote = (IPEndPoint)socket.RemoteEndPoint!;
         var accepted = Interlocked.Increment(ref _handshakes) <= MaxHandshakes;
-        var refusal = accepted ? null : $"{MaxHandshakes} others are being asked who they are";
+        var refusal = accepted ? null : $"{MaxHandshakes} TLS handshakes are already in progress";
         var stream = new SslStream(new NetworkStream(socket, ownsSocket: true));
         try
         {
@@ -200,7 +200,7 @@ public sealed class TlsTransport : AkkaTransport
         }
         catch (Exception e) when (e is AuthenticationException or IOException or OperationCanceledException or ObjectDisposedException or SocketException)
         {
-            refusal ??= e is OperationCanceledException ? $"it said nothing for {_patience.TotalSeconds:0.#} s" : e.Message;
+            refusal ??= e is OperationCanceledException ? $"the handshake timed out after {_patience.TotalSeconds:0.#} s" : e.Message;
         }
         finally
         {
@@ -209,7 +209,7 @@ public sealed class TlsTransport : AkkaTransport
 
         await stream.DisposeAsync();
         if (!_closing.IsCancellationRequested && _strangers.IsNews($"{remote.Address} {refusal}"))
-            _log.Warning("A connection from {Remote} was turned away: {Reason}", remote, refusal);
+            _log.Warning("A connection from {Remote} was rejected: {Reason}", remote, refusal);
     }
 
     private TlsAssociation Watch(TlsAssociation association)

@@ -33,6 +33,9 @@ public sealed class WatchedFiles<T>
     /// <summary>Why the files that are there cannot be used, while an older value is; null where all is well.</summary>
     public string? Fault { get; private set; }
 
+    /// <summary>The number of consecutive reloads that failed. Reloads are at least 5 s apart.</summary>
+    public int Failures { get; private set; }
+
     /// <summary>What the files say at the moment.</summary>
     public T Value
     {
@@ -58,11 +61,11 @@ public sealed class WatchedFiles<T>
             var content = ReadAll();
             if (!content.Zip(_content).All(pair => pair.First.AsSpan().SequenceEqual(pair.Second)))
                 (_value, _content) = (_read(content), content);
-            Fault = null;
+            (Fault, Failures) = (null, 0);
         }
         catch (Exception e) when (_explain(e) is not null)
         {
-            Fault = _explain(e);
+            (Fault, Failures) = (_explain(e), Failures + 1);
         }
     }
 
