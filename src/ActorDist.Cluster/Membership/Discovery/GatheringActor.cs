@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net;
+using System.Net.Sockets;
 using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Core.Membership;
 using Akka.Actor;
@@ -60,11 +61,11 @@ internal sealed class GatheringActor : ReceiveActor, IWithTimers
     private async Task<Listing> LookAsync()
     {
         var stopped = _stopped.Token;
-        IPEndPoint[] places =
-        [
-            .. (await _search.List.ReadAsync(stopped)).Where(address => address.AddressFamily == _search.Family).Distinct()
-                .Select(address => new IPEndPoint(address, _search.HelloPort)),
-        ];
+        var listed = await _search.List.ReadAsync(stopped);
+        // One family only, so that a dual-stack machine counts once. A node that listens on :: may have peers with only IPv4.
+        var family = listed.Any(address => address.AddressFamily == _search.Family) ? _search.Family : AddressFamily.InterNetwork;
+        var places = listed.Where(address => address.AddressFamily == family).Distinct()
+            .Select(address => new IPEndPoint(address, _search.HelloPort));
         var hellos = await Task.WhenAll(places.Select(place => PeerHello.AskAsync(place, stopped)));
         // Another cluster's node has no part in this one.
         return new Listing(
@@ -94,7 +95,7 @@ internal sealed class GatheringActor : ReceiveActor, IWithTimers
     {
         var text = $"{_search.List}: {waits}";
         if (!string.Equals(_board.Search, text, StringComparison.Ordinal))
-            _log.Info("The node looks for its cluster at {Search}", text);
+            _log.Info("Looking for the cluster at {Search}", text);
         _board.Search = text;
         _pause = _pause * 2 < LongestPause ? _pause * 2 : LongestPause;
         Timers.StartSingleTimer(nameof(Tick), Tick.Instance, _pause);

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using ActorDist.Cluster.Membership.Evidence;
+using ActorDist.Core.Membership;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Membership.Discovery;
@@ -13,14 +14,20 @@ internal static class PeerHello
     /// <param name="endPoint">Where a node would say hello.</param>
     /// <param name="cancellation">Ends the wait.</param>
     /// <returns>Null where no node says hello.</returns>
-    public static async Task<Address?> AskAsync(IPEndPoint endPoint, CancellationToken cancellation)
+    public static async Task<Address?> AskAsync(IPEndPoint endPoint, CancellationToken cancellation) =>
+        await IdentifyAsync(endPoint, cancellation) is { } node && ActorPath.TryParseAddress(node.Address, out var address)
+            ? address
+            : null;
+
+    /// <summary>The process that answers at a hello port, or null.</summary>
+    public static async Task<MemberKey?> IdentifyAsync(IPEndPoint endPoint, CancellationToken cancellation)
     {
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         bound.CancelAfter(Patience);
-        using var socket = new Socket(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         var (buffer, length) = (new byte[HelloText.MaxBytes], 0);
         try
         {
+            using var socket = new Socket(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
             await socket.ConnectAsync(endPoint, bound.Token);
             for (int read; length < buffer.Length && (read = await socket.ReceiveAsync(buffer.AsMemory(length), bound.Token)) > 0;)
                 length += read;
@@ -30,6 +37,6 @@ internal static class PeerHello
             return null;
         }
 
-        return HelloText.Decode(buffer.AsSpan(0, length)) is { } node && ActorPath.TryParseAddress(node.Address, out var address) ? address : null;
+        return HelloText.Decode(buffer.AsSpan(0, length));
     }
 }

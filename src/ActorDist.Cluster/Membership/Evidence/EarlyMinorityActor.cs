@@ -71,7 +71,7 @@ internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
             return;
         _isEnding = true;
         _log.Warning(
-            "This node has heard from {Heard} of {Members} members for a while, which is a minority: it ends before the majority takes over",
+            "This node reaches only a minority ({Heard} of {Members} members). Shutting down before the majority takes over",
             hearings.Count(hearing => hearing.IsHeard),
             hearings.Length);
         _cluster.Down(_cluster.SelfAddress);

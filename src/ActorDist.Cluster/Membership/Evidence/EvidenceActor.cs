@@ -20,6 +20,10 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
     public const string Name = "crash-evidence";
 
     private const string WakeKey = "wake";
+    private const int WarnAfterAttempts = 10;
+    private static readonly TimeSpan DescriptionPoll = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan LocateRetry = TimeSpan.FromSeconds(1);
+    private readonly Dictionary<MemberKey, IPEndPoint> _helloAddresses = [];
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly NodeDirectory _directory;
@@ -118,6 +122,12 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
             case Decision decision:
                 Step(new EvidenceProtocol.DecisionReceived(decision.By, decision.About));
                 break;
+            case Locate locate:
+                StartLocating(locate);
+                break;
+            case Located located:
+                FinishLocating(located.Request, located.EndPoint);
+                break;
             case Wake:
                 Step(EvidenceProtocol.Tick.Instance);
                 break;
@@ -132,13 +142,60 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
         if (change is ClusterEvent.MemberRemoved)
         {
             _members.Remove(change.Member.UniqueAddress);
+            _helloAddresses.Remove(KeyOf(change.Member.UniqueAddress));
             _unreachable.Remove(change.Member.UniqueAddress);
         }
         else
         {
-            _members[change.Member.UniqueAddress] = change.Member;
+            var member = change.Member.UniqueAddress;
+            if (!_members.ContainsKey(member) && KeyOf(member) != _self)
+                Self.Tell(new Locate(member, Attempt: 1));
+            _members[member] = change.Member;
         }
     }
+
+    private void StartLocating(Locate request)
+    {
+        if (!_members.ContainsKey(request.Member))
+            return;
+        var key = KeyOf(request.Member);
+        if (DescriptionOf(key) is not { } node)
+        {
+            Timers.StartSingleTimer(key, request, DescriptionPoll);
+        }
+        else if (node.Hello.Length > 0 && HelloLocator.OnLoopback(key, node.Hello) is null)
+        {
+            _ = HelloLocator.FindAsync(key, node.Hello, CancellationToken.None)
+                .PipeTo(Self, success: found => new Located(request, found), failure: _ => new Located(request, EndPoint: null));
+        }
+    }
+
+    private void FinishLocating(Locate request, IPEndPoint? endPoint)
+    {
+        if (!_members.ContainsKey(request.Member))
+            return;
+        var key = KeyOf(request.Member);
+        if (endPoint is not null)
+        {
+            _helloAddresses[key] = endPoint;
+            _log.Info("Crash detection for {Node} uses {EndPoint}", NameOf(key), endPoint);
+            return;
+        }
+
+        if (request.Attempt == WarnAfterAttempts)
+        {
+            _log.Warning(
+                "The crash probe port of {Node} ({Hello}) does not answer, so failover will be slow. Check DNS and the firewall",
+                NameOf(key),
+                DescriptionOf(key)?.Hello);
+        }
+
+        Timers.StartSingleTimer(key, request with { Attempt = request.Attempt + 1 }, LocateRetry);
+    }
+
+    /// <summary>The UID must match, because a restarted node announces itself under the same address.</summary>
+    private NodeDescription? DescriptionOf(MemberKey member) => _directory.Nodes.FirstOrDefault(node =>
+        string.Equals(node.Address, member.Address, StringComparison.Ordinal) && node.Uid == member.Uid);
 
     private void StepMembers() => Step(new EvidenceProtocol.MembersChanged(
     [
@@ -184,11 +241,9 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
 
     private void Look(EvidenceProtocol.Probe probe)
     {
-        // A new start is announced under the same address: what it announces says nothing of the one before.
-        var description = _directory.Nodes.FirstOrDefault(node =>
-            string.Equals(node.Address, probe.Member.Address, StringComparison.Ordinal) && node.Uid == probe.Member.Uid);
         // On a link that was cut on purpose nothing would come back.
-        var look = description is not null && _isConnectable(description.Name) && IPEndPoint.TryParse(description.Hello, out var endPoint)
+        var look = DescriptionOf(probe.Member) is { } node && _isConnectable(node.Name)
+            && (_helloAddresses.GetValueOrDefault(probe.Member) ?? HelloLocator.OnLoopback(probe.Member, node.Hello)) is { } endPoint
             ? HelloProbe.LookAsync(endPoint, probe.Member)
             : Task.FromResult(ProbeResult.Ambiguous);
         _ = look.PipeTo(
@@ -235,4 +290,8 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
         var member = _members.Values.FirstOrDefault(other => KeyOf(other.UniqueAddress) == key);
         return member is not null && NodeDirectory.NameOf(member) is { Length: > 0 } name ? name : key.Address;
     }
+
+    private sealed record Locate(UniqueAddress Member, int Attempt) : INoSerializationVerificationNeeded;
+
+    private sealed record Located(Locate Request, IPEndPoint? EndPoint) : INoSerializationVerificationNeeded;
 }

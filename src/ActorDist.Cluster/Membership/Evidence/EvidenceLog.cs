@@ -67,17 +67,17 @@ internal sealed class EvidenceLog(EvidenceBoard board, Func<MemberKey, string> n
         switch (row.State)
         {
             case EvidenceState.Refused:
-                log.Info("Evidence: {Member} has ended, as its refused port says to {RefusedBy}", row.Name, string.Join(", ", row.RefusedBy));
+                log.Info("Evidence: {Member} refused connections from {RefusedBy}", row.Name, string.Join(", ", row.RefusedBy));
                 break;
             case EvidenceState.Vetoed:
                 log.Info(
-                    "Evidence: {Member} lives or may live: vetoed by {VetoedBy}; refused by {RefusedBy}; the resolver decides",
+                    "Evidence: {Member} may be alive: vetoed by {VetoedBy}; refused by {RefusedBy}; the resolver decides",
                     row.Name,
                     string.Join(", ", row.VetoedBy),
                     row.RefusedBy.Count == 0 ? "nobody" : string.Join(", ", row.RefusedBy));
                 break;
             case EvidenceState.Ambiguous:
-                log.Info("Evidence: {Member} shows neither a sign of death nor of life; the resolver decides", row.Name);
+                log.Info("Evidence: probes of {Member} are inconclusive; the resolver decides", row.Name);
                 break;
             case EvidenceState.Decided:
                 log.Warning(
@@ -97,7 +97,7 @@ internal sealed class EvidenceLog(EvidenceBoard board, Func<MemberKey, string> n
         while (_closed.Count > MaxClosed)
             _closed.Dequeue();
         if (gone.Row!.State is not EvidenceState.Decided)
-            log.Info("Evidence: {Member} is no longer looked at; it was {State}", gone.Name, gone.Row.State);
+            log.Info("Evidence: stopped probing {Member}; its last state was {State}", gone.Name, gone.Row.State);
     }
 
     private sealed class Open(long firstSign, string name, DateTimeOffset since)

@@ -28,6 +28,8 @@ internal sealed class HelloListener : IDisposable
     {
         (_hello, _log) = (HelloText.Encode(self), log);
         _listener = new Socket(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+        if (endPoint.Address.Equals(IPAddress.IPv6Any))
+            _listener.DualMode = true;
         _listener.Bind(endPoint);
         _listener.Listen();
         EndPoint = (IPEndPoint)_listener.LocalEndPoint!;
@@ -59,7 +61,7 @@ internal sealed class HelloListener : IDisposable
             {
                 if (_closing.IsSet)
                     return;
-                _log.Debug("A hello could not be said at {EndPoint}: {Error}", EndPoint, e.Message);
+                _log.Debug("Cannot answer a crash probe at {EndPoint}: {Error}", EndPoint, e.Message);
                 _closing.Wait(RetryPause);
             }
             catch (ObjectDisposedException)
