@@ -13,6 +13,18 @@ internal static class RocksDbNative
 {
     private const string Library = "rocksdb";
 
+    // The package puts its musl build beside the glibc build under another name, so the runtime never picks it.
+    static RocksDbNative()
+    {
+        if (RuntimeInformation.RuntimeIdentifier.Contains("musl", StringComparison.Ordinal)
+            || RuntimeInformation.RuntimeIdentifier.StartsWith("alpine", StringComparison.Ordinal))
+        {
+            NativeLibrary.SetDllImportResolver(
+                typeof(RocksDbNative).Assembly,
+                (name, assembly, paths) => name is Library ? NativeLibrary.Load("rocksdb-musl", assembly, paths) : 0);
+        }
+    }
+
     /// <summary>Throws if a call left an error.</summary>
     /// <exception cref="RocksDbException">The error's text.</exception>
     public static void Check(nint error)
