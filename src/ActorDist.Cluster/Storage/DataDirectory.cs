@@ -68,6 +68,30 @@ public sealed partial class DataDirectory : IDisposable
         }
     }
 
+    /// <summary>Applies the checks of <see cref="Open"/> without creating or changing anything.</summary>
+    /// <returns>Whether no node has used the directory yet, and whether a process holds it now.</returns>
+    /// <exception cref="DataDirectoryException">It belongs to another node, is damaged, or is not accessible.</exception>
+    public static (bool IsNew, bool IsInUse) Inspect(string path, string nodeName)
+    {
+        try
+        {
+            if (File.Exists(path))
+                throw new IOException("It is a file.");
+            var isNew = ReadIdentity(path, nodeName, clusterId: null).Incarnation == 0;
+            if (File.Exists(System.IO.Path.Combine(path, "lock")))
+                Lock(path).Dispose();
+            return (isNew, IsInUse: false);
+        }
+        catch (DataDirectoryException held) when (held.InnerException is IOException)
+        {
+            return (IsNew: false, IsInUse: true);
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            throw new DataDirectoryException($"The data directory {path} cannot be used: {fault.Message}", fault);
+        }
+    }
+
     /// <summary>Renames a data directory that is not in use. The new name is on disk when the call returns.</summary>
     /// <exception cref="IOException">The target exists, is on another file system, or cannot be synced.</exception>
     public static void Move(string from, string to)
@@ -150,7 +174,7 @@ public sealed partial class DataDirectory : IDisposable
         }
     }
 
-    private static NodeIdentity RaiseIncarnation(string directory, string nodeName, string? clusterId)
+    private static NodeIdentity ReadIdentity(string directory, string nodeName, string? clusterId)
     {
         var path = System.IO.Path.Combine(directory, "identity");
         var stored = File.Exists(path) ? Read(path) : Create(directory, nodeName);
@@ -166,6 +190,12 @@ public sealed partial class DataDirectory : IDisposable
                 $"The data directory {directory} belongs to cluster {known}, not to {clusterId}: give node {nodeName} another directory.");
         }
 
+        return stored;
+    }
+
+    private static NodeIdentity RaiseIncarnation(string directory, string nodeName, string? clusterId)
+    {
+        var (path, stored) = (System.IO.Path.Combine(directory, "identity"), ReadIdentity(directory, nodeName, clusterId));
         var raised = stored with { Incarnation = stored.Incarnation + 1, ClusterId = stored.ClusterId ?? clusterId };
         DurableFile.Replace(path, Encoding.UTF8.GetBytes(NodeIdentityFormat.Write(raised)));
         return raised;

@@ -1,5 +1,5 @@
+using System.Runtime.InteropServices;
 using System.Security.Cryptography;
-using System.Text;
 using ActorDist.Cluster.Tls;
 using ActorDist.Core;
 using ActorDist.Node.Configuration;
@@ -12,6 +12,8 @@ namespace ActorDist.Node.Access;
 /// </summary>
 public sealed class AccessTokens
 {
+    internal static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
+
     private readonly string _fixed;
     private readonly WatchedFiles<string[]>? _file;
 
@@ -21,7 +23,15 @@ public sealed class AccessTokens
     public bool IsEmpty => _fixed.Length == 0 && _file is null;
 
     /// <summary>What this node shows to others: the first of the file, else that of its settings.</summary>
-    public string Own => _file?.Value[0] ?? _fixed;
+    public string Own => InFile is [var first, ..] ? first : _fixed;
+
+    internal bool HasFile => _file is not null;
+
+    /// <summary>Why the last reload failed, or null.</summary>
+    internal string? Fault => _file?.Fault;
+
+    /// <summary>The file's valid tokens. One failed reload may be a write in progress. The second revokes them all.</summary>
+    internal string[] InFile => _file?.Value is { } tokens && _file.Failures < 2 ? tokens : [];
 
     /// <summary>One token for ever, or none where it is empty.</summary>
     public static AccessTokens Of(string token) => new(token, file: null);
@@ -40,7 +50,8 @@ public sealed class AccessTokens
 
         try
         {
-            return new AccessTokens(token, new WatchedFiles<string[]>([path], content => Lines(content[0]), Explain, time));
+            var file = new WatchedFiles<string[]>([path], content => Lines(content[0]), Explain, time);
+            return file.Value.Length > 0 ? new AccessTokens(token, file) : throw NoToken();
         }
         catch (Exception e) when (Explain(e) is { } sentence)
         {
@@ -64,22 +75,34 @@ public sealed class AccessTokens
             return false;
         }
 
-        var digest = Digest(shown);
-        var accepted = _fixed.Length > 0 && CryptographicOperations.FixedTimeEquals(Digest(_fixed), digest);
-        foreach (var token in _file?.Value ?? [])
+        var accepted = Matches(_fixed, shown);
+        foreach (var token in InFile)
         {
-            accepted |= CryptographicOperations.FixedTimeEquals(Digest(token), digest);
+            accepted |= Matches(token, shown);
         }
 
         return accepted;
     }
 
-    private static string[] Lines(byte[] content)
+    /// <summary>Calls back if a token stops being valid, until the result is disposed. Returns null if tokens cannot change.</summary>
+    internal IAsyncDisposable? OnRevoked(string? token, Action revoked)
     {
-        string[] tokens = [.. PlainText.Decode(content).Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries).Where(line => line[0] != '#')];
-        return tokens.Length > 0 ? tokens : throw new FormatException("it has no token; write one a line.");
+        return HasFile ? TimeProvider.System.CreateTimer(Check, state: null, CheckInterval, CheckInterval) : null;
+
+        void Check(object? state)
+        {
+            if (!Accept(token))
+                revoked();
+        }
     }
 
-    /// <summary>Digests have one length, so that comparing them takes the same time whatever was sent.</summary>
-    private static byte[] Digest(string token) => SHA256.HashData(Encoding.UTF8.GetBytes(token));
+    private static string[] Lines(byte[] content) => content.Length == 0
+        ? throw NoToken()
+        : [.. PlainText.Decode(content).Split(['\n', '\r'], StringSplitOptions.TrimEntries).Where(line => line is [not '#', ..])];
+
+    private static FormatException NoToken() => new("it has no token. Write one per line.");
+
+    /// <summary>The time taken reveals only whether the lengths match.</summary>
+    private static bool Matches(string token, string shown) =>
+        CryptographicOperations.FixedTimeEquals(MemoryMarshal.AsBytes(token.AsSpan()), MemoryMarshal.AsBytes(shown.AsSpan()));
 }

@@ -31,7 +31,7 @@ internal sealed partial class CertificateWatch(
             () => certificates.Select(door => new Measurement<double>(
                 Math.Round(Left(door.Value).TotalSeconds), new KeyValuePair<string, object?>("actordist.door", door.Key))),
             "s",
-            "How long the certificate of a door is still valid");
+            "Time until a listener's certificate expires");
         using var timer = new PeriodicTimer(Interval, time);
         do
         {
@@ -84,9 +84,9 @@ internal sealed partial class CertificateWatch(
     [LoggerMessage(Level = LogLevel.Information, Message = "The certificate of {Door} was renewed; it is valid until {Until:yyyy-MM-dd}")]
     private partial void Renewed(string door, DateTime until);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The certificate of {Door} stays the old one: {Fault}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Keeping the previous certificate for {Door}: {Fault}")]
     private partial void Refused(string door, string fault);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The certificate of {Door} expires on {Until:yyyy-MM-dd}: renew it, a running node takes the new one")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The certificate of {Door} expires on {Until:yyyy-MM-dd}. Renew it; no restart is needed")]
     private partial void Expires(string door, DateTime until);
 }

@@ -11,8 +11,11 @@ namespace ActorDist.Node.Commands;
 internal sealed class ClientConversation(
     ConnectionContext connection, string client, CommandDoorOptions options, CommandDoorIdentity identity)
 {
+    private const string Revoked = "the token was revoked; reconnect with a current token";
+
     private readonly LineReader _reader = new(connection.Transport.Input, options.MaxLineBytes);
     private readonly ClientOutbox _outbox = new(connection, options);
+    private string? _token;
 
     /// <summary>Serves the client until either side ends it.</summary>
     /// <returns>Why it ended, for the log.</returns>
@@ -20,7 +23,9 @@ internal sealed class ClientConversation(
     {
         // Kestrel asks connections to end when the node stops; a raw connection must listen for that itself.
         var stopping = connection.Features.Get<IConnectionLifetimeNotificationFeature>()?.ConnectionClosedRequested ?? CancellationToken.None;
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(connection.ConnectionClosed, stopping, _outbox.Ended);
+        using var revoked = new CancellationTokenSource();
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(
+            connection.ConnectionClosed, stopping, _outbox.Ended, revoked.Token);
         var writing = _outbox.RunAsync();
         IActorRef? session = null;
         string reason;
@@ -33,8 +38,13 @@ internal sealed class ClientConversation(
                     new CommandHostProtocol.Connect(client, _outbox), options.HelloTimeout, ending.Token);
                 session = opened.Session;
                 _outbox.Send(Hello(opened.Palettes));
+                await using var watch = options.Accepted.OnRevoked(_token, revoked.Cancel);
                 reason = await ServeAsync(session, ending.Token);
             }
+        }
+        catch (OperationCanceledException) when (revoked.IsCancellationRequested)
+        {
+            reason = Fatal(Revoked);
         }
         catch (OperationCanceledException) when (ending.IsCancellationRequested)
         {
@@ -82,6 +92,7 @@ internal sealed class ClientConversation(
             return Fatal("the first frame must be {\"type\":\"hello\",\"protocol\":1}");
         if (frame.Protocol != CommandFrames.Protocol)
             return Fatal($"this node speaks command protocol {CommandFrames.Protocol}, the client {frame.Protocol?.ToString() ?? "none"}");
+        _token = frame.Token;
         return options.Accepted.Accept(frame.Token) ? "" : Fatal("the token is missing or wrong; pass --token or set ACTORDIST_TOKEN");
     }
 
@@ -94,6 +105,8 @@ internal sealed class ClientConversation(
                 return Fatal($"nothing was heard for {options.SilenceTimeout.TotalSeconds:0.#} s");
             if (line is null)
                 return "the client left";
+            if (!options.Accepted.Accept(_token))
+                return Fatal(Revoked);
             if (!TryParse(line, out var frame, out var error))
                 _outbox.Send(new ServerFrame("error") { Message = error });
             else
@@ -145,7 +158,7 @@ internal sealed class ClientConversation(
         }
         catch (JsonException malformed)
         {
-            error = $"the line is no JSON frame (byte {malformed.BytePositionInLine ?? 0}, at {malformed.Path ?? "$"})";
+            error = $"the line is not a JSON frame (byte {malformed.BytePositionInLine ?? 0}, at {malformed.Path ?? "$"})";
         }
 
         return false;

@@ -26,7 +26,7 @@ internal sealed partial class CommandDoor(
             Connected(client);
             var conversation = new ClientConversation(connection, client, options, identity);
             var reason = !IsPrivate(connection)
-                ? await conversation.RefuseAsync("this door speaks TLS with other machines; use a pbm of this version")
+                ? await conversation.RefuseAsync("connections from other machines require TLS; upgrade pbm")
                 : accepted
                 ? await conversation.RunAsync(async () => await actors.GetAsync<CommandHost>(connection.ConnectionClosed))
                 : await conversation.RefuseAsync($"{options.MaxClients} clients are connected, the limit; try again later");

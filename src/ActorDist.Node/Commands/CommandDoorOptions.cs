@@ -1,5 +1,6 @@
 using System.Net;
 using ActorDist.Cluster.Hocon;
+using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Tls;
 using ActorDist.Node.Access;
 using Akka.Configuration;
@@ -82,15 +83,9 @@ public sealed record CommandDoorOptions
 
     private bool TryGetAddress(out IPAddress address)
     {
-        if (string.Equals(Host, "localhost", StringComparison.OrdinalIgnoreCase))
-        {
-            address = IPAddress.Loopback;
-            return true;
-        }
-
-        var parsed = IPAddress.TryParse(Host, out var ip);
+        var ip = HostAddress.ParseHost(Host)?.Ip;
         address = ip ?? IPAddress.None;
-        return parsed;
+        return ip is not null;
     }
 
     /// <summary>The settings without the token, which must not reach a log.</summary>

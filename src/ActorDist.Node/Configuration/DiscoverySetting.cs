@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using ActorDist.Cluster.Hocon;
+using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Discovery;
 using Akka.Configuration;
 
@@ -23,15 +24,15 @@ internal static class DiscoverySetting
         // HOCON takes a colon in quotes only, which is easily forgotten in the environment; a space does there.
         IPeerList list = text.Split([':', ' '], 2, StringSplitOptions.TrimEntries) switch
         {
-            ["dns", var name] when HostText.Normalize(name) is { } host => new DnsPeers(host),
+            ["dns", var name] when HostAddress.ParseHost(name) is { } host => new DnsPeers(host.CanonicalHost),
             ["kubernetes", { Length: > 0 } service] => KubernetesPeers.Api() is { } api
                 ? new KubernetesPeers(api, service, KubernetesPeers.UsualAccount)
-                : throw new SettingException($"{Path} = {text} works in a pod of Kubernetes only: KUBERNETES_SERVICE_HOST is not set here."),
+                : throw new SettingException($"{Path} = {text} works only in a Kubernetes pod: KUBERNETES_SERVICE_HOST is not set."),
             _ => throw new SettingException($"{Path} must be list, dns:NAME or kubernetes:SERVICE; it is '{text}'."),
         };
-        return config.Switch("actordist.takeover.evidence") && config.GetInt("actordist.takeover.hello-port") is > 0 and var port
-            ? new PeerSearch(list, port, family, config.GetInt("actordist.node.replicas"))
+        return config.Switch("actordist.takeover.evidence") && config.Whole("actordist.takeover.hello-port") is > 0 and var port
+            ? new PeerSearch(list, port, family, config.Whole("actordist.node.replicas"))
             : throw new SettingException(
-                $"{Path} = {text} needs actordist.takeover.hello-port, the same at every node, where each says what the others know it by; e.g. 4054.");
+                $"{Path} = {text} requires crash evidence and the same actordist.takeover.hello-port on every node, such as 4054.");
     }
 }

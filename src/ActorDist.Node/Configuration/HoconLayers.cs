@@ -62,11 +62,12 @@ public static class HoconLayers
 
         foreach (var (source, path, value) in FromEnvironment(environment).Concat(FromOptions(options)))
         {
-            var layer = Parse($"{path} = {value}", source);
+            var layer = Parse($"{path} = {(string.IsNullOrWhiteSpace(value) ? Quote("") : value)}", source);
             known.Check(layer, source);
             settings = layer.WithFallback(settings);
         }
 
+        known.CheckWithAkka(settings);
         return settings;
     }
 
@@ -80,11 +81,13 @@ public static class HoconLayers
             .Aggregate(file, (layers, setting) => Parse($"{setting} = {Quote(Path.Combine(folder, file.GetString(setting)))}", path).WithFallback(layers));
     }
 
-    private static Config ReadFile(string path)
+    /// <summary>A settings file with its paths as written.</summary>
+    internal static Config ReadFile(string path)
     {
         try
         {
-            return Parse(PlainText.Decode(File.ReadAllBytes(path)), path);
+            var text = PlainText.Decode(File.ReadAllBytes(path)).Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n');
+            return Parse(text, path, isFile: true);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or FormatException)
         {
@@ -92,23 +95,8 @@ public static class HoconLayers
         }
     }
 
-    private static Config Parse(string text, string source)
-    {
-        if (text.Contains("${", StringComparison.Ordinal))
-        {
-            throw new SettingException($"{source} uses a ${{}} substitution, which is not supported; write the value itself.");
-        }
-
-        try
-        {
-            return ConfigurationFactory.ParseString(text);
-        }
-        catch (Exception e)
-        {
-            // The parser reports malformed text with exceptions of many types.
-            throw new SettingException($"{source} is not valid HOCON: {e.Message.ReplaceLineEndings(" ")}");
-        }
-    }
+    private static Config Parse(string text, string source, bool isFile = false) =>
+        ConfigurationFactory.ParseString(HoconSyntax.Normalize(text, source, isFile));
 
     /// <summary>ACTORDIST__AKKA__CLUSTER__GOSSIP_INTERVAL=777ms is akka.cluster.gossip-interval = 777ms; ACTORDIST_TOKEN is both tokens.</summary>
     private static IEnumerable<(string Source, string Path, string Value)> FromEnvironment(IDictionary environment)
@@ -169,6 +157,8 @@ public static class HoconLayers
 
     private static string? Number(int? value) => value?.ToString(CultureInfo.InvariantCulture);
 
-    private static string Quote(string value) =>
-        "\"" + value.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal) + "\"";
+    /// <summary>A value as a HOCON string.</summary>
+    internal static string Quote(string value) =>
+        "\"" + value.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)
+            .Replace("\n", "\\n", StringComparison.Ordinal) + "\"";
 }

@@ -1,3 +1,5 @@
+using Akka.Cluster;
+using Akka.Cluster.SBR;
 using Akka.Cluster.Sharding;
 using Akka.Cluster.Tools.Singleton;
 using Akka.Configuration;
@@ -35,28 +37,78 @@ public sealed class KnownSettings
             .WithFallback(ConfigurationFactory.Default());
     }
 
-    /// <summary>Refuses a layer that has an unknown setting.</summary>
+    /// <summary>Refuses a layer that has an unknown setting or a value of the wrong type.</summary>
     /// <param name="layer">The layer.</param>
     /// <param name="source">Where it comes from, for the error.</param>
     /// <exception cref="SettingException">Names the setting.</exception>
     public void Check(Config layer, string source)
     {
-        foreach (var path in Paths(layer.Root, ""))
+        foreach (var (path, value) in Leaves(layer.Root, ""))
         {
-            if (!_known.HasPath(path) && !FreeSections.Any(free => path.StartsWith(free + ".", StringComparison.Ordinal)))
+            if (_known.HasPath(path))
+            {
+                if (SettingTypes.Mismatch(path, value, _known.GetValue(path)) is { } mismatch)
+                    throw new SettingException($"{source}: {path} must be {mismatch}.");
+            }
+            else if (!value.IsObject() && !FreeSections.Any(free => path.StartsWith(free + ".", StringComparison.Ordinal)))
             {
                 throw new SettingException($"{source}: there is no setting {path}. All settings are in actordist.conf and Akka's reference.");
             }
         }
     }
 
-    private static IEnumerable<string> Paths(HoconValue value, string prefix)
+    /// <summary>Runs Akka's own readers, which would otherwise fail only while the actor system starts.</summary>
+    /// <exception cref="SettingException">Akka rejects a value.</exception>
+    internal void CheckWithAkka(Config settings)
     {
-        if (!value.IsObject())
+        // PeerSettings reads the seeds, in more forms than Akka does.
+        var all = ConfigurationFactory.ParseString("akka.cluster.seed-nodes = []").WithFallback(settings).WithFallback(_known);
+        if (AkkaError(all) is not { } error)
+            return;
+        // Akka's errors rarely name the setting, so find the one whose default changes the outcome.
+        var culprit = Leaves(settings.GetValue("akka"), "akka").FirstOrDefault(leaf =>
+            _known.GetString(leaf.Path) is { } usual
+            && !string.Equals(usual, leaf.Value.GetString(), StringComparison.Ordinal)
+            && !string.Equals(error, AkkaError(With(leaf.Path, usual)), StringComparison.Ordinal));
+        throw new SettingException($"Akka rejects {culprit.Path ?? "the settings"}: {error}");
+
+        Config With(string path, string value) =>
+            ConfigurationFactory.ParseString($"{path} = {HoconLayers.Quote(value)}").WithFallback(all);
+    }
+
+    private static string? AkkaError(Config config)
+    {
+        try
         {
-            return [prefix];
+            var core = new Akka.Actor.Settings(system: null, config);
+            _ = (Akka.Event.Logging.LogLevelFor(core.LogLevel), Akka.Event.Logging.LogLevelFor(core.StdoutLogLevel));
+            _ = new RemoteSettings(config);
+            if (new ClusterSettings(config, PeerSettings.SystemName).DowningProviderType != typeof(NoDowning))
+                _ = new SplitBrainResolverSettings(config);
+            _ = new PhiAccrualFailureDetector(config.GetConfig("akka.cluster.failure-detector"), ev: null);
+            _ = ReplicatorSettings.Create(config.GetConfig("akka.cluster.distributed-data"));
+            _ = ClusterShardingSettings.Create(config.GetConfig("akka.cluster.sharding"), config.GetConfig("akka.cluster.singleton"));
+            return null;
+        }
+        catch (Exception e)
+        {
+            // These readers report bad values with exceptions of many types.
+            return e.Message.ReplaceLineEndings(" ");
+        }
+    }
+
+    private static IEnumerable<(string Path, HoconValue Value)> Leaves(HoconValue value, string prefix)
+    {
+        if (!value.IsObject() || (value.IsEmpty && prefix.Length > 0))
+        {
+            return [(prefix, value)];
         }
 
-        return value.GetObject().Items.SelectMany(item => Paths(item.Value, prefix.Length == 0 ? item.Key : $"{prefix}.{item.Key}"));
+        // "a.b" in quotes is one key, not the setting a.b.
+        return value.GetObject().Items.SelectMany(item =>
+        {
+            var key = item.Key.Length == 0 || item.Key.Contains('.', StringComparison.Ordinal) ? $"\"{item.Key}\"" : item.Key;
+            return Leaves(item.Value, prefix.Length == 0 ? key : $"{prefix}.{key}");
+        });
     }
 }

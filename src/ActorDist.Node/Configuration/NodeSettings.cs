@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Net;
-using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
 using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Hocon;
+using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Tls;
 using ActorDist.Node.Access;
 using ActorDist.Node.Commands;
@@ -77,6 +77,9 @@ public sealed partial record NodeSettings
     /// <summary>The tokens that changing routes take, which may change while the node runs.</summary>
     public AccessTokens HttpTokens { get => field ?? AccessTokens.Of(HttpToken); init; }
 
+    /// <summary>Whether HTTP reads require a token too.</summary>
+    internal bool AuthenticatesReads => Config.Switch("actordist.http.authenticate-reads");
+
     /// <summary>Where the command host listens, and its limits.</summary>
     public required CommandDoorOptions Pbm { get; init; }
 
@@ -128,30 +131,13 @@ public sealed partial record NodeSettings
 
     /// <summary>Refuses ports that somebody else holds, before anything starts.</summary>
     /// <exception cref="SettingException">Names the port and its setting.</exception>
-    public void CheckPorts()
-    {
-        foreach (var (setting, endPoint) in
-            new[] { ("--port", Remote), ("--http", Http), ("--http2", Http2), ("--pbm", Pbm.EndPoint) })
-        {
-            try
-            {
-                using var probe = new Socket(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-                probe.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.ReuseAddress, optionValue: true);
-                probe.Bind(endPoint);
-                probe.Listen();
-            }
-            catch (SocketException e)
-            {
-                throw new SettingException($"Cannot listen at {endPoint} ({setting}): {e.Message}. Is another node running there?");
-            }
-        }
-    }
+    public void CheckPorts() => new NodePorts(this).Check(running: null);
 
     /// <summary>Refuses to show a node to others than those who sit at this machine: they may break it.</summary>
     private static NodeSettings OnStage(NodeSettings settings) =>
         settings.Stage.Enabled && Array.Find([settings.Remote, settings.Http, settings.Pbm.EndPoint], door => !IPAddress.IsLoopback(door.Address)) is { } open
             ? throw new SettingException(
-                $"A node on the stage may be broken by whoever reaches it, so all its doors are on loopback; {open} is not. Take another profile than stage.")
+                $"The stage profile lets any client inject faults, so listeners must be on loopback; {open} is not. Use another profile.")
             : settings;
 
     private static IPEndPoint HttpEndPoint(Config config, string portSetting)
@@ -171,7 +157,7 @@ public sealed partial record NodeSettings
         return config.GetString("actordist.http.certificate").Length > 0 || config.GetString("actordist.tls.certificate").Length > 0
             ? endPoint
             : throw new SettingException(
-                $"actordist.http.host is {endPoint.Address}, which is not loopback: the token would travel in the clear. "
+                $"actordist.http.host is {endPoint.Address}, which is not loopback: the token would be sent unencrypted. "
                 + "Set actordist.tls.certificate, or actordist.http.certificate for HTTP alone, and its key, PEM files (actordist init makes them).");
     }
 
@@ -198,7 +184,7 @@ public sealed partial record NodeSettings
             Certificate = CertificateSettings.OfDoor(config, address) ?? (IPAddress.IsLoopback(address)
                 ? null
                 : throw new SettingException(
-                    $"petabridge.cmd.host is {address}, which is not loopback: the token would travel in the clear. "
+                    $"petabridge.cmd.host is {address}, which is not loopback: the token would be sent unencrypted. "
                     + "Set actordist.tls.certificate and its key, PEM files (actordist init makes them).")),
         };
     }
@@ -209,7 +195,7 @@ public sealed partial record NodeSettings
     private static IPEndPoint EndPoint(Config config, string hostSetting, string portSetting, int leastPort)
     {
         var host = config.GetString(hostSetting);
-        if (!IPAddress.TryParse(string.Equals(host, "localhost", StringComparison.Ordinal) ? "127.0.0.1" : host, out var address))
+        if (HostAddress.ParseHost(host)?.Ip is not { } address)
         {
             throw new SettingException($"{hostSetting} must be an IP address or localhost; it is '{host}'.");
         }

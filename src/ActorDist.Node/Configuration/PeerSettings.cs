@@ -1,7 +1,7 @@
-using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using ActorDist.Cluster.Hocon;
+using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Discovery;
 using ActorDist.Cluster.Tls;
 using Akka.Actor;
@@ -36,22 +36,23 @@ public sealed record PeerSettings(IPEndPoint Listen, Address Self, IReadOnlyList
         var tls = CertificateSettings.OfPeers(config);
         var (host, port) = (Host(config, "hostname"), NodeSettings.Port(config, Tcp + "port", least: 1));
         var announced = (config.GetString(Tcp + "public-hostname") ?? "").Length > 0 ? Host(config, "public-hostname") : host;
-        if (HostText.Address(announced) is { } any && HostText.IsAny(any))
+        if (announced.IsWildcard)
         {
             throw new SettingException(
-                $"{announced} says where to listen; peers cannot reach it. Give the node's own name or address as --host, and {announced} as --bind.");
+                $"Peers cannot connect to {announced.Host}. Pass the node's name or address as --host, and {announced.Host} as --bind.");
         }
 
-        var listen = HostText.Address(host) ?? Resolve(host, config.Switch(Tcp + "dns-use-ipv6"), tls is not null);
+        var listen = host.Ip ?? Resolve(host.Host, config.Switch(Tcp + "dns-use-ipv6"), tls is not null);
         if (tls is null && !IPAddress.IsLoopback(listen))
         {
             throw new SettingException(
-                $"akka.remote.dot-netty.tcp.hostname is {listen}, which is not loopback: peers there need TLS. "
+                $"akka.remote.dot-netty.tcp.hostname is {listen}, which is not loopback: peer connections require TLS. "
                 + "Set actordist.tls.certificate and actordist.tls.certificate-key, PEM files (actordist init makes them).");
         }
 
         var protocol = tls is null ? "akka.tcp" : "akka.ssl.tcp";
-        var self = new Address(protocol, SystemName, announced, config.GetInt(Tcp + "public-port") is > 0 and var other ? other : port);
+        var publicPort = config.Whole(Tcp + "public-port") is > 0 and var other ? other : port;
+        var self = new Address(protocol, SystemName, announced.CanonicalHost, publicPort);
         var given = seeds.Count > 0 ? seeds.Select(seed => (Source: "--seed", seed)) : config.GetStringList("akka.cluster.seed-nodes").Select(seed => ("akka.cluster.seed-nodes", seed));
         Address[] all = [.. given.Select(seed => Seed(seed.Item1, seed.Item2, protocol)).Distinct()];
         var search = DiscoverySetting.Read(config, listen.AddressFamily);
@@ -65,29 +66,24 @@ public sealed record PeerSettings(IPEndPoint Listen, Address Self, IReadOnlyList
 
     /// <summary>What others reach a door of this node at: where it listens, or this node's own name where that is every address.</summary>
     /// <param name="door">host:port of where it listens.</param>
-    public string Reachable(string door)
-    {
-        var colon = door.LastIndexOf(':');
-        return HostText.Address(door[..colon]) is { } address && HostText.IsAny(address) ? Self.Host + door[colon..] : door;
-    }
+    public string Reachable(string door) =>
+        HostAddress.Parse(door) is { IsWildcard: true } wildcard ? $"{Self.Host}:{wildcard.Port}" : door;
 
-    /// <summary>The same for a door that is asked in haste, when there is no time to resolve a name.</summary>
+    /// <summary>The same as an IP address if possible, because older nodes do not resolve names for crash probes.</summary>
     public string Reachable(IPEndPoint door)
     {
-        if (!HostText.IsAny(door.Address) || HostText.Address(Self.Host!) is not null)
-        {
-            return Reachable(door.ToString());
-        }
-
+        var reachable = Reachable(door.ToString());
+        if (HostAddress.Parse(reachable) is not { Ip: null } name)
+            return reachable;
         try
         {
-            var address = Dns.GetHostAddresses(Self.Host!).First(address => !IPAddress.IsLoopback(address));
-            return new IPEndPoint(address, door.Port).ToString();
+            var address = Array.Find(Dns.GetHostAddresses(name.Host, door.AddressFamily), each => !IPAddress.IsLoopback(each));
+            return address is null ? reachable : new IPEndPoint(address, door.Port).ToString();
         }
-        catch (Exception e) when (e is SocketException or InvalidOperationException)
+        catch (SocketException)
         {
-            // Only the others know the name: they take a crash for what the failure detector makes of it.
-            return Reachable(door.ToString());
+            // Peers resolve the name themselves until it answers.
+            return reachable;
         }
     }
 
@@ -95,10 +91,10 @@ public sealed record PeerSettings(IPEndPoint Listen, Address Self, IReadOnlyList
     internal PeerSettings WithSeeds(IReadOnlyList<string> seeds) =>
         this with { Seeds = [.. seeds.Select(seed => Seed(nameof(Seeds), seed, Self.Protocol)).DefaultIfEmpty(Self)] };
 
-    private static string Host(Config config, string setting)
+    private static HostAddress Host(Config config, string setting)
     {
         var text = config.GetString(Tcp + setting);
-        return HostText.Normalize(text)
+        return HostAddress.ParseHost(text)
             ?? throw new SettingException($"{Tcp}{setting} must be a name such as node1.example, an IP address or localhost; it is '{text}'.");
     }
 
@@ -111,11 +107,11 @@ public sealed record PeerSettings(IPEndPoint Listen, Address Self, IReadOnlyList
             return !isForOthers || !IPAddress.IsLoopback(address)
                 ? address
                 : throw new SettingException(
-                    $"--host {name} is {address} on this machine (see /etc/hosts), where no other machine reaches it: say where to listen, e.g. --bind 0.0.0.0.");
+                    $"--host {name} is {address} on this machine (see /etc/hosts), which peers cannot reach. Add --bind 0.0.0.0.");
         }
         catch (Exception e) when (e is SocketException or InvalidOperationException)
         {
-            throw new SettingException($"--host {name} cannot be resolved on this machine ({e.Message}): say where to listen, e.g. --bind 0.0.0.0.");
+            throw new SettingException($"--host {name} cannot be resolved on this machine ({e.Message}). Add --bind 0.0.0.0.");
         }
     }
 
@@ -132,16 +128,11 @@ public sealed record PeerSettings(IPEndPoint Listen, Address Self, IReadOnlyList
         {
             authority = string.Equals(authority[..at], SystemName, StringComparison.Ordinal)
                 ? authority[(at + 1)..]
-                : throw new SettingException($"{source}: the system is called {SystemName} on every node; got '{text}'.");
+                : throw new SettingException($"{source}: the actor system name must be {SystemName}; got '{text}'.");
         }
 
-        var colon = authority.LastIndexOf(':');
-        return colon > 0
-            && (authority[0] == '[' || !authority[..colon].Contains(':', StringComparison.Ordinal))
-            && int.TryParse(authority.AsSpan(colon + 1).TrimEnd('/'), NumberStyles.None, CultureInfo.InvariantCulture, out var port)
-            && port is > 0 and <= IPEndPoint.MaxPort
-            && HostText.Normalize(authority[..colon]) is { } host
-            ? new Address(protocol, SystemName, host, port)
+        return HostAddress.Parse(authority.TrimEnd('/')) is { } seed
+            ? new Address(protocol, SystemName, seed.CanonicalHost, seed.Port)
             : throw new SettingException($"{source} takes HOST:PORT, e.g. node1.example:4053 or 127.0.0.1:4053; got '{text}'.");
     }
 }

@@ -20,6 +20,10 @@ public sealed class EndpointsFile(string directory)
         File.Move(temporary, _path, overwrite: true);
     }
 
+    /// <summary>The endpoints, or null if the node has not written them.</summary>
+    internal Endpoints? Read() =>
+        File.Exists(_path) ? JsonSerializer.Deserialize(File.ReadAllText(_path), EndpointsJson.Default.Endpoints) : null;
+
     /// <summary>Removes the file.</summary>
     public void Delete() => File.Delete(_path);
 }

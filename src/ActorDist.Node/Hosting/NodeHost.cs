@@ -1,6 +1,6 @@
+using System.Reflection;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Commands.Palettes;
-using ActorDist.Cluster.Hocon;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Registers;
@@ -29,8 +29,9 @@ internal static class NodeHost
     /// <summary>The actor system's name, the same on every node of a cluster.</summary>
     public const string SystemName = PeerSettings.SystemName;
 
-    /// <summary>The version of the product, as its assembly has it.</summary>
-    private static readonly string Version = typeof(NodeHost).Assembly.GetName().Version!.ToString(fieldCount: 3);
+    /// <summary>The package version. The assembly version is the same in every release.</summary>
+    private static readonly string Version =
+        typeof(NodeHost).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion.Split('+')[0];
 
     /// <summary>How long SIGTERM may take: the sum of the phases that leave the cluster.</summary>
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(30);
@@ -73,7 +74,7 @@ internal static class NodeHost
             settings.Name, Version, () => CommandNodes(services.GetRequiredService<NodeDirectory>())));
         AddActors(builder.Services, node, capabilities, resources.Log);
 
-        var hasTelemetry = settings.Config.Switch("actordist.telemetry.enabled");
+        var hasTelemetry = NodeTelemetry.IsEnabled(settings.Config);
         if (hasTelemetry)
             builder.AddNodeTelemetry(settings.Name, Version, node.Directory.Path);
 
@@ -82,7 +83,7 @@ internal static class NodeHost
         app.UseAbortWithActorSystem();
         app.UseOriginGuard(settings.Http.Address, settings.PublicUrl);
         app.UseMemberOrigins();
-        app.UseTokenGuard(settings.HttpTokens);
+        app.UseTokenGuard(settings.HttpTokens, settings.AuthenticatesReads);
         app.UseHeadRequests();
         app.UseWebSockets();
         app.UseRouting();
@@ -103,7 +104,7 @@ internal static class NodeHost
         var doors = app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses
             .Select(url => new Uri(url))
             .ToArray();
-        var (http, http2, pbm) = (doors[0].Authority, doors[1].Authority, doors[2].Authority);
+        var (http, http2, pbm) = ($"{HostAddress.Of(doors[0])}", $"{HostAddress.Of(doors[1])}", $"{HostAddress.Of(doors[2])}");
         var evidence = EvidenceBoard.Get(system);
         NodeDirectory.Announce(
             system,
@@ -127,6 +128,7 @@ internal static class NodeHost
         .AddSingleton(node.Settings.Clock)
         .AddSingleton(TimeProvider.System)
         .AddSingleton<ILogThreshold>(provider => new LogThreshold(logLevel, provider.GetRequiredService<ActorSystem>))
+        .AddHostedService(provider => new TokenWatch(node.Settings, provider.GetRequiredService<ILogger<TokenWatch>>()))
         .AddHostedService(provider => new CertificateWatch(
             node.Settings.Certificates, provider.GetRequiredService<TimeProvider>(), provider.GetRequiredService<ILogger<CertificateWatch>>()));
 

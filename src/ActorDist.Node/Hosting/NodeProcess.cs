@@ -2,7 +2,6 @@ using ActorDist.Cluster.Storage;
 using ActorDist.Node.Capabilities;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Logging;
-using Akka.Configuration;
 
 namespace ActorDist.Node.Hosting;
 
@@ -64,14 +63,12 @@ public static class NodeProcess
         DirectLoopback.Install();
         try
         {
-            var settings = Read(options);
-            IReadOnlyList<Capability> capabilities = [.. NodeCapabilities.Of(settings.Config), .. more];
-            var storageOptions = NodeStorageOptions.FromConfig(settings.Config.GetConfig("actordist.storage"));
+            var (settings, standard, storageOptions, level) = await NodeStartup.ReadAsync(options, cancellation);
+            IReadOnlyList<Capability> capabilities = [.. standard, .. more];
             if (isAgain)
                 await WaitForRoomAsync(settings.Data, storageOptions, cancellation);
             settings.CheckPorts();
             using var directory = DataDirectory.Open(settings.Data, settings.Name);
-            var level = LogThreshold.Read(settings.Config);
             var log = NodeLog.Open(settings.Config, Path.Combine(directory.Path, "log"), level);
             try
             {
@@ -95,7 +92,7 @@ public static class NodeProcess
                 await NodeLog.CloseAsync(log);
             }
         }
-        catch (Exception e) when (e is SettingException or ConfigurationException or DataDirectoryException or StorageFailedException)
+        catch (Exception e) when (NodeStartup.IsRefusal(e))
         {
             await Console.Error.WriteLineAsync($"actordist cannot start: {e.Message.ReplaceLineEndings(" ")}");
             return ExitCannotStart;

@@ -17,6 +17,13 @@ public static class MemberOrigins
             http.Items[Mark] = true;
             http.Response.Headers.AccessControlAllowOrigin = origin;
             http.Response.Headers.Vary = "Origin";
+            if (HttpMethods.IsOptions(http.Request.Method) && HttpMethods.IsGet(http.Request.Headers.AccessControlRequestMethod.ToString()))
+            {
+                // A browser asks first, without the token, whether it may send one.
+                http.Response.Headers.AccessControlAllowHeaders = "Authorization, Last-Event-ID";
+                http.Response.StatusCode = StatusCodes.Status204NoContent;
+                return Task.CompletedTask;
+            }
         }
 
         return next(http);

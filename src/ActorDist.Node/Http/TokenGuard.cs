@@ -3,7 +3,7 @@ using ActorDist.Node.Http.Autoscale;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>Lets requests that change something pass only with a token, where one is set.</summary>
+/// <summary>Requires a token for HTTP requests, if the node has one.</summary>
 public static class TokenGuard
 {
     /// <summary>Where clients of Otter send their token.</summary>
@@ -17,7 +17,10 @@ public static class TokenGuard
     public static void UseTokenGuard(this IApplicationBuilder app, string token) => app.UseTokenGuard(AccessTokens.Of(token));
 
     /// <summary>Guards the same routes with tokens that may change.</summary>
-    public static void UseTokenGuard(this IApplicationBuilder app, AccessTokens tokens)
+    public static void UseTokenGuard(this IApplicationBuilder app, AccessTokens tokens) => app.UseTokenGuard(tokens, guardsReads: false);
+
+    /// <summary>Optionally guards reads too, except health checks and static files.</summary>
+    internal static void UseTokenGuard(this IApplicationBuilder app, AccessTokens tokens, bool guardsReads)
     {
         if (tokens.IsEmpty)
         {
@@ -26,22 +29,35 @@ public static class TokenGuard
 
         app.Use(async (http, next) =>
         {
-            var admission = new Admission(tokens.Accept(Shown(http.Request)));
+            var (shown, path, isRead) = (Shown(http.Request), http.Request.Path, IsRead(http.Request.Method));
+            var admission = new Admission(tokens.Accept(shown));
             http.Features.Set(admission);
-            if (admission.IsGranted || IsRead(http.Request.Method) || http.Request.Path.StartsWithSegments(WebhookRoutes.Execute, StringComparison.OrdinalIgnoreCase))
+            var isOpen = isRead
+                ? !guardsReads || IsPublic(path)
+                : path.StartsWithSegments(WebhookRoutes.Execute, StringComparison.OrdinalIgnoreCase);
+            if (isOpen || admission.IsGranted)
             {
+                // A read may be an endless stream.
+                await using var watch = isRead && !isOpen ? tokens.OnRevoked(shown, http.Abort) : null;
                 await next(http);
                 return;
             }
 
             http.Response.Headers.WWWAuthenticate = "Bearer";
             await NodeJson.WriteErrorAsync(
-                http, StatusCodes.Status401Unauthorized, "This route changes something: send the node's token as Authorization: Bearer.");
+                http, StatusCodes.Status401Unauthorized, "The token is missing or wrong. Send it as Authorization: Bearer TOKEN.");
         });
     }
 
     /// <summary>Whether a method changes nothing.</summary>
     public static bool IsRead(string method) => HttpMethods.IsGet(method) || HttpMethods.IsHead(method) || HttpMethods.IsOptions(method);
+
+    /// <summary>Health checks, API descriptions and the dashboard's files, which must load before it can ask for a token.</summary>
+    private static bool IsPublic(PathString path) => path.Value?.TrimEnd('/') switch
+    {
+        null or "" or "/alive" or "/ready" or "/document" or "/api" or "/v1.0/openapi.json" => true,
+        var other => other.StartsWith("/openapi/", StringComparison.Ordinal) || (other.LastIndexOf('/') == 0 && Path.HasExtension(other)),
+    };
 
     private static string? Shown(HttpRequest request) =>
         request.Headers.Authorization.ToString() is var header && header.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase) ? header[Scheme.Length..]

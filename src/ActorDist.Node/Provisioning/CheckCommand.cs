@@ -1,16 +1,14 @@
 using System.CommandLine;
 using System.Text.Json;
-using ActorDist.Node.Capabilities;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Hosting;
-using Akka.Configuration;
 
 namespace ActorDist.Node.Provisioning;
 
 /// <summary><c>actordist check</c>: tells what is wrong before anything starts.</summary>
 internal static class CheckCommand
 {
-    private static readonly Option<bool> Json = new("--json") { Description = "One JSON document instead of lines." };
+    private static readonly Option<bool> Json = new("--json") { Description = "Print the findings as JSON." };
 
     /// <summary>The command.</summary>
     /// <param name="options">The options of a node, which are those of its check.</param>
@@ -20,7 +18,8 @@ internal static class CheckCommand
         var command = new Command(
             "check",
             """
-            Tell what is wrong with a node's settings and its machine before anything starts. Takes what actordist itself takes.
+            Validate a node's settings as start-up does, and inspect its certificate, ports, disk, clock and peers.
+            Run it as the node's user, with the node's options. The node may be running.
 
             Example:
               actordist check --config /etc/actordist/node.conf
@@ -60,7 +59,7 @@ internal static class CheckCommand
                 await output.WriteLineAsync($"{Word(finding),-8}{finding.About}: {finding.Text}");
             }
 
-            await output.WriteLineAsync(isFit ? $"\nOpen {toOpen}." : "\nThe node cannot start like this.");
+            await output.WriteLineAsync(isFit ? $"\nOpen {toOpen}." : "\nThe node cannot start. Fix the faults above.");
         }
 
         return isFit ? 0 : NodeProcess.ExitCannotStart;
@@ -70,12 +69,11 @@ internal static class CheckCommand
     {
         try
         {
-            var settings = NodeProcess.Read(options);
-            _ = NodeCapabilities.Of(settings.Config);
+            var settings = (await NodeStartup.ReadAsync(options, cancellation)).Settings;
             var check = new NodeCheck(settings);
             return ([Finding.Good("settings", $"{settings.Name} at {settings.Peers.Self}"), .. await check.RunAsync(cancellation)], check.ToOpen());
         }
-        catch (Exception e) when (e is SettingException or ConfigurationException)
+        catch (Exception e) when (NodeStartup.IsRefusal(e))
         {
             return ([Finding.Wrong("settings", e.Message.ReplaceLineEndings(" "))], "");
         }

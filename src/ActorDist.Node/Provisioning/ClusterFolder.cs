@@ -1,6 +1,9 @@
 using System.Security.Cryptography;
+using ActorDist.Cluster.Hocon;
 using ActorDist.Cluster.Tls;
+using ActorDist.Core;
 using ActorDist.Node.Configuration;
+using Akka.Configuration;
 
 namespace ActorDist.Node.Provisioning;
 
@@ -12,73 +15,69 @@ namespace ActorDist.Node.Provisioning;
 /// <param name="time">For how long certificates are valid.</param>
 internal sealed class ClusterFolder(string path, TimeProvider time)
 {
+    public const string AuthorityName = "authority";
+
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
     private const string Settings = "node.conf";
-    private const string AuthorityName = "authority";
     private static readonly TimeSpan AuthorityValidity = TimeSpan.FromDays(3650);
     private static readonly TimeSpan NodeValidity = TimeSpan.FromDays(825);
 
-    /// <summary>The nodes that were made before, by their folders.</summary>
-    public IReadOnlyList<PlannedNode> Known =>
-    [
-        .. Folders().Select(folder => new PlannedNode(
-            Path.GetFileName(folder), HoconLayers.ReadOwn(Path.Combine(folder, Settings)).GetString("akka.remote.dot-netty.tcp.public-hostname"))),
-    ];
+    /// <summary>The nodes that were generated before.</summary>
+    public IReadOnlyList<PlannedNode> Known => [.. Folders().Select(folder => new PlannedNode(Path.GetFileName(folder), HostOf(folder)))];
+
+    /// <summary>The settings of an existing node, from which added nodes take their defaults. Null for a new cluster.</summary>
+    public Config? Existing => Folders() is [var first, ..] ? HoconLayers.ReadFile(Path.Combine(first, Settings)) : null;
+
+    /// <summary>The folder with the CA and the tokens.</summary>
+    public string AuthorityFolder => Path.Combine(path, AuthorityName);
 
     /// <summary>A node's folder.</summary>
     public string FolderOf(PlannedNode node) => Path.Combine(path, node.Name);
 
-    /// <summary>Makes the folders of a plan's nodes. Nothing that is there is overwritten.</summary>
-    /// <exception cref="SettingException">A file cannot be written or read.</exception>
-    public void Write(ClusterPlan plan)
+    /// <summary>Creates the folders of a plan's nodes. Existing nodes are not changed.</summary>
+    public void Write(ClusterPlan plan, IReadOnlyList<string> names)
     {
-        try
+        var existing = Existing;
+        // A node that comes later does not change the size of the initial replica set.
+        var replicas = existing?.Whole("actordist.node.replicas") ?? plan.Nodes.Count;
+        using var authority = Authority();
+        var (tokens, shared) = (Tokens(), SharedNames(names));
+        var trusted = File.ReadAllText(Path.Combine(AuthorityFolder, "authority.pem"));
+        foreach (var node in plan.Nodes)
         {
-            // A node that comes later does not change how many the cluster was founded with.
-            var replicas = Folders() is [var first, ..]
-                ? HoconLayers.ReadOwn(Path.Combine(first, Settings)).GetInt("actordist.node.replicas")
-                : plan.Nodes.Count;
-            using var authority = Authority();
-            var tokens = Tokens();
-            foreach (var node in plan.Nodes)
-            {
-                var folder = Directory.CreateDirectory(FolderOf(node)).FullName;
-                Put(folder, Settings, SettingsText.Of(node, plan, replicas));
-                Put(folder, "tokens", tokens, isSecret: true);
-                Put(folder, "authority.pem", authority.CertificatePem + "\n");
-                Certify(authority, node);
-            }
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or CryptographicException)
-        {
-            throw new SettingException($"{path}: {e.Message}");
+            var folder = Directory.CreateDirectory(FolderOf(node)).FullName;
+            Certify(authority, node, shared);
+            Put(folder, "tokens", tokens, isSecret: true, replaces: true);
+            Put(folder, "authority.pem", trusted);
+            // Last, because this file marks the folder as complete.
+            Put(folder, Settings, SettingsText.Of(node, plan, replicas, isAdded: existing is not null));
         }
     }
 
-    /// <summary>Makes new certificates for all nodes, over the old ones.</summary>
-    /// <exception cref="SettingException">A file cannot be written or read.</exception>
-    public IReadOnlyList<PlannedNode> Renew()
+    /// <summary>Replaces the certificates of all nodes.</summary>
+    public IReadOnlyList<PlannedNode> Renew(IReadOnlyList<string> names)
     {
         var nodes = Known;
         if (nodes.Count == 0)
         {
-            throw new SettingException($"{path} has no nodes: make some with --node.");
+            throw new SettingException($"{path} has no nodes. Pass the cluster's folder as --folder.");
         }
 
-        try
+        using var authority = Authority();
+        var shared = SharedNames(names);
+        foreach (var node in nodes)
         {
-            using var authority = Authority();
-            foreach (var node in nodes)
-            {
-                Certify(authority, node);
-            }
+            Certify(authority, node, shared);
+        }
 
-            return nodes;
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or CryptographicException)
-        {
-            throw new SettingException($"{path}: {e.Message}");
-        }
+        return nodes;
+    }
+
+    private static string HostOf(string folder)
+    {
+        const string Host = "akka.remote.dot-netty.tcp.public-hostname";
+        var file = Path.Combine(folder, Settings);
+        return HoconLayers.ReadFile(file).GetString(Host) ?? throw new SettingException($"{file} must set {Host}.");
     }
 
     private List<string> Folders() => Directory.Exists(path)
@@ -87,33 +86,57 @@ internal sealed class ClusterFolder(string path, TimeProvider time)
 
     private ClusterAuthority Authority()
     {
-        var folder = Directory.CreateDirectory(Path.Combine(path, AuthorityName)).FullName;
-        var (certificate, key) = (Path.Combine(folder, "authority.pem"), Path.Combine(folder, "authority.key"));
-        if (File.Exists(certificate))
+        var (certificate, key) = (Path.Combine(AuthorityFolder, "authority.pem"), Path.Combine(AuthorityFolder, "authority.key"));
+        if (Folders().Count == 0 && !File.Exists(certificate) && !File.Exists(key))
         {
-            return ClusterAuthority.Read(File.ReadAllText(certificate), File.ReadAllText(key));
+            using var created = ClusterAuthority.Create("ActorDist cluster authority", time.GetUtcNow(), AuthorityValidity);
+            Directory.CreateDirectory(AuthorityFolder);
+            Put(AuthorityFolder, "authority.key", created.KeyPem + "\n", isSecret: true);
+            Put(AuthorityFolder, "authority.pem", created.CertificatePem + "\n");
         }
 
-        var authority = ClusterAuthority.Create("ActorDist cluster authority", time.GetUtcNow(), AuthorityValidity);
-        Put(folder, "authority.key", authority.KeyPem + "\n", isSecret: true);
-        Put(folder, "authority.pem", authority.CertificatePem + "\n");
-        return authority;
+        if (Array.Find([certificate, key], file => !File.Exists(file)) is { } missing)
+        {
+            throw new SettingException($"{missing} is missing. Restore it: the existing nodes would reject certificates from a new CA.");
+        }
+
+        var issuer = CertificateReader.ReadAll(File.ReadAllBytes(certificate))[0].GetPublicKeyString();
+        foreach (var file in Folders().Select(folder => Path.Combine(folder, "authority.pem")).Where(File.Exists))
+        {
+            var trusted = CertificateReader.ReadAll(File.ReadAllBytes(file)).Select(each => each.GetPublicKeyString());
+            if (!trusted.Contains(issuer, StringComparer.Ordinal))
+                throw new SettingException($"{file} does not contain the CA in {certificate}. Restore this cluster's authority folder.");
+        }
+
+        return ClusterAuthority.Read(File.ReadAllText(certificate), File.ReadAllText(key));
     }
 
+    /// <summary>The most recently changed token file, because a rotation may have updated only some of the copies.</summary>
     private string Tokens()
     {
-        var file = Path.Combine(path, AuthorityName, "tokens");
-        if (!File.Exists(file))
-        {
-            Put(Path.Combine(path, AuthorityName), "tokens", Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(24)) + "\n", isSecret: true);
-        }
-
-        return File.ReadAllText(file);
+        var copies = Folders().Prepend(AuthorityFolder).Select(folder => Path.Combine(folder, "tokens")).Where(File.Exists);
+        if (copies.MaxBy(File.GetLastWriteTimeUtc) is { } newest)
+            return PlainText.Decode(File.ReadAllBytes(newest));
+        var tokens = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(24)) + "\n";
+        Put(AuthorityFolder, "tokens", tokens, isSecret: true);
+        return tokens;
     }
 
-    private void Certify(ClusterAuthority authority, PlannedNode node)
+    /// <summary>The extra names of every certificate. They are stored for renewals and added nodes.</summary>
+    private string[] SharedNames(IReadOnlyList<string> added)
     {
-        var (certificate, key) = authority.Issue(node.Name, [node.Host, "localhost", "127.0.0.1"], time.GetUtcNow(), NodeValidity);
+        var file = Path.Combine(AuthorityFolder, "names");
+        var stored = File.Exists(file) ? File.ReadAllLines(file) : [];
+        string[] names = [.. stored.Select(line => line.Trim()).Where(line => line.Length > 0).Union(added, StringComparer.Ordinal)];
+        if (added.Count > 0)
+            File.WriteAllLines(file, names);
+        return names;
+    }
+
+    private void Certify(ClusterAuthority authority, PlannedNode node, string[] names)
+    {
+        string[] hosts = [node.Host, .. names, "localhost", "127.0.0.1", "::1"];
+        var (certificate, key) = authority.Issue(node.Name, hosts, time.GetUtcNow(), NodeValidity);
         var folder = FolderOf(node);
         // The key first: a node that reads both in between has a certificate without its key, and keeps the old pair.
         Put(folder, "node.key", key, isSecret: true, replaces: true);

@@ -1,16 +1,20 @@
 using System.Globalization;
+using ActorDist.Cluster.Membership;
 using ActorDist.Node.Configuration;
 
 namespace ActorDist.Node.Provisioning;
 
 /// <summary>The nodes of a cluster that is about to be.</summary>
-/// <param name="Nodes">Each with the name or address that the others reach it at, as <see cref="HostText"/> writes it.</param>
+/// <param name="Nodes">Each with the name or address that the others reach it at, as <see cref="HostAddress"/> writes it.</param>
 /// <param name="Seeds">Whom nodes join through.</param>
 /// <param name="Data">Where a node keeps its data; a relative path is beside its settings.</param>
 internal sealed record ClusterPlan(IReadOnlyList<PlannedNode> Nodes, IReadOnlyList<string> Seeds, string Data)
 {
     /// <summary>The port between nodes.</summary>
     public const int Port = 4053;
+
+    /// <summary>The listen address. If null, it is the wildcard of each host's IP family.</summary>
+    public string? Bind { get; init; }
 
     /// <summary>Reads what the command line or a person says.</summary>
     /// <param name="nodes">Each as NAME=HOST, or a host alone: those are called n1, n2 ...</param>
@@ -29,8 +33,8 @@ internal sealed record ClusterPlan(IReadOnlyList<PlannedNode> Nodes, IReadOnlyLi
         if (all.GroupBy(node => node.Host, StringComparer.Ordinal).FirstOrDefault(same => same.Count() > 1) is { } shared)
         {
             throw new SettingException(
-                $"--node: {string.Join(" and ", shared.Select(node => node.Name))} are both at {shared.Key}. Each needs a machine of its own; "
-                + "several on one machine for a trial: scripts/cluster.sh up 3.");
+                $"--node: {string.Join(" and ", shared.Select(node => node.Name))} are both at {shared.Key}. Each needs its own machine. "
+                + "To try several on one machine, run scripts/cluster.sh up 3.");
         }
 
         // Three are enough to find a cluster by, whichever of them is down.
@@ -46,9 +50,14 @@ internal sealed record ClusterPlan(IReadOnlyList<PlannedNode> Nodes, IReadOnlyLi
             throw new SettingException($"--node {text}: a name has 1 to 32 lower-case letters, digits or '-', starting with a letter.");
         }
 
-        return HostText.Normalize(host) is { } known && (HostText.Address(known) is not { } address || !HostText.IsAny(address))
-            ? new PlannedNode(name, known)
-            : throw new SettingException($"--node {text}: write NAME=HOST, where the host is a name or an address that the other machines know, e.g. n1=node1.example.");
+        if (name is ClusterFolder.AuthorityName)
+        {
+            throw new SettingException($"--node {text}: this name is reserved for the CA's folder. Choose another.");
+        }
+
+        return HostAddress.ParseHost(host) is { IsWildcard: false } known
+            ? new PlannedNode(name, known.CanonicalHost)
+            : throw new SettingException($"--node {text}: write NAME=HOST without a port, such as n1=node1.example.");
     }
 }
 

@@ -1,4 +1,6 @@
 using System.CommandLine;
+using System.Security.Cryptography;
+using ActorDist.Cluster.Membership;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Hosting;
 
@@ -9,23 +11,34 @@ internal static class InitCommand
 {
     private static readonly Option<string[]> Nodes = new("--node")
     {
-        Description = "A node as NAME=HOST, where the host is a name or an address that the other machines know; repeated for each.",
+        Description = "A node as NAME=HOST, with the DNS name or IP address that its peers connect to. Repeat it for each node.",
         DefaultValueFactory = _ => [],
     };
 
     private static readonly Option<string> Folder = new("--folder")
     {
-        Description = "Where the files go: a folder a node, and the authority's.",
+        Description = "The output folder. It gets one folder per node and one for the CA.",
         DefaultValueFactory = _ => "actordist-cluster",
     };
 
     private static readonly Option<string> Data = new("--data")
     {
-        Description = "Where each node keeps its data on its machine; a relative path is beside its settings.",
+        Description = "The data directory, relative to node.conf. Services use /var/lib/actordist. Added nodes inherit it.",
         DefaultValueFactory = _ => "data",
     };
 
-    private static readonly Option<bool> Renew = new("--renew") { Description = "Make new certificates for the nodes that the folder has." };
+    private static readonly Option<bool> Renew = new("--renew") { Description = "Issue new certificates for all nodes in the folder." };
+
+    private static readonly Option<string[]> Names = new("--san")
+    {
+        Description = "Another name or address for every certificate, such as a load balancer's. May be repeated. Later runs keep it.",
+        DefaultValueFactory = _ => [],
+    };
+
+    private static readonly Option<bool> DualStack = new("--dual-stack")
+    {
+        Description = "Listen on IPv6 as well as IPv4. An IPv6 address in --node implies it for that node. Added nodes inherit it.",
+    };
 
     /// <summary>The command.</summary>
     public static Command Create()
@@ -33,8 +46,8 @@ internal static class InitCommand
         var command = new Command(
             "init",
             """
-            Write what each machine of a cluster needs: a commented settings file, a certificate of the cluster's own authority, a token. Asks
-            for the nodes where none are given. Run again, it adds nodes and leaves what is there as it is.
+            Generate a settings file, a certificate and a token for each machine, and a certificate authority (CA) for the cluster.
+            Without --node, it prompts for the machines. Run it again to add nodes. Existing nodes are not changed.
 
             Examples:
               actordist init --node n1=node1.example --node n2=node2.example --node n3=node3.example
@@ -42,58 +55,70 @@ internal static class InitCommand
               actordist init --renew
             """)
         {
-            Nodes, Folder, Data, Renew,
+            Nodes, Folder, Data, Renew, Names, DualStack,
         };
-        command.SetAction((parsed, _) => RunAsync(
-            parsed.GetValue(Nodes)!, parsed.GetValue(Folder)!, parsed.GetValue(Data)!, parsed.GetValue(Renew), parsed.InvocationConfiguration));
+        command.SetAction((parsed, _) => RunAsync(parsed));
         return command;
     }
 
-    private static async Task<int> RunAsync(string[] nodes, string path, string data, bool renews, InvocationConfiguration console)
+    private static async Task<int> RunAsync(ParseResult parsed)
     {
-        var output = console.Output;
+        var console = parsed.InvocationConfiguration;
         try
         {
-            var folder = new ClusterFolder(Path.GetFullPath(path), TimeProvider.System);
-            if (renews)
-            {
-                foreach (var node in folder.Renew())
-                {
-                    await output.WriteLineAsync($"{node.Name}: copy node.key, then node.pem, from {folder.FolderOf(node)} to {node.Host}; a running node takes them within seconds.");
-                }
-
-                return 0;
-            }
-
-            var plan = ClusterPlan.Parse(nodes.Length > 0 ? nodes : await AskAsync(Console.In, output), folder.Known, data);
-            folder.Write(plan);
-            foreach (var node in plan.Nodes)
-            {
-                await output.WriteLineAsync($"{node.Name}: {folder.FolderOf(node)}");
-            }
-
-            await output.WriteLineAsync(
-                $"""
-
-                On each machine:
-                  1. copy the node's folder there, e.g. scp -r {folder.FolderOf(plan.Nodes[0])} {plan.Nodes[0].Host}:/etc/actordist
-                  2. actordist check --config /etc/actordist/node.conf     (says what to open in the firewall)
-                  3. actordist --config /etc/actordist/node.conf
-                The folder {Path.Combine(Path.GetFullPath(path), "authority")} goes nowhere: who has its key can make members.
-                For pbm: export ACTORDIST_AUTHORITY=authority.pem ACTORDIST_TOKEN=$(head -n 1 tokens)
-                """);
+            var folder = new ClusterFolder(Path.GetFullPath(parsed.GetValue(Folder)!), TimeProvider.System);
+            var names = Array.ConvertAll(parsed.GetValue(Names)!, name => HostAddress.ParseHost(name)?.Host
+                ?? throw new SettingException($"--san takes a DNS name or an IP address without a port; got '{name}'."));
+            await (parsed.GetValue(Renew) ? RenewAsync(folder, names, console.Output) : AddAsync(folder, names, parsed, console.Output));
             return 0;
         }
-        catch (SettingException e)
+        catch (Exception e) when (NodeStartup.IsRefusal(e)
+            || e is IOException or UnauthorizedAccessException or CryptographicException or FormatException)
         {
             await console.Error.WriteLineAsync($"actordist init: {e.Message}");
             return NodeProcess.ExitCannotStart;
         }
     }
 
+    private static async Task RenewAsync(ClusterFolder folder, string[] names, TextWriter output)
+    {
+        foreach (var node in folder.Renew(names))
+            await output.WriteLineAsync($"{node.Name}: copy node.key and node.pem from {folder.FolderOf(node)} to {node.Host}.");
+        await output.WriteLineAsync("Running nodes reload them within seconds.");
+    }
+
+    private static async Task AddAsync(ClusterFolder folder, string[] names, ParseResult parsed, TextWriter output)
+    {
+        var existing = folder.Existing;
+        var nodes = parsed.GetValue(Nodes) is { Length: > 0 } given ? given : await AskAsync(Console.In, output);
+        var inherited = parsed.GetResult(Data) is { Implicit: false } ? null : existing?.GetString("actordist.node.data");
+        var plan = ClusterPlan.Parse(nodes, folder.Known, inherited ?? parsed.GetValue(Data)!) with
+        {
+            Bind = parsed.GetValue(DualStack) || existing?.GetString("akka.remote.dot-netty.tcp.hostname") is "::" ? "::" : null,
+        };
+        folder.Write(plan, names);
+        foreach (var node in plan.Nodes)
+            await output.WriteLineAsync($"{node.Name}: {folder.FolderOf(node)}");
+        var first = plan.Nodes[0];
+        await output.WriteLineAsync(
+            $"""
+
+            For each node:
+              1. Copy its folder to its machine: scp -r {folder.FolderOf(first)} {first.Host}:
+              2. Validate it and list the ports to open: actordist check --config {first.Name}/node.conf
+              3. Start it: actordist --config {first.Name}/node.conf
+            To run it as a service, set its data directory to /var/lib/actordist (--data) and follow docs/production.md.
+
+            Keep {folder.AuthorityFolder} private and backed up. Its key can issue certificates that join the cluster.
+            For pbm:
+              export ACTORDIST_AUTHORITY={Path.Combine(folder.AuthorityFolder, "authority.pem")}
+              export ACTORDIST_TOKEN=$(head -n 1 {Path.Combine(folder.FolderOf(first), "tokens")})
+            """);
+    }
+
     private static async Task<IReadOnlyList<string>> AskAsync(TextReader input, TextWriter output)
     {
-        await output.WriteLineAsync("Name or address of each machine, as the others know it; an empty line ends the list.");
+        await output.WriteLineAsync("Enter the DNS name or IP address of each machine. An empty line ends the list.");
         var hosts = new List<string>();
         while (true)
         {
@@ -107,6 +132,6 @@ internal static class InitCommand
         }
 
         await output.WriteLineAsync();
-        return hosts.Count > 0 ? hosts : throw new SettingException("no machine was named; give --node NAME=HOST for each.");
+        return hosts.Count > 0 ? hosts : throw new SettingException("no machines were given. Pass --node NAME=HOST for each.");
     }
 }

@@ -2,9 +2,13 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
+using System.Security.Cryptography.X509Certificates;
+using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Discovery;
+using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Tls;
 using ActorDist.Node.Configuration;
+using ActorDist.Node.Hosting;
 using Akka.Actor;
 
 namespace ActorDist.Node.Provisioning;
@@ -18,12 +22,16 @@ internal sealed class NodeCheck(NodeSettings settings)
     private static readonly TimeSpan PeerPatience = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan SoonExpired = TimeSpan.FromDays(14);
 
+    private readonly NodePorts _ports = new(settings);
+
     /// <summary>Everything, in the order in which a person mends it.</summary>
     public async Task<IReadOnlyList<Finding>> RunAsync(CancellationToken cancellation) =>
     [
         await AddressAsync(cancellation),
         .. Certificates(),
-        Ports(),
+        .. Access(),
+        DirectoryAndPorts(),
+        .. RandomPorts(),
         Disk(),
         SystemClock.Look(),
         .. settings.Peers.Search is { } search ? [await SearchAsync(search.List, cancellation)] : Array.Empty<Finding>(),
@@ -33,30 +41,48 @@ internal sealed class NodeCheck(NodeSettings settings)
     /// <summary>What a firewall must let through.</summary>
     public string ToOpen()
     {
-        var hello = settings.Config.GetInt("actordist.takeover.hello-port");
-        var clients = new[] { settings.Http, settings.Http2, settings.Pbm.EndPoint }.Where(door => !IPAddress.IsLoopback(door.Address)).Select(door => door.Port);
-        var text = IPAddress.IsLoopback(settings.Remote.Address)
-            ? "nothing: the node listens on loopback only"
-            : $"TCP {settings.Remote.Port} and {(hello > 0 ? $"{hello}" : "any port (set actordist.takeover.hello-port to have one)")} to the other nodes";
-        return string.Join(", ", clients) is { Length: > 0 } doors ? $"{text}; {doors} to clients and to the other nodes" : text;
+        var (peers, clients) = (Exposed(_ports.ForPeers), Exposed(_ports.ForClients));
+        var text = peers.Length > 0 ? $"TCP {peers} to the other nodes" : "nothing for peers: they connect over loopback";
+        return clients.Length > 0 ? $"{text}; {clients} to clients and to the other nodes" : text;
+    }
+
+    private static string Exposed(IEnumerable<(string Setting, IPEndPoint EndPoint)> listeners)
+    {
+        var ports = listeners.Select(each => each.EndPoint).Where(each => each.Port > 0 && !IPAddress.IsLoopback(each.Address))
+            .Select(each => each.Port).ToArray();
+        return ports.Length > 1 ? $"{string.Join(", ", ports[..^1])} and {ports[^1]}" : string.Concat(ports);
     }
 
     private async Task<Finding> AddressAsync(CancellationToken cancellation)
     {
-        var host = settings.Peers.Self.Host!;
-        try
+        var (host, listen) = (settings.Peers.Self.Host!, settings.Remote.Address);
+        var addresses = (await HostAddress.ParseHost(host)!.ResolveAsync(cancellation)).Select(each => each.Address).ToList();
+        if (addresses.Count == 0)
+            return Finding.Doubt("address", $"{host} does not resolve on this machine. It must resolve on the other nodes");
+        var resolved = $"{host} is {string.Join(", ", addresses)}";
+        if (!listen.Equals(IPAddress.IPv6Any) && !addresses.Exists(address => address.AddressFamily == listen.AddressFamily))
+            return Finding.Doubt("address", $"{resolved}, but the node listens on {listen}. Listen on \"::\" for both IPv4 and IPv6");
+        var own = NetworkInterface.GetAllNetworkInterfaces().SelectMany(device => device.GetIPProperties().UnicastAddresses);
+        if (own.Select(known => known.Address).FirstOrDefault(addresses.Contains) is not { } mine)
+            return Finding.Doubt("address", $"{resolved}, which is not this machine. That is correct only behind NAT or in a container");
+        return IPAddress.IsLoopback(mine) && !IPAddress.IsLoopback(listen)
+            ? Finding.Doubt("address", $"{host} is {mine} here (see /etc/hosts). The other nodes must resolve it to a routable address")
+            : Finding.Good("address", $"{host} is this machine ({mine})");
+    }
+
+    private IEnumerable<Finding> Access()
+    {
+        if (!settings.AuthenticatesReads && (!IPAddress.IsLoopback(settings.Http.Address) || settings.PublicUrl is not null))
+            yield return Finding.Doubt("access", "stored data can be read without a token. Set actordist.http.authenticate-reads = on");
+        foreach (var (index, token) in settings.HttpTokens.InFile.Index())
         {
-            var addresses = HostText.Address(host) is { } address ? [address] : await Dns.GetHostAddressesAsync(host, cancellation);
-            var own = NetworkInterface.GetAllNetworkInterfaces().SelectMany(device => device.GetIPProperties().UnicastAddresses).Select(known => known.Address).ToHashSet();
-            return addresses.FirstOrDefault(own.Contains) is { } mine
-                ? IPAddress.IsLoopback(mine) && !IPAddress.IsLoopback(settings.Remote.Address)
-                    ? Finding.Doubt("address", $"{host} is {mine} on this machine (see /etc/hosts); make sure that the others know it by another address")
-                    : Finding.Good("address", $"{host} is this machine ({mine})")
-                : Finding.Doubt("address", $"{host} is {string.Join(", ", addresses.AsEnumerable())}, which is no address of this machine; right only behind NAT or in a container");
-        }
-        catch (SocketException e)
-        {
-            return Finding.Doubt("address", $"{host} cannot be resolved on this machine ({e.Message}); the other machines must be able to");
+            if (token.Any(letter => letter is <= ' ' or > '~' or '"' or '\''))
+            {
+                yield return Finding.Doubt(
+                    "tokens",
+                    $"token {index + 1} contains a space, a quote or a non-ASCII character. "
+                    + "The whole line is the token, and only lines that start with # are comments");
+            }
         }
     }
 
@@ -71,34 +97,42 @@ internal sealed class NodeCheck(NodeSettings settings)
         var certificate = tls.Certificate.Certificate;
         var left = certificate.NotAfter.ToUniversalTime() - DateTime.UtcNow;
         var host = settings.Peers.Self.Host!.Trim('[', ']');
-        var refusal = PeerCertificates.Refusal(tls.Certificate.Authority, certificate, sent: null);
-        yield return left <= TimeSpan.Zero ? Finding.Wrong("certificate", $"it has expired on {certificate.NotAfter:yyyy-MM-dd}; make a new one (actordist init --renew)")
-            : refusal is not null && tls.Certificate.Authority.Count > 0 ? Finding.Wrong("certificate", $"the other nodes will not take it: {refusal}")
+        using var sent = new X509Chain();
+        sent.ChainPolicy.ExtraStore.AddRange(tls.Certificate.Context.IntermediateCertificates.ToArray());
+        var refusal = PeerCertificates.Refusal(tls.Certificate.Authority, certificate, sent);
+        yield return left <= TimeSpan.Zero ? Finding.Wrong("certificate", $"it expired on {certificate.NotAfter:yyyy-MM-dd}. Run actordist init --renew")
+            : refusal is not null && tls.Certificate.Authority.Count > 0 ? Finding.Wrong("certificate", $"peers will reject this node: {refusal}")
             : !certificate.MatchesHostname(host) ? Finding.Doubt("certificate", $"it is not for {host}: browsers and pbm will refuse the node")
             : left < SoonExpired ? Finding.Doubt("certificate", $"it expires on {certificate.NotAfter:yyyy-MM-dd}")
             : Finding.Good("certificate", $"for {host}, valid until {certificate.NotAfter:yyyy-MM-dd}");
         if (tls.TakesAnybody)
         {
-            yield return Finding.Doubt("authority", "anybody is let in as a member: akka.remote.dot-netty.tcp.ssl.suppress-validation is on");
+            yield return Finding.Doubt("authority", "any process can join: akka.remote.dot-netty.tcp.ssl.suppress-validation is on");
         }
         else if (tls.Certificate.Authority.Count == 0)
         {
-            yield return Finding.Doubt("authority", "whoever has a certificate that this system trusts is let in as a member; set actordist.tls.authority to the cluster's own");
+            yield return Finding.Doubt("authority", "any publicly trusted certificate can join. Set actordist.tls.authority");
         }
     }
 
-    private Finding Ports()
+    private Finding DirectoryAndPorts()
     {
         try
         {
-            settings.CheckPorts();
-            return Finding.Good("ports", $"{settings.Remote.Port}, {settings.Http.Port}, {settings.Http2.Port} and {settings.Pbm.Port} are free");
+            var isRunning = DataDirectory.Inspect(settings.Data, settings.Name).IsInUse;
+            _ports.Check(isRunning ? new EndpointsFile(settings.Data).Read() : null);
+            return Finding.Good("ports", isRunning ? $"{settings.Name} is running. Changed settings apply at its restart" : "all are free");
         }
-        catch (SettingException e)
+        catch (Exception e) when (NodeStartup.IsRefusal(e))
         {
-            return Finding.Wrong("ports", e.Message);
+            return Finding.Wrong(e is DataDirectoryException ? "disk" : "ports", e.Message);
         }
     }
+
+    private IEnumerable<Finding> RandomPorts() => _ports.ForPeers
+        .Where(each => each.EndPoint.Port == 0 && !IPAddress.IsLoopback(each.EndPoint.Address))
+        .Select(each => Finding.Doubt(
+            "ports", $"{each.Setting} is 0, a random port. Behind a firewall, set and open it, or peers use a slower fallback"));
 
     private Finding Disk()
     {
@@ -121,14 +155,14 @@ internal sealed class NodeCheck(NodeSettings settings)
             }
 
             var (room, sync) = (new DriveInfo(parent.FullName).AvailableFreeSpace, clock.Elapsed);
-            var text = $"{settings.Data}{(isNew ? " (will be made)" : "")}: {room / LeastRoom} GiB free, a synced write takes {sync.TotalMilliseconds:0.#} ms";
-            return room < LeastRoom ? Finding.Doubt("disk", text + "; less than 1 GiB does not last long")
-                : sync > SlowSync ? Finding.Doubt("disk", text + "; every acknowledged write waits for one")
+            var text = $"{settings.Data}{(isNew ? " (will be created)" : "")}: {room / LeastRoom} GiB free, a synced write takes {sync.TotalMilliseconds:0.#} ms";
+            return room < LeastRoom ? Finding.Doubt("disk", text + ". Free at least 1 GiB")
+                : sync > SlowSync ? Finding.Doubt("disk", text + ". This slow disk delays every write")
                 : Finding.Good("disk", text);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            return Finding.Wrong("disk", $"{settings.Data} cannot be written: {e.Message}");
+            return Finding.Wrong("disk", $"{settings.Data} cannot be written: {e.Message} Check actordist.node.data and its owner");
         }
     }
 
@@ -160,7 +194,7 @@ internal sealed class NodeCheck(NodeSettings settings)
         }
         catch (SocketException e) when (e.SocketErrorCode == SocketError.ConnectionRefused)
         {
-            return Finding.Good(about, $"is there; nobody listens at port {seed.Port} yet");
+            return Finding.Good(about, $"reachable, but port {seed.Port} is not open yet");
         }
         catch (SocketException e)
         {
@@ -168,7 +202,7 @@ internal sealed class NodeCheck(NodeSettings settings)
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            return Finding.Doubt(about, $"does not answer at port {seed.Port}: is the machine up, and does its firewall let this one in?");
+            return Finding.Doubt(about, $"does not answer at port {seed.Port}. Check the machine and its firewall");
         }
     }
 }

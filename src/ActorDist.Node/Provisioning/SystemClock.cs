@@ -20,8 +20,8 @@ internal static class SystemClock
 
         // All zero: nothing is changed, the state is told.
         return AdjustTime(new byte[TimexBytes]) == TimeError
-            ? Finding.Doubt("clock", $"{DateTimeOffset.UtcNow:yyyy-MM-dd HH:mm:ss} UTC, kept right by nobody: install chrony or systemd-timesyncd")
-            : Finding.Good("clock", $"{DateTimeOffset.UtcNow:yyyy-MM-dd HH:mm:ss} UTC, synchronised");
+            ? Finding.Doubt("clock", $"{DateTimeOffset.UtcNow:yyyy-MM-dd HH:mm:ss} UTC, not synchronized. Install chrony or systemd-timesyncd")
+            : Finding.Good("clock", $"{DateTimeOffset.UtcNow:yyyy-MM-dd HH:mm:ss} UTC, synchronized");
     }
 
     [DllImport("libc", EntryPoint = "adjtimex")]

@@ -1,7 +1,9 @@
 using System.Collections;
 using System.Diagnostics;
 using ActorDist.Autoscale.Requests;
+using ActorDist.Cluster.Hocon;
 using ActorDist.Node.Configuration;
+using Akka.Configuration;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using OpenTelemetry.Exporter;
 using OpenTelemetry.Metrics;
@@ -19,6 +21,15 @@ public static class NodeTelemetry
     private const string Endpoint = "OTEL_EXPORTER_OTLP_ENDPOINT";
     private const string MetricsEndpoint = "OTEL_EXPORTER_OTLP_METRICS_ENDPOINT";
     private const string TracesEndpoint = "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT";
+
+    /// <summary>Reads the switch and, if it is on, validates the exporters' endpoints.</summary>
+    internal static bool IsEnabled(Config config)
+    {
+        if (!config.Switch("actordist.telemetry.enabled"))
+            return false;
+        _ = (Url(MetricsEndpoint), Url(TracesEndpoint));
+        return true;
+    }
 
     /// <summary>Adds telemetry without disk metrics.</summary>
     public static void AddNodeTelemetry(this WebApplicationBuilder builder, string name, string version) =>
@@ -48,8 +59,8 @@ public static class NodeTelemetry
             {
                 metrics
                     .AddMeter("ActorDist.*", "System.Runtime", "Microsoft.AspNetCore.Hosting", "Microsoft.AspNetCore.Server.Kestrel")
-                    .AddView("http.server.request.duration", Histogram(0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1, 5))
-                    .AddView("actordist.*.duration", Histogram(0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1, 5))
+                    .AddView("http.server.request.duration", Histogram(0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 5))
+                    .AddView("actordist.*.duration", Histogram(0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 5))
                     .AddPrometheusExporter();
                 if (Has(Endpoint) || Has(MetricsEndpoint))
                 {
@@ -89,10 +100,16 @@ public static class NodeTelemetry
     /// <summary>An endpoint of one signal's own, which the exporter does not read by itself, is taken as it is.</summary>
     private static void SendTo(OtlpExporterOptions exporter, string variable)
     {
+        if (Url(variable) is { } url)
+            exporter.Endpoint = url;
+    }
+
+    private static Uri? Url(string variable)
+    {
         if (!Has(variable))
-            return;
+            return null;
         var text = Environment.GetEnvironmentVariable(variable)!;
-        exporter.Endpoint = Uri.TryCreate(text, UriKind.Absolute, out var endpoint)
+        return Uri.TryCreate(text, UriKind.Absolute, out var endpoint)
             ? endpoint
             : throw new SettingException($"{variable} must be a URL such as http://127.0.0.1:4318/v1/traces; it is '{text}'.");
     }

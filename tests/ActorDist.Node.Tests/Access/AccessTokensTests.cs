@@ -54,4 +54,28 @@ public sealed class AccessTokensTests : IDisposable
         System.IO.File.WriteAllText(File, "# none\n");
         Assert.Contains("no token", Assert.Throws<SettingException>(() => AccessTokens.Open("", File, TimeProvider.System)).Message, StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData("# old\n", 1)]
+    [InlineData("", 2)]
+    [InlineData(null, 2)]
+    public void Should_revoke_the_last_token_and_stay_closed(string? content, int reloads)
+    {
+        var time = new ManualTime();
+        System.IO.File.WriteAllText(File, "old");
+        var tokens = AccessTokens.Open("", File, time);
+        System.IO.File.Delete(File);
+        if (content is not null)
+            System.IO.File.WriteAllText(File, content);
+        for (var i = 0; i < reloads; i++)
+        {
+            Assert.True(tokens.Accept("old"));
+            time.Advance(TimeSpan.FromSeconds(6));
+        }
+
+        Assert.All(["old", "# old", "", null], shown => Assert.False(tokens.Accept(shown)));
+        System.IO.File.WriteAllText(File, "new");
+        time.Advance(TimeSpan.FromSeconds(6));
+        Assert.True(tokens.Accept("new"));
+    }
 }

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Text;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Tls;
+using ActorDist.Node.Access;
 using ActorDist.Node.Commands;
 using ActorDist.Node.Tests.Configuration;
 using Akka.Actor;
@@ -31,12 +32,12 @@ public sealed class CommandDoorSpec
     }
 
     [Theory]
-    [InlineData("this is not json", "no JSON frame")]
+    [InlineData("this is not json", "not a JSON frame")]
     [InlineData("null", "not null")]
     [InlineData("""{"type":"dance"}""", "type 'dance' is unknown")]
     [InlineData("""{"type":"run","id":1}""", "incomplete")]
     [InlineData("""{"type":"run","id":1,"words":[null]}""", "incomplete")]
-    [InlineData("""{"type":"run","id":1,"words":7}""", "no JSON frame")]
+    [InlineData("""{"type":"run","id":1,"words":7}""", "not a JSON frame")]
     public async Task A_malformed_frame_is_named_and_the_connection_lives_on(string line, string error)
     {
         await using var host = await DoorHost.StartAsync();
@@ -59,6 +60,27 @@ public sealed class CommandDoorSpec
         await client.SendBytesAsync([.. Enumerable.Repeat((byte)'x', length), (byte)'\n', .. Encoding.UTF8.GetBytes($"{Show}\n")]);
         Assert.Contains("at most 65536 bytes", (await client.ReadAsync())!.Value.GetProperty("message").GetString(), StringComparison.Ordinal);
         await AssertLeaderAsync(host, client);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Revoking_a_token_closes_its_connections(bool sendsCommand)
+    {
+        using var folder = new TemporaryDirectory();
+        var time = new ManualTime();
+        await File.WriteAllTextAsync(folder["tokens"], "old", RawClient.Deadline);
+        var options = new CommandDoorOptions { Port = 0, Tokens = AccessTokens.Open("", folder["tokens"], time) };
+        await using var host = await DoorHost.StartAsync(options, joined: false);
+        using var client = await RawClient.ConnectAsync(host.Port);
+        await client.SendAsync("""{"type":"hello","protocol":1,"token":"old"}""");
+        Assert.Equal("hello", (await client.ReadAsync())!.Value.GetProperty("type").GetString());
+
+        await File.WriteAllTextAsync(folder["tokens"], "new", RawClient.Deadline);
+        time.Advance(TimeSpan.FromSeconds(6));
+        if (sendsCommand)
+            await client.SendAsync(Show);
+        await AssertTurnedAwayAsync(client, "the token was revoked");
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using System.Collections;
 using System.CommandLine;
+using System.Net;
 using System.Text.Json;
 using ActorDist.Node.Configuration;
 using Xunit;
@@ -44,6 +45,7 @@ public sealed class InitSpec : IDisposable
 
     [Theory]
     [InlineData("0.0.0.0", "NAME=HOST")]
+    [InlineData("authority=node1.example", "reserved")]
     [InlineData("N1=node1.example", "lower-case")]
     [InlineData("n1=node1.example:4053", "NAME=HOST")]
     public async Task Should_refuse_a_node_that_nobody_could_reach(string node, string named)
@@ -70,6 +72,67 @@ public sealed class InitSpec : IDisposable
         Assert.Equal(2, (await RunAsync("check", "--config", File("n1", "missing.conf"))).Code);
     }
 
+    [Theory]
+    [InlineData(false, "--renew")]
+    [InlineData(false, "--node=n2=127.0.0.2")]
+    [InlineData(true, "--renew")]
+    public async Task Should_refuse_to_issue_without_the_original_ca(bool isReplaced, string action)
+    {
+        await InitAsync("--node", "n1=127.0.0.1");
+        var before = Read("n1").HttpCertificate!.Thumbprint;
+        Directory.Delete(File("authority", ""), recursive: true);
+        if (isReplaced)
+        {
+            await RunAsync("init", "--folder", File("other", ""), "--node", "n1=127.0.0.1");
+            Directory.Move(File("other", "authority"), File("authority", ""));
+        }
+
+        var (code, _, error) = await RunAsync("init", "--folder", _folder, action);
+        Assert.Equal(2, code);
+        Assert.Contains("Restore", error, StringComparison.Ordinal);
+        Assert.Equal((before, isReplaced), (Read("n1").HttpCertificate!.Thumbprint, Directory.Exists(File("authority", ""))));
+    }
+
+    [Theory]
+    [InlineData("n1")]
+    [InlineData("authority")]
+    public async Task Should_give_an_added_node_the_rotated_token_and_the_same_data_directory(string rotatedIn)
+    {
+        await InitAsync("--node", "n1=127.0.0.1", "--data", "/var/lib/actordist");
+        var old = Read("n1").HttpTokens.Own;
+        await System.IO.File.WriteAllTextAsync(File(rotatedIn, "tokens"), "rotated", Cancel);
+        System.IO.File.SetLastWriteTimeUtc(File(rotatedIn, "tokens"), DateTime.UtcNow.AddMinutes(1));
+        await InitAsync("--node", "n2=127.0.0.2");
+        var added = Read("n2");
+        Assert.Equal((true, false, "/var/lib/actordist"), (added.HttpTokens.Accept("rotated"), added.HttpTokens.Accept(old), added.Data));
+    }
+
+    [Fact]
+    public async Task Should_keep_extra_names_through_additions_and_renewals()
+    {
+        await InitAsync("--node", "n1=127.0.0.1", "--san", "actordist-http");
+        await InitAsync("--node", "n2=127.0.0.2");
+        Assert.True(Read("n2").HttpCertificate!.MatchesHostname("actordist-http"));
+        await InitAsync("--renew");
+        Assert.True(Read("n1").HttpCertificate!.MatchesHostname("actordist-http"));
+    }
+
+    [Theory]
+    [InlineData("--node n1=fd00::1")]
+    [InlineData("--node n1=node1.example --dual-stack")]
+    public async Task Should_listen_on_ipv6(string options)
+    {
+        await InitAsync(options.Split(' '));
+        var node = Read("n1");
+        Assert.All([node.Remote, node.Http, node.Pbm.EndPoint], listener => Assert.Equal(IPAddress.IPv6Any, listener.Address));
+    }
+
+    private async Task InitAsync(params string[] options)
+    {
+        var (code, _, error) = await RunAsync(["init", "--folder", _folder, .. options]);
+        Assert.True(code == 0, error);
+    }
+
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     private string File(string node, string name) => Path.Combine(_folder, node, name);
@@ -77,7 +140,7 @@ public sealed class InitSpec : IDisposable
     private NodeSettings Read(string node) => NodeSettings.From(
         HoconLayers.Load(Path.Combine(AppContext.BaseDirectory, "hocon"), new NodeOptions { Config = File(node, "node.conf") }, new Hashtable()), []);
 
-    private static async Task<(int Code, string Output, string Error)> RunAsync(params string[] arguments)
+    internal static async Task<(int Code, string Output, string Error)> RunAsync(params string[] arguments)
     {
         using var output = new StringWriter();
         using var error = new StringWriter();

@@ -1,0 +1,48 @@
+using ActorDist.Cluster.Hocon;
+using ActorDist.Cluster.Storage;
+using ActorDist.Node.Access;
+using ActorDist.Node.Capabilities;
+using ActorDist.Node.Configuration;
+using ActorDist.Node.Logging;
+using ActorDist.Node.Telemetry;
+using Akka.Configuration;
+using Serilog.Core;
+
+namespace ActorDist.Node.Hosting;
+
+/// <summary>The validated settings of a node. Start-up and <c>actordist check</c> both get them here.</summary>
+internal sealed record NodeStartup(
+    NodeSettings Settings, IReadOnlyList<Capability> Capabilities, NodeStorageOptions Storage, LoggingLevelSwitch LogLevel)
+{
+    /// <summary>Whether an exception is a reason not to start, with a message for the operator.</summary>
+    public static bool IsRefusal(Exception e) =>
+        e is SettingException or ConfigurationException or DataDirectoryException or StorageFailedException;
+
+    /// <summary>Reads and validates every setting without changing anything. Its errors satisfy <see cref="IsRefusal"/>.</summary>
+    public static async Task<NodeStartup> ReadAsync(NodeOptions options, CancellationToken cancellation)
+    {
+        var settings = NodeProcess.Read(options);
+        var config = settings.Config;
+        var storage = NodeStorageOptions.FromConfig(config.GetConfig("actordist.storage"));
+        var startup = new NodeStartup(settings, NodeCapabilities.Of(config), storage, LogThreshold.Read(config));
+
+        // The parts that use these settings read them only after the node has begun to start.
+        _ = NodeTelemetry.IsEnabled(config);
+        _ = config.Switch("petabridge.cmd.log-palettes-on-startup");
+        RequirePositive("actordist.log.file-size", path => config.Size(path));
+        RequirePositive("actordist.log.files", path => config.Whole(path));
+        RequirePositive("actordist.node.join-retry", path => config.Time(path).Ticks);
+
+        if (settings.AuthenticatesReads && settings.HttpTokens.IsEmpty)
+            throw new SettingException("actordist.http.authenticate-reads requires a token. Set actordist.token-file or ACTORDIST_TOKEN.");
+        if (config.Switch("actordist.node.verify-tokens") && DataDirectory.Inspect(settings.Data, settings.Name).IsNew)
+            await RetiredTokens.RejectAsync(settings, cancellation);
+        return startup;
+
+        void RequirePositive(string path, Func<string, long> read)
+        {
+            if (read(path) <= 0)
+                throw new SettingException($"{path} must be above 0; it is '{config.GetString(path)}'.");
+        }
+    }
+}
