@@ -15,6 +15,7 @@ internal sealed class MachineNetwork : IAsyncDisposable
     private const int DeskNumber = 254;
     private readonly string _prefix = $"actordist-{Environment.ProcessId}-";
     private readonly List<string> _made = [];
+    private readonly TemporaryDirectory _hosts = new();
 
     private MachineNetwork()
     {
@@ -63,7 +64,14 @@ internal sealed class MachineNetwork : IAsyncDisposable
     public static string HostOf(string name) => $"node{name[1..]}.example";
 
     /// <summary>What stands before a command that runs on a machine.</summary>
-    public string[] On(string name) => ["ip", "netns", "exec", NamespaceOf(name)];
+    public string[] On(string name) =>
+    [
+        "ip", "netns", "exec", NamespaceOf(name),
+        "unshare", "--mount", "sh", "-c", "mount -n --bind \"$0\" /etc/hosts && exec \"$@\"", HostsOf(name),
+    ];
+
+    /// <summary>The file that a machine sees as /etc/hosts.</summary>
+    public string HostsOf(string name) => _hosts[NamespaceOf(name)];
 
     /// <summary>Runs a command on a machine.</summary>
     /// <returns>What it printed.</returns>
@@ -86,7 +94,7 @@ internal sealed class MachineNetwork : IAsyncDisposable
     {
         var lines = machines.Select(machine => $"{AddressOf(machine)} {name}").ToList();
         foreach (var place in _made)
-            await File.AppendAllLinesAsync(Path.Combine(FilesOf(place), "hosts"), lines, cancellation);
+            await File.AppendAllLinesAsync(_hosts[place], lines, cancellation);
     }
 
     /// <summary>Takes all firewalls away.</summary>
@@ -102,16 +110,13 @@ internal sealed class MachineNetwork : IAsyncDisposable
         foreach (var name in _made)
         {
             await Tool.RunAsync(CancellationToken.None, "ip", "netns", "del", name);
-            Directory.Delete(FilesOf(name), recursive: true);
         }
 
         _made.Clear();
+        _hosts.Dispose();
     }
 
     private static string AddressOf(string name) => $"{Net}{All.ToList().IndexOf(name) + 1}";
-
-    /// <summary>What <c>ip netns exec</c> shows in the place of /etc.</summary>
-    private static string FilesOf(string name) => $"/etc/netns/{name}";
 
     private string NamespaceOf(string name) => _prefix + name;
 
@@ -120,9 +125,8 @@ internal sealed class MachineNetwork : IAsyncDisposable
         var inside = NamespaceOf(name);
         await Tool.RunAsync(cancellation, "ip", "netns", "add", inside);
         _made.Add(inside);
-        Directory.CreateDirectory(FilesOf(inside));
         await File.WriteAllLinesAsync(
-            Path.Combine(FilesOf(inside), "hosts"), ["127.0.0.1 localhost", .. All.Select(known => $"{AddressOf(known)} {HostOf(known)}")], cancellation);
+            HostsOf(name), ["127.0.0.1 localhost", .. All.Select(known => $"{AddressOf(known)} {HostOf(known)}")], cancellation);
         await RunAsync(name, cancellation, "ip", "link", "set", "lo", "up");
     }
 }
