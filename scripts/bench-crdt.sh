@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# Replicated objects:
-#   bench-crdt.sh [text] [options]     the text sequence on recorded editing sessions, beside npm's diamond-types-node, loro-crdt, yjs
+# CRDT benchmarks:
+#   bench-crdt.sh [text] [options]     the text sequence on recorded editing sessions, against npm's diamond-types-node, loro-crdt, yjs
 #                                      and @automerge/automerge
 #       --seconds N    repeats each measurement for N seconds, at least twice and at most eleven times (default 5)
-#       --json         a JSON object a line instead of tables
+#       --json         one JSON object per line instead of tables
 #       --no-peers     only this library
-#   bench-crdt.sh updates [options]    counters and sets beside Akka.DistributedData's own, at the same level
-#   bench-crdt.sh spread [options]     ten thousand objects and a set of 100,000 elements reach every node, and one with an empty disk
+#   bench-crdt.sh updates [options]    counters and sets against Akka.DistributedData's own, at the same level
+#   bench-crdt.sh spread [options]     time to replicate 10,000 CRDTs and a set of 100,000 elements, also to a wiped node
 #       --help         the options of each
 # The sessions are those of shared/corpora/editing-traces beside the repository, or of $ACTORDIST_CORPORA/editing-traces.
-# The peers need node and npm; the pinned versions are installed into artifacts/crdt-peers, and left out where that fails.
+# The peers need node and npm; the pinned versions are installed into artifacts/crdt-peers, and skipped if that fails.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 source=$root/tests/ActorDist.Benchmarks/Crdts/Text/peers

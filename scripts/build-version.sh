@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the node of another version and prints its program:
+# Builds the node from another commit and prints the path of its executable:
 #   build-version.sh COMMIT FOLDER   a commit, a branch or a tag; the folder is made, and the caller removes it
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."

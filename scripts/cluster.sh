@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# A cluster of node processes on this machine, with a simulated cloud, that stays until it is taken down:
+# Runs a cluster of node processes and a simulated cloud on this machine, until `cluster.sh down`:
 #   cluster.sh up N | status | kill NAME | stop NAME | start NAME | pause NAME | resume NAME | logs NAME | down
-# cluster.sh --help, and --help after any verb, say more.
+# For details, run cluster.sh --help or cluster.sh COMMAND --help.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 "$root/scripts/build-lab.sh"

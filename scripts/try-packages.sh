@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Packs everything, and uses each package as its user would, from an empty folder and a local feed: installs the tools and starts a cluster
+# Builds the packages and tests them from a local feed in an empty directory: installs the tools, starts a cluster
 # with them, and compiles and runs examples/parts.
 #   try-packages.sh [FEED]      the folder for the packages (default: one that is removed at the end)
-#   try-packages.sh --from URL  packs a clone of this git URL, such as file:///srv/git/actordist.git, in the place of the sources around this script
+#   try-packages.sh --from URL  packs a clone of this git URL, such as file:///srv/git/actordist.git, instead of the working tree
 #   try-packages.sh --quick     one tool, and the libraries whose examples need no node
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Puts one version of the node in the place of another, node by node under load, and back again; nothing acknowledged may be lost, and nothing
-# may fail but for what a restart costs:
-#   upgrade.sh OLD [NEW] [--one-way]   each a commit, a branch or a tag; without NEW the sources as they are here
-# --one-way does not go back: an older version need not open what a newer one has stored. Builds each version in a folder that is removed.
+# Tests a rolling upgrade and rollback under load. No acknowledged write may be lost, and requests may fail only while a node
+# is restarting.
+#   upgrade.sh OLD [NEW] [--one-way]   OLD and NEW are commits, branches or tags. NEW defaults to the working tree
+# --one-way skips the rollback, for an older version that cannot read the newer one's data. Builds go to a temporary directory.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 usage() { sed -n '2,/^set /{s/^# \{0,1\}//p}' scripts/upgrade.sh; }

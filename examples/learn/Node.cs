@@ -5,8 +5,8 @@ using System.Text.Json.Nodes;
 namespace Learn;
 
 /// <summary>
-/// A node of a distributed system. It reads messages on standard input, a JSON object a line, and writes them to standard output. It does one thing
-/// at a time, so that what you write needs no locks; while a handler awaits something, others go on.
+/// A node that exchanges JSON messages, one per line, over standard input and output. Handlers run one at a time, so they need no
+/// locks. Other handlers can run while one awaits.
 /// </summary>
 public sealed class Node
 {
@@ -15,10 +15,10 @@ public sealed class Node
     private readonly BlockingCollection<(SendOrPostCallback Do, object? With)> _turns = [];
     private long _lastQuestion;
 
-    /// <summary>This node's name. The network tells it when the node starts.</summary>
+    /// <summary>This node's name, assigned by the init message.</summary>
     public string Name { get; private set; } = "";
 
-    /// <summary>The names of all nodes, this one's too.</summary>
+    /// <summary>The names of all nodes, including this one.</summary>
     public IReadOnlyList<string> Everybody { get; private set; } = [];
 
     /// <summary>The names of the others.</summary>
@@ -27,7 +27,7 @@ public sealed class Node
     /// <summary>Called once the node knows its name.</summary>
     public event Action? Started;
 
-    /// <summary>A message with a type and fields of any kind: text, numbers, lists, what another message had.</summary>
+    /// <summary>Builds a message body from a type and JSON-serializable fields.</summary>
     public static JsonObject Say(string type, params (string Name, object? Value)[] fields)
     {
         var message = new JsonObject { ["type"] = type };
@@ -36,17 +36,17 @@ public sealed class Node
         return message;
     }
 
-    /// <summary>Answers each message of a type.</summary>
+    /// <summary>Registers the handler for a message type.</summary>
     public void On(string type, Func<JsonObject, JsonObject> answer) => On(type, (_, message) => Task.FromResult(answer(message)));
 
-    /// <summary>The same, where the answer has to be waited for.</summary>
+    /// <summary>Registers an asynchronous handler.</summary>
     public void On(string type, Func<JsonObject, Task<JsonObject>> answer) => On(type, (_, message) => answer(message));
 
-    /// <summary>The same, where it matters who asks.</summary>
+    /// <summary>Registers a handler that also receives the sender's name.</summary>
     public void On(string type, Func<string, JsonObject, Task<JsonObject>> answer) => _handlers[type] = answer;
 
-    /// <summary>Asks another node, or a service of the network, and waits for the answer.</summary>
-    /// <exception cref="Refused">The answer was an error, or none came in time: then nobody knows whether it was done.</exception>
+    /// <summary>Sends a request to a node or service and waits for the reply.</summary>
+    /// <exception cref="Refused">The reply was an error or timed out. After a timeout, the outcome is unknown.</exception>
     public async Task<JsonObject> AskAsync(string whom, JsonObject question, double seconds = 1)
     {
         var number = ++_lastQuestion;
@@ -68,7 +68,7 @@ public sealed class Node
         }
     }
 
-    /// <summary>Reads messages until there are no more.</summary>
+    /// <summary>Handles messages until standard input closes.</summary>
     public void Run()
     {
         SynchronizationContext.SetSynchronizationContext(new OneByOne(_turns));
@@ -91,7 +91,7 @@ public sealed class Node
         var (from, message) = ((string)envelope["src"]!, (JsonObject)envelope["body"]!);
         if (message["in_reply_to"] is { } question)
         {
-            // An answer that comes too late is awaited by nobody.
+            // Replies that arrive after their timeout are dropped.
             if (_questions.TryGetValue((long)question, out var waiting))
                 waiting.TrySetResult(message);
             return;
@@ -117,7 +117,7 @@ public sealed class Node
 
             return _handlers.TryGetValue(type, out var handler)
                 ? await handler(from, message)
-                : Say("error", ("code", Refused.NotSupported), ("text", $"this node does not know what {type} is"));
+                : Say("error", ("code", Refused.NotSupported), ("text", $"unsupported message type {type}"));
         }
         catch (Refused refused)
         {
@@ -130,37 +130,37 @@ public sealed class Node
         }
     }
 
-    /// <summary>What goes on after an await has its turn like everything else.</summary>
+    /// <summary>Queues continuations with the messages, so that they also run one at a time.</summary>
     private sealed class OneByOne(BlockingCollection<(SendOrPostCallback, object?)> turns) : SynchronizationContext
     {
         public override void Post(SendOrPostCallback d, object? state) => turns.Add((d, state));
     }
 }
 
-/// <summary>An error that one node answers to another. Its code tells whether what was asked certainly was not done.</summary>
+/// <summary>An error reply. Its code says whether the request may have taken effect.</summary>
 public sealed class Refused(int code, string? text) : Exception(text)
 {
-    /// <summary>It may have been done, or not, or be done later.</summary>
+    /// <summary>Unknown outcome: the request may have taken effect, or may do so later.</summary>
     public const int NobodyKnows = 0;
 
-    /// <summary>Certainly not done: the node cannot do such things.</summary>
+    /// <summary>Definite failure: the operation is not supported.</summary>
     public const int NotSupported = 10;
 
-    /// <summary>Certainly not done: not now.</summary>
+    /// <summary>Definite failure: the node is temporarily unavailable.</summary>
     public const int NotNow = 11;
 
-    /// <summary>It may have been done: the node made a mistake on the way.</summary>
+    /// <summary>Unknown outcome: the handler failed part way.</summary>
     public const int Crashed = 13;
 
-    /// <summary>Certainly not done: the key has no value.</summary>
+    /// <summary>Definite failure: the key does not exist.</summary>
     public const int NoSuchKey = 20;
 
-    /// <summary>Certainly not done: the key has another value than was expected.</summary>
+    /// <summary>Definite failure: the key does not have the expected value.</summary>
     public const int OtherValue = 22;
 
-    /// <summary>Certainly not done: another transaction was faster.</summary>
+    /// <summary>Definite failure: the transaction conflicted with another.</summary>
     public const int Conflict = 30;
 
-    /// <summary>The code.</summary>
+    /// <summary>The Maelstrom error code.</summary>
     public int Code => code;
 }

@@ -15,7 +15,7 @@ Action<Node>? exercise = args.FirstOrDefault() switch
 };
 if (exercise is null)
 {
-    Console.Error.WriteLine("Which exercise? echo, unique-ids, broadcast, counter, log, register or transactions, after -- on the command line.");
+    Console.Error.WriteLine("Name the exercise after --: echo, unique-ids, broadcast, counter, log, register or transactions.");
     return 2;
 }
 

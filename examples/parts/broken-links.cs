@@ -11,7 +11,7 @@ await using var cluster = await TestedCluster.StartAsync(3, (services, node) => 
     .AddFaults()
     .WithActors((system, _) => system.ActorOf(Props.Create(() => new Counter()), "counter"))));
 
-// Clients record what they ask and are told.
+// Clients record their requests and replies.
 var counts = new Recording<string, int>();
 var counter = ((HostedNode)cluster["n2"]).System.ActorSelection($"{cluster["n1"].Address}/user/counter");
 await counts.TryAsync("counter", "next", () => counter.Ask<int>("next", TimeSpan.FromSeconds(5)));
@@ -20,7 +20,7 @@ await counts.TryAsync("counter", "next", () => counter.Ask<int>("next", TimeSpan
 await cluster.HealAsync();
 await counts.TryAsync("counter", "next", () => counter.Ask<int>("next", TimeSpan.FromSeconds(5)));
 
-// What they were told must be possible: here, for a counter that adds one each time.
+// Check the history against a model: here, a counter that adds one each time.
 counts.Judge(0, (count, asked) => (count + 1, count + 1)).MustHold();
 Console.WriteLine($"{counts.Answered} of {counts.Operations.Count} answered, {cluster.Lost} frames lost");
 

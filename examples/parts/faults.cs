@@ -12,5 +12,5 @@ builder.Services.AddAkka("shop", akka => akka
     .AddFaults());
 using var host = builder.Build();
 await host.StartAsync();
-Console.WriteLine($"{host.Services.GetRequiredService<ActorSystem>().Name} runs as it always does: this is no test");
+Console.WriteLine($"{host.Services.GetRequiredService<ActorSystem>().Name} runs normally outside a test");
 await host.StopAsync();

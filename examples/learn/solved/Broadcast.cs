@@ -2,7 +2,7 @@ using static Learn.Node;
 
 namespace Learn;
 
-/// <summary>Exercise 3: what one node is told, every node knows in the end.</summary>
+/// <summary>Exercise 3: a message sent to one node eventually reaches every node.</summary>
 public static class Broadcast
 {
     public static void Do(Node node)
@@ -24,7 +24,7 @@ public static class Broadcast
             return Say("news_ok");
         });
 
-        // Without an answer nobody knows whether the other has heard it. To hear it twice does no harm, so it is told again.
+        // After a timeout the peer may or may not have the message. Duplicates are harmless, so retry.
         async Task TellAsync(string other, long news)
         {
             for (var isHeard = false; !isHeard;)

@@ -8,8 +8,8 @@ public static class Counter
 {
     public static void Do(Node node)
     {
-        // Of each node how often something was added there, and what that makes. Only the node itself changes its own line, so that of two
-        // versions of a line the one with more changes is the newer, whatever way it came.
+        // One entry per node: its number of additions and their sum. Each node changes only its own entry, so the version with more
+        // additions is always the newer one.
         var lines = new Dictionary<string, long[]>();
         node.On("add", message =>
         {

@@ -14,7 +14,7 @@ public static class Log
             var (key, value) = ((string)message["key"]!, (long)message["msg"]!);
             while (true)
             {
-                // The store changes the log only where it is still what was read: of two who add at once, one has to read again.
+                // Compare-and-swap succeeds only if the log is unchanged, so one of two concurrent appends has to retry.
                 var log = await FindAsync(key);
                 try
                 {
@@ -34,7 +34,7 @@ public static class Log
             return Say("poll_ok", ("msgs", found));
         });
 
-        // Where readers go on. Who begins later may begin there, or earlier: so it is enough that this node knows it.
+        // Committed offsets. A consumer may safely resume from an older offset, so they need not be replicated.
         node.On("commit_offsets", message =>
         {
             foreach (var (key, offset) in message["offsets"].Deserialize<Dictionary<string, long>>()!)

@@ -26,25 +26,27 @@ public static class Register
         node.On("cas", async message =>
         {
             var before = await ChangeAsync(message, value => JsonNode.DeepEquals(value, message["from"]) ? message["to"] : value);
-            return JsonNode.DeepEquals(Existing(before), message["from"]) ? Say("cas_ok") : throw new Refused(Refused.OtherValue, "it has another value");
+            return JsonNode.DeepEquals(Existing(before), message["from"])
+                ? Say("cas_ok")
+                : throw new Refused(Refused.OtherValue, "the key has a different value");
         });
 
-        // First question: promise to listen to nobody who asked before me, and tell what you have.
+        // Phase 1, prepare: promise to reject lower ballots, and return the last accepted value.
         node.On("prepare", message =>
         {
             var (copy, ballot) = (CopyOf(message), (long)message["ballot"]!);
             if (ballot <= copy.Promised || copy.IsAwaited)
-                throw new Refused(Refused.NotNow, "somebody else is at it");
+                throw new Refused(Refused.NotNow, "another proposal is in progress");
             copy.Promise(ballot);
             return Say("prepare_ok", ("ballot", copy.Accepted), ("value", copy.Value));
         });
 
-        // Second question: take this value, unless you have promised to listen to somebody later.
+        // Phase 2, accept: store the value unless a higher ballot has been promised.
         node.On("accept", message =>
         {
             var (copy, ballot) = (CopyOf(message), (long)message["ballot"]!);
             if (ballot < copy.Promised)
-                throw new Refused(Refused.NotNow, "somebody else came later");
+                throw new Refused(Refused.NotNow, "a higher ballot was promised");
             copy.Accept(ballot, message["value"]);
             return Say("accept_ok");
         });
@@ -55,18 +57,18 @@ public static class Register
             return copies.TryGetValue(key, out var copy) ? copy : copies[key] = new Copy();
         }
 
-        // Returns the value before the change. A read changes nothing and is decided all the same: what only a few nodes have may be lost yet.
+        // Returns the value before the change. Reads run both phases too, because a value that only a minority has can still be lost.
         async Task<JsonNode?> ChangeAsync(JsonObject message, Func<JsonNode?, JsonNode?> change)
         {
             var copy = CopyOf(message);
             for (var attempt = 0; attempt < Attempts; attempt++)
             {
-                // No two nodes use the same number. Rounds follow the time, or a node that changes much would be ahead of the others for ever; a clock
-                // that is wrong costs its node a few more attempts and nothing else.
+                // Ballots are unique per node. They follow the clock, so that a busy node does not stay ahead of the others for ever.
+                // Clock skew only costs extra attempts.
                 round = Math.Max(round + 1, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds());
                 var ballot = (round * node.Everybody.Count) + node.Everybody.Index().First(each => each.Item == node.Name).Index;
 
-                // Where this node knows that somebody is at it, asking would only split the promises, until nobody gets a majority of them.
+                // Wait if another proposal is in progress. Competing with it could leave both without a majority.
                 if (copy.IsAwaited || await AskMajorityAsync(Say("prepare", ("key", message["key"]), ("ballot", ballot))) is not { } promises)
                 {
                     await Task.Delay(Random.Shared.Next(5, 40));
@@ -77,14 +79,14 @@ public static class Register
                 round = Math.Max(round, (long)newest["ballot"]! / node.Everybody.Count);
                 var before = newest["value"];
                 return await AskMajorityAsync(Say("accept", ("key", message["key"]), ("ballot", ballot), ("value", change(before)))) is null
-                    ? throw new Refused(Refused.NobodyKnows, "some nodes may have taken it")
+                    ? throw new Refused(Refused.NobodyKnows, "some nodes may have accepted the value")
                     : before;
             }
 
-            throw new Refused(Refused.NotNow, "no majority answers");
+            throw new Refused(Refused.NotNow, "no majority answered");
         }
 
-        // The answers of a majority as soon as they are there; null where too many refuse or are silent.
+        // Returns as soon as a majority has replied, or null if too many nodes reject the request or time out.
         async Task<List<JsonObject>?> AskMajorityAsync(JsonObject question)
         {
             var majority = (node.Everybody.Count / 2) + 1;
@@ -102,9 +104,9 @@ public static class Register
         }
     }
 
-    private static JsonNode Existing(JsonNode? value) => value ?? throw new Refused(Refused.NoSuchKey, "it has no value");
+    private static JsonNode Existing(JsonNode? value) => value ?? throw new Refused(Refused.NoSuchKey, "the key does not exist");
 
-    /// <summary>What one node has of one key. It is in memory only: a node that is killed forgets its promises, and --nemesis kill shows what comes of that.</summary>
+    /// <summary>The acceptor state of one key. It is not durable: use --nemesis kill to see the effect of forgotten promises.</summary>
     private sealed class Copy
     {
         private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(100);
@@ -116,7 +118,7 @@ public static class Register
 
         public JsonNode? Value { get; private set; }
 
-        /// <summary>Who got a promise has a moment to use it. Else two who ask at once would stop each other again and again.</summary>
+        /// <summary>Gives a proposer a moment to use its promise, so that two proposers do not keep preempting each other.</summary>
         public bool IsAwaited => Promised > Accepted && Stopwatch.GetElapsedTime(_since) < Patience;
 
         public void Promise(long ballot) => (Promised, _since) = (ballot, Stopwatch.GetTimestamp());

@@ -15,7 +15,7 @@ public static class Transactions
         {
             while (true)
             {
-                // All lists are one value of the store. It is replaced only where nobody has done so meanwhile: else all is done again.
+                // All lists are stored as one value. If another transaction changed it, the compare-and-swap fails and this one retries.
                 var before = await ReadAsync();
                 var after = (JsonObject)(before?.DeepClone() ?? new JsonObject());
                 var done = new JsonArray([.. message["txn"]!.AsArray().Select(step => DoStep(after, step!))]);

@@ -2,12 +2,12 @@ using static Learn.Node;
 
 namespace Learn;
 
-/// <summary>Exercise 2: give numbers that nobody else gives.</summary>
+/// <summary>Exercise 2: generate globally unique IDs.</summary>
 public static class UniqueIds
 {
     public static void Do(Node node)
     {
-        // The node's name would tell nodes apart, and not a node from itself before it was killed: it counts from 0 again.
+        // The node's name and a counter are not enough, because the counter restarts at 0 after a crash.
         var life = Guid.NewGuid();
         var next = 0;
         node.On("generate", _ => Say("generate_ok", ("id", $"{life}-{next++}")));

@@ -2,7 +2,7 @@ using static Learn.Node;
 
 namespace Learn;
 
-/// <summary>Exercise 3: what one node is told, every node knows in the end.</summary>
+/// <summary>Exercise 3: a message sent to one node eventually reaches every node.</summary>
 public static class Broadcast
 {
     public static void Do(Node node)

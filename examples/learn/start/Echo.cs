@@ -2,7 +2,7 @@ using static Learn.Node;
 
 namespace Learn;
 
-/// <summary>Exercise 1: say back what you are told.</summary>
+/// <summary>Exercise 1: echo each request.</summary>
 public static class Echo
 {
     public static void Do(Node node) =>

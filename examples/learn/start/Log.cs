@@ -24,7 +24,7 @@ public static class Log
             return Say("poll_ok", ("msgs", found));
         });
 
-        // Where readers go on: who begins later may begin there.
+        // Committed offsets, from which consumers resume.
         node.On("commit_offsets", message =>
         {
             foreach (var (key, offset) in message["offsets"].Deserialize<Dictionary<string, long>>()!)

@@ -18,7 +18,7 @@ public static class Register
         node.On("cas", message =>
         {
             if (!JsonNode.DeepEquals(Find(message), message["from"]))
-                throw new Refused(Refused.OtherValue, "it has another value");
+                throw new Refused(Refused.OtherValue, "the key has a different value");
             Store(message, message["to"]);
             return Say("cas_ok");
         });
@@ -29,7 +29,7 @@ public static class Register
         });
 
         JsonNode? Find(JsonObject message) =>
-            values.TryGetValue(Key(message), out var value) ? value : throw new Refused(Refused.NoSuchKey, "it has no value");
+            values.TryGetValue(Key(message), out var value) ? value : throw new Refused(Refused.NoSuchKey, "the key does not exist");
 
         void Store(JsonObject message, JsonNode? value)
         {

@@ -2,7 +2,7 @@ using static Learn.Node;
 
 namespace Learn;
 
-/// <summary>Exercise 2: give numbers that nobody else gives.</summary>
+/// <summary>Exercise 2: generate globally unique IDs.</summary>
 public static class UniqueIds
 {
     public static void Do(Node node)

@@ -2,7 +2,7 @@ using Akka.Actor;
 
 namespace Shop;
 
-/// <summary>Numbers the bills: the second, and a count within it. There is one desk in the whole cluster (Cluster.Singleton), so that no number is given twice.</summary>
+/// <summary>Numbers bills by the current second and a counter. Cluster.Singleton runs one desk, which keeps the numbers unique.</summary>
 public sealed class CashDesk : ReceiveActor
 {
     public CashDesk()

@@ -3,7 +3,7 @@ using Akka.Persistence;
 
 namespace Shop;
 
-/// <summary>Keeps what guests write, through a restart.</summary>
+/// <summary>Persists guest entries across restarts.</summary>
 public sealed class GuestBook : ReceivePersistentActor
 {
     private readonly List<int> _entries = [];

@@ -7,7 +7,7 @@ using Akka.Remote.Hosting;
 
 namespace Shop;
 
-/// <summary>The shop's own start. All that its tests need of it is the line AddFaults.</summary>
+/// <summary>The shop's start-up code. AddFaults is the only line added for the tests.</summary>
 public static class ShopHosting
 {
     public static AkkaConfigurationBuilder AddShop(this AkkaConfigurationBuilder akka, ShopOptions options) => akka
@@ -18,7 +18,7 @@ public static class ShopHosting
               cluster {
                 {{(options.GoesOnAlone ? "downing-provider-class = \"Akka.Cluster.AutoDowning, Akka.Cluster\", auto-down-unreachable-after = 1s" : "")}}
                 split-brain-resolver.stable-after = 1s
-                # The minority notices a cut by its own timers, on a busy machine seconds later: its cash desk must have ended before the next one opens.
+                # A busy minority can notice a partition seconds late. Its cash desk must stop before the next one starts.
                 down-removal-margin = 5s
                 failure-detector.acceptable-heartbeat-pause = 1s
                 sharding.distributed-data.majority-min-cap = 2

@@ -11,7 +11,7 @@ namespace Shop.Tests;
 [Trait("tier", "full")]
 public sealed class CashDeskTests
 {
-    /// <summary>No bill has the number of another, though the cluster is cut in two.</summary>
+    /// <summary>Bill numbers stay unique during a network partition.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
@@ -20,7 +20,7 @@ public sealed class CashDeskTests
         await using var shop = await ShopCluster.StartAsync(options => options with { GoesOnAlone = goesOnAlone });
         var bills = shop.Record<string, string>();
 
-        // The desk is at n1. Once the others have one too, whatever is wrong shows within a second or two.
+        // The desk runs on n1. If the other side starts a second one, duplicates appear within a second or two.
         using var over = new CancellationTokenSource(TimeSpan.FromSeconds(60));
         var hasOtherDesk = 0;
         await shop.PartitionAsync("n1");

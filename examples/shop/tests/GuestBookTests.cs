@@ -13,7 +13,7 @@ namespace Shop.Tests;
 [Trait("tier", "full")]
 public sealed class GuestBookTests
 {
-    /// <summary>What a guest was thanked for is in the book after a crash. The shop is a process here, so that the crash is one.</summary>
+    /// <summary>Acknowledged entries survive a crash. The shop runs as a separate process so that it can be killed.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

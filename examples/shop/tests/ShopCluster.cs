@@ -14,7 +14,7 @@ internal static class ShopCluster
     /// <summary>How long a client waits for an answer.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
 
-    /// <summary>Starts it, and waits until each node knows all.</summary>
+    /// <summary>Starts the cluster and waits until all nodes have joined.</summary>
     public static async Task<TestedCluster> StartAsync(Func<ShopOptions, ShopOptions> change)
     {
         var shop = await TestedCluster.StartAsync(3, (services, node) => services.AddAkka("shop", akka => akka
@@ -31,7 +31,7 @@ internal static class ShopCluster
         return shop;
     }
 
-    /// <summary>Your own tests end in <c>judgement.MustHold()</c>. These know which shop is wrong.</summary>
+    /// <summary>Checks for the expected verdict. Your own tests would call <c>judgement.MustHold()</c>.</summary>
     public static void Expect(bool isWrong, Judgement judgement)
     {
         if (isWrong)
