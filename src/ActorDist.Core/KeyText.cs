@@ -21,7 +21,7 @@ internal static class KeyText
         while (!units.IsEmpty)
         {
             if (Rune.DecodeFromUtf16(units, out var rune, out var used) != System.Buffers.OperationStatus.Done)
-                return "key holds a surrogate without its partner";
+                return "key holds an unpaired surrogate";
             if (Rune.IsControl(rune))
                 return $"key holds the control character U+{rune.Value:X4}";
             units = units[used..];

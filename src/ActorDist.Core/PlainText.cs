@@ -23,7 +23,7 @@ public static class PlainText
             _ => FromUtf8(content),
         };
         if (text.Contains('\0', StringComparison.Ordinal))
-            throw new FormatException("it holds zero bytes: it is UTF-16 without a byte-order mark, or no text; save it as UTF-8");
+            throw new FormatException("it contains zero bytes, so it is binary or UTF-16 without a byte-order mark; save it as UTF-8");
         // Some editors end lines with a carriage return alone; a comment would go on to the end of the file.
         return text.Contains('\n', StringComparison.Ordinal) ? text : text.Replace('\r', '\n');
     }

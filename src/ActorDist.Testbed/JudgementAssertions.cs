@@ -22,7 +22,7 @@ public static class JudgementAssertions
                 $"{judgement.Property} {judgement.Verdict.ToString().ToLowerInvariant()}: {judgement.Sentence}",
                 .. judgement.Witness.Select(each => string.Create(
                     CultureInfo.InvariantCulture, $"  {Ms(each.Call)} to {(each.Return is { } end ? Ms(end) : "never")}: {each.Text}")),
-                .. done?.Select(what => $"  broken at {what}") ?? [],
+                .. done?.Select(what => $"  fault at {what}") ?? [],
             ]));
 
         string Ms(long time) => string.Create(CultureInfo.InvariantCulture, $"{(time - began) * 1000.0 / System.Diagnostics.Stopwatch.Frequency:0.0} ms");

@@ -11,14 +11,14 @@ public sealed record Nemesis(string Name, Func<TestedCluster, Random, Task<Begun
     public static Nemesis Partition { get; } = OfLinks("partition", (names, random) =>
     {
         var (few, many) = Halves(names, random);
-        return (new FaultShape.Partition(few, many), $"{string.Join(", ", few)} and {string.Join(", ", many)} do not hear each other");
+        return (new FaultShape.Partition(few, many), $"{string.Join(", ", few)} and {string.Join(", ", many)} are partitioned");
     });
 
     /// <summary>What a minority sends is lost; it hears the others.</summary>
     public static Nemesis OneWay { get; } = OfLinks("one way", (names, random) =>
     {
         var drawn = Drawn(names, random);
-        return (new FaultShape.Cut(drawn[0], drawn[1], OneWay: true), $"{drawn[1]} does not hear {drawn[0]}");
+        return (new FaultShape.Cut(drawn[0], drawn[1], OneWay: true), $"messages from {drawn[0]} to {drawn[1]} are dropped");
     });
 
     /// <summary>All links take 100 ms longer, more or less.</summary>
@@ -38,7 +38,7 @@ public sealed record Nemesis(string Name, Func<TestedCluster, Random, Task<Begun
     {
         var node = cluster.Names[random.Next(cluster.Names.Count)];
         await cluster.PauseAsync(node);
-        return new BegunFault($"{node} stood still", () => cluster.ResumeAsync(node));
+        return new BegunFault($"{node} was paused", () => cluster.ResumeAsync(node));
     });
 
     private static Nemesis OfLinks(string name, Func<IReadOnlyList<string>, Random, (FaultShape Shape, string What)> draw) => new(name, async (cluster, random) =>

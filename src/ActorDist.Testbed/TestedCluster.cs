@@ -48,7 +48,7 @@ public sealed class TestedCluster : IAsyncDisposable
 
     /// <summary>A node by its name.</summary>
     public TestedNode this[string name] => _nodes.FirstOrDefault(node => string.Equals(node.Name, name, StringComparison.Ordinal))
-        ?? throw new ArgumentException($"There is no node '{name}'; known are {string.Join(", ", Names)}.", nameof(name));
+        ?? throw new ArgumentException($"There is no node '{name}'. Known nodes: {string.Join(", ", Names)}.", nameof(name));
 
     /// <summary>Starts nodes in this process, one after the other: each is an actor system of its own with services of its own.</summary>
     /// <param name="count">How many.</param>

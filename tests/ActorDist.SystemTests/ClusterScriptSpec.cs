@@ -36,7 +36,7 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
         await DoneAsync("n2 is paused", "pause", "n2");
         Assert.Equal("paused", (await StatusAsync("n2")).GetProperty("process").GetString());
         await RefusedAsync("n2 is paused and cannot leave", "stop", "n2");
-        await DoneAsync("n2 goes on", "resume", "n2");
+        await DoneAsync("n2 has resumed", "resume", "n2");
         await RefusedAsync("n2 is not paused", "resume", "n2");
 
         await DoneAsync("n3 is dead", "kill", "n3");
@@ -57,7 +57,7 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
         Assert.Equal(3, last.Length);
         await DoneAsync("3 nodes ended", "down");
         Assert.All(last, process => Assert.False(process.IsAlive));
-        await DoneAsync("No node runs", "down");
+        await DoneAsync("No node is running", "down");
 
         // One of three replicas can do nothing, and nobody waits a minute to hear it.
         await RefusedAsync("holds a cluster of 3 replicas, n1, n2, n3, and more than half of them must run; n1 would. Start them all: cluster.sh up 3", "up", "1", "--free-ports");

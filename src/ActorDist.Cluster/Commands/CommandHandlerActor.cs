@@ -41,7 +41,7 @@ public abstract class CommandHandlerActor : ReceiveActor
     {
         if (!_processors.TryGetValue(command.Name, out var process))
         {
-            Sender.Tell(new ErroredCommandResponse($"'{_palette.ModuleName} {command.Name}' is listed by this node but not served by it"));
+            Sender.Tell(new ErroredCommandResponse($"'{_palette.ModuleName} {command.Name}' has no handler on this node"));
             return;
         }
 

@@ -45,7 +45,7 @@ public sealed class CommandParser
     private string CommandsNamed(string word) =>
         _palettes.Where(palette => palette.Value.Commands.Any(command => string.Equals(command.Name, word, StringComparison.Ordinal)))
             .Select(palette => $"'{palette.Key} {word}'").ToList() is { Count: > 0 } commands
-            ? $"there is {Names(commands)}; "
+            ? $"did you mean {Names(commands)}? "
             : "";
 
     private static string? ParseArguments(
@@ -62,7 +62,7 @@ public sealed class CommandParser
             if (argument is null)
                 return $"unknown switch '{word}' for '{what}'; {Known(definition)}";
             if (!given.Add(argument.Name) && !argument.AllowsMultiple)
-                return $"switch '{word}' of '{what}' may be given once";
+                return $"switch '{word}' of '{what}' may be given only once";
             if (argument.TakesValue && ++i == words.Count)
                 return $"switch '{word}' of '{what}' needs a value ({argument.Name})";
             arguments.Add((word, argument.TakesValue ? words[i] : ""));

@@ -50,7 +50,8 @@ public sealed class CommandSession : ReceiveActor
     {
         if (_running is { } running)
         {
-            _sink.Deliver(run.Id, new ErroredCommandResponse($"command {running.Id} is still running; cancel it or connect once more"));
+            _sink.Deliver(run.Id, new ErroredCommandResponse(
+                $"command {running.Id} is still running; cancel it or open another connection"));
             return;
         }
 

@@ -145,7 +145,7 @@ public static class EventKinds
         {
             var found = KindByName.Where(pair => Matches(pair.Key, name)).Select(pair => pair.Value).ToArray();
             if (found.Length == 0)
-                throw new FormatException($"there is no kind of event '{name}'; kinds: {string.Join(", ", Names)}");
+                throw new FormatException($"unknown event kind '{name}'; kinds: {string.Join(", ", Names)}");
             kinds.UnionWith(found);
         }
 

@@ -53,7 +53,7 @@ public sealed class EventPosition
         foreach (var part in text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
         {
             if (!EventId.TryParse(part, out var id))
-                throw new FormatException($"'{part}' is no part of a position; a position looks like n1.3.345,n2.1.20");
+                throw new FormatException($"'{part}' is not valid in a position; a position looks like n1.3.345,n2.1.20");
             position._nodes[id.Node] = (id.Incarnation, id.Sequence);
         }
 

@@ -18,6 +18,6 @@ public static class Downing
         if (insists || state.Members.FirstOrDefault(member => member.Address.Equals(address)) is not { } member || state.Unreachable.Contains(member))
             return null;
         var name = NodeDirectory.NameOf(member) is { Length: > 0 } known ? known : address.ToString();
-        return $"{name} is reachable: let it leave. Only an unreachable member is declared down without insisting";
+        return $"{name} is reachable. Use leave to remove it gracefully, or force to down it anyway";
     }
 }

@@ -136,7 +136,7 @@ public sealed class NodeDirectory : INodeNames
                     // Nothing is asked of a node that is not in the directory. It says who it is every two seconds.
                     _directory.Remove(node.Address);
                     if (_refused.Add(refusal))
-                        Context.GetLogger().Error("{Refusal}. They do not work together", refusal);
+                        Context.GetLogger().Error("{Refusal}. The nodes are incompatible", refusal);
                     break;
                 case NodeDescription node:
                     _directory.Put(node);

@@ -27,7 +27,7 @@ internal sealed class QuorumClient(QuorumEngine engine) : IQuorum
     {
         var submitted = new SubmittedRequest((options ?? QuorumOptions.Default).On(request));
         if (!engine.Run(submitted, maySync: false))
-            submitted.SetResult(new QuorumOutcome(OutcomeKind.Failed, "this node stops"));
+            submitted.SetResult(new QuorumOutcome(OutcomeKind.Failed, "this node is shutting down"));
         return Times.MeasureAsync(NameOf(request.Operation), submitted.Task, static outcome => outcome.Kind);
     }
 

@@ -51,7 +51,8 @@ public sealed class QuorumSession(IQuorum quorum, SessionGuarantees guarantees =
             }
 
             if (!_underWay.Add(key))
-                throw new InvalidOperationException($"A request of this session for {key} is under way; a session does one after the other.");
+                throw new InvalidOperationException(
+                    $"This session already has a request in progress for {key}. Await it before sending the next.");
         }
 
         try

@@ -69,7 +69,7 @@ public sealed record QuorumSettings(
     {
         var path = $"{Section}.{BucketSection}.{name}";
         if (!QuorumKey.TryParse($"{name}/x", out _, out var fault) || name.Contains('/', StringComparison.Ordinal))
-            throw new ConfigurationException($"{path}: '{name}' is no name of a bucket: {fault ?? "it holds a slash"}");
+            throw new ConfigurationException($"{path}: '{name}' is not a valid bucket name: {fault ?? "it contains a slash"}");
         var own = buckets.GetConfig($"\"{name}\"");
         foreach (var key in own.Root.GetObject().Items.Keys)
         {

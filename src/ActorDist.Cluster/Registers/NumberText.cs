@@ -20,6 +20,7 @@ public static class NumberText
             _ => "",
         };
         return string.Create(
-            CultureInfo.InvariantCulture, $"byte {sign + wrong + 1} of {value.Length} is 0x{value[sign + wrong]:X2}{name}, which is no digit");
+            CultureInfo.InvariantCulture,
+                $"byte {sign + wrong + 1} of {value.Length} is 0x{value[sign + wrong]:X2}{name}, which is not a digit");
     }
 }

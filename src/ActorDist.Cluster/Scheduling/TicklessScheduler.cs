@@ -88,7 +88,7 @@ public sealed class TicklessScheduler : SchedulerBase, IDateTimeOffsetNowTimePro
         lock (_gate)
         {
             if (_isClosed)
-                throw new SchedulerException("The scheduler has ended and takes nothing more.");
+                throw new SchedulerException("The scheduler has been shut down.");
             var first = _timetable.NextDue;
             _timetable.Add(new Job(action, cancelable), HighResMonotonicClock, initialDelay, interval);
             if (_timetable.NextDue < first)

@@ -40,12 +40,13 @@ internal sealed class DiskRoom(string path, long keepFree)
             var (free, reserve) = (_disk.AvailableFreeSpace, Math.Min(keepFree, _disk.TotalSize / Share));
             return free >= reserve ? null : string.Create(
                 CultureInfo.InvariantCulture,
-                $"the disk of {path} is full: {free / Mebi:0.#} MiB are left, and {reserve / Mebi:0.#} MiB are kept free. Changes are taken again when there is room");
+                $"the disk of {path} is full: {free / Mebi:0.#} MiB are left, and {reserve / Mebi:0.#} MiB are reserved. Writes resume "
+                + $"when space is freed");
         }
         catch (DriveNotFoundException)
         {
             // What is open can still be written to, and would be gone when the node ends.
-            return $"{path} was taken away while the node works with it: put it back, or end the node and start it again";
+            return $"{path} was moved or deleted while the node was running. Restore it, or restart the node";
         }
     }
 }

@@ -86,7 +86,7 @@ public sealed class DurableDataStore : UntypedActor
         }
         catch (StorageFailedException failure)
         {
-            _log.Warning("Large replicated objects stay on the disk as they are, with what was merged into them beside them: {0}", failure.Message);
+            _log.Warning("Could not compact large CRDTs. Their stored states and deltas are kept: {0}", failure.Message);
         }
     }
 

@@ -8,8 +8,8 @@ internal sealed record LogDamage(string Path, long Offset, string What)
 {
     /// <summary>Why the node does not start.</summary>
     public DataDirectoryException Refusal() => new(
-        $"The storage's log file {Path} is damaged at byte {Offset}: {What}. Acknowledged writes behind it are lost, so the "
-        + $"node does not start: {DiskAdvice.StartEmpty}.");
+        $"The storage's log file {Path} is damaged at byte {Offset}: {What}. The node will not start, because acknowledged writes after "
+        + $"that point are lost. To recover, {DiskAdvice.StartEmpty}.");
 
     /// <summary>Ends the file before it, so that RocksDB finds a write that was cut short; on disk when it returns.</summary>
     public void CutOff()

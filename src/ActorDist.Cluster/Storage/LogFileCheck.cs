@@ -82,14 +82,15 @@ internal static class LogFileCheck
             if (rest.ContainsAnyExcept((byte)0))
             {
                 if (zerosFrom is { } zeros)
-                    return new LogDamage(log.Name, zeros, "zeros stand before further records");
+                    return new LogDamage(log.Name, zeros, "zeros are followed by further records");
                 // Only the last block is shorter than a block, and only there may a record be incomplete.
                 if (block.Length == BlockSize && rest.Length >= HeaderSize)
                     return new LogDamage(log.Name, start + end, "a record does not match its checksum or length");
                 if (IsWholeButWrong(rest))
                     return new LogDamage(log.Name, start + end, "a record does not match its checksum");
                 if (FindRecord(rest) is { } further)
-                    return new LogDamage(log.Name, start + end, $"an incomplete record stands before a whole one at byte {start + end + further}");
+                    return new LogDamage(
+                        log.Name, start + end, $"an incomplete record is followed by a complete one at byte {start + end + further}");
             }
             else if (rest.Length >= HeaderSize)
             {

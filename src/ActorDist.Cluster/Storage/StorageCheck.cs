@@ -49,9 +49,9 @@ internal static class StorageCheck
             return;
         }
 
-        var cause = journal.Broken ?? "a log file was deleted or cut short (*.log, *.journal), or the files are an older copy";
+        var cause = journal.Broken ?? "a log file was deleted or truncated (*.log, *.journal), or the files are an older copy";
         throw new DataDirectoryException(
-            $"The storage {path} lacks the last {synced - last} changes that were on disk: {cause}. Acknowledged writes are among them, so the node "
-            + $"does not start: {DiskAdvice.StartEmptyOrAccept}.");
+            $"The storage {path} lacks the last {synced - last} changes that were on disk: {cause}. The node will not start, because they "
+            + $"include acknowledged writes. To recover, {DiskAdvice.StartEmptyOrAccept}.");
     }
 }

@@ -10,7 +10,7 @@ internal sealed class SyncTimes
     private static readonly Meter Meter = new("ActorDist.Storage");
 
     private static readonly Histogram<double> Duration = Meter.CreateHistogram<double>(
-        "actordist.storage.sync.duration", "s", "Time until a group of changes is on this node's disk");
+        "actordist.storage.sync.duration", "s", "Time to sync one batch of changes to this node's disk");
 
     private readonly Lock _gate = new();
     private readonly List<long> _underWay = [];

@@ -12,7 +12,7 @@ internal sealed class OperationTimes(string capability, string what)
     private readonly string _what = $"actordist.{capability}.{what}";
     private readonly string _outcome = $"actordist.{capability}.outcome";
     private readonly Histogram<double> _duration = new Meter("ActorDist.Operations").CreateHistogram<double>(
-        $"actordist.{capability}.operation.duration", "s", "Time from an operation's submission at this node to its answer");
+        $"actordist.{capability}.operation.duration", "s", "Operation latency on this node, from submission to reply");
 
     /// <summary>Hands an answer on, and takes its time.</summary>
     /// <param name="asked">What was asked: one of a few words.</param>

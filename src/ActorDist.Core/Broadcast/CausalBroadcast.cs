@@ -262,11 +262,14 @@ public sealed class CausalBroadcast
         if (operation.Payload.Length > _options.MaxPayload)
             throw new FormatException($"operation {operation.Dot}: {operation.Payload.Length} bytes, the limit is {_options.MaxPayload}");
         if (operation.Before[operation.Dot.Origin] + 1 != operation.Dot.Counter)
-            throw new FormatException($"operation {operation.Dot}: its maker had made {operation.Before[operation.Dot.Origin]} before it");
+            throw new FormatException($"operation {operation.Dot}: its clock counts {operation.Before[operation.Dot.Origin]} earlier "
+                + "operations from the same origin");
         if (operation.Dot.Origin == Origin)
-            throw new FormatException($"operation {operation.Dot}: this replica has not made it");
+            throw new FormatException(
+                $"operation {operation.Dot}: it names this replica as its origin, but this replica did not create it");
         if (Delivered.Count >= VectorClockEncoding.MaxEntries && Delivered[operation.Dot.Origin] == 0)
-            throw new FormatException($"operation {operation.Dot}: one origin more than {VectorClockEncoding.MaxEntries}, which is the limit");
+            throw new FormatException(
+                $"operation {operation.Dot}: its origin would exceed the limit of {VectorClockEncoding.MaxEntries} origins");
         _type.Check(operation.Payload.Span);
     }
 

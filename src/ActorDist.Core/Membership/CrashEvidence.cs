@@ -99,7 +99,7 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
         foreach (var open in _cases.Values)
             open.Forget((from, _) => !IsCounted(from));
         foreach (var member in _counted.Where(member => member.IsUnreachable && _cases.GetValueOrDefault(member.Key)?.Reason is null))
-            Suspect(member.Key, "unreachable for a failure detector");
+            Suspect(member.Key, "reported unreachable by a failure detector");
     }
 
     private void Suspect(MemberKey member, string reason)

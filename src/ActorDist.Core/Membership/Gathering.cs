@@ -23,11 +23,11 @@ public sealed class Gathering(string self, int enough, TimeSpan settled)
         if (!all.SequenceEqual(_found, StringComparer.Ordinal))
             (_found, _since) = (all, now);
         string[] others = [.. all.Where(node => !string.Equals(node, self, StringComparison.Ordinal))];
-        var waits = others.Length == all.Length ? "this node is not in the list itself"
-            : silent > 0 ? $"{silent} of {all.Length + silent} nodes that are listed do not answer, and may be in a cluster"
-            : all.Length < enough ? $"{all.Length} of {enough} nodes are there"
-            : !string.Equals(all[0], self, StringComparison.Ordinal) ? $"{all[0]} founds the cluster"
-            : now - _since < settled ? "the list has just changed"
+        var waits = others.Length == all.Length ? "this node is not among the discovered nodes"
+            : silent > 0 ? $"{silent} of {all.Length + silent} discovered nodes do not answer, and may already be in a cluster"
+            : all.Length < enough ? $"{all.Length} of {enough} nodes are present"
+            : !string.Equals(all[0], self, StringComparison.Ordinal) ? $"{all[0]} bootstraps the cluster"
+            : now - _since < settled ? "the set of discovered nodes has just changed"
             : null;
         return waits is null ? new GatheringStep([self, .. others], Waits: null) : new GatheringStep(others, waits);
     }

@@ -49,7 +49,9 @@ public static class IsolationLevels
         if (name.EndsWith(Isolation, StringComparison.Ordinal))
             name = name[..^Isolation.Length];
         var level = Array.FindIndex(Texts, each => string.Equals(Letters(each), name, StringComparison.Ordinal));
-        return level >= 0 ? (Isolation)level : throw new FormatException($"isolation is one of {string.Join(", ", Texts)}; it is '{text}'");
+        return level >= 0
+            ? (Isolation)level
+            : throw new FormatException($"isolation must be one of {string.Join(", ", Texts)}; it is '{text}'");
     }
 
     /// <summary>

@@ -35,7 +35,7 @@ public static class TypedValues
     /// <param name="within">The path of there, for the error; null for the root.</param>
     /// <exception cref="ConfigurationException">It is none.</exception>
     public static long Size(this Config config, string name, string? within = null) => Read(
-        config, name, within, "a size such as 64 KiB", () => config.GetByteSize(name) ?? throw new FormatException("there is no size"));
+        config, name, within, "a size such as 64 KiB", () => config.GetByteSize(name) ?? throw new FormatException("the size is missing"));
 
     private static T Read<T>(Config config, string name, string? within, string kind, Func<T> read)
     {

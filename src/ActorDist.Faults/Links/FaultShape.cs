@@ -20,7 +20,7 @@ public abstract record FaultShape
             name => !nodes.Contains(name, StringComparer.Ordinal));
         if (stranger is not null)
             throw Unknown(stranger, nodes);
-        return faults.Count > 0 ? faults : throw new FaultRefusedException($"{Name} changes no link of {string.Join(", ", nodes)}");
+        return faults.Count > 0 ? faults : throw new FaultRefusedException($"{Name} affects no link between {string.Join(", ", nodes)}");
     }
 
     /// <summary>Names separated by commas, as people write groups of nodes.</summary>
@@ -33,9 +33,9 @@ public abstract record FaultShape
     {
         string[] group = [.. names.Select(node => node?.Trim() ?? "")];
         if (group.Length == 0 || group.Contains("", StringComparer.Ordinal))
-            throw new FaultRefusedException($"{name} must be names of nodes such as n1,n2");
+            throw new FaultRefusedException($"{name} must be a list of node names such as n1,n2");
         var twice = group.GroupBy(node => node, StringComparer.Ordinal).FirstOrDefault(same => same.Count() > 1);
-        return twice is null ? group : throw new FaultRefusedException($"{name} has {twice.Key} twice");
+        return twice is null ? group : throw new FaultRefusedException($"{name} lists {twice.Key} twice");
     }
 
     private protected abstract IEnumerable<LinkFault> Make(IReadOnlyList<string> nodes);
@@ -47,7 +47,7 @@ public abstract record FaultShape
         select new LinkFault(link, rule);
 
     private static FaultRefusedException Unknown(string name, IReadOnlyList<string> nodes) =>
-        new($"there is no node '{name}'; known are {string.Join(", ", nodes)}");
+        new($"there is no node '{name}'. Known nodes: {string.Join(", ", nodes)}");
 
     private static void Disjoint(IReadOnlyList<string> a, IReadOnlyList<string> b, string hint)
     {
@@ -65,7 +65,7 @@ public abstract record FaultShape
 
         private protected override IEnumerable<LinkFault> Make(IReadOnlyList<string> nodes)
         {
-            Disjoint(A, B, "a node that hears both sides is a bridge: fault bridge");
+            Disjoint(A, B, "use 'fault bridge' to connect a node to both sides");
             return Between(A, B, LinkRule.Cut);
         }
     }
@@ -107,14 +107,15 @@ public abstract record FaultShape
             if (!nodes.Contains(Over, StringComparer.Ordinal))
                 throw Unknown(Over, nodes);
             if (A is null != B is null)
-                throw new FaultRefusedException("a bridge needs both groups or none; with none the others are halved");
+                throw new FaultRefusedException(
+                    "a bridge requires both groups or neither. Without groups, the other nodes are split in half");
             string[] others = [.. nodes.Where(node => !string.Equals(node, Over, StringComparison.Ordinal))];
             if (others.Length < 2)
-                throw new FaultRefusedException($"a bridge needs two nodes beside {Over}");
+                throw new FaultRefusedException($"a bridge requires at least two nodes other than {Over}");
             var a = A ?? others[..(others.Length / 2)];
             var b = B ?? others[(others.Length / 2)..];
-            Disjoint(a, b, "only the bridge hears both");
-            Disjoint([Over], [.. a, .. b], "it is the bridge, so name it in no group");
+            Disjoint(a, b, "only the bridge node may reach both");
+            Disjoint([Over], [.. a, .. b], "it is the bridge, so leave it out of the groups");
             return Between(a, b, LinkRule.Cut);
         }
     }
@@ -135,7 +136,7 @@ public abstract record FaultShape
             if (nodes.Count < LeastNodes)
             {
                 throw new FaultRefusedException(
-                    $"a majorities ring needs {LeastNodes} nodes; of {nodes.Count} every majority hears every node");
+                    $"a majorities ring requires at least {LeastNodes} nodes, but the cluster has {nodes.Count}");
             }
 
             // As many neighbours on each side as make a majority with the node itself.
@@ -177,7 +178,7 @@ public abstract record FaultShape
                 .SelectMany(to => One(from, to, OneWay, Rule)),
             (null, { } to) => nodes.Where(node => !string.Equals(node, to, StringComparison.Ordinal))
                 .SelectMany(from => One(from, to, OneWay, Rule)),
-            _ when OneWay => throw new FaultRefusedException("one way needs an end: from, to, or both"),
+            _ when OneWay => throw new FaultRefusedException("a one-way fault requires 'from', 'to' or both"),
             _ => from one in nodes
                  from other in nodes
                  where !string.Equals(one, other, StringComparison.Ordinal)
@@ -200,7 +201,7 @@ public abstract record FaultShape
     private static LinkFault[] One(string from, string to, bool oneWay, LinkRule rule)
     {
         if (string.Equals(from, to, StringComparison.Ordinal))
-            throw new FaultRefusedException($"a link has two ends; both are {from}");
+            throw new FaultRefusedException($"'from' and 'to' must be different nodes, but both are {from}");
         var link = new Link(from, to);
         return oneWay ? [new LinkFault(link, rule)] : [new LinkFault(link, rule), new LinkFault(link.Reverse, rule)];
     }

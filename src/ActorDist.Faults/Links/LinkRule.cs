@@ -67,7 +67,7 @@ public sealed record LinkRule
             Loss = LossOf(loss),
         };
         if (rule.Jitter > rule.Delay)
-            throw new FaultRefusedException($"jitter must be at most the delay; it is {jitter} around {delay ?? "0"}");
+            throw new FaultRefusedException($"the jitter ({jitter}) must not exceed the delay ({delay ?? "0"})");
         return rule.IsSlow ? rule : throw new FaultRefusedException("a slow link needs a delay, a rate or a loss");
     }
 
@@ -82,7 +82,7 @@ public sealed record LinkRule
     {
         var isSlow = (delay ?? jitter ?? rate ?? loss) is not null;
         if (cut && isSlow)
-            throw new FaultRefusedException("a link is cut or slow, not both");
+            throw new FaultRefusedException("a link cannot be both cut and slow");
         return cut ? Cut : isSlow ? Slow(delay, jitter, rate, loss) : Pass;
     }
 
@@ -128,7 +128,8 @@ public sealed record LinkRule
         return rate is >= MinRate and <= MaxRate
             ? (long)rate
             : throw new FaultRefusedException(
-                $"rate must be bytes a second such as 64KiB or 1MiB, from {RateText(MinRate)} to {RateText(MaxRate)}; it is '{text}'");
+                $"rate must be in bytes per second, such as 64KiB or 1MiB, from {RateText(MinRate)} to {RateText(MaxRate)}; it is "
+                + $"'{text}'");
     }
 
     private static double LossOf(string? text)
@@ -141,6 +142,6 @@ public sealed record LinkRule
             : double.NaN;
         return share is >= 0 and <= MaxLoss
             ? share
-            : throw new FaultRefusedException($"loss must be a share such as 1% or 0.01, from 0 to {MaxLoss}; it is '{text}'");
+            : throw new FaultRefusedException($"loss must be a fraction such as 1% or 0.01, from 0 to {MaxLoss}; it is '{text}'");
     }
 }

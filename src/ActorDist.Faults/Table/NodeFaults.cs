@@ -70,7 +70,7 @@ public sealed class NodeFaults : ILinkFaults
                 .Distinct(StringComparer.Ordinal)
                 .Count(name => !IsSelf(name));
             if (peers > MaxPeers)
-                throw new FaultRefusedException($"the faults name {peers} other nodes; a node keeps rules for {MaxPeers}");
+                throw new FaultRefusedException($"the faults name {peers} other nodes, but the limit is {MaxPeers}");
             foreach (var (link, rule) in faults)
             {
                 if (IsSelf(link.From))

@@ -45,12 +45,12 @@ internal sealed class FaultHandle : AssociationHandle, IHandleEventListener
     }
 
     /// <inheritdoc/>
-    [Obsolete("As the member that it overrides.")]
+    [Obsolete("Use the overload that takes a reason.")]
     public override void Disassociate()
     {
         _sender?.Flush();
         End();
-        _tcp.Disassociate("it was closed from above", NoLogger.Instance);
+        _tcp.Disassociate("closed by Akka.Remote", NoLogger.Instance);
     }
 
     /// <inheritdoc/>

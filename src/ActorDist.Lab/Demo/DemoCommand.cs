@@ -15,27 +15,30 @@ internal static class DemoCommand
     /// <summary>The command.</summary>
     public static Command Create()
     {
-        var nodes = new Option<int>("--nodes") { Description = "How many nodes.", DefaultValueFactory = _ => DefaultNodes };
+        var nodes = new Option<int>("--nodes") { Description = "Number of nodes.", DefaultValueFactory = _ => DefaultNodes };
         nodes.Validators.Add(Range(nodes, DemoOptions.MinNodes, NodeSpec.MaxNodes, "so that a majority is left when one dies"));
-        var requests = new Option<int>("--requests") { Description = "How many scaling requests.", DefaultValueFactory = _ => 1000 };
-        requests.Validators.Add(Range(requests, DemoOptions.MinRequests, DemoOptions.MaxRequests, "which nodes hold in memory"));
+        var requests = new Option<int>("--requests") { Description = "Number of scaling requests.", DefaultValueFactory = _ => 1000 };
+        requests.Validators.Add(Range(requests, DemoOptions.MinRequests, DemoOptions.MaxRequests, "because nodes keep them in memory"));
         var kill = new Option<string?>("--kill") { Description = "The node to kill (default: one that is not the oldest)." };
-        var seed = new Option<int>("--seed") { Description = "The same seed sends the same requests.", DefaultValueFactory = _ => 1 };
-        var profile = new Option<string>("--profile") { Description = "The settings of every node.", DefaultValueFactory = _ => "demo" };
+        var seed = new Option<int>("--seed") { Description =
+            "Random seed. The same seed sends the same requests.", DefaultValueFactory = _ => 1 };
+        var profile = new Option<string>("--profile") { Description =
+            "The settings profile for all nodes.", DefaultValueFactory = _ => "demo" };
         profile.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
         var groups = new Option<int>("--groups")
         {
-            Description = "How many scaling groups grow and shrink meanwhile, judged by the cloud's ledger; 0: none, and no cloud.",
+            Description =
+                "Number of scaling groups to resize during the run and check against the cloud's ledger. With 0, no cloud is started.",
             DefaultValueFactory = _ => DefaultGroups,
         };
-        groups.Validators.Add(Range(groups, 0, DemoOptions.MaxGroups, "since each is looked at ten times a second"));
+        groups.Validators.Add(Range(groups, 0, DemoOptions.MaxGroups, "because each is polled ten times per second"));
         var settings = new Option<string[]>("--set")
         {
-            Description = "A setting over the profile, path=value; may be repeated.",
+            Description = "Override a setting, as path=value. May be repeated.",
             DefaultValueFactory = _ => [],
         };
         var keep = new Option<bool>("--keep") { Description = "Leave the cluster running at the end." };
-        var json = new Option<bool>("--json") { Description = "Only the report, no timeline." };
+        var json = new Option<bool>("--json") { Description = "Print only the report, as JSON." };
 
         var demo = new Command("demo", "Kill a node under load and check that every request executed once. Example: demo.sh --nodes 5 --kill n1")
         {
@@ -105,16 +108,16 @@ internal static class DemoCommand
         {
             var first = home.Alive[0].Spec;
             Console.Error.WriteLine($"""
-                The cluster keeps running. Drive it with:
+                The cluster is still running. Try:
                   ./scripts/cluster.sh --home {home.Folder} status
                   ./scripts/pbm {NodeSpec.Loopback}:{first.PbmPort} cluster show
-                End it with:
+                Stop it with:
                   ./scripts/cluster.sh --home {home.Folder} down
                 """);
         }
         else if (Directory.Exists(home.Folder))
         {
-            Console.Error.WriteLine($"The nodes' logs and data are left for a look: {home.Folder}");
+            Console.Error.WriteLine($"Node logs and data were kept in {home.Folder}");
         }
     }
 

@@ -109,8 +109,9 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
             scaled.Sum(group => group.Steps.Count(step => step.IsAcknowledged)), ledgers.Sum(group => group.Created), ledgers.Sum(group => group.Deleted));
         if (groups is not null)
         {
-            timeline.Event("scaled", $"{scalings} requests to {scaled.Count} groups acknowledged; by the cloud's ledger {created} servers created "
-                + $"and {deleted} deleted{(ledgers.All(group => group is { Violation: null, Gap: null }) ? ", group by group as asked" : "")}");
+            timeline.Event("scaled", $"{scalings} requests to {scaled.Count} groups acknowledged; the cloud's ledger shows {created} "
+                + $"servers created and {deleted} "
+                + $"deleted{(ledgers.All(group => group is { Violation: null, Gap: null }) ? ", as requested for each group" : "")}");
         }
 
         timeline.Verdict(judged.Verdict, judged.Reason);
@@ -235,8 +236,8 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
         var owned = (await witness.Client.ConvergersAsync(cancellation)).Regions
             .Where(region => string.Equals(region.Name, victim.Name, StringComparison.Ordinal))
             .Sum(region => region.Shards.Sum(shard => shard.Entities));
-        timeline.Event("groups", $"{options.Groups} grow and shrink, every request sent to several nodes at once under one key; "
-            + $"{victim.Name}, which will be killed, converges {owned} of them");
+        timeline.Event("groups", $"{options.Groups} are being resized. Each request goes to several nodes with one idempotency key. "
+            + $"{victim.Name}, which will be killed, owns {owned} of them");
     }
 
     private async Task<IReadOnlyList<GroupLedger>> LedgersAsync(
@@ -250,7 +251,7 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
 
     private void ShowMoves(IReadOnlyList<ShardMove> moves, Outage outage)
     {
-        timeline.Event("moved", $"{moves.Count} shards have a new home{(outage.Takeover is null ? ", so far" : "")}");
+        timeline.Event("moved", $"{moves.Count} shards to other nodes{(outage.Takeover is null ? ", so far" : "")}");
         foreach (var (to, shards) in moves.GroupBy(move => move.To, StringComparer.Ordinal).OrderBy(group => group.Key, StringComparer.Ordinal)
             .Select(group => (group.Key, group.Select(move => move.ShardId))))
         {
@@ -274,7 +275,8 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
                 repeated++;
                 if (reply.Effect != request)
                 {
-                    wrong.Add($"{request.RequestId} was acknowledged; repeated, it was answered {reply.Outcome}: {reply.Error ?? reply.Effect?.ToString()}");
+                    wrong.Add($"{request.RequestId} was acknowledged, but its retry returned {reply.Outcome}: "
+                        + $"{reply.Error ?? reply.Effect?.ToString()}");
                 }
             }
         }
@@ -282,7 +284,7 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
         if (sample.Length > 0
             && await flow.RepeatAsync(Workload.WithOtherBody(sample[0]), cancellation) is { Outcome: not SubmitOutcome.Refused } taken)
         {
-            wrong.Add($"{sample[0].RequestId} with another body was not refused but answered {taken.Outcome}");
+            wrong.Add($"{sample[0].RequestId} was sent again with a different body and returned {taken.Outcome} instead of being rejected");
         }
 
         return (repeated, wrong);

@@ -89,7 +89,9 @@ internal sealed record DemoVerdict(
             }
         }
 
-        return expected.Count > 0 ? $"{survivor.Name} does not count group {expected.Keys.First()}, which its requests changed" : null;
+        return expected.Count > 0
+            ? $"{survivor.Name} is missing group {expected.Keys.First()}, although its requests changed that group"
+            : null;
     }
 
     /// <summary>Why a run without a violation proves nothing.</summary>
@@ -102,7 +104,7 @@ internal sealed record DemoVerdict(
 
         if (!evidence.KillObserved)
         {
-            return "the killed process was not seen to be gone";
+            return "the exit of the killed process was not observed";
         }
 
         if (evidence.ShardsOfVictim == 0)
@@ -112,12 +114,12 @@ internal sealed record DemoVerdict(
 
         if (evidence.Takeover is null)
         {
-            return "not every shard was seen to answer again";
+            return "some shards did not answer after the kill";
         }
 
         if (evidence.AcknowledgedDuringOutage < 1)
         {
-            return "no request was answered between the kill and the takeover";
+            return "no request was answered between the kill and the end of the failover";
         }
 
         if (evidence.Repeated < 1)
@@ -128,7 +130,7 @@ internal sealed record DemoVerdict(
         var unanswered = evidence.Requests.Select(r => r.RequestId).Except(evidence.Acknowledged, StringComparer.Ordinal).ToArray();
         if (unanswered.Length > 0)
         {
-            return $"never acknowledged, with all retries: {Some(unanswered)}";
+            return $"not acknowledged despite retries: {Some(unanswered)}";
         }
 
         return evidence.Survivors.Select(survivor => Missing(survivor, evidence)).FirstOrDefault(missing => missing is not null)
@@ -139,7 +141,7 @@ internal sealed record DemoVerdict(
     {
         var held = survivor.Effects.Select(effect => effect.RequestId).ToHashSet(StringComparer.Ordinal);
         var missing = evidence.Acknowledged.Where(id => !held.Contains(id)).Order(StringComparer.Ordinal).ToArray();
-        return missing.Length > 0 ? $"the survivors did not come to hold the same in time: {survivor.Name} lacks {Some(missing)}" : null;
+        return missing.Length > 0 ? $"the survivors did not converge in time: {survivor.Name} lacks {Some(missing)}" : null;
     }
 
     private static string Some(IReadOnlyCollection<string> what) =>

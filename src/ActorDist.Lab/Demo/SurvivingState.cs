@@ -53,6 +53,6 @@ internal static class SurvivingState
             effects = again;
         }
 
-        throw new HttpRequestException($"what {survivor.Name} lists kept changing between reads, with no request in flight");
+        throw new HttpRequestException($"the request list of {survivor.Name} kept changing between reads, with no request in flight");
     }
 }

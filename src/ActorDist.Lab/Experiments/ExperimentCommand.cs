@@ -73,7 +73,7 @@ internal static class ExperimentCommand
         new LongAway(),
         new WorkloadUnderFaults(
             "streams",
-            "Whoever watches what happens goes on through another node when its own dies, and is told all of it once and in order, or where some is missing.",
+            "If its node dies, an event watcher resumes on another node. It receives every event once and in order, or an explicit gap.",
             place => new StreamClients(place)),
         new PhiThresholds(),
         new EventLoop(),
@@ -106,10 +106,11 @@ internal static class ExperimentCommand
 
     private static readonly Option<DirectoryInfo?> Report = new("--report")
     {
-        Description = "Where the histories, verdicts and report.html go (default: actordist-runs/NAME-TIME in the folder for temporary files); of several runs, those of the last.",
+        Description = "Directory for the last run's histories, verdicts and report.html (default: actordist-runs/NAME-TIME in the "
+            + "temporary directory).",
     };
 
-    private static readonly Option<bool> Json = new("--json") { Description = "Only the report, as one JSON object." };
+    private static readonly Option<bool> Json = new("--json") { Description = "Print only the report, as one JSON object." };
 
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web)
     {
@@ -121,7 +122,7 @@ internal static class ExperimentCommand
     {
         World.AcceptOnlyFromAmong(Worlds.All);
         Level.AcceptOnlyFromAmong([.. IsolationLevels.Names]);
-        var name = new Argument<string>("name") { Description = "An experiment of the list." };
+        var name = new Argument<string>("name") { Description = "The experiment's name, from `lab list`." };
         name.AcceptOnlyFromAmong([.. Experiments.Select(experiment => experiment.Name)]);
         yield return new Command("run", "Run one experiment. Exit code 0: its claim held, 1: it did not, 3: unknown.")
         {
@@ -147,7 +148,7 @@ internal static class ExperimentCommand
         {
             if (experiment is not IIsolationExperiment isolated)
             {
-                await Console.Error.WriteLineAsync($"error: {experiment.Name} is not about isolation levels");
+                await Console.Error.WriteLineAsync($"error: {experiment.Name} does not take an isolation level");
                 return CommandAction.BadUsage;
             }
 
@@ -158,7 +159,7 @@ internal static class ExperimentCommand
         var world = parsed.GetValue(World) ?? worlds[0];
         if (!worlds.Contains(world, StringComparer.Ordinal))
         {
-            await Console.Error.WriteLineAsync($"error: {experiment.Name} can happen in {string.Join(" or ", worlds)}, not in {world}");
+            await Console.Error.WriteLineAsync($"error: {experiment.Name} runs in {string.Join(" or ", worlds)}, not in {world}");
             return CommandAction.BadUsage;
         }
 
@@ -188,9 +189,9 @@ internal static class ExperimentCommand
         if (experiment is not IClusterExperiment onCluster)
             return $"{experiment.Name} has no nodes";
         var own = onCluster.Cluster.Nodes.Count;
-        return nodes > NodeSpec.MaxNodes ? $"--nodes is at most {NodeSpec.MaxNodes}; {nodes} were asked for"
-            : nodes < own ? $"{experiment.Name} takes at least {own} nodes; {nodes} were asked for"
-            : nodes > own && !onCluster.TakesMoreNodes ? $"{experiment.Name} is about exactly {own} nodes; {nodes} were asked for"
+        return nodes > NodeSpec.MaxNodes ? $"--nodes must be at most {NodeSpec.MaxNodes}, but is {nodes}"
+            : nodes < own ? $"{experiment.Name} requires at least {own} nodes, but --nodes is {nodes}"
+            : nodes > own && !onCluster.TakesMoreNodes ? $"{experiment.Name} requires exactly {own} nodes, but --nodes is {nodes}"
             : null;
     }
 

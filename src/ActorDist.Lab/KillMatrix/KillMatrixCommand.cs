@@ -28,12 +28,14 @@ internal static class KillMatrixCommand
     /// <summary>The command.</summary>
     public static Command Create()
     {
-        var simulated = new Option<bool>("--simulated") { Description = "Only the simulated mutants, which take seconds." };
+        var simulated = new Option<bool>("--simulated") { Description = "Run only the simulated mutants, which take seconds." };
         var control = new Option<bool>("--control") { Description = "Also run each experiment on correct nodes, on which its claim must hold." };
-        var json = new Option<bool>("--json") { Description = "Only the matrix, one JSON object, as the last line." };
-        var mutant = new Option<string[]>("--mutant") { Description = "Only this one; may be repeated.", DefaultValueFactory = _ => [] };
+        var json = new Option<bool>("--json") { Description = "Print the matrix as one JSON object on the last line." };
+        var mutant = new Option<string[]>("--mutant") { Description =
+            "Run only this mutant. May be repeated.", DefaultValueFactory = _ => [] };
         mutant.AcceptOnlyFromAmong([.. Mutants.Select(each => each.Name)]);
-        var experiment = new Option<string[]>("--experiment") { Description = "Only this experiment; may be repeated.", DefaultValueFactory = _ => [] };
+        var experiment = new Option<string[]>("--experiment") { Description =
+            "Run only this experiment. May be repeated.", DefaultValueFactory = _ => [] };
         experiment.AcceptOnlyFromAmong([.. Mutants.SelectMany(each => each.Catchers).Distinct(StringComparer.Ordinal)]);
         var command = new Command(
             "killmatrix",
@@ -97,10 +99,10 @@ internal static class KillMatrixCommand
         }
 
         console.Write(TableOf(matrix));
-        Say("caught by nobody", matrix.Escaped);
-        Say("caught nothing", matrix.Blind);
-        Say("not held where no rule is broken", broken);
-        console.WriteLine($"{(isFull ? "the matrix is full: every mutant was caught, and everybody caught one" : "the matrix is not full")}; {clock.Elapsed.TotalMinutes:0.0} minutes");
+        Say("undetected mutants", matrix.Escaped);
+        Say("experiments that caught no mutant", matrix.Blind);
+        Say("experiments that did not hold on correct nodes", broken);
+        console.WriteLine($"{(isFull ? "passed: every mutant was caught, and every experiment caught one" : "failed")}; {clock.Elapsed.TotalMinutes:0.0} minutes");
         return isFull ? CommandAction.Done : CommandAction.Failed;
 
         void Say(string what, IReadOnlyList<string> names)
@@ -122,7 +124,7 @@ internal static class KillMatrixCommand
 
     private static Table TableOf(Matrix matrix)
     {
-        var table = new Table().Border(TableBorder.Minimal).AddColumns("mutant", "lives in", "caught by", "not caught by");
+        var table = new Table().Border(TableBorder.Minimal).AddColumns("mutant", "runs in", "caught by", "not caught by");
         foreach (var row in matrix.Meetings.GroupBy(meeting => (meeting.Mutant, meeting.World)))
         {
             table.AddRow(

@@ -19,7 +19,8 @@ internal static class NodeCommand
 
     private static readonly Option<string> Program = new("--bin") { Description = "The node program, started once per node: an executable, a .NET project or a C# file.", Required = true, HelpName = "file" };
     private static readonly Argument<string[]> Arguments = new("arguments") { Description = "The program's own arguments, after --.", Arity = ArgumentArity.ZeroOrMore };
-    private static readonly Option<int?> NodeCount = BoundedOption.Optional("--node-count", "How many nodes; they are called n0, n1 and so on.", 1, MostNodes);
+    private static readonly Option<int?> NodeCount = BoundedOption.Optional(
+        "--node-count", "Number of nodes. They are named n0, n1 and so on.", 1, MostNodes);
 
     private static readonly Option<string> NodeNames = Named("--nodes", "Comma-separated node names.", "n1,n2,n3,n4,n5", IsName, "start with a letter other than c and contain only letters, digits and hyphens");
 
@@ -30,7 +31,9 @@ internal static class NodeCommand
             DefaultValueFactory = _ => "1n",
             HelpName = "number[n]",
         },
-        text => Clients(text, nodes: 1) is null ? $"--concurrency is a number from 1 to {MostClients}, or such a number and an n, as in 4n." : null);
+        text => Clients(text, nodes: 1) is null
+            ? $"--concurrency must be a number from 1 to {MostClients}, optionally followed by n, as in 4n."
+            : null);
 
     private static readonly Option<double> Rate = Real("--rate", "Total operations per second.", 5, 0, 100_000);
     private static readonly Option<double> TimeLimit = Real("--time-limit", "Duration of the workload in seconds.", 60, 0.1, 86_400);
@@ -51,21 +54,25 @@ internal static class NodeCommand
 
     private static readonly Option<string?> Availability = Checked(
         new Option<string?>("--availability") { Description = "The fraction of operations that must succeed: total, or a number from 0 to 1.", HelpName = "part" },
-        text => text is not null && Part(text) is null ? "--availability is total, or a number from 0 to 1." : null);
+        text => text is not null && Part(text) is null ? "--availability must be total or a number from 0 to 1." : null);
 
     private static readonly Option<string> Topology = OneOf(
         Network.Topology.Names, new("--topology") { Description = "The topology sent to broadcast nodes.", DefaultValueFactory = _ => "grid" });
 
     private static readonly Option<int?> KeyCount = BoundedOption.Optional("--key-count", "Number of active keys for transactions and kafka (default: 10).", 1, 10_000);
-    private static readonly Option<int> MaxTransactionLength = BoundedOption.Number("--max-txn-length", "How many steps a transaction has at most.", 4, 1, 1000);
-    private static readonly Option<int> MaxWritesPerKey = BoundedOption.Number("--max-writes-per-key", "How often a key is written, by transactions or kafka.", 16, 1, 1_000_000);
+    private static readonly Option<int> MaxTransactionLength = BoundedOption.Number(
+        "--max-txn-length", "Maximum number of steps in a transaction.", 4, 1, 1000);
+    private static readonly Option<int> MaxWritesPerKey = BoundedOption.Number(
+        "--max-writes-per-key", "Maximum number of writes per key, for transactions and kafka.", 16, 1, 1_000_000);
     private static readonly Option<int> TestCount = BoundedOption.Number("--test-count", "Number of runs, with consecutive seeds. Stops at the first that is not held.", 1, 1, 10_000);
     private static readonly Option<int> Seed = BoundedOption.Number("--seed", "Random seed for requests, latencies and faults. Process timing still varies.", 1, 0, int.MaxValue - 10_000);
     private static readonly Option<bool> LogStderr = new("--log-stderr") { Description = "Show the nodes' standard error." };
     private static readonly Option<bool> LogNetSend = new("--log-net-send") { Description = "Show every message when it is sent." };
     private static readonly Option<bool> LogNetReceive = new("--log-net-recv") { Description = "Show every message when it arrives." };
-    private static readonly Option<DirectoryInfo?> Report = new("--report") { Description = "Where the history, the nodes' standard errors and report.html go (default: actordist-runs/node-WORKLOAD-TIME in the folder for temporary files)." };
-    private static readonly Option<bool> Json = new("--json") { Description = "Only the result, as one JSON object." };
+    private static readonly Option<DirectoryInfo?> Report = new("--report") { Description =
+        "Directory for the history, the nodes' standard error and report.html (default: actordist-runs/node-WORKLOAD-TIME in the "
+        + "temporary directory)." };
+    private static readonly Option<bool> Json = new("--json") { Description = "Print only the result, as one JSON object." };
 
     /// <summary>The command.</summary>
     public static Command Create()

@@ -14,51 +14,68 @@ internal static class KnownNemeses
     /// <summary>In the order in which people are shown them.</summary>
     public static IReadOnlyList<Nemesis> All { get; } =
     [
-        OfNode("kill", "A node is ended by SIGKILL, and started later.", name => new KilledNode(name)),
-        OfNode("restart", "A node is ended by SIGKILL, and started at once, while the others still believe in its last start.", name => new RestartedNode(name)),
-        OfNode("pause", "A node stands still by SIGSTOP, with its connections open, and goes on later.", name => new PausedNode(name)),
-        OfNode("stutter", "A node is paused repeatedly for 0.5 s, as by long garbage collections.", name => new StutteringNode(name)),
-        OfNode("wipe", "A node is killed and its disk lost; it comes back with an empty one, as another replica.", name => new WipedDisk(name)) with
+        OfNode("kill", "Kills a node with SIGKILL and restarts it later.", name => new KilledNode(name)),
+        OfNode(
+            "restart",
+            "Kills a node with SIGKILL and restarts it at once, while its old process is still a member.",
+            name => new RestartedNode(name)),
+        OfNode("pause", "Pauses a node with SIGSTOP, leaving its connections open, and resumes it later.", name => new PausedNode(name)),
+        OfNode("stutter", "Pauses a node repeatedly for 0.5 s, like long garbage collections.", name => new StutteringNode(name)),
+        OfNode("wipe", "Kills a node and wipes its disk. It returns as a new replica.", name => new WipedDisk(name)) with
         {
             LosesDisk = true,
         },
-        OfMachines("replace", "A node goes for good, and a new one on an empty disk takes its place among the replicas; then the other way round.", goes: true, comes: true),
-        OfMachines("grow", "A new node becomes one more replica, and goes again.", goes: false, comes: true),
-        OfMachines("shrink", "A node is removed from the replicas and goes for good; then a new one comes.", goes: true, comes: false),
-        OfStartAlone("restart-alone", "A node is cut off, killed and started again while nobody hears it.", isWiped: false),
-        OfStartAlone("wipe-alone", "The same on an empty disk: what it founds alone must not last.", isWiped: true),
-        OfNode("full-disk", "The disk of a node fills up; it must take nothing in, and go on by itself when there is room again.", name => new FullDisk(name)) with
+        OfMachines("replace", "Replaces a replica with a new node on an empty disk, then reverses the change.", goes: true, comes: true),
+        OfMachines("grow", "Adds a new node to the replica set, then removes it.", goes: false, comes: true),
+        OfMachines("shrink", "Removes a node from the replica set, then adds a new one.", goes: true, comes: false),
+        OfStartAlone("restart-alone", "Isolates a node, kills it and restarts it while it is still isolated.", isWiped: false),
+        OfStartAlone(
+            "wipe-alone",
+            "Restarts an isolated node on an empty disk. Any cluster that it forms alone must not survive the heal.",
+            isWiped: true),
+        OfNode(
+            "full-disk",
+            "Fills a node's disk. The node must stop storing writes, and recover when space is freed.",
+            name => new FullDisk(name)) with
         {
             Lacks = (machine, _) => DiskImage.Lack(machine),
         },
-        OfNode("power-loss", "A node loses its power, and with it what it had not synced; it must start, and have lost nothing.", name => new PowerLoss(name)) with
+        OfNode(
+            "power-loss",
+            "Cuts a node's power, discarding unsynced data. It must restart with every acknowledged write.",
+            name => new PowerLoss(name)) with
         {
             Lacks = (machine, _) => DiskImage.Lack(machine),
         },
         new(
-            "blackout", "All nodes lose their power at once; together they must start, and have lost nothing.", Away.Everybody,
+            "blackout", "Cuts the power of all nodes at once. They must restart with every acknowledged write.", Away.Everybody,
             (nodes, _) => new PowerLoss([.. nodes.Order(StringComparer.Ordinal)]))
         {
             Lacks = (machine, _) => DiskImage.Lack(machine),
         },
-        OfNode("torn-log", "A node is killed in the middle of a write to its log; it must start, and have lost nothing.", name => new TornLog(name)),
         OfNode(
-            "damaged-log", "A byte of what a killed node had acknowledged changes on its disk; it must refuse to start, and comes back with an empty one.",
+            "torn-log",
+            "Kills a node in the middle of a log write. It must restart with every acknowledged write.",
+            name => new TornLog(name)),
+        OfNode(
+            "damaged-log",
+                "Kills a node and corrupts a byte of its acknowledged data. It must refuse to start, and then returns with an empty disk.",
             name => new DamagedLog(name)) with
         {
             LosesDisk = true,
         },
-        OfLinks("cut", "A minority and the others do not hear each other.", Away.Minority, LinkShapes.Cut),
-        OfLinks("one-way", "What a minority sends to the others is lost, and not what they send.", Away.Minority, LinkShapes.OneWay),
-        OfLinks("isolate", "One node and the others do not hear each other.", Away.Node, LinkShapes.Isolate),
-        OfLinks("bridge", "Two sides hear one node in common, and not each other.", Away.NoSide, LinkShapes.Bridge),
-        OfLinks("ring", "Each node hears a majority, and no two the same.", Away.NoSide, LinkShapes.Ring),
-        OfSlowLinks("delay", "Every link takes 60 ms and loses one frame in twenty.", new LinkFault.Slow(Delay: "60ms", Loss: "5%")),
-        OfSlowLinks("throttle", "Every link carries 64 KiB a second.", new LinkFault.Slow(Rate: "64KiB")),
-        OfClock("skew", "The clock that last-write-wins reads is 5 s slow at a node, by the node's own switch.", name => new WrongClock(name, "-5s")),
-        OfClock("jump", "The same clock jumps half a minute forth and back, again and again.", name => new JumpingClock(name)),
+        OfLinks("cut", "Partitions a minority from the majority.", Away.Minority, LinkShapes.Cut),
+        OfLinks(
+            "one-way", "Drops messages from a minority to the majority, but not in the other direction.", Away.Minority, LinkShapes.OneWay),
+        OfLinks("isolate", "Partitions one node from all others.", Away.Node, LinkShapes.Isolate),
+        OfLinks("bridge", "Partitions two groups, with one node connected to both.", Away.NoSide, LinkShapes.Bridge),
+        OfLinks("ring", "Connects each node to a different majority.", Away.NoSide, LinkShapes.Ring),
+        OfSlowLinks("delay", "Adds 60 ms of latency and 5% loss to every link.", new LinkFault.Slow(Delay: "60ms", Loss: "5%")),
+        OfSlowLinks("throttle", "Limits every link to 64 KiB/s.", new LinkFault.Slow(Rate: "64KiB")),
+        OfClock("skew", "Sets a node's last-write-wins clock 5 s back.", name => new WrongClock(name, "-5s")),
+        OfClock("jump", "Makes a node's last-write-wins clock jump back and forth by 30 s.", name => new JumpingClock(name)),
         OfNode(
-            "faketime", "The system's clock is an hour wrong for a node's process, and jumps, by libfaketime.", name => new FakedTime(name)) with
+            "faketime", "Uses libfaketime to offset a node's system clock by an hour and make it jump.", name => new FakedTime(name)) with
         {
             Lacks = (machine, _) => FakeTimeLibrary.Find(machine) is null ? "libfaketime is not installed (Debian: faketime)" : null,
         },
@@ -78,7 +95,9 @@ internal static class KnownNemeses
         {
             ChangesMachines = true,
             LosesDisk = true,
-            Lacks = (_, world) => comes && string.Equals(world, Worlds.Namespaces, StringComparison.Ordinal) ? "a new machine has no network there" : null,
+            Lacks = (_, world) => comes && string.Equals(world, Worlds.Namespaces, StringComparison.Ordinal)
+                ? "added nodes have no network namespace"
+                : null,
         };
 
     private static Farewell Drawn(Random random) => random.GetItems(Enum.GetValues<Farewell>(), 1)[0];

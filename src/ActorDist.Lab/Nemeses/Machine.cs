@@ -14,7 +14,7 @@ internal sealed record Machine(ulong Capabilities, Func<string, bool> Exists)
     public static Machine Own { get; } = new(OwnCapabilities(), File.Exists);
 
     /// <summary>Why no disk can be mounted, or no network made; null where that can be done.</summary>
-    public string? LacksRights => (Capabilities >> Administration & 1) == 1 ? null : "it takes root (CAP_SYS_ADMIN)";
+    public string? LacksRights => (Capabilities >> Administration & 1) == 1 ? null : "it requires root (CAP_SYS_ADMIN)";
 
     /// <summary>Which of these tools is not installed; null where all are.</summary>
     /// <param name="tools">Each with the Debian package that has it.</param>

@@ -16,9 +16,9 @@ internal static class NemesesCommand
             Console.WriteLine($"{nemesis.Name,-14} {nemesis.Does}");
             var lacks = new[] { Worlds.Processes, Worlds.Namespaces }.Select(world => (World: world, Lack: nemesis.Lacks(Machine.Own, world))).ToList();
             if (lacks.TrueForAll(each => each.Lack is not null))
-                Console.WriteLine($"{"",-14} not here: {lacks[0].Lack}");
+                Console.WriteLine($"{"",-14} unavailable: {lacks[0].Lack}");
             else if (lacks.Find(each => each.Lack is not null) is { Lack: { } lack, World: var world })
-                Console.WriteLine($"{"",-14} not with --world {world}: {lack}");
+                Console.WriteLine($"{"",-14} unavailable with --world {world}: {lack}");
         }
 
         return Task.FromResult(CommandAction.Done);

@@ -8,13 +8,13 @@ internal static class ClusterCommand
 {
     private static readonly Option<string> Home = new("--home")
     {
-        Description = "The folder that the cluster's processes, data and logs are kept in (default: $ACTORDIST_HOME, else .actordist).",
+        Description = "Directory for the cluster's process IDs, data and logs (default: $ACTORDIST_HOME, or .actordist).",
         DefaultValueFactory = _ => Environment.GetEnvironmentVariable("ACTORDIST_HOME") is { Length: > 0 } home ? home : ".actordist",
         Recursive = true,
     };
 
     /// <summary>The command with its verbs.</summary>
-    public static Command Create() => new("cluster", "Start, break, watch and end a cluster of node processes on this machine.")
+    public static Command Create() => new("cluster", "Start, inspect, break and stop a cluster of node processes on this machine.")
     {
         Home,
         UpCommand.Create(),

@@ -44,7 +44,7 @@ internal static class NodeVerbs
 
     public static Command Stop() => Verb(
         "stop",
-        "SIGTERM: the node hands over its shards, leaves the cluster and ends.",
+        "Stop a node gracefully with SIGTERM. It hands off its shards and leaves the cluster.",
         async (home, name, cancellation) =>
         {
             var node = home.Node(name);
@@ -58,11 +58,11 @@ internal static class NodeVerbs
         var name = NameArgument();
         var clockSkew = new Option<string?>("--clock-skew")
         {
-            Description = "How wrong its clock of last-write-wins is from now on: 250ms, -5s; 0 sets it right again.",
+            Description = "Skew the node's last-write-wins clock, for example by 250ms or -5s. 0 removes the skew.",
         };
         return new Command(
             "start",
-            "Start a node that ended, with its old name, ports and data; or a new one, which joins. Example: cluster.sh start n6")
+            "Restart a node with its old ports and data, or add a new node. Example: cluster.sh start n6")
         {
             name, clockSkew,
         }.WithAction(async (parsed, cancellation) =>
@@ -92,26 +92,26 @@ internal static class NodeVerbs
 
     public static Command Pause() => Verb(
         "pause",
-        "SIGSTOP: the node stands still, with its connections open. Paused for longer than the detector allows, it is downed.",
+        "Pause a node with SIGSTOP, leaving its connections open. A long pause gets it downed.",
         async (home, name, cancellation) =>
         {
             await home.Process(name).PauseAsync(cancellation);
-            Console.WriteLine($"{name} is paused. Let it go on with: cluster.sh resume {name}");
+            Console.WriteLine($"{name} is paused. Resume it with: cluster.sh resume {name}");
         });
 
     public static Command Resume() => Verb(
         "resume",
-        "SIGCONT: a paused node goes on.",
+        "Resume a paused node with SIGCONT.",
         async (home, name, cancellation) =>
         {
             await home.Process(name).ResumeAsync(cancellation);
-            Console.WriteLine($"{name} goes on.");
+            Console.WriteLine($"{name} has resumed.");
         });
 
     public static Command Logs()
     {
         var name = NameArgument();
-        return new Command("logs", $"Show the last {LogLines} lines that a node printed, and where the rest is.") { name }
+        return new Command("logs", $"Show the last {LogLines} lines of a node's output and the path of its log.") { name }
             .WithAction((parsed, _) =>
             {
                 var node = ClusterCommand.OpenHome(parsed).Process(parsed.GetRequiredValue(name));
@@ -137,5 +137,5 @@ internal static class NodeVerbs
         });
     }
 
-    private static Argument<string> NameArgument() => new("name") { Description = "The node: n1, n2 ...; or cloud" };
+    private static Argument<string> NameArgument() => new("name") { Description = "A node name such as n1, or cloud." };
 }

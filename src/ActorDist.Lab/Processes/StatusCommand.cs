@@ -17,7 +17,7 @@ internal static class StatusCommand
 
     public static Command Create()
     {
-        var json = new Option<bool>("--json") { Description = "One JSON object instead of the table." };
+        var json = new Option<bool>("--json") { Description = "Print one JSON object instead of the table." };
         return new Command("status", "Show every node and the cloud: processes, membership, addresses and memory.") { json }
             .WithAction(async (parsed, cancellation) =>
             {

@@ -10,31 +10,33 @@ internal static class UpCommand
 {
     public static Command Create()
     {
-        var nodes = new Argument<int>("nodes") { Description = $"How many nodes, 1 to {NodeSpec.MaxNodes}; their names are n1, n2 ..." };
-        var profile = new Option<string>("--profile") { Description = "The settings of every node.", DefaultValueFactory = _ => "demo" };
+        var nodes = new Argument<int>("nodes") { Description =
+            $"Number of nodes, 1 to {NodeSpec.MaxNodes}. They are named n1, n2 and so on." };
+        var profile = new Option<string>("--profile") { Description =
+            "The settings profile for all nodes.", DefaultValueFactory = _ => "demo" };
         profile.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
         var freePorts = new Option<bool>("--free-ports")
         {
-            Description = "Take ports that are free instead of the documented ones (n1: 4053, HTTP 8081, HTTP/2 9081, pbm 9110).",
+            Description = "Use free ports instead of the defaults (n1: 4053, HTTP 8081, HTTP/2 9081, pbm 9110).",
         };
         var settings = new Option<string[]>("--set")
         {
-            Description = "A setting over the profile, path=value; may be repeated.",
+            Description = "Override a setting, as path=value. May be repeated.",
             DefaultValueFactory = _ => [],
         };
         var clockSkews = new Option<string[]>("--clock-skew")
         {
-            Description = "A node whose clock of last-write-wins is wrong, and by how much, as n2=250ms; may be repeated.",
+            Description = "Skew a node's last-write-wins clock, as in n2=250ms. May be repeated.",
             DefaultValueFactory = _ => [],
         };
 
         var buildTime = new Option<string>("--build-time")
         {
-            Description = "How long a server of the simulated cloud builds: 0, 500ms, 2s.",
+            Description = "The time that the simulated cloud takes to build a server, such as 0, 500ms or 2s.",
             DefaultValueFactory = _ => CloudSpec.UsualBuildTime,
         };
 
-        return new Command("up", "Start a cluster and a simulated cloud, and wait until every node takes part. Example: cluster.sh up 5")
+        return new Command("up", "Start a cluster and a simulated cloud, and wait until every node is ready. Example: cluster.sh up 5")
         {
             nodes, profile, freePorts, settings, clockSkews, buildTime,
         }.WithAction(async (parsed, cancellation) =>
@@ -78,7 +80,7 @@ internal static class UpCommand
                     + $"To store data on the other nodes too, run: pbm replicas add -n {string.Join(" -n ", others)}");
             }
 
-            Console.WriteLine("Look with: cluster.sh status   Break with: cluster.sh kill n2   End with: cluster.sh down");
+            Console.WriteLine("Inspect: cluster.sh status   Kill a node: cluster.sh kill n2   Stop: cluster.sh down");
             return CommandAction.Done;
         });
     }

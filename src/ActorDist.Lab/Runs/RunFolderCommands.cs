@@ -10,15 +10,15 @@ internal static class RunFolderCommands
     /// <summary>The commands.</summary>
     public static IEnumerable<Command> Create()
     {
-        var folder = new Argument<DirectoryInfo>("folder") { Description = "The folder that a run wrote." };
+        var folder = new Argument<DirectoryInfo>("folder") { Description = "The run's output directory." };
         yield return new Command("report", "Regenerate the report of a run. Example: lab.sh report FOLDER")
         {
             folder,
         }.WithAction((parsed, _) => Task.FromResult(Guarded(() => Report(new RunFolder(parsed.GetRequiredValue(folder).FullName)))));
         yield return new Command(
             "rejudge",
-            "Check a run's histories again and regenerate its report. Exit code 0: every verdict is what it was, 1: one differs, 2: no such run. "
-            + "The experiment's own verdict, which rests on its counts too, stays. Example: lab.sh rejudge FOLDER")
+            "Check a run's histories again and regenerate its report. The experiment's overall verdict is kept, because it also depends "
+            + "on counts. Exit code 0: no verdict changed, 1: a verdict changed, 2: no such run. Example: lab.sh rejudge FOLDER")
         {
             folder,
         }.WithAction((parsed, _) => Task.FromResult(Guarded(() => Rejudge(new RunFolder(parsed.GetRequiredValue(folder).FullName)))));
@@ -63,7 +63,7 @@ internal static class RunFolderCommands
         }
 
         folder.Write(run, judged);
-        Console.WriteLine(histories.Count == 0 ? "this run kept no history: there is nothing to judge" : folder.Report);
+        Console.WriteLine(histories.Count == 0 ? "this run has no history to check" : folder.Report);
         return differ ? CommandAction.Failed : CommandAction.Done;
     }
 

@@ -16,19 +16,19 @@ internal static class SimulateCommand
     /// <summary>The command.</summary>
     public static Command Create()
     {
-        var seed = new Option<long?>("--seed") { Description = "The first seed; alone, replays that one seed." };
-        var count = new Option<long?>("--count") { Description = $"How many seeds (default {DefaultCount})." };
+        var seed = new Option<long?>("--seed") { Description = "The first seed. Without --count, only this seed is run." };
+        var count = new Option<long?>("--count") { Description = $"Number of seeds (default: {DefaultCount})." };
         count.Validators.Add(result =>
         {
             if (result.GetValueOrDefault<long?>() is <= 0)
                 result.AddError("--count must be at least 1.");
         });
-        var json = new Option<bool>("--json") { Description = "Only the report, one JSON object, as the last line." };
+        var json = new Option<bool>("--json") { Description = "Print the report as one JSON object on the last line." };
         var simulate = new Command(
             "simulate",
-            "Run the registers in one process against a seeded network, disks, clocks, crashes and reconfigurations, watch their "
-            + "invariants and judge what clients saw. Exit code 0: every seed held, 1: violated, 3: unknown. "
-            + "Examples: lab.sh simulate --count 200000; lab.sh simulate --seed 4711")
+            "Simulate the register protocol in one process, with seeded network, disk and clock faults, crashes and reconfigurations. "
+            + "Checks invariants and client histories. Exit code 0: every seed held, 1: violated, 3: unknown. Examples: lab.sh simulate "
+            + "--count 200000; lab.sh simulate --seed 4711")
         {
             seed, count, json, new WholeNode.SimulateClusterCommand().Create(),
         };

@@ -222,7 +222,7 @@ internal sealed class SimulatedRun
         if (!AllDone() || !_operators.IsDone)
         {
             var rounds = string.Join("; ", _world.Nodes.Where(node => node.Replica is not null).SelectMany(node => node.Replica!.Rounds));
-            _world.Log.Add(Invariants.Progress, $"not everything ended {Liveness} ms after the faults; rounds: {rounds}");
+            _world.Log.Add(Invariants.Progress, $"work was still pending {Liveness} ms after the faults ended; rounds: {rounds}");
             return;
         }
 
@@ -275,7 +275,7 @@ internal sealed class SimulatedRun
         var all = _clients.Sum(client => client.Succeeded);
         _world.Tally.Add(ObservedFault.Reconfigurations, _world.Configurations.Changes);
         var violations = _world.Log.Violations;
-        var reason = _judged == Verdict.Unknown ? "the judge ran out of budget"
+        var reason = _judged == Verdict.Unknown ? "the checker ran out of budget"
             : _succeededBefore == 0 ? "no operation succeeded before the faults had ended"
             : all == _succeededBefore ? "no operation succeeded after the faults had ended"
             : null;

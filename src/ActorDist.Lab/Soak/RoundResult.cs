@@ -61,12 +61,13 @@ internal sealed record RoundResult(
             coverage = coverage.Require(workload.Judgements.Count > 0, $"{workload.Name}: no checker ran");
             foreach (var each in workload.Judgements)
                 coverage = coverage.Require(each.Verdict == Judged.Held, $"{workload.Name}, {each.Property}: {each.Sentence}");
-            coverage = Answered(coverage, workload, Main, "while faults were made");
+            coverage = Answered(coverage, workload, Main, "during the faults");
         }
 
         // A randomly drawn fault that could not be injected is reported but not claimed. SoakVerdict checks those that the user named.
         RunFault[] injected = [.. Faults.Where(fault => fault.NotMade is null)];
-        coverage = coverage.Require(Workloads.Count > 0, "there was no workload").Faults(injected).Require(injected.Length > 0, "no fault was made");
+        coverage = coverage.Require(Workloads.Count > 0, "there was no workload").Faults(injected).Require(
+            injected.Length > 0, "no fault was injected");
         foreach (var fault in injected)
         {
             foreach (var workload in Workloads.Where(each => each.NeedsMajorityOnly))

@@ -43,7 +43,8 @@ internal sealed class SoakRound(SoakCluster cluster, RoundPlan plan, RunRecorder
     public async Task<RoundResult> RunAsync(CancellationToken stop)
     {
         run.Phase("starting");
-        await TryAsync("a workload could not begin", StartPatience, token => Task.WhenAll(_workloads.Select(each => each.Workload.StartAsync(token))));
+        await TryAsync(
+            "a workload could not start", StartPatience, token => Task.WhenAll(_workloads.Select(each => each.Workload.StartAsync(token))));
         var main = (From: Seconds, To: Seconds);
         if (_trouble is null)
         {
@@ -51,13 +52,13 @@ internal sealed class SoakRound(SoakCluster cluster, RoundPlan plan, RunRecorder
             var working = Task.WhenAll(_workloads.Select(each => each.Workload.RunAsync(end.Token)));
             main = await BreakAndMendAsync(stop);
             await end.CancelAsync();
-            await TryAsync("a workload did not end", Bound(EndPatience, stop), token => working.WaitAsync(token));
+            await TryAsync("a workload did not finish", Bound(EndPatience, stop), token => working.WaitAsync(token));
             run.Phase("reading");
             progress.Doing($"reading {Names.Of(plan.Workloads)}");
             if (_stuck is null)
             {
                 await TryAsync(
-                    "what was left at the end could not be read",
+                    "the final state could not be read",
                     Bound(FinishPatience, stop),
                     token => Task.WhenAll(_workloads.Select(each => each.Workload.FinishAsync(token))));
             }
@@ -165,11 +166,11 @@ internal sealed class SoakRound(SoakCluster cluster, RoundPlan plan, RunRecorder
         }
         catch (ClusterException e)
         {
-            _stuck = $"nothing is broken any more, and the cluster did not come back: {e.Message}";
+            _stuck = $"the cluster did not recover after all faults were healed: {e.Message}";
         }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
-            _trouble ??= $"the cluster was not whole after {patience.TotalSeconds:0} s";
+            _trouble ??= $"the cluster had not recovered after {patience.TotalSeconds:0} s";
         }
     }
 
@@ -184,7 +185,7 @@ internal sealed class SoakRound(SoakCluster cluster, RoundPlan plan, RunRecorder
             if (!went)
             {
                 var silent = _workloads.Index().First(each => each.Item.Workload.Answered <= before[each.Index]).Item.Name;
-                _stuck = $"nothing is broken any more, and {silent} was not answered for {ProgressPatience.TotalSeconds:0} s";
+                _stuck = $"{silent} made no progress for {ProgressPatience.TotalSeconds:0} s after all faults were healed";
                 return;
             }
 

@@ -17,8 +17,8 @@ internal static class SoakVerdict
             return (Verdict.Violated, $"round {violated.Round}, seed {violated.Seed}: {violated.Reason}");
         var unknown = rounds.Where(round => round.Verdict == Verdict.Unknown).ToList();
         var coverage = new RunCoverage()
-            .Require(rounds.Count > 0, "there was no round")
-            .Require(!wasStopped, $"it was stopped before its end; {rounds.Count - unknown.Count} of {rounds.Count} rounds held until then");
+            .Require(rounds.Count > 0, "no round ran")
+            .Require(!wasStopped, $"the run was stopped early. {rounds.Count - unknown.Count} of {rounds.Count} rounds held until then");
         if (unknown is [var first, ..])
         {
             coverage = coverage.Require(

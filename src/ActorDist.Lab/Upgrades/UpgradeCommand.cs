@@ -13,13 +13,14 @@ internal static class UpgradeCommand
     /// <summary>The command.</summary>
     public static Command Create()
     {
-        var from = new Option<FileInfo>("--from") { Description = "The program of the version that runs, actordist in its folder.", Required = true };
-        var to = new Option<FileInfo>("--to") { Description = "The program of the other one.", Required = true };
+        var from = new Option<FileInfo>("--from") { Description = "Path to the actordist executable to upgrade from.", Required = true };
+        var to = new Option<FileInfo>("--to") { Description = "Path to the actordist executable to upgrade to.", Required = true };
         from.AcceptExistingOnly();
         to.AcceptExistingOnly();
-        var oneWay = new Option<bool>("--one-way") { Description = "Do not go back: an older version need not open what a newer one has stored." };
-        var keep = new Option<bool>("--keep") { Description = "Leave the nodes' logs and data for a look." };
-        var json = new Option<bool>("--json") { Description = "Only the report, no timeline." };
+        var oneWay = new Option<bool>("--one-way") { Description =
+            "Skip the rollback, for an older version that cannot read the newer one's data." };
+        var keep = new Option<bool>("--keep") { Description = "Keep the nodes' logs and data." };
+        var json = new Option<bool>("--json") { Description = "Print only the report, as JSON." };
         return new Command(
             "upgrade",
             "Test a rolling upgrade and rollback under load. "
@@ -42,7 +43,7 @@ internal static class UpgradeCommand
                 if (report?.Verdict == Verdict.Held && !parsed.GetValue(keep))
                     Directory.Delete(home.Folder, recursive: true);
                 else
-                    await Console.Error.WriteLineAsync($"The nodes' logs and data are left for a look: {home.Folder}");
+                    await Console.Error.WriteLineAsync($"Node logs and data were kept in {home.Folder}");
             }
 
             timeline.Verdict(report.Verdict, report.Reason);

@@ -73,7 +73,7 @@ internal sealed class UpgradeRun(ClusterHome home, DemoTimeline timeline)
         foreach (var (_, at, why) in load.Failures.Take(20))
             timeline.Event(at, "failed", why);
         var reason = missing.Count > 0 ? $"{missing.Count} acknowledged changes are missing, first {missing[0]}"
-            : isOfRestart[false].FirstOrDefault().Why is { } other ? $"a request failed while no node was restarted: {other}"
+            : isOfRestart[false].FirstOrDefault().Why is { } other ? $"a request failed while no node was restarting: {other}"
             : null;
         return new UpgradeReport(
             reason is null ? Verdict.Held : Verdict.Violated,

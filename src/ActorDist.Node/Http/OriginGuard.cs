@@ -28,12 +28,12 @@ public static class OriginGuard
             ? NodeJson.WriteErrorAsync(
                 http,
                 StatusCodes.Status421MisdirectedRequest,
-                $"This node serves loopback only; the request is for the host '{http.Request.Host.Host}'. "
-                + "Behind a proxy, actordist.http.public-url names the address that browsers see.")
+                $"This node serves loopback only, but the request is for the host '{http.Request.Host.Host}'. Behind a proxy, set "
+                + "actordist.http.public-url to the URL that browsers use.")
             : TokenGuard.IsRead(http.Request.Method) || IsOwn(http.Request)
                 ? next(http)
                 : NodeJson.WriteErrorAsync(
-                    http, StatusCodes.Status403Forbidden, "This route changes something and may not be asked by another site's page."));
+                    http, StatusCodes.Status403Forbidden, "Cross-origin requests may not change state."));
 
         // Proxies pass the name on without the port, as nginx's $host has it.
         bool IsPublic(string host) => string.Equals(host, publicUrl?.Host, StringComparison.OrdinalIgnoreCase);

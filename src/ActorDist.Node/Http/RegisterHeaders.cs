@@ -12,7 +12,8 @@ internal static class RegisterHeaders
     public const int MaxIdempotencyKey = 256;
 
     /// <summary>Answered with 422 where another request came with the same key.</summary>
-    public const string KeyReused = "The Idempotency-Key was used for another request; nothing was done. Send a key of its own with each.";
+    public const string KeyReused =
+        "The Idempotency-Key was used for another request, so nothing was done. Use a new key for each distinct request.";
 
     /// <summary>The header that names a change.</summary>
     public const string IdempotencyKeyName = "Idempotency-Key";
@@ -33,7 +34,7 @@ internal static class RegisterHeaders
 
         if (match.Count > 0)
         {
-            throw RefusedRequestException.BadRequest("If-Match and If-None-Match exclude each other; send one.");
+            throw RefusedRequestException.BadRequest("Send either If-Match or If-None-Match, not both.");
         }
 
         return noneMatch is ["*"]
@@ -45,14 +46,15 @@ internal static class RegisterHeaders
     /// <exception cref="RefusedRequestException">Another form, or If-None-Match.</exception>
     public static long? IfMatch(HttpRequest request) => Condition(request) is not 0
         ? Condition(request)
-        : throw RefusedRequestException.BadRequest("If-None-Match: * makes no sense here: what is absent cannot be deleted.");
+        : throw RefusedRequestException.BadRequest("If-None-Match: * cannot be used with DELETE.");
 
     /// <summary>Refuses conditions where an operation has none: to ignore them would break a promise.</summary>
     public static void RefuseConditions(HttpRequest request, string operation)
     {
         if (request.Headers.IfMatch.Count + request.Headers.IfNoneMatch.Count > 0)
         {
-            throw RefusedRequestException.BadRequest($"{operation} takes neither If-Match nor If-None-Match; PUT takes both, DELETE If-Match.");
+            throw RefusedRequestException.BadRequest(
+                $"{operation} accepts neither If-Match nor If-None-Match. PUT accepts either, and DELETE accepts If-Match.");
         }
     }
 
@@ -78,5 +80,6 @@ internal static class RegisterHeaders
         && long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var version) && version > 0
             ? version
             : throw RefusedRequestException.BadRequest(
-                $"If-Match must be one version in quotes as ETag has it, such as \"5\"; it is '{match}'. For an absent register: If-None-Match: *");
+                $"If-Match must be one quoted version from an ETag, such as \"5\"; it is '{match}'. For an absent register, use "
+                + "If-None-Match: *");
 }

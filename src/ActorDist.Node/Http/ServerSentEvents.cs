@@ -32,7 +32,7 @@ internal static class ServerSentEvents
         HttpContext http, IAsyncEnumerable<T> things, Action<IBufferWriter<byte>, T> write, CancellationToken stopping)
     {
         if (http.WebSockets.IsWebSocketRequest && !MemberOrigins.IsMember(http))
-            throw new RefusedRequestException(StatusCodes.Status403Forbidden, "This stream may not be read by another site's page.");
+            throw new RefusedRequestException(StatusCodes.Status403Forbidden, "Cross-origin requests may not read this stream.");
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, stopping);
         await using var socket = http.WebSockets.IsWebSocketRequest ? new StreamSocket(await http.WebSockets.AcceptWebSocketAsync(), ending) : null;
         if (socket is null)

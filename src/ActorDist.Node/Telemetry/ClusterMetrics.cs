@@ -29,7 +29,7 @@ public sealed class ClusterMetrics : IDisposable
             () => State().Members.CountBy(member => member.Status).Select(status => new Measurement<int>(
                 status.Value, new KeyValuePair<string, object?>("actordist.member.status", status.Key.ToString().ToLowerInvariant()))),
             "{member}",
-            "Members by status, as this node's gossip has them");
+            "Members by status, according to this node's gossip");
         _meter.CreateObservableUpDownCounter(
             "actordist.cluster.unreachable", () => State().Unreachable.Count, "{member}", "Members that some member cannot reach");
         _meter.CreateObservableGauge(
@@ -51,18 +51,22 @@ public sealed class ClusterMetrics : IDisposable
             "1",
             "Epoch of the replica set that this node knows");
         _meter.CreateObservableUpDownCounter(
-            "actordist.replicas.expected", () => Replicas(count => count.Replicas), "{replica}", "Replicas that a store should have");
+            "actordist.replicas.expected", () => Replicas(count => count.Replicas), "{replica}", "Size of each store's replica set");
         _meter.CreateObservableUpDownCounter(
-            "actordist.replicas.answering", () => Replicas(count => count.Answering), "{replica}", "Replicas of it that this node can reach");
+            "actordist.replicas.answering", () => Replicas(count => count.Answering), "{replica}",
+                "Replicas of each store that this node can reach");
         _meter.CreateObservableGauge(
-            "actordist.storage.full", () => services.GetService<INodeStorage>()?.Shortage is null ? 0 : 1, unit: null, "1 while no change is taken in for want of room");
+            "actordist.storage.full",
+            () => services.GetService<INodeStorage>()?.Shortage is null ? 0 : 1,
+            unit: null,
+            "1 while the node rejects writes for lack of disk space");
 
         var (log, gathered) = (services.GetRequiredService<NodeEventLog>(), services.GetRequiredService<GatheredEvents>());
         _meter.CreateObservableCounter("actordist.events.recorded", () => log.Recorded, "{event}", "Events recorded at this node");
         _meter.CreateObservableCounter(
-            "actordist.events.suppressed", () => log.Suppressed, "{event}", "Beginnings of frequent events that were not sampled");
+            "actordist.events.suppressed", () => log.Suppressed, "{event}", "Frequent events that sampling skipped");
         _meter.CreateObservableCounter(
-            "actordist.events.lost", () => gathered.Lost, "{event}", "Events lost by slow readers that have gone");
+            "actordist.events.lost", () => gathered.Lost, "{event}", "Events dropped for slow readers, counted when a reader disconnects");
         _meter.CreateObservableUpDownCounter(
             "actordist.events.readers", () => gathered.Readers, "{reader}", "Readers of events at this node");
     }

@@ -42,6 +42,6 @@ internal sealed partial class LastKnown<T>(Func<Task<T>> ask, ILogger log)
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Debug, Message = "Metrics lack {What}: {Error}")]
+    [LoggerMessage(Level = LogLevel.Debug, Message = "Could not collect the metrics for {What}: {Error}")]
     private static partial void Missing(ILogger log, string what, string error);
 }

@@ -14,9 +14,14 @@ public sealed class MachineMetrics : IDisposable
     public MachineMetrics(string version, string data)
     {
         KeyValuePair<string, object?>[] build = [new("actordist.version", version), new("actordist.runtime", RuntimeInformation.FrameworkDescription)];
-        _meter.CreateObservableGauge("actordist.build.info", () => new Measurement<int>(1, build), description: "1, with the version of the product and of its runtime");
-        _meter.CreateObservableUpDownCounter("actordist.disk.used", () => Used(new DirectoryInfo(data)), "By", "What the node's data directory takes");
-        _meter.CreateObservableUpDownCounter("actordist.disk.free", () => new DriveInfo(data).AvailableFreeSpace, "By", "Room that is left on the disk of the data directory");
+        _meter.CreateObservableGauge(
+            "actordist.build.info",
+            () => new Measurement<int>(1, build),
+            description: "Always 1, labelled with the product and runtime versions");
+        _meter.CreateObservableUpDownCounter(
+            "actordist.disk.used", () => Used(new DirectoryInfo(data)), "By", "Size of the node's data directory");
+        _meter.CreateObservableUpDownCounter(
+            "actordist.disk.free", () => new DriveInfo(data).AvailableFreeSpace, "By", "Free space on the disk of the data directory");
         _meter.CreateObservableUpDownCounter("actordist.disk.size", () => new DriveInfo(data).TotalSize, "By", "Size of the disk of the data directory");
     }
 

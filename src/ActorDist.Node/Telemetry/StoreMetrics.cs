@@ -25,16 +25,26 @@ public sealed class StoreMetrics : IDisposable
                 // Prometheus takes what is missing for unknown, not for none.
                 .DefaultIfEmpty(new Measurement<long>(0, new KeyValuePair<string, object?>("actordist.peer", "")))),
             "{hint}",
-            "Writes kept here for replicas that could not be reached");
-        _meter.CreateObservableCounter("actordist.quorum.repairs", () => Of<QuorumReport, long>(quorum, report => [new(report.Repairs)]), "{object}", "Objects sent to replicas that a read found behind");
-        _meter.CreateObservableCounter("actordist.quorum.exchanged", () => Of<QuorumReport, long>(quorum, report => [new(report.Exchanged)]), "{object}", "Objects that anti-entropy brought here");
+            "Hints stored on this node for unreachable replicas");
+        _meter.CreateObservableCounter(
+            "actordist.quorum.repairs",
+            () => Of<QuorumReport,
+            long>(quorum, report => [new(report.Repairs)]),
+            "{object}",
+            "Objects sent to stale replicas by read repair");
+        _meter.CreateObservableCounter(
+            "actordist.quorum.exchanged",
+            () => Of<QuorumReport,
+            long>(quorum, report => [new(report.Exchanged)]),
+            "{object}",
+            "Objects received through anti-entropy");
         _meter.CreateObservableUpDownCounter(
             "actordist.crdt.objects",
             () => Of(objects, all => all.CountBy(one => one.Type.Name, StringComparer.Ordinal)
                 .Select(type => new Measurement<int>(type.Value, new KeyValuePair<string, object?>("actordist.crdt.type", type.Key)))
                 .DefaultIfEmpty(new Measurement<int>(0, new KeyValuePair<string, object?>("actordist.crdt.type", "")))),
             "{object}",
-            "Replicated objects by type, as this node has them");
+            "CRDTs on this node, by type");
     }
 
     /// <inheritdoc />

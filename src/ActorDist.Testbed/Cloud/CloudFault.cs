@@ -22,20 +22,20 @@ internal sealed record CloudFault(
     /// <summary>What can be done wrong: the kinds, each with what it means.</summary>
     public static IReadOnlyDictionary<string, string> Kinds { get; } = new Dictionary<string, string>(StringComparer.Ordinal)
     {
-        ["slow"] = "the call is looked at later, by --delay",
-        ["refused"] = "certainly not done: --status, 403 where none is given",
-        ["fail-before"] = "500, and it was not done",
-        ["fail-after"] = "500, and it was done",
-        ["lost-reply"] = "done, and the connection ends without a reply",
+        ["slow"] = "the call is delayed by --delay",
+        ["refused"] = "the call is rejected with --status (default: 403) and has no effect",
+        ["fail-before"] = "the call returns 500 and has no effect",
+        ["fail-after"] = "the call takes effect but returns 500",
+        ["lost-reply"] = "the call takes effect, and the connection closes without a reply",
         ["stuck"] = "a created server never leaves BUILD",
         ["build-error"] = "a created server ends in ERROR",
-        ["quota"] = "a group may have --limit servers",
-        ["throttled"] = "429, and it was not done; Retry-After says --delay",
-        ["listed-late"] = "a created server is listed --delay later",
-        ["deleted-late"] = "a deleted server is listed as it was for --delay",
-        ["half-deleted"] = "a deleted server is in ERROR instead, until it is deleted again",
-        ["twice"] = "a creation is done twice: two servers of one name and token",
-        ["short-pages"] = "a list has --limit servers a page",
+        ["quota"] = "a group may have at most --limit servers",
+        ["throttled"] = "the call returns 429 with --delay as Retry-After, and has no effect",
+        ["listed-late"] = "a created server appears in listings only after --delay",
+        ["deleted-late"] = "a deleted server stays in listings for --delay",
+        ["half-deleted"] = "a deleted server goes to ERROR until it is deleted again",
+        ["twice"] = "a create runs twice, giving two servers with the same name and token",
+        ["short-pages"] = "listings return --limit servers per page",
     };
 
     /// <summary>What a fault may apply to.</summary>
@@ -53,7 +53,9 @@ internal sealed record CloudFault(
     /// <summary>The delay, of those kinds that have one.</summary>
     /// <exception cref="FormatException">It is no duration; <see cref="Validate"/> says so before.</exception>
     public TimeSpan DelayTime() =>
-        DurationText.TryParse(Delay ?? "", out var delay) ? delay : throw new FormatException($"'{Delay}' is no duration.");
+        DurationText.TryParse(Delay ?? "", out var delay)
+            ? delay
+            : throw new FormatException($"'{Delay}' is not a duration such as 500ms.");
 
     /// <summary>What is wrong with it, or null.</summary>
     public string? Validate() => this switch
@@ -61,7 +63,8 @@ internal sealed record CloudFault(
         _ when !Kinds.ContainsKey(Kind) => $"kind must be one of {string.Join(", ", Kinds.Keys)}; it is '{Kind}'.",
         _ when !Operations.Contains(Operation, StringComparer.Ordinal) =>
             $"operation must be one of {string.Join(", ", Operations)}; it is '{Operation}'.",
-        { Group: { } group } when group.Length is 0 or > CloudLimits.Text => $"group has 1 to {CloudLimits.Text} characters; it has {group.Length}.",
+        { Group: { } group } when group.Length is 0 or > CloudLimits.Text =>
+            $"group must have 1 to {CloudLimits.Text} characters; it has {group.Length}.",
         { Times: < 1 or > 1_000_000 } => $"times must be 1 to 1000000; it is {Times}.",
         { Kind: "slow" or "throttled" or "listed-late" or "deleted-late" }
             when !DurationText.TryParse(Delay ?? "", out var delay) || delay < TimeSpan.Zero || delay > MaxDelay =>

@@ -181,7 +181,11 @@ internal static class HistoryJudges
         if (judgement.Verdict == Verdict.Violated)
             return judgement;
         if (first.Length == 0)
-            return Judgement.Undecided("bank", UnknownReason.NothingTested, "Undecided: there is no first read with accounts.", HistorySize.Of(operations));
+            return Judgement.Undecided(
+                "bank",
+                UnknownReason.NothingTested,
+                "Undecided: the total is unknown, because the history has no first read that lists accounts.",
+                HistorySize.Of(operations));
         return transfers.Length > 0 ? judgement : Judgement.Held(
             "bank", $"The balances of {reads.Length} reads are valid and add up to {total}. The history has no transfers to check.", HistorySize.Of(operations));
     }

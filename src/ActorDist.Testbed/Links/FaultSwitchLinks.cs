@@ -13,7 +13,7 @@ internal sealed class FaultSwitchLinks(Func<IReadOnlyList<NodeProcess>> nodes) :
     public async Task BreakAsync(LinkFault fault, CancellationToken cancellation)
     {
         var rules = fault.On([.. nodes().Select(node => node.Name)]).Select(link => fault.Rule(link.From, link.To)).ToList();
-        var seen = await TellAsync("of broken links", (node, token) => node.BreakAsync(rules, token), cancellation);
+        var seen = await TellAsync("apply the link faults", (node, token) => node.BreakAsync(rules, token), cancellation);
         _losses ??= new LinkLosses(seen);
         _losses.Look(seen);
     }
@@ -42,7 +42,7 @@ internal sealed class FaultSwitchLinks(Func<IReadOnlyList<NodeProcess>> nodes) :
     /// <inheritdoc/>
     public async Task<string?> HealAsync(CancellationToken cancellation)
     {
-        var seen = await TellAsync("that every link is whole", (node, token) => node.HealAsync(token), cancellation);
+        var seen = await TellAsync("heal the links", (node, token) => node.HealAsync(token), cancellation);
         _losses?.Look(seen);
         var lost = _losses?.InWords;
         _losses = null;
@@ -68,7 +68,7 @@ internal sealed class FaultSwitchLinks(Func<IReadOnlyList<NodeProcess>> nodes) :
             }
             catch (HttpRequestException e)
             {
-                throw new ClusterException($"{node.Name} could not be told {what}: {e.Message}", e);
+                throw new ClusterException($"Could not {what} on {node.Name}: {e.Message}", e);
             }
         }
     }

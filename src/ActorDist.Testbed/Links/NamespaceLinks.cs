@@ -11,7 +11,7 @@ namespace ActorDist.Testbed.Links;
 internal sealed class NamespaceLinks : ILinks, IAsyncDisposable
 {
     /// <summary>Why no link can be slowed.</summary>
-    internal const string NoSlowLinks = "iptables cuts links and cannot slow them; the nodes' own fault switch does: --world processes";
+    internal const string NoSlowLinks = "iptables can cut links but cannot slow them. Use --world processes";
 
     /// <summary>Where the nodes find what listens in the laboratory's own namespace.</summary>
     internal const string LabHost = "127.1.0.254";
@@ -86,7 +86,7 @@ internal sealed class NamespaceLinks : ILinks, IAsyncDisposable
                 .Sum(line => long.Parse(line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[0], CultureInfo.InvariantCulture));
         }
 
-        return lost == 0 ? null : $"{lost} packets were dropped on their way";
+        return lost == 0 ? null : $"{lost} packets were dropped";
     }
 
     /// <inheritdoc/>
@@ -137,7 +137,8 @@ internal sealed class NamespaceLinks : ILinks, IAsyncDisposable
         }
         catch (ClusterException e)
         {
-            throw new ClusterException($"The network could not be made: {e.Message}. It takes root, ip (Debian: iproute2) and iptables.", e);
+            throw new ClusterException(
+                $"Could not create the network namespaces: {e.Message}. This requires root, ip (Debian: iproute2) and iptables.", e);
         }
     }
 }

@@ -60,7 +60,8 @@ public sealed class HostedNode : TestedNode
             await host.StartAsync(cancellation);
             _system = host.Services.GetService<ActorSystem>() ?? throw new InvalidOperationException($"{Name} has no actor system: its set-up needs services.AddAkka.");
             if (Address is null)
-                throw new InvalidOperationException($"{Name} has no links that could be broken: its set-up needs .AddFaults() beside .WithRemoting.");
+                throw new InvalidOperationException(
+                    $"Cannot inject link faults on {Name}. Call .AddFaults() after .WithRemoting in its set-up.");
         }
         catch
         {
@@ -98,7 +99,8 @@ public sealed class HostedNode : TestedNode
         await _stopped.WaitAsync(StopTimeout);
     }
 
-    internal override Task PauseAsync() => throw new NotSupportedException($"{Name} runs in the test's own process, which cannot pause a part of itself: start the cluster by StartProcessesAsync.");
+    internal override Task PauseAsync() => throw new NotSupportedException(
+        $"{Name} runs inside the test process and cannot be paused. Start the cluster with StartProcessesAsync.");
 
     internal override Task ResumeAsync() => Task.CompletedTask;
 

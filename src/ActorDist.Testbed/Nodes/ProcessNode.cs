@@ -45,9 +45,12 @@ public sealed class ProcessNode : TestedNode
         if (await Task.WhenAny(listening, ended, Task.Delay(Patience, cancellation)) != listening)
         {
             cancellation.ThrowIfCancellationRequested();
-            var why = process.HasExited ? $"ended with exit code {process.ExitCode}" : $"did not listen within {Patience.TotalSeconds:0} s: its set-up needs .AddFaults() beside .WithRemoting";
+            var why = process.HasExited
+                ? $"ended with exit code {process.ExitCode}"
+                : $"did not start listening within {Patience.TotalSeconds:0} s. Call .AddFaults() after .WithRemoting in its set-up";
             await KillAsync();
-            throw new InvalidOperationException($"{Name} {why}. The last it printed:\n{string.Join('\n', File.ReadLines(LogFile).TakeLast(LinesShown))}");
+            throw new InvalidOperationException(
+                $"{Name} {why}. Its last output:\n{string.Join('\n', File.ReadLines(LogFile).TakeLast(LinesShown))}");
         }
 
         Address = await listening;

@@ -126,7 +126,7 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
     {
         if (reply.Effect != request)
         {
-            _wrongAnswers.Enqueue($"{request.RequestId} was answered with another request: {reply.Effect}");
+            _wrongAnswers.Enqueue($"{request.RequestId} returned the result of a different request: {reply.Effect}");
             return;
         }
 

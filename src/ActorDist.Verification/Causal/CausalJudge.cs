@@ -105,7 +105,7 @@ public sealed class CausalJudge(CausalModel model, long? initial = null, SearchB
             return Judgement.Violated(
                 Property,
                 source == UniqueWriteHistory.Initial ? "WriteCOInitRead" : "WriteCORead",
-                $"{history.Accuse(read)}, but what process {history.Operations[read].Process} had seen before depends on the write of "
+                $"{history.Accuse(read)}, but process {history.Operations[read].Process} had already seen an effect of the write of "
                 + $"{history.ValueOf(write)}, which replaced {history.ValueOf(source)}.",
                 history.Witness([read, .. Ends(history, path)]),
                 history.Size);
@@ -127,8 +127,8 @@ public sealed class CausalJudge(CausalModel model, long? initial = null, SearchB
             Property,
             pattern,
             kinds == Causality
-                ? $"{history.Accuse(read)}, but the write of that value depends on this very read."
-                : $"{history.Accuse(read)}, but no one order of the writes fits what all processes saw.",
+                ? $"{history.Accuse(read)}, but the write of that value causally depends on this read."
+                : $"{history.Accuse(read)}, but no single order of the writes explains the reads of all processes.",
             history.Witness(cycle),
             history.Size);
     }

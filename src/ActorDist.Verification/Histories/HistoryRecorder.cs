@@ -37,7 +37,7 @@ public sealed class HistoryRecorder<TInput, TOutput>(int processes)
         lock (_lock)
         {
             if (_retired.Contains(process))
-                throw new InvalidOperationException($"Process {process} is retired and goes on as process {process + processes}.");
+                throw new InvalidOperationException($"Process {process} is retired. Continue as process {process + processes}.");
             if (!_openOf.TryAdd(process, _operations.Count))
                 throw new InvalidOperationException($"Process {process} has an operation open.");
             _operations.Add(new Operation<TInput, TOutput>(

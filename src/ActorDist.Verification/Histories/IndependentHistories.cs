@@ -33,7 +33,8 @@ public static class IndependentHistories
 
             // An operation that was not done may have lost its value on the way.
             return each.Type == EventType.Ok
-                ? throw new FormatException($"Event {each.Index}: process {each.Process} asked for key {key}, and its reply is no [{key} value].")
+                ? throw new FormatException(
+                    $"Event {each.Index}: process {each.Process} used key {key}, but its reply is not of the form [{key} value].")
                 : (each, key, default(JsonNode));
         }));
     }

@@ -20,7 +20,8 @@ public static class SecondOpinion
         ArgumentNullException.ThrowIfNull(first);
         ArgumentNullException.ThrowIfNull(second);
         if (!string.Equals(first.Property, second.Property, StringComparison.Ordinal))
-            throw new ArgumentException($"The judgements are about '{first.Property}' and '{second.Property}'.", nameof(second));
+            throw new ArgumentException(
+                $"Cannot combine results for different properties: '{first.Property}' and '{second.Property}'.", nameof(second));
 
         // If neither decides, an exhausted budget is the reason to report, not that the other checker does not apply.
         if (first.Verdict == Verdict.Unknown)
@@ -34,8 +35,8 @@ public static class SecondOpinion
             Reason = UnknownReason.JudgesDisagree,
             Anomaly = violated.Anomaly,
             Witness = violated.Witness,
-            Sentence = $"The judges disagree, so one of them is wrong: {firstName} says {Word(first)}, {secondName} says {Word(second)}. "
-                + $"The one who objects says: {violated.Sentence}",
+            Sentence = $"The checkers disagree, so one has a bug: {firstName} reports {Word(first)}, {secondName} reports {Word(second)}. "
+                + $"The reported violation: {violated.Sentence}",
         };
     }
 

@@ -105,7 +105,7 @@ public sealed class LinearizabilityJudge<TState, TInput, TOutput>(
     {
         const int Listed = 4;
         var possible = string.Join(" or ", states.Take(Listed).Select(state => model.DescribeState(state)));
-        var more = states.Length > Listed ? ", or others that do not fit either" : "";
+        var more = states.Length > Listed ? ", or be in other states that do not explain the reply" : "";
         return $"Process {impossible.Process} got an impossible reply{OnKey(impossible.Key)}: {model.DescribeOperation(impossible)} "
             + $"(called at {impossible.Call}, returned at {impossible.Return}), but by then the object could only {possible}{more}.";
     }
@@ -115,9 +115,9 @@ public sealed class LinearizabilityJudge<TState, TInput, TOutput>(
         var spent = found.Reason switch
         {
             UnknownReason.TimeBudget => $"the time budget of {_budget.Time.TotalSeconds:0.###} s was spent",
-            UnknownReason.StepBudget => $"the budget of {_budget.Steps} steps a key was spent",
+            UnknownReason.StepBudget => $"the budget of {_budget.Steps} steps per key was spent",
             UnknownReason.MemoryBudget => $"the memory budget of {_budget.MemoryBytes >> 20} MiB was spent",
-            _ => "the judgement was cancelled",
+            _ => "the check was cancelled",
         };
         return $"Undecided: {spent}{OnKey(key)} after {found.Steps} steps.";
     }

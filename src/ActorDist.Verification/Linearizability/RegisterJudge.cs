@@ -38,6 +38,6 @@ public sealed class RegisterJudge(long? initial = null, SearchBudget? budget = n
     {
         var search = new LinearizabilityJudge<long?, CasRegisterInput, CasRegisterOutput>(_model, budget)
             .Judge(operations, cancellation).ToJudgement(_model);
-        return SecondOpinion.Combine(search, "the search", new ZoneJudge(initial).Judge(operations), "the zones");
+        return SecondOpinion.Combine(search, "the search", new ZoneJudge(initial).Judge(operations), "the zone checker");
     }
 }

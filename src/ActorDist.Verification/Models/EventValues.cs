@@ -12,7 +12,7 @@ public static class EventValues
     /// <summary>An integer.</summary>
     /// <exception cref="FormatException">It is none.</exception>
     public static long Integer(JsonNode? node) =>
-        AsInteger(node) ?? throw new FormatException($"'{Shown(node)}' is no 64-bit integer");
+        AsInteger(node) ?? throw new FormatException($"'{Shown(node)}' is not a 64-bit integer");
 
     /// <summary>An integer, also as tables write it: as text, or with a point and a zero. Null where it is none.</summary>
     public static long? AsInteger(JsonNode? node)
@@ -33,7 +33,7 @@ public static class EventValues
     {
         null => [],
         JsonArray array => [.. array.Select(Integer)],
-        _ => throw new FormatException($"'{Shown(node)}' is no list of integers"),
+        _ => throw new FormatException($"'{Shown(node)}' is not a list of integers"),
     };
 
     /// <summary>A name: text, or any other scalar as it is written.</summary>
@@ -42,18 +42,18 @@ public static class EventValues
     {
         JsonValue value when value.TryGetValue<string>(out var text) => text,
         JsonValue value => value.ToJsonString(),
-        _ => throw new FormatException($"'{Shown(node)}' is no name"),
+        _ => throw new FormatException($"'{Shown(node)}' is not a name"),
     };
 
     /// <summary>The fields of a map.</summary>
     /// <exception cref="FormatException">It is no map.</exception>
     public static JsonObject Map(JsonNode? node) =>
-        node as JsonObject ?? throw new FormatException($"'{Shown(node)}' is no map");
+        node as JsonObject ?? throw new FormatException($"'{Shown(node)}' is not a map");
 
     /// <summary>An array.</summary>
     /// <exception cref="FormatException">It is none.</exception>
     public static JsonArray Array(JsonNode? node) =>
-        node as JsonArray ?? throw new FormatException($"'{Shown(node)}' is no list");
+        node as JsonArray ?? throw new FormatException($"'{Shown(node)}' is not a list");
 
     private static string Shown(JsonNode? node) => node?.ToJsonString() ?? "nil";
 }

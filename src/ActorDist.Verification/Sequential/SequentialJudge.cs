@@ -63,7 +63,7 @@ public sealed class SequentialJudge<TState, TInput, TOutput>(
         UnknownReason.TimeBudget => $"the time budget of {_budget.Time.TotalSeconds:0.###} s was spent",
         UnknownReason.StepBudget => $"the budget of {_budget.Steps} steps was spent",
         UnknownReason.MemoryBudget => $"the memory budget of {_budget.MemoryBytes >> 20} MiB was spent",
-        _ => "the judgement was cancelled",
+        _ => "the check was cancelled",
     };
 
     /// <summary>The witness is what each process waited with where the longest order ended, and what it had done last before.</summary>
@@ -75,9 +75,9 @@ public sealed class SequentialJudge<TState, TInput, TOutput>(
         return Judgement.Violated(
             Property,
             "nonsequential",
-            $"Process {accused.Process} got an impossible reply{key}: {model.DescribeOperation(accused)} (called at {accused.Call}, returned "
-            + $"at {accused.Return}); no order that keeps what each process did in sequence gets past it and the other "
-            + $"{blocked.Count - 1} replies that wait there.",
+            $"Process {accused.Process} got an impossible reply{key}: {model.DescribeOperation(accused)} (called at {accused.Call}, "
+            + $"returned at {accused.Return}). No interleaving that keeps each process's own order explains this reply and the "
+            + $"{blocked.Count - 1} other replies at which the search stopped.",
             [.. search.Before.Concat(blocked).OrderBy(each => each.Call)
                 .Select(each => WitnessOperation.From(each, model.DescribeOperation(each)))],
             size);

@@ -55,7 +55,7 @@ public sealed class SessionJudge(SessionGuarantee guarantee, long? initial = nul
                 return Judgement.Undecided(
                     Property,
                     UnknownReason.NotJudgeable,
-                    $"Undecided: reads of key \"{key.Key}\" go back within a session, so that nobody is left to observe the order of writes.",
+                    $"Undecided: reads of key \"{key.Key}\" are not monotonic within a session, so the order of writes cannot be inferred.",
                     history.Size);
             }
 
@@ -65,9 +65,11 @@ public sealed class SessionJudge(SessionGuarantee guarantee, long? initial = nul
 
         return tested == 0
             ? Judgement.Undecided(
-                Property, UnknownReason.NothingTested, "Undecided: no session did anything that the guarantee speaks of.", history.Size)
+                Property, UnknownReason.NothingTested, "Undecided: no session has operations to which the guarantee applies.", history.Size)
             : Judgement.Held(
-                Property, $"No violation in {history.Size.Operations} operations; {tested} pairs of a session were tested.", history.Size);
+                Property,
+                $"No violation in {history.Size.Operations} operations. {tested} pairs of operations within a session were checked.",
+                history.Size);
     }
 
     private Judgement Violated(UniqueWriteHistory history, IReadOnlyList<VersionPair> cycle)
@@ -81,7 +83,7 @@ public sealed class SessionJudge(SessionGuarantee guarantee, long? initial = nul
             SessionGuarantee.MonotonicReads => $"but the same session had seen a newer value before: \"{before}\"",
             SessionGuarantee.MonotonicWrites => $"but it had seen \"{before}\" before, and the session that wrote both wrote them in the "
                 + "opposite order",
-            _ => $"but it must have taken effect before what the same session had read earlier: \"{before}\"",
+            _ => $"but it must have taken effect before the value of the session's earlier read: \"{before}\"",
         };
         var said = history.IsRead(accused.Second)
             ? history.Accuse(accused.Second)

@@ -59,7 +59,8 @@ internal sealed class AppendHistory
             if (endsInOwn)
                 others = others[..^before.Own.Count];
             if (!endsInOwn || (before.Others is { } known && !others.SequenceEqual(known)))
-                _history.Note("internal", [index], $"the transaction's own steps before leave no room for list {key} = {ValueSequence.Of(list)}");
+                _history.Note(
+                    "internal", [index], $"list {key} = {ValueSequence.Of(list)} contradicts the transaction's own earlier steps");
             before.Others = others.ToArray();
             CheckElements(index, step, key, list);
             _appends.CheckLast(_history, index, key, others);
@@ -75,7 +76,7 @@ internal sealed class AppendHistory
         if (list.Distinct().Count() < list.Length)
         {
             var twice = list.GroupBy(value => value).First(group => group.Count() > 1).Key;
-            _history.Note("duplicate-elements", [reader], $"{twice} was appended once to {key} and is there twice");
+            _history.Note("duplicate-elements", [reader], $"{twice} was appended to {key} once and appears twice");
         }
     }
 
@@ -96,7 +97,8 @@ internal sealed class AppendHistory
                 agreed = Math.Min(agreed, common);
                 _history.Note(
                     "incompatible-order", [read.Reader, longest.Reader],
-                    $"{key} was once {ValueSequence.Of(read.List)} and once {ValueSequence.Of(longest.List)}, neither of which grows into the other");
+                    $"{key} was read as {ValueSequence.Of(read.List)} and as {ValueSequence.Of(longest.List)}, and neither is a prefix of "
+                    + "the other");
             }
         }
 
@@ -129,7 +131,8 @@ internal sealed class AppendHistory
             {
                 _history.Note(
                     "incompatible-order", [version.Writer, order.Observer!.Value],
-                    $"{before.Value} stands in {order.Key} without {version.Value} before it, which the same transaction had appended first");
+                    $"{before.Value} appears in {order.Key} without {version.Value} before it, although the same transaction appended that "
+                    + "first");
             }
 
             last[version.Writer] = version;

@@ -75,7 +75,7 @@ internal sealed class ModelRules
                 {
                     return _history.Impossible(
                         rule.Anomaly, [missed.Writer, reader],
-                        $"it depends on another transaction and missed {missed.Value}, which that had written to {order.Key}");
+                        $"it depends on another transaction and missed that transaction's write of {missed.Value} to {order.Key}");
                 }
             }
         }

@@ -59,7 +59,8 @@ internal sealed partial class RegisterHistory
             _history.Reads++;
             var fits = !known.TryGetValue(key, out var expected) || expected == value;
             if (!fits)
-                _history.Note("internal", [index], $"the transaction's own steps before leave {key} = {expected?.ToString() ?? "nothing"}");
+                _history.Note(
+                    "internal", [index], $"the transaction's own earlier steps imply {key} = {expected?.ToString() ?? "nothing"}");
             known[key] = value;
             if (fits && own.Contains(key))
                 continue;
@@ -86,13 +87,13 @@ internal sealed partial class RegisterHistory
         {
             _history.Note(
                 "incompatible-order", [version.Writer, writer, observer],
-                $"version {number} of {key} was once {version.Value} and once {value}");
+                $"version {number} of {key} was observed as both {version.Value} and {value}");
         }
         else if (!_numbers.TryAdd((key, writer), number) && _numbers[(key, writer)] != number)
         {
             _history.Note(
                 "duplicate-elements", [writer, observer],
-                $"{value} was written once to {key} and is there as version {_numbers[(key, writer)]} and as version {number}");
+                $"{value} was written to {key} once and appears as both version {_numbers[(key, writer)]} and version {number}");
         }
         else
         {
@@ -125,7 +126,9 @@ internal sealed partial class RegisterHistory
         if (read.Value is not { } value)
         {
             if (_versions.GetValueOrDefault(order.Key) is { Count: > 0 } versions && versions.Keys.First() <= read.Version)
-                _history.Note("garbage-read", [read.Reader], $"{order.Key} was nothing at version {read.Version}, though it had been written and nobody deletes");
+                _history.Note("garbage-read", [read.Reader],
+                    $"{order.Key} was read as absent at version {read.Version}, although it had been written and the workload never "
+                    + "deletes");
             order.Reads.Add(new ObjectVersions.Observation(read.Reader, read.Step, 0));
         }
         else if (_writes.Find(order.Key, value) is { Writer: var writer } && !_history.DidFail(writer))
@@ -137,7 +140,7 @@ internal sealed partial class RegisterHistory
             }
 
             _history.Add(writer, read.Reader, Dependency.WriteRead, new Dependency.Evidence(order.Key, null, value, read.Reader));
-            _history.Doubt = $"reads of \"{order.Key}\" carry no version, so that nobody knows in which order it was written";
+            _history.Doubt = $"reads of \"{order.Key}\" carry no version, so the order of its writes is unknown";
         }
     }
 

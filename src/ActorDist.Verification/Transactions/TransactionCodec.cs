@@ -54,7 +54,7 @@ public sealed class TransactionCodec : IOperationCodec<Transaction, Transaction>
         for (var index = 0; index < steps.Length; index++)
         {
             if (list[index] is not JsonArray { Count: StepFields or StepFieldsWithVersion } fields)
-                throw new FormatException($"step {index} of the transaction is no [function key value] or [function key value version]");
+                throw new FormatException($"step {index} of the transaction must be [function key value] or [function key value version]");
             steps[index] = ReadStep(EventValues.Name(fields[0]), EventValues.Name(fields[1]), fields[2]) with
             {
                 Version = fields is [_, _, _, { } version] ? EventValues.Integer(version) : null,
@@ -70,7 +70,7 @@ public sealed class TransactionCodec : IOperationCodec<Transaction, Transaction>
         "r" or "read" => MicroOperation.Read(key, value is null ? null : EventValues.Integer(value)),
         "w" or "write" => MicroOperation.Write(key, EventValues.Integer(value)),
         "append" => MicroOperation.Append(key, EventValues.Integer(value)),
-        _ => throw new FormatException($"'{function}' is none of r, w, append"),
+        _ => throw new FormatException($"unknown function '{function}'. Expected r, w or append"),
     };
 
     private static JsonArray WriteSteps(Transaction steps)

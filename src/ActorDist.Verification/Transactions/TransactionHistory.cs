@@ -103,7 +103,8 @@ internal sealed class TransactionHistory(IEnumerable<Operation> operations, stri
         var steps = cycle.Select((_, index) => Explain(cycle, index, kinds[index], evidence[index]));
         return new Anomaly(
             name,
-            $"{Accuse(accused)}, but these go in a circle: {string.Join("; ", steps)}, where {string.Join(", ", cycle.Select((each, index) =>
+            $"{Accuse(accused)}, but these dependencies form a cycle: {string.Join("; ", steps)}, where "
+            + $"{string.Join(", ", cycle.Select((each, index) =>
                 $"T{index + 1} is the transaction of process {_operations[each].Process} called at {_operations[each].Call}"))}.",
             Witness([.. cycle, .. observers]));
     }
@@ -118,7 +119,7 @@ internal sealed class TransactionHistory(IEnumerable<Operation> operations, stri
             Dependency.WriteWrite => $"{from} {wrote} {evidence.Before} to {evidence.Key} before {to} {wrote} {evidence.After}",
             Dependency.WriteRead => $"{to} saw {evidence.After}, which {from} had {written} to {evidence.Key}",
             Dependency.ReadWrite => $"{from} did not see {evidence.After}, which {to} {wrote} to {evidence.Key}",
-            Dependency.Process => $"{from} went before {to} in process {_operations[cycle[index]].Process}",
+            Dependency.Process => $"{from} preceded {to} in process {_operations[cycle[index]].Process}",
             _ => $"{from} had returned before {to} was called",
         };
     }
@@ -131,7 +132,7 @@ internal sealed class TransactionHistory(IEnumerable<Operation> operations, stri
         var operation = _operations[transaction];
         return operation.Outcome switch
         {
-            OperationOutcome.Ok => $"transaction ({operation.Output}) was done",
+            OperationOutcome.Ok => $"transaction ({operation.Output}) committed",
             OperationOutcome.Failed => $"transaction ({operation.Input}) failed",
             _ => $"transaction ({operation.Input}) without a reply",
         };

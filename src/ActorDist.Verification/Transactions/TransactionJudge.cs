@@ -18,7 +18,8 @@ internal sealed class TransactionJudge(string model, long steps)
     {
         ArgumentNullException.ThrowIfNull(operations);
         if (!IsolationLevels.All.Contains(model, StringComparer.Ordinal))
-            throw new ArgumentException($"'{model}' is none of {string.Join(", ", IsolationLevels.All)}.", nameof(operations));
+            throw new ArgumentException(
+                $"Unknown model '{model}'. Expected one of {string.Join(", ", IsolationLevels.All)}.", nameof(operations));
         var size = HistorySize.Of(operations);
         if (read(operations, out var whyNot) is not { } history)
             return new TransactionResult(Undecided(UnknownReason.NotJudgeable, whyNot, size), [], [], []);

@@ -20,7 +20,7 @@ internal sealed class WriteIndex
         {
             if (history.Operations[index].Outcome == OperationOutcome.Ok
                 && history.Operations[index].Output.Any(step => isList ? step is { Function: MicroFunction.Read, Value: not null } : step.List is not null))
-                return $"in one history values are {name}, and there is a read of {(isList ? "a single value" : "a list")}";
+                return $"the history mixes {name} values with a read of {(isList ? "a single value" : "a list")}";
             var last = new Dictionary<string, long>(StringComparer.Ordinal);
             var steps = history.Operations[index].Input;
             for (var step = 0; step < steps.Count; step++)
@@ -29,11 +29,11 @@ internal sealed class WriteIndex
                 if (function == MicroFunction.Read)
                     continue;
                 if (function != kind)
-                    return $"in one history values are {name}, and there is {other}";
+                    return $"the history mixes {name} values with {other}";
                 ref var writes = ref CollectionsMarshal.GetValueRefOrAddDefault(_writes, key, out _);
                 writes ??= [];
                 if (!writes.TryAdd(value!.Value, new Write(index, step, FirstStep: step, IsLast: true)))
-                    return $"{value} was {name} twice to \"{key}\", so that who saw it saw either";
+                    return $"{value} was {name} twice to \"{key}\", and this checker requires unique values";
                 if (last.TryGetValue(key, out var before))
                 {
                     writes[value.Value] = writes[value.Value] with { FirstStep = writes[before].FirstStep };
@@ -63,11 +63,11 @@ internal sealed class WriteIndex
     public void CheckSeen(TransactionHistory history, int reader, int step, string key, long value)
     {
         if (FindWrite(key, value) is not { } write)
-            history.Note("garbage-read", [reader], $"nobody ever wrote {value} to {key}");
+            history.Note("garbage-read", [reader], $"no transaction wrote {value} to {key}");
         else if (history.DidFail(write.Transaction))
             history.Note("G1a", [write.Transaction, reader], $"the transaction that wrote {value} to {key} certainly failed");
         else if (write.Transaction == reader && write.Step > step)
-            history.Note("future-read", [reader], $"it saw {value} in {key} before it wrote that itself");
+            history.Note("future-read", [reader], $"it read {value} from {key} before its own write of that value");
         else
             history.See(write.Transaction);
     }
@@ -78,7 +78,8 @@ internal sealed class WriteIndex
         if (seen.IsEmpty || FindWrite(key, seen[^1]) is not { IsLast: false } last || last.Transaction == reader)
             return;
         history.Note(
-            "G1b", [last.Transaction, reader], $"it saw {key} end in {seen[^1]}, in the middle of a transaction that wrote more to it");
+            "G1b", [last.Transaction, reader],
+                $"it read an intermediate state: {key} ended in {seen[^1]}, and the same writer later wrote to it again");
     }
 
     private IEnumerable<KeyValuePair<long, Write>> All(string key) => _writes.GetValueOrDefault(key) ?? [];

@@ -54,7 +54,7 @@ internal sealed class UniqueWriteHistory
     }
 
     /// <summary>The value that a source stands for.</summary>
-    public string ValueOf(int source) => source == Initial ? "the value from before" : $"{Operations[source].Input.Value}";
+    public string ValueOf(int source) => source == Initial ? "the initial value" : $"{Operations[source].Input.Value}";
 
     /// <summary>
     /// Reads a history. False where a judgement is all that there is to say: the history is none of unique writes, or a read saw a value
@@ -83,7 +83,8 @@ internal sealed class UniqueWriteHistory
             if (operation.Input.Function == CasRegisterFunction.Cas)
             {
                 judgement = Judgement.Undecided(
-                    property, UnknownReason.NotJudgeable, "Undecided: this judge knows reads and writes only, and there is a cas.", size);
+                    property, UnknownReason.NotJudgeable,
+                        "Undecided: this checker supports only reads and writes, and the history contains a cas.", size);
                 return false;
             }
 
@@ -94,7 +95,7 @@ internal sealed class UniqueWriteHistory
                 judgement = Judgement.Undecided(
                     property,
                     UnknownReason.NotJudgeable,
-                    $"Undecided: this judge needs every value to be written once, and {value} was written twice to key \"{operation.Key}\".",
+                    $"Undecided: this checker requires unique values, and {value} was written twice to key \"{operation.Key}\".",
                     size);
                 return false;
             }
@@ -172,7 +173,7 @@ internal sealed class UniqueWriteHistory
                 property, "aborted-read", $"{said}, but the write of {value} by process {failed.Process} certainly failed.", witness, size);
         }
 
-        var why = read.Output.Value is null ? "but the register was never empty" : "but nobody ever wrote that";
+        var why = read.Output.Value is null ? "but the register was never empty" : "but that value was never written";
         return Judgement.Violated(property, "thin-air-read", $"{said}, {why}.", witness, size);
     }
 

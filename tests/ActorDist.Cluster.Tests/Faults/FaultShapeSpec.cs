@@ -80,13 +80,13 @@ public sealed class FaultShapeSpec
     public static TheoryData<FaultShape, string> Refused => new()
     {
         { new FaultShape.Partition(["n1", "n2"], ["n2"]), "n2 is in both groups" },
-        { new FaultShape.Partition(["n1"], ["n9"]), "'n9'; known are n1, n2, n3, n4, n5" },
+        { new FaultShape.Partition(["n1"], ["n9"]), "'n9'. Known nodes: n1, n2, n3, n4, n5" },
         { new FaultShape.Isolate(["n9"]), "'n9'" },
-        { new FaultShape.Bridge("n3", ["n1"], null), "both groups or none" },
+        { new FaultShape.Bridge("n3", ["n1"], null), "both groups or neither" },
         { new FaultShape.Bridge("n3", ["n1", "n3"], ["n4"]), "n3 is in both" },
         { new FaultShape.Bridge("n9", null, null), "'n9'" },
         { new FaultShape.Cut("n1", "n1", OneWay: false), "both are n1" },
-        { new FaultShape.Slow(LinkRule.Slow("1s", null, null, null), null, null, OneWay: true), "needs an end" },
+        { new FaultShape.Slow(LinkRule.Slow("1s", null, null, null), null, null, OneWay: true), "requires 'from', 'to' or both" },
     };
 
     [Theory]

@@ -99,7 +99,7 @@ public sealed class QuorumSettingsTests
     [InlineData("buckets.lww.sloppy = x", "actordist.quorum.buckets.lww.sloppy must be on or off; it is 'x'.")]
     [InlineData("buckets.lww.colour = red", "actordist.quorum.buckets.lww.colour: a bucket has no such setting; it has mode, n, r")]
     [InlineData("buckets.lww.max-hints = 5", "actordist.quorum.buckets.lww.max-hints: a bucket has no such setting")]
-    [InlineData("buckets.\"a/b\".n = 1", "actordist.quorum.buckets.a/b: 'a/b' is no name of a bucket: it holds a slash")]
+    [InlineData("buckets.\"a/b\".n = 1", "actordist.quorum.buckets.a/b: 'a/b' is not a valid bucket name: it contains a slash")]
     public void AValueOutOfItsLimits_IsNamedWithTheLimit(string change, string expected)
     {
         var refused = Assert.Throws<ConfigurationException>(() => Read($"actordist.quorum.{change}"));

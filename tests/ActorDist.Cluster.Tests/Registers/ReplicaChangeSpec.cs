@@ -70,9 +70,9 @@ public sealed class ReplicaChangeSpec
     {
         await using var nodes = await RegisterNodes.StartAsync(3, Cancel);
         await AssertRefusedAsync(new ReplicaChange([], []), "names no node");
-        await AssertRefusedAsync(new ReplicaChange([], ["n9"]), "'n9' is no replica");
+        await AssertRefusedAsync(new ReplicaChange([], ["n9"]), "'n9' is not a replica");
         await AssertRefusedAsync(new ReplicaChange(["n9"], []), "'n9' is not up");
-        await AssertRefusedAsync(new ReplicaChange(["n2"], []), "'n2' is a replica already");
+        await AssertRefusedAsync(new ReplicaChange(["n2"], []), "'n2' is already a replica");
         await AssertRefusedAsync(new ReplicaChange([], ["n1", "n2", "n3"]), "would leave 0");
         Assert.Equal(1, nodes["n1"].Replicas.View.Configuration.Epoch);
 
@@ -124,7 +124,7 @@ public sealed class ReplicaChangeSpec
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => change);
         await Eventually.HoldsAsync(
             () => nodes["n1"].Replicas.View.Reconfiguration.WaitsFor is "n4 (unreachable); if lost for good, run 'replicas cancel'");
-        await AssertRefusedAsync(new ReplicaChange([], ["n2"]), "call it off with replicas cancel");
+        await AssertRefusedAsync(new ReplicaChange([], ["n2"]), "run replicas cancel");
 
         var view = await nodes["n2"].Replicas.ChangeAsync(ReplicaChange.Cancel, progress: null, Cancel);
         Assert.Equal((3, "n1 n2 n3"), (view.Configuration.Epoch, Names(view)));

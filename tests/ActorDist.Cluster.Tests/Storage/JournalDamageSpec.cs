@@ -164,7 +164,7 @@ public sealed class JournalDamageSpec : IDisposable
         bytes[4] = 2;
         BitConverter.GetBytes(Crc32C.Of(bytes.AsSpan(4..16))).CopyTo(bytes, 0);
         File.WriteAllBytes(First, bytes);
-        AssertRefused($"{First} has version 2", "start the version that wrote it");
+        AssertRefused($"{First} has version 2", "Start the version that wrote it");
     }
 
     [Fact]

@@ -101,7 +101,7 @@ public sealed class NodeStorageSpec : IDisposable
         Directory.Delete(_directory["storage"], recursive: true);
 
         Assert.True(SpinWait.SpinUntil(() => storage.Shortage is not null, Deadline));
-        Assert.Contains("was taken away", storage.Shortage, StringComparison.Ordinal);
+        Assert.Contains("was moved or deleted", storage.Shortage, StringComparison.Ordinal);
         Assert.False(storage.TryCommit(new StorageBatch().Put(family, Bytes("lost"), Bytes("1")), _ => { }));
     }
 }

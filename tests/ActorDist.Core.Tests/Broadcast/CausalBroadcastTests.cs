@@ -189,8 +189,8 @@ public sealed class CausalBroadcastTests
         var (one, two) = Pair(Small);
         Refused("truncated", Operation(1, 1, payload: []));
         Refused("limit is", Operation(1, 1, payload: new byte[Small.MaxPayload + 1]));
-        Refused("its maker had made 0", Operation(1, 5, before: VectorClock.Empty));
-        Refused("this replica has not made it", Operation(2, 1));
+        Refused("its clock counts 0", Operation(1, 5, before: VectorClock.Empty));
+        Refused("this replica did not create it", Operation(2, 1));
         Assert.Equal((0, 0, 0), ((int)two.Counter.Value, two.Broadcast.Pending, two.Log.Count));
         Assert.Throws<FormatException>(() => two.Broadcast.Receive(one.Id, new BroadcastMessage.Snapshot(Operation(1, 2).Before, new byte[] { 1 })));
         Assert.Throws<FormatException>(() => two.Broadcast.Receive(

@@ -15,7 +15,7 @@ public sealed class DiskReturnTests
     [InlineData(9, 90, 612, null)]
     [InlineData(7, 70, 500, null)]
     [InlineData(7, 71, 500, "started 7 times already")]
-    [InlineData(6, 60, 900, "started 7 times and counts 6")]
+    [InlineData(6, 60, 900, "records 6 starts, but the node has been started 7 times")]
     [InlineData(8, 80, 499, "1 changes that were on it are missing")]
     public void AMark_SaysWhatIsMissing(long incarnation, ulong start, ulong synced, string? lacks)
     {
@@ -57,7 +57,7 @@ public sealed class DiskReturnTests
         back.Hear(Id(3), "n3", lacks: null);
         Assert.True(back.IsTrusted(five));
         back.Hear(Id(4), "n4", "3 changes are missing");
-        Assert.Equal((false, "3 changes are missing, as n4 remembers"), (back.IsTrusted(five), back.Lacks));
+        Assert.Equal((false, "3 changes are missing, according to n4"), (back.IsTrusted(five), back.Lacks));
     }
 
     [Fact]

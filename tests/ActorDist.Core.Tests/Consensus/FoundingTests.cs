@@ -52,7 +52,7 @@ public sealed class FoundingTests(ITestOutputHelper output)
         var founding = new Founding(isFounder: true, Replicas);
         founding.Hear(Fresh(0, 0), Fresh(1, 0));
         var step = founding.Look(Fresh(0, 0), 2, [Disk(1, 0).Id]);
-        Assert.Equal("2 of 3 nodes are here; the registers are founded when all are (actordist.node.replicas = 3)", step.Waits);
+        Assert.Equal("2 of 3 nodes are present, and bootstrap requires all of them (actordist.node.replicas = 3)", step.Waits);
     }
 
     [Fact]
@@ -62,12 +62,14 @@ public sealed class FoundingTests(ITestOutputHelper output)
         var founding = new Founding(isFounder: false, Replicas) { IsOldest = false };
         founding.Hear(self, Fresh(1, 0));
         founding.Hear(self, Fresh(2, 0));
-        Assert.Equal("no node has told of a configuration yet; the oldest member founds it once 3 nodes are up", founding.Look(self, 3, others).Waits);
+        Assert.Equal(
+            "no node has reported a replica set yet. The oldest member bootstraps it once 3 nodes are up",
+            founding.Look(self, 3, others).Waits);
         founding.IsOldest = true;
         Assert.Equal(others, founding.Look(self, 3, others).Join);
 
         founding.Hear(self, Fresh(2, 0) with { Cluster = Disk(1, 0).Id.ToString() });
-        Assert.Contains("the oldest member founds it", founding.Look(self, 3, others).Waits!, StringComparison.Ordinal);
+        Assert.Contains("The oldest member bootstraps it", founding.Look(self, 3, others).Waits!, StringComparison.Ordinal);
         founding.Hear(self, Fresh(2, 0) with { Cluster = Disk(1, 1).Id.ToString() });
         Assert.Contains("start all nodes with empty data directories", founding.Look(self, 3, others).Waits!, StringComparison.Ordinal);
 

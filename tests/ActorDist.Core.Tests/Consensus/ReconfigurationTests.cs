@@ -83,7 +83,7 @@ public sealed class ReconfigurationTests
         cluster.RunUntil(() => cluster[1].Replica.ReconfigurationStatus.Phase == ReconfigurationPhase.Copying);
         cluster.Reconfigure(2, 1, 2, 3);
         cluster.RunUntil(() => cluster[1].Replica.ReconfigurationStatus.Phase == ReconfigurationPhase.Failed);
-        Assert.Contains("called off", cluster[1].Replica.ReconfigurationStatus.Failure, StringComparison.Ordinal);
+        Assert.Contains("cancelled", cluster[1].Replica.ReconfigurationStatus.Failure, StringComparison.Ordinal);
         Assert.Equal("epoch 3: {n1, n2, n3}", cluster[1].Replica.Configuration.ToString());
     }
 

@@ -18,7 +18,7 @@ public sealed class RejoiningTests
         {
             var step = rejoining.Look(Knows(1), isMember: false, [], now);
             Assert.False(step.Begin);
-            Assert.Equal("a majority of its replicas n1, n2, n3, of which n1 is here", step.Waits);
+            Assert.Equal("a majority of its replicas n1, n2, n3 (present: n1)", step.Waits);
         }
     }
 
@@ -50,7 +50,7 @@ public sealed class RejoiningTests
         var later = new Standing(Disks[2], Cluster, Configuration.Stable(2, Disks[2..]));
         rejoining.Hear(Waits(2, follows: 1), 0);
         rejoining.Hear(new Whereabouts(later, IsMember: false, HasMajority: false, Follows: null), 0);
-        Assert.Equal("a majority of its replicas n3, n4, n5, of which n3 is here", rejoining.Look(Knows(1), isMember: false, [], Rejoining.Settle).Waits);
+        Assert.Equal("a majority of its replicas n3, n4, n5 (present: n3)", rejoining.Look(Knows(1), isMember: false, [], Rejoining.Settle).Waits);
     }
 
     [Fact]

@@ -23,7 +23,7 @@ public sealed class StoreHandOverTests
         var step = Look();
         Assert.Equal([1, 2, 3, 4, 9], step.Behind.Select(Number).Order());
         Assert.Equal((0, false), (step.Round, step.IsDone));
-        Assert.Equal("n1, n2, n3, n4, n9 to go by the new replicas too", step.WaitsFor);
+        Assert.Equal("n1, n2, n3, n4, n9 to adopt the new replica set", step.WaitsFor);
 
         Hear(followed: 6, round: 0, null, 1, 2, 3, 4);
         Assert.Equal([9], Look().Behind.Select(Number));
@@ -56,7 +56,7 @@ public sealed class StoreHandOverTests
         _reachable.Remove(silent);
         _silent.Add(silent);
         Hear(followed: 6, round: 1, null, [.. _reachable]);
-        Assert.Equal($"n{silent}, which cannot be reached; the change goes on without it in 1 s", Look().WaitsFor);
+        Assert.Equal($"n{silent}, which cannot be reached. The change continues without it in 1 s", Look().WaitsFor);
         _now += Patience - 1;
         Assert.False(Look().IsDone);
         _now++;

@@ -11,15 +11,15 @@ public sealed class GatheringTests
     public void Should_found_a_cluster_when_all_that_are_listed_answer_and_have_been_there_for_a_while()
     {
         var first = new Gathering("a", 3, Settled);
-        Assert.Equal(("2 of 3 nodes are there", "b"), Look(first, ["a", "b"], 0, 0));
-        Assert.Equal(("the list has just changed", "b c"), Look(first, ["c", "b", "a"], 0, 1));
-        Assert.Equal(("1 of 4 nodes that are listed do not answer, and may be in a cluster", "b c"), Look(first, ["a", "b", "c"], 1, 9));
+        Assert.Equal(("2 of 3 nodes are present", "b"), Look(first, ["a", "b"], 0, 0));
+        Assert.Equal(("the set of discovered nodes has just changed", "b c"), Look(first, ["c", "b", "a"], 0, 1));
+        Assert.Equal(("1 of 4 discovered nodes do not answer, and may already be in a cluster", "b c"), Look(first, ["a", "b", "c"], 1, 9));
         Assert.Equal((null, "a b c"), Look(first, ["a", "b", "c"], 0, 9));
 
         var second = new Gathering("b", 3, Settled);
-        Assert.Equal(("a founds the cluster", "a c"), Look(second, ["a", "b", "c"], 0, 0));
-        Assert.Equal(("a founds the cluster", "a c"), Look(second, ["a", "b", "c"], 0, 9));
-        Assert.Equal(("this node is not in the list itself", "c d e"), Look(second, ["c", "d", "e"], 0, 9));
+        Assert.Equal(("a bootstraps the cluster", "a c"), Look(second, ["a", "b", "c"], 0, 0));
+        Assert.Equal(("a bootstraps the cluster", "a c"), Look(second, ["a", "b", "c"], 0, 9));
+        Assert.Equal(("this node is not among the discovered nodes", "c d e"), Look(second, ["c", "d", "e"], 0, 9));
     }
 
     /// <summary>Nodes that start in any order, and learn of each other early or late, before a machine that is gone is no longer listed.</summary>

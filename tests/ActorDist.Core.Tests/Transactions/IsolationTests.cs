@@ -36,7 +36,7 @@ public sealed class IsolationTests
 
     [Fact]
     public void AnUnknownName_IsRefused_WithAllThatThereAre() => Assert.Equal(
-        "isolation is one of strict-serializable, serializable, repeatable-read, snapshot, read-committed, read-uncommitted, none; it is 'high'",
+        "isolation must be one of strict-serializable, serializable, repeatable-read, snapshot, read-committed, read-uncommitted, none; it is 'high'",
         Assert.Throws<FormatException>(() => IsolationLevels.Parse("high")).Message);
 
     private static bool IsPossible(string anomaly, Isolation level) => anomaly switch

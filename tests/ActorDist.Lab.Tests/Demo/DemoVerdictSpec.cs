@@ -28,12 +28,12 @@ public sealed class DemoVerdictSpec
     private static readonly Dictionary<string, DemoEvidence> ShowNothing = new(StringComparer.Ordinal)
     {
         ["no survivor"] = Clean with { Survivors = [] },
-        ["not seen to be gone"] = Clean with { KillObserved = false },
+        ["killed process was not observed"] = Clean with { KillObserved = false },
         ["held no shard"] = Clean with { ShardsOfVictim = 0 },
-        ["not every shard"] = Clean with { Takeover = null },
+        ["some shards did not answer"] = Clean with { Takeover = null },
         ["no request was answered"] = Clean with { AcknowledgedDuringOutage = 0 },
         ["repeated"] = Clean with { Repeated = 0 },
-        ["never acknowledged, with all retries: r2"] = Clean with { Acknowledged = ["r1", "r3"] },
+        ["not acknowledged despite retries: r2"] = Clean with { Acknowledged = ["r1", "r3"] },
         ["group-1: k2 was never"] = Clean with { Groups = [new GroupLedger(null, "group-1: k2 was never acknowledged", 5, 2)] },
         ["n2 lacks r3"] = Clean with { Survivors = [Survivor("n1", First, Second, Third), Survivor("n2", First, Second)] },
     };
@@ -117,7 +117,7 @@ public sealed class DemoVerdictSpec
     {
         var without = Clean.Survivors[0] with { Groups = [new GroupView("web", 1, 2)] };
 
-        Assert.Contains("does not count group api", DemoVerdict.Judge(Clean with { Survivors = [without] }).Reason, StringComparison.Ordinal);
+        Assert.Contains("is missing group api", DemoVerdict.Judge(Clean with { Survivors = [without] }).Reason, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -17,7 +17,7 @@ public sealed class GroupLedgerSpec
         ["k1 asked for 3 created; the cloud's ledger shows 4 created"] = ([Up], "++++"),
         ["k1 asked for 3 created; the cloud's ledger shows 0 created"] = ([Up], ""),
         ["k3 and k4 asked for 8 created; the cloud's ledger shows 7 created"] = ([UpAgain, Converged("k4", 4)], "+++++++"),
-        ["after all that was asked for, the cloud deleted 2 servers more"] = ([Up], "+++--"),
+        ["the cloud deleted 2 more servers than requested"] = ([Up], "+++--"),
         ["k1 was refused: no"] = ([Up with { Refusal = "no" }], "+++"),
         ["k2 asked for 2 deleted; the cloud's ledger shows 4 deleted"] = ([Up, UpAgain, Down with { IsConverged = false }], "+++++++----"),
     };
@@ -46,7 +46,7 @@ public sealed class GroupLedgerSpec
     [Fact]
     public void Should_not_know_where_the_last_was_not_seen_to_end()
     {
-        Assert.Contains("k2 was acknowledged, and", GroupLedger.Judge("web", [Up, Down with { IsConverged = false }], Ledger("+++-")).Gap);
+        Assert.Contains("k2 was acknowledged, but", GroupLedger.Judge("web", [Up, Down with { IsConverged = false }], Ledger("+++-")).Gap);
         Assert.Contains(
             "k2 was never acknowledged",
             GroupLedger.Judge("web", [Up, Down with { IsConverged = false, IsAcknowledged = false }], Ledger("+++--")).Gap);

@@ -16,10 +16,10 @@ public sealed class MessageSpec
     }
 
     [Theory]
-    [InlineData("Listening on stdin", "is no JSON: Listening on stdin")]
-    [InlineData("{\"src\": \"n1\",", "is no JSON")]
-    [InlineData("[1]", "is no JSON object")]
-    [InlineData("null", "is no JSON object")]
+    [InlineData("Listening on stdin", "is not JSON: Listening on stdin")]
+    [InlineData("{\"src\": \"n1\",", "is not JSON")]
+    [InlineData("[1]", "is not a JSON object")]
+    [InlineData("null", "is not a JSON object")]
     [InlineData("{\"dest\": \"c1\", \"body\": {}}", "has no \"src\" that is a name")]
     [InlineData("{\"src\": \"n1\", \"dest\": 1, \"body\": {}}", "has no \"dest\" that is a name")]
     [InlineData("{\"src\": \"n1\", \"dest\": \"c1\", \"body\": \"ok\"}", "has no \"body\" that is an object")]

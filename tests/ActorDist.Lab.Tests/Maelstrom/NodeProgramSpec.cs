@@ -16,7 +16,7 @@ public sealed class NodeProgramSpec
     [InlineData("node.rb", "puts 1\n", true, "#!/usr/bin/env ruby")]
     [InlineData("node.py", "#!/usr/bin/env python3\r\n", true, "sed -i 's/\\r$//' node.py")]
     [InlineData("node.py", "\uFEFF#!/usr/bin/env python3\n", true, "byte-order mark")]
-    [InlineData("node.rb", "#!/usr/bin/env ruby\n", true, "run by ruby")]
+    [InlineData("node.rb", "#!/usr/bin/env ruby\n", true, "interpreter ruby")]
     [InlineData("node.dll", "MZ", true, "--bin dotnet -- node.dll")]
     [InlineData("node.jar", "PK", true, "--bin java -- -jar node.jar")]
     public void Should_name_what_is_wrong_with_a_file(string program, string start, bool isExecutable, string? complaint)
@@ -33,6 +33,6 @@ public sealed class NodeProgramSpec
     {
         Assert.EndsWith("/bash", NodeProgram.Find("bash"), StringComparison.Ordinal);
         Assert.Contains(Path.GetFullPath("./no-such-node"), Assert.Throws<ClusterException>(() => NodeProgram.Find("./no-such-node")).Message, StringComparison.Ordinal);
-        Assert.Contains("is a folder", Assert.Throws<ClusterException>(() => NodeProgram.Find("/tmp")).Message, StringComparison.Ordinal);
+        Assert.Contains("is a directory", Assert.Throws<ClusterException>(() => NodeProgram.Find("/tmp")).Message, StringComparison.Ordinal);
     }
 }

@@ -14,7 +14,7 @@ public sealed class KnownNemesesSpec
         Assert.All(KnownNemeses.All, nemesis => Assert.Null(nemesis.Lacks(Whole, Worlds.Processes)));
 
     [Theory]
-    [InlineData("full-disk", 0ul, "", "it takes root (CAP_SYS_ADMIN)")]
+    [InlineData("full-disk", 0ul, "", "it requires root (CAP_SYS_ADMIN)")]
     [InlineData("full-disk", Root, "mke2fs", "mke2fs is not installed (Debian: e2fsprogs)")]
     [InlineData("full-disk", Root, "loop-control", "the kernel has no loop devices")]
     [InlineData("faketime", 0ul, "libfaketime", "libfaketime is not installed (Debian: faketime)")]

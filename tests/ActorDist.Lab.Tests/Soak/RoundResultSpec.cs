@@ -40,9 +40,9 @@ public sealed class RoundResultSpec
     [Fact]
     public void Should_be_unknown_where_a_kind_of_operation_was_never_answered_while_faults_were_made()
     {
-        Unknown("lock: no put was answered while faults were made", Round(operations: [Operation("acquire", 3), Operation("put", 1)]));
+        Unknown("lock: no put was answered during the faults", Round(operations: [Operation("acquire", 3), Operation("put", 1)]));
         Unknown(
-            "lock: no put was answered while faults were made",
+            "lock: no put was answered during the faults",
             Round(operations: [Operation("acquire", 3), Operation("put", 3, OperationOutcome.Unknown)]));
     }
 
@@ -57,8 +57,8 @@ public sealed class RoundResultSpec
     [Fact]
     public void Should_count_only_faults_that_were_seen()
     {
-        Unknown("no fault was made", Round(faults: []));
-        Unknown("no fault was made", Round(faults: [Kill with { NotMade = "no rights" }]));
+        Unknown("no fault was injected", Round(faults: []));
+        Unknown("no fault was injected", Round(faults: [Kill with { NotMade = "no rights" }]));
         Unknown("The fault 'n1 killed' had no observed effect", Round(faults: [Kill with { Evidence = [] }]));
         Assert.Equal(Verdict.Held, Round(faults: [Kill, Kill with { NotMade = "no rights" }]).Decide().Verdict);
     }

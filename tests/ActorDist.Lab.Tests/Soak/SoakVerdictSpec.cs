@@ -13,7 +13,7 @@ public sealed class SoakVerdictSpec
         Assert.Equal(
             (Verdict.Unknown, "1 of 3 rounds are unknown; the first is 2, seed 20: nothing was tested"),
             SoakVerdict.Of([Row(1, Verdict.Held), Row(2, Verdict.Unknown, "nothing was tested"), Row(3, Verdict.Held)], wasStopped: false));
-        Assert.Equal((Verdict.Unknown, "there was no round"), SoakVerdict.Of([], wasStopped: false));
+        Assert.Equal((Verdict.Unknown, "no round ran"), SoakVerdict.Of([], wasStopped: false));
     }
 
     [Fact]
@@ -23,7 +23,7 @@ public sealed class SoakVerdictSpec
 
     [Fact]
     public void Should_not_hold_where_it_was_stopped() => Assert.Equal(
-        (Verdict.Unknown, "it was stopped before its end; 2 of 3 rounds held until then"),
+        (Verdict.Unknown, "the run was stopped early. 2 of 3 rounds held until then"),
         SoakVerdict.Of([Row(1, Verdict.Held), Row(2, Verdict.Held), Row(3, Verdict.Unknown, "stopped")], wasStopped: true));
 
     [Fact]

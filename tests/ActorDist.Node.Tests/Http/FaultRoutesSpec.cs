@@ -60,10 +60,10 @@ public sealed class FaultRoutesSpec
     }
 
     [Theory]
-    [InlineData("POST", "/v1/faults", "", "there is none")]
+    [InlineData("POST", "/v1/faults", "", "The body is empty")]
     [InlineData("POST", "/v1/faults", """{"shape": "triangle"}""", "majorities-ring")]
-    [InlineData("POST", "/v1/faults", """{"shape": "partition", "a": ["n1"]}""", "B must be names")]
-    [InlineData("POST", "/v1/faults", """{"shape": "partition", "a": ["n1", ""], "b": ["n2"]}""", "A must be names")]
+    [InlineData("POST", "/v1/faults", """{"shape": "partition", "a": ["n1"]}""", "B must be a list of node names")]
+    [InlineData("POST", "/v1/faults", """{"shape": "partition", "a": ["n1", ""], "b": ["n2"]}""", "A must be a list of node names")]
     [InlineData("POST", "/v1/faults", """{"shape": "partition", "a": ["n1", null], "b": ["n2"]}""", "'a' has null in it")]
     [InlineData("POST", "/v1/faults", """{"shape": "isolate", "nodes": ["n9"]}""", "'n9'")]
     [InlineData("POST", "/v1/faults", """{"shape": "slow", "delay": "1h"}""", "60s")]
@@ -75,10 +75,10 @@ public sealed class FaultRoutesSpec
     [InlineData("POST", "/v1/faults/process", """{"node": "n1", "fault": "sleep"}""", "'sleep'")]
     [InlineData("POST", "/v1/faults/process", """{"node": "n1", "fault": "pause", "for": "61s"}""", "'61s'")]
     [InlineData("POST", "/v1/faults/process", """{"node": "n1", "fault": "pause"}""", "up to")]
-    [InlineData("POST", Node + "/process", """{"fault": "kill", "for": "1s"}""", "leave the time out")]
+    [InlineData("POST", Node + "/process", """{"fault": "kill", "for": "1s"}""", "does not take a duration")]
     [InlineData("POST", Node, """{"rules": [null]}""", "null")]
-    [InlineData("POST", Node, """{"rules": [{"from": "n1", "to": "n1", "cut": true}]}""", "two ends")]
-    [InlineData("POST", Node, """{"rules": [{"from": "n1", "to": "n2", "cut": true, "delay": "1s"}]}""", "not both")]
+    [InlineData("POST", Node, """{"rules": [{"from": "n1", "to": "n1", "cut": true}]}""", "must be different nodes")]
+    [InlineData("POST", Node, """{"rules": [{"from": "n1", "to": "n2", "cut": true, "delay": "1s"}]}""", "both cut and slow")]
     public async Task What_makes_no_sense_is_refused_and_nothing_changes(string method, string route, string body, string named)
     {
         await using var host = await HttpHost.StartAsync(faults: true);

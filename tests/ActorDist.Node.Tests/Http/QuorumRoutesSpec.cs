@@ -69,7 +69,7 @@ public sealed class QuorumRoutesSpec : IAsyncLifetime
     [Theory]
     [InlineData("GET", "/v1/quorum/cart/a?r=4", "r is 4; it must be from 1 to 3, n")]
     [InlineData("GET", "/v1/quorum/cart/a?r=some", "'some' is neither a number nor one of: one, quorum, all, default")]
-    [InlineData("GET", "/v1/quorum/cart/a?w=2", "There is no parameter w here")]
+    [InlineData("GET", "/v1/quorum/cart/a?w=2", "Unknown parameter w")]
     [InlineData("GET", "/v1/quorum/cart/a?r=1&r=2", "r was given 2 times")]
     [InlineData("GET", "/v1/quorum/cart/a?n=0", "n must be a whole number from 1 to 64")]
     [InlineData("GET", "/v1/quorum/cart/a?sloppy=perhaps", "sloppy must be on or off; it is 'perhaps'")]

@@ -218,10 +218,10 @@ public abstract class RegisterRoutesSpec(Version version) : IAsyncLifetime
     [InlineData("PUT", "a", "If-Match", "\"-1\"", "If-Match")]
     [InlineData("PUT", "a", "If-Match", "\"99999999999999999999\"", "If-Match")]
     [InlineData("PUT", "a", "If-None-Match", "\"5\"", "If-None-Match must be *")]
-    [InlineData("DELETE", "a", "If-None-Match", "*", "cannot be deleted")]
-    [InlineData("POST", "a/increment", "If-Match", "\"5\"", "increment takes neither")]
-    [InlineData("POST", "a/append", "If-None-Match", "*", "append takes neither")]
-    [InlineData("POST", "a/cas", "If-Match", "\"5\"", "cas takes neither")]
+    [InlineData("DELETE", "a", "If-None-Match", "*", "cannot be used with DELETE")]
+    [InlineData("POST", "a/increment", "If-Match", "\"5\"", "increment accepts neither")]
+    [InlineData("POST", "a/append", "If-None-Match", "*", "append accepts neither")]
+    [InlineData("POST", "a/cas", "If-Match", "\"5\"", "cas accepts neither")]
     [InlineData("PUT", "a", "Idempotency-Key", "", "1 to 256")]
     [InlineData("POST", "a/append", "Idempotency-Key", "257", "1 to 256 characters; it has 257")]
     public async Task A_header_against_the_rules_is_400_and_nothing_is_done(
@@ -238,7 +238,7 @@ public abstract class RegisterRoutesSpec(Version version) : IAsyncLifetime
         await AssertErrorAsync(
             await SendAsync("PUT", "/v1/registers/a", "x"u8.ToArray(), ("If-Match", "\"1\""), ("If-None-Match", "*")),
             HttpStatusCode.BadRequest,
-            "exclude each other");
+            "If-Match or If-None-Match, not both");
 
     [Theory]
     [InlineData("increment", """{"delta": "two"}""", "delta")]

@@ -12,7 +12,7 @@ public sealed class StoreLagTests
     [InlineData(0, 0, 3, 4, null)]
     [InlineData(3, 2, 3, 4, null)]
     [InlineData(3, 2, 99, 16, null)]
-    [InlineData(0, 0, 99, 16, "The replicas of the quorum store are not known here yet.")]
+    [InlineData(0, 0, 99, 16, "This node does not know the replica set of the quorum store yet.")]
     public async Task A_store_that_is_behind_is_waited_for_but_not_for_long(int replicas, int missing, int behindFor, int looks, string? fault)
     {
         var census = new LateCensus(new ReplicaCount("quorum store", replicas, new string[missing]), behindFor);

@@ -19,10 +19,10 @@ public sealed class MistakenNodesSpec : IDisposable
     public void Dispose() => Directory.Delete(_home, recursive: true);
 
     [Theory]
-    [InlineData("echo Listening; sleep 9", "line 1 of its standard output is no JSON: Listening")]
-    [InlineData("say init_ok; echo 'no luck' >&2; exit 3", "ended by itself with exit code 3", "no luck")]
+    [InlineData("echo Listening; sleep 9", "line 1 of its standard output is not JSON: Listening")]
+    [InlineData("say init_ok; echo 'no luck' >&2; exit 3", "exited with code 3", "no luck")]
     [InlineData("say init_ok; say hello n9; sleep 9", "sent a message to \"n9\" in line 2")]
-    [InlineData("say ok; sleep 9", "and not with init_ok")]
+    [InlineData("say ok; sleep 9", "instead of init_ok")]
     [InlineData("say init_ok; hear; say echo_ok; sleep 9", "\"echo\" is missing")]
     [InlineData("say init_ok; hear; say echo; sleep 9", "the type must be echo_ok")]
     [InlineData("say init_ok; while hear; do say error; done", "echo requests succeeded", "error without a code")]

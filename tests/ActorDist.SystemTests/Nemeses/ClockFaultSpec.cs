@@ -23,7 +23,7 @@ public sealed class ClockFaultSpec() : ClusterTest(RealCluster.Of(1))
             Assert.Skip(lack);
         var run = new RunRecorder(new DemoTimeline(silent: true));
         await new FaultyCluster(Home, new FaultSwitchLinks(() => Home.Nodes), run).MakeAsync([new FakedTime(Name)], Window, () => () => true, Cancellation);
-        Assert.Contains(Assert.Single(run.Faults).Evidence, seen => seen.StartsWith("n1 answers at", StringComparison.Ordinal));
+        Assert.Contains(Assert.Single(run.Faults).Evidence, seen => seen.StartsWith("n1 reported the time", StringComparison.Ordinal));
 
         using var node = Process.GetProcessById(Home.Node(Name).Identity!.Value.Pid);
         var before = node.TotalProcessorTime;

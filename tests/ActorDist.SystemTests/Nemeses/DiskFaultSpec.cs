@@ -61,7 +61,7 @@ public sealed class DiskFaultSpec() : ClusterTest(RealCluster.Of(1))
             evidence,
             seen => Assert.Contains("No space left on device", seen, StringComparison.Ordinal),
             seen => Assert.Contains("is full: ", seen, StringComparison.Ordinal),
-            seen => Assert.Contains("goes on by itself", seen, StringComparison.Ordinal));
+            seen => Assert.Contains("recovered after disk space was freed", seen, StringComparison.Ordinal));
         Assert.DoesNotContain(Home.Node(Name).LogTail(int.MaxValue), line => line.Contains("Unhandled exception", StringComparison.Ordinal));
         await HasEverythingAsync();
     }
@@ -84,7 +84,7 @@ public sealed class DiskFaultSpec() : ClusterTest(RealCluster.Of(1))
             Cancellation);
         await writing;
 
-        Assert.Equal($"what {Name} had written and not synced is gone", Assert.Single(Assert.Single(_run.Faults).Evidence));
+        Assert.Equal($"the unsynced data of {Name} is gone", Assert.Single(Assert.Single(_run.Faults).Evidence));
         await HasEverythingAsync();
     }
 

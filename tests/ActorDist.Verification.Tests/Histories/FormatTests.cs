@@ -79,8 +79,8 @@ public sealed class FormatTests
     [InlineData(
         "{:process 0 :type :invoke :f :read} {:process 0 :type :ok :f :write :value 1}",
         "Event 1: process 0 has 'read' open, not 'write'.")]
-    [InlineData("{:process 0 :type :invoke :f :pop}", "Event 0: 'pop' is none of read, write, cas.")]
-    [InlineData("{:process 0 :type :invoke :f :write :value \"x\"}", "Event 0: '\"x\"' is no 64-bit integer.")]
+    [InlineData("{:process 0 :type :invoke :f :pop}", "Event 0: unknown function 'pop'. Expected read, write or cas.")]
+    [InlineData("{:process 0 :type :invoke :f :write :value \"x\"}", "Event 0: '\"x\"' is not a 64-bit integer.")]
     [InlineData("{:process 0 :type :invoke :f :cas :value [1]}", "Event 0: cas needs [expected value].")]
     public void Events_that_are_no_history_are_named(string text, string expected)
     {

@@ -38,8 +38,8 @@ public sealed class SecondOpinionTests
         {
             var joint = SecondOpinion.Combine(first, "the search", second, "the zones");
             Assert.Equal((Verdict.Unknown, UnknownReason.JudgesDisagree), (joint.Verdict, joint.Reason));
-            Assert.Contains("the search says", joint.Sentence, StringComparison.Ordinal);
-            Assert.Contains("the zones says", joint.Sentence, StringComparison.Ordinal);
+            Assert.Contains("the search reports", joint.Sentence, StringComparison.Ordinal);
+            Assert.Contains("the zones reports", joint.Sentence, StringComparison.Ordinal);
             Assert.Contains("Process 1 read 0.", joint.Sentence, StringComparison.Ordinal);
             Assert.Single(joint.Witness);
         }

@@ -18,7 +18,7 @@ public sealed class BudgetTests
         var result = Judge(Ample with { Steps = 10_000 }, TestContext.Current.CancellationToken);
         Assert.Equal((Verdict.Unknown, UnknownReason.StepBudget), (result.Verdict, result.Reason));
         Assert.InRange(result.Steps, 10_000, 10_100);
-        Assert.Equal($"Undecided: the budget of 10000 steps a key was spent on key \"k\" after {result.Steps} steps.", result.Sentence);
+        Assert.Equal($"Undecided: the budget of 10000 steps per key was spent on key \"k\" after {result.Steps} steps.", result.Sentence);
     }
 
     [Fact]

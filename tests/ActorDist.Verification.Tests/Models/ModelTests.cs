@@ -22,7 +22,7 @@ public sealed class ModelTests
 {
     [Theory]
     [InlineData("0 acquire, 0 release, 1 acquire", null)]
-    [InlineData("0 acquire, 1 acquire", "acquire was done")]
+    [InlineData("0 acquire, 1 acquire", "acquire succeeded")]
     [InlineData("0 release", "but by then the object could only be free")]
     [InlineData("0 acquire?, 1 acquire", null)]
     public void A_mutex_has_one_holder(string history, string? impossible) =>
@@ -32,7 +32,7 @@ public sealed class ModelTests
     [InlineData("0 acquire = 3, 0 release 3, 1 acquire = 7, 1 release 7", null)]
     [InlineData("0 acquire = 3, 0 release 3, 1 acquire = 3", "acquire returned token 3")]
     [InlineData("0 acquire = 3, 1 acquire = 4", "but by then the object could only be held under token 3")]
-    [InlineData("0 acquire = 3, 1 release 2", "release of token 2 was done")]
+    [InlineData("0 acquire = 3, 1 release 2", "release of token 2 succeeded")]
     [InlineData("0 acquire?, 1 release 5, 2 acquire = 6", null)]
     [InlineData("0 acquire?, 1 release 5, 2 acquire = 5", "acquire returned token 5")]
     public void A_fenced_lock_gives_rising_tokens(string history, string? impossible) =>
@@ -61,7 +61,7 @@ public sealed class ModelTests
     [Theory]
     [InlineData("0 add 2, 1 add -5, 0 read = -3", null)]
     [InlineData("0 add 2, 1 add?4, 0 read = 2, 0 read = 6", null)]
-    [InlineData("0 add 2, 0 read = 3", "but by then the object could only stand at 2")]
+    [InlineData("0 add 2, 0 read = 3", "but by then the object could only equal 2")]
     [InlineData("0 add-and-get 2 = 2, 1 add-and-get 2 = 2", "add 2 returned 2")]
     public void A_counter_sums(string history, string? impossible) =>
         Check(new CounterModel(), new CounterCodec(), history, impossible);
@@ -70,15 +70,15 @@ public sealed class ModelTests
     [InlineData("""0 txn [["w","x",1],["w","y",1]], 1 txn [["r","x",null],["r","y",null]] = [["r","x",1],["r","y",1]]""", null)]
     [InlineData(
         """0 txn [["w","x",1],["w","y",1]], 1 txn [["r","x",null],["r","y",null]] = [["r","x",1],["r","y",null]]""",
-        "transaction (read x = 1, read y) was done")]
+        "transaction (read x = 1, read y) committed")]
     public void A_multi_register_changes_at_one_instant(string history, string? impossible) =>
         Check(new MultiRegisterModel(), new TransactionCodec(), history, impossible);
 
     [Theory]
     [InlineData("""[["w","x",1]]""", """[["w","x",1],["w","y",1]]""", "began with 1 steps and ended with 2")]
     [InlineData("""[["w","x",1]]""", """[["r","x",1]]""", "began as 'write x 1' and ended as 'read x = 1'")]
-    [InlineData("""[["w","x"]]""", "[]", "step 0 of the transaction is no [function key value]")]
-    [InlineData("""[["z","x",1]]""", "[]", "'z' is none of r, w, append")]
+    [InlineData("""[["w","x"]]""", "[]", "step 0 of the transaction must be [function key value]")]
+    [InlineData("""[["z","x",1]]""", "[]", "unknown function 'z'. Expected r, w or append")]
     public void A_damaged_transaction_is_named(string request, string reply, string expected)
     {
         var error = Assert.Throws<FormatException>(() => Read($"0 txn {request} = {reply}", new TransactionCodec()));

@@ -74,8 +74,8 @@ public sealed class ListAppendJudgeTests
     {
         var found = new ListAppendJudge("serializable").Judge(Shorthand.Concurrent("ax1ay1 | ax2ry | rx12"));
         Assert.Equal(
-            "Process 1 got an impossible reply: transaction (append x 2, read y = []) was done (called at 1, returned at 1001), but these go "
-            + "in a circle: T1 appended 1 to x before T2 appended 2; T2 did not see 1, which T1 appended to y, where T1 is the transaction of "
+            "Process 1 got an impossible reply: transaction (append x 2, read y = []) committed (called at 1, returned at 1001), but these "
+            + "dependencies form a cycle: T1 appended 1 to x before T2 appended 2; T2 did not see 1, which T1 appended to y, where T1 is the transaction of "
             + "process 0 called at 0, T2 is the transaction of process 1 called at 1.",
             found.Judgement.Sentence);
     }
@@ -86,7 +86,7 @@ public sealed class ListAppendJudgeTests
     {
         var found = new ListAppendJudge("read-uncommitted").Judge(Shorthand.Concurrent("?ax1ay1 | ?ax2ay2 | rx12ry21")).Judgement;
         Assert.Equal((Verdict.Violated, "G0"), (found.Verdict, found.Anomaly));
-        Assert.StartsWith("Process 2 got an impossible reply: transaction (read x = [1 2], read y = [2 1]) was done", found.Sentence, StringComparison.Ordinal);
+        Assert.StartsWith("Process 2 got an impossible reply: transaction (read x = [1 2], read y = [2 1]) committed", found.Sentence, StringComparison.Ordinal);
         Assert.Equal([0, 1, 2], found.Witness.Select(each => each.Process).Order());
     }
 

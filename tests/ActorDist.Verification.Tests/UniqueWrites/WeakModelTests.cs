@@ -85,8 +85,8 @@ public sealed class WeakModelTests
         var found = new CausalJudge(CausalModel.CausalConsistency).Judge(history);
         Assert.Equal((Verdict.Violated, "WriteCOInitRead"), (found.Verdict, found.Anomaly));
         Assert.Equal(
-            "Process 2 got an impossible reply on key \"x\": read returned nil (called at 8, returned at 9), but what process 2 had seen "
-            + "before depends on the write of 1, which replaced the value from before.",
+            "Process 2 got an impossible reply on key \"x\": read returned nil (called at 8, returned at 9), but process 2 had already seen "
+            + "an effect of the write of 1, which replaced the initial value.",
             found.Sentence);
         Assert.Equal(5, found.Witness.Count);
     }

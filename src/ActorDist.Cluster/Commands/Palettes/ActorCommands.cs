@@ -27,7 +27,7 @@ internal sealed class ActorCommands : CommandHandlerActor
         foreach (var root in roots)
             Walk(root, depth, paths);
         var truncated = paths.Count == MaxRows;
-        var rows = truncated ? paths.Append($"(cut at {MaxRows} rows; narrow it with -s or -d)") : paths;
+        var rows = truncated ? paths.Append($"(truncated at {MaxRows} rows; narrow it with -s or -d)") : paths;
         Reply(string.Join('\n', rows), new { Actors = paths, Truncated = truncated });
     }
 
@@ -48,7 +48,7 @@ internal sealed class ActorCommands : CommandHandlerActor
         if (ActorPath.TryParse(start, out var absolute))
         {
             if (absolute.Address.HasGlobalScope && !absolute.Address.Equals(_system.Provider.DefaultAddress))
-                throw new CommandRefusedException($"'{absolute.Address}' is another node; connect to that one, or ask all with --all");
+                throw new CommandRefusedException($"'{absolute.Address}' is another node. Connect to it, or query all nodes with --all");
             path = absolute.ToStringWithoutAddress();
         }
 
@@ -57,7 +57,7 @@ internal sealed class ActorCommands : CommandHandlerActor
         {
             ["user", .. var below] => Descend(_system.Guardian, below),
             ["system", .. var below] => Descend(_system.SystemGuardian, below),
-            _ => throw new CommandRefusedException($"'{start}' is no start path; it begins with /user or /system"),
+            _ => throw new CommandRefusedException($"the start path '{start}' must begin with /user or /system"),
         };
         return actor ?? throw new CommandRefusedException($"there is no actor '{start}' on this node");
     }

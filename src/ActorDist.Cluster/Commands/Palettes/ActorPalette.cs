@@ -11,7 +11,7 @@ public sealed class ActorPalette() : CommandPaletteHandler(Definition)
         new CommandDefinitionBuilder().WithName("hierarchy").WithDescription("actor paths below a start path, depth first")
             .WithArgument(b => b.WithName("depth").WithDescription("levels below the start path, 1 to 64")
                 .WithSwitch("-d").WithSwitch("-D").WithSwitch("--depth").WithDefaultValues("4", "8"))
-            .WithArgument(b => b.WithName("start").WithDescription("start path, /system and /user when absent")
+            .WithArgument(b => b.WithName("start").WithDescription("the start path (default: /system and /user)")
                 .WithSwitch("-s").WithSwitch("-S").WithSwitch("--start")).Build(),
         new CommandDefinitionBuilder().WithName("system").WithDescription("address of the actor system").Build(),
     ]);

@@ -16,9 +16,9 @@ internal sealed class LogCommands : CommandHandlerActor
     private void Level(ILogThreshold? threshold, string? wanted)
     {
         if (threshold is null)
-            throw new CommandRefusedException("this node's log has one level for good");
+            throw new CommandRefusedException("this node's log level cannot be changed");
         if (wanted is not null && !ILogThreshold.Levels.Contains(wanted, StringComparer.Ordinal))
-            throw new CommandRefusedException($"'{wanted}' is no level; levels: {string.Join(", ", ILogThreshold.Levels)}");
+            throw new CommandRefusedException($"unknown level '{wanted}'; levels: {string.Join(", ", ILogThreshold.Levels)}");
         if (wanted is not null)
             threshold.Level = wanted;
         Reply(threshold.Level, new { threshold.Level });
@@ -26,5 +26,5 @@ internal sealed class LogCommands : CommandHandlerActor
 
     private static int Rank(string level) => Array.IndexOf(LogRow.Levels, level.ToLowerInvariant()) is >= 0 and var rank
         ? rank
-        : throw new CommandRefusedException($"'{level}' is no level; levels: {string.Join(", ", LogRow.Levels)}");
+        : throw new CommandRefusedException($"unknown level '{level}'; levels: {string.Join(", ", LogRow.Levels)}");
 }

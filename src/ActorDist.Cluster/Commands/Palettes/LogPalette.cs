@@ -22,9 +22,9 @@ public sealed class LogPalette(ILogThreshold? threshold = null) : CommandPalette
                 .WithSwitch("-l").WithSwitch("-L").WithSwitch("--level").WithDefaultValues("info", "warning", "error"))
             .IsStreaming().Build(),
         new CommandDefinitionBuilder().WithName("peek").WithDescription("the last log events, oldest first")
-            .WithArgument(b => b.WithName("count").WithDescription($"how many, 1 to {LogMemory.Capacity}")
+            .WithArgument(b => b.WithName("count").WithDescription($"number of events, 1 to {LogMemory.Capacity}")
                 .WithSwitch("-n").WithSwitch("-N").WithSwitch("--count").WithDefaultValues("20", "100")).Build(),
-        new CommandDefinitionBuilder().WithName("level").WithDescription("from which level on the node logs; with a switch, changes it until the node is started again")
+        new CommandDefinitionBuilder().WithName("level").WithDescription("shows the log level, or sets it until the next restart")
             .WithArgument(b => b.WithName("level").WithDescription("debug, info, warning or error")
                 .WithSwitch("-l").WithSwitch("-L").WithSwitch("--level")).Build(),
     ]);

@@ -6,7 +6,7 @@ namespace ActorDist.Cluster.Commands.Palettes;
 public sealed class ShardingPalette() : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>cluster-sharding</c>.</summary>
-    public static CommandPalette Definition { get; } = new("cluster-sharding", "where shards and entities live",
+    public static CommandPalette Definition { get; } = new("cluster-sharding", "the locations of shards and entities",
     [
         new CommandDefinitionBuilder().WithName("list-regions").WithDescription("the region types this node knows").Build(),
         new CommandDefinitionBuilder().WithName("region-stats").WithDescription("shards and entities of a region type on each node, and unallocated shards")
@@ -14,7 +14,7 @@ public sealed class ShardingPalette() : CommandPaletteHandler(Definition)
         new CommandDefinitionBuilder().WithName("list-shards").WithDescription("every shard of a region type, its node and entity count")
             .WithArgument(RegionArgument).Build(),
         new CommandDefinitionBuilder().WithName("find-entity")
-            .WithDescription("where an entity lives, and whether every node was heard; does not start it")
+            .WithDescription("finds an entity without starting it, and reports nodes that did not answer")
             .WithArgument(RegionArgument)
             .WithArgument(b => b.WithName("entity").WithDescription("entity ID")
                 .WithSwitch("-e").WithSwitch("-E").WithSwitch("--entity").IsMandatory(true)).Build(),

@@ -49,7 +49,9 @@ internal sealed class EventTail : ReceiveActor
         var (after, before) = (gap.After.IsNone ? null : gap.After.ToString(), gap.Before.IsNone ? null : gap.Before.ToString());
         var where = string.Join(" and ", ((string?[])[after is null ? null : $"after {after}", before is null ? null : $"before {before}"]).OfType<string>());
         return new CommandResponse(
-            gap.Lost > 0 ? $"{gap.Lost} events were lost {where}" : $"{gap.After.Node} has ended; what it recorded last, {where}, may be missing",
+            gap.Lost > 0
+                ? $"{gap.Lost} events were lost {where}"
+                : $"{gap.After.Node} has stopped. Its last events, {where}, may be missing",
             final: false,
             data: new { gap.Lost, After = after, Before = before });
     }

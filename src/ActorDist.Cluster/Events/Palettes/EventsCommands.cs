@@ -20,7 +20,7 @@ internal sealed class EventsCommands : CommandHandlerActor
             // Who says what it has wants all the rest.
             var since = after is null ? DateTimeOffset.UtcNow - arguments.Duration("since", TimeSpan.Zero, Oldest) : DateTimeOffset.MinValue;
             var reader = gathered.TryOpen(position) ?? throw new CommandRefusedException(
-                $"{gathered.Readers} readers follow the events of this node, which is the limit (actordist.events.max-readers); ask another node");
+                $"this node has reached its limit of {gathered.Readers} event readers (actordist.events.max-readers). Use another node");
             Context.ActorOf(EventTail.Props(Sender, reader, kinds, since));
         });
     }

@@ -112,7 +112,7 @@ public sealed class FaultClient(FaultSwitch self, IFaultPeers peers, NodeDirecto
         var nodes = Nodes();
         return nodes.TryGetValue(name, out var found)
             ? found
-            : throw new FaultRefusedException($"there is no node '{name}'; known are {string.Join(", ", nodes.Keys)}");
+            : throw new FaultRefusedException($"there is no node '{name}'. Known nodes: {string.Join(", ", nodes.Keys)}");
     }
 
     /// <summary>Every node that was ever known, by name, at its last start.</summary>

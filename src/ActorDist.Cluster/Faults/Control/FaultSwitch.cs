@@ -79,19 +79,19 @@ public sealed partial class FaultSwitch(
         if (skew.Duration() > NodeClock.MaxSkew)
         {
             throw new FaultRefusedException(
-                $"a clock's skew is at most {DurationText.Format(NodeClock.MaxSkew)} either way; it is {DurationText.Format(skew)}");
+                $"the clock skew must be at most {DurationText.Format(NodeClock.MaxSkew)} either way; it is {DurationText.Format(skew)}");
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Faults of this node's links: {Rules}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Link faults on this node: {Rules}")]
     private partial void Applied(string rules);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "This node's links are healed")]
     private partial void Healed();
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "This node's process is about to have: {Fault}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "Injecting a process fault: {Fault}")]
     private partial void Broken(ProcessFault fault);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "This node's clock is wrong by {Skew}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "This node's clock skew is set to {Skew}")]
     private partial void Skewed(string skew);
 }

@@ -42,7 +42,7 @@ public sealed class FaultPalette(IFaults faults) : CommandPaletteHandler(Definit
                 .WithSwitch("-j").WithSwitch("-J").WithSwitch("--jitter"))
             .WithArgument(b => b.WithName("rate").WithDescription("bytes per second, such as 64KiB")
                 .WithSwitch("-r").WithSwitch("-R").WithSwitch("--rate"))
-            .WithArgument(b => b.WithName("loss").WithDescription("share lost, such as 1%; TCP sends it again, 200 ms later")
+            .WithArgument(b => b.WithName("loss").WithDescription("the fraction lost, such as 1%; TCP retransmits after 200 ms")
                 .WithSwitch("-l").WithSwitch("-L").WithSwitch("--loss"))
             .WithArgument(b => Name(b, "from", "one end; without --from and --to, every link"))
             .WithArgument(b => Name(b, "to", "the other end (default: every other node)"))

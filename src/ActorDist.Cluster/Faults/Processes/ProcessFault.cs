@@ -38,9 +38,9 @@ public abstract record ProcessFault
     {
         ("kill", null) => new Kill(),
         ("pause", { } text) when DurationText.TryParse(text, out var pause) && pause > TimeSpan.Zero && pause <= MaxPause => new Pause(pause),
-        ("kill", _) => throw new FaultRefusedException("a kill is for ever; leave the time out"),
+        ("kill", _) => throw new FaultRefusedException("kill does not take a duration"),
         ("pause", _) => throw new FaultRefusedException($"a pause needs a time up to {DurationText.Format(MaxPause)}, such as 5s; it is '{time}'"),
-        _ => throw new FaultRefusedException($"a process can be given kill or pause; it is '{name}'"),
+        _ => throw new FaultRefusedException($"the process fault must be kill or pause; it is '{name}'"),
     };
 
     /// <inheritdoc/>

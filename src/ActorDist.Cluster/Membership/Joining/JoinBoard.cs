@@ -24,10 +24,11 @@ public sealed class JoinBoard : IExtension
     public string Describe()
     {
         var others = Seeds.Select(seed => $"{seed.Host}:{seed.Port}{(_faults.TryGetValue(seed, out var fault) ? $" ({fault})" : "")}");
-        return Waits is { } waited ? $"The node is in no cluster yet: its disk belongs to one, so it founds no other, and waits for {waited}. It asks {string.Join(", ", others)}."
-            : Search is { } search ? $"The node is in no cluster yet. It looks for the others at {search}."
-            : Seeds.Count == 0 ? "The node is in no cluster."
-            : $"The node is in no cluster yet: it waits for an answer of {string.Join(" or ", others)}.";
+        return Waits is { } waited ? "The node has not joined a cluster yet. Its disk belongs to an existing cluster, so it will not "
+            + $"bootstrap a new one. Waiting for {waited}. Contacting {string.Join(", ", others)}."
+            : Search is { } search ? $"The node has not joined a cluster yet. Discovering peers at {search}."
+            : Seeds.Count == 0 ? "The node has not joined a cluster."
+            : $"The node has not joined a cluster yet. Waiting for a reply from {string.Join(" or ", others)}.";
     }
 
     /// <summary>Notes why a seed cannot be reached; the last reason counts.</summary>

@@ -21,7 +21,8 @@ internal sealed class QuarantineActor : ReceiveActor
         Receive<ThisActorSystemQuarantinedEvent>(quarantine =>
         {
             var by = quarantine.RemoteAddress;
-            onFatal(new StartAgainException($"The node starts again to join the others: {by.Host}:{by.Port} has removed it before it knew that it was let in."));
+            onFatal(new StartAgainException(
+                $"The node is restarting to rejoin the cluster: {by.Host}:{by.Port} removed it before its join completed."));
             Context.Stop(Self);
         });
     }

@@ -15,7 +15,7 @@ namespace ActorDist.Cluster.Quorum.Replication;
 /// </summary>
 internal sealed class QuorumEngine : Engine<QuorumEngine>
 {
-    private const string NotFounded = "the set of replicas is not founded yet";
+    private const string NotFounded = "the replica set has not been bootstrapped yet";
 
     private readonly QuorumEngineOptions _options;
     private readonly QuorumStore _store;
@@ -159,12 +159,12 @@ internal sealed class QuorumEngine : Engine<QuorumEngine>
         foreach (var request in _underWay)
         {
             request.TrySetResult(request.Request.Operation == QuorumOperation.Get
-                ? new QuorumOutcome(OutcomeKind.Failed, "this node stops")
-                : new QuorumOutcome(OutcomeKind.Unknown, "this node stops; the write may be on some replicas"));
+                ? new QuorumOutcome(OutcomeKind.Failed, "this node is shutting down")
+                : new QuorumOutcome(OutcomeKind.Unknown, "this node is shutting down; the write may be on some replicas"));
         }
 
         foreach (var request in left.OfType<SubmittedRequest>())
-            request.TrySetResult(new QuorumOutcome(OutcomeKind.Failed, "this node stops"));
+            request.TrySetResult(new QuorumOutcome(OutcomeKind.Failed, "this node is shutting down"));
     }
 
     private void Drain()

@@ -76,7 +76,7 @@ internal sealed class RingKeeper : ReceiveActor, IWithTimers
         _unreachable.IntersectWith(members.Select(member => member.Id));
         _log.Info(
             "The quorum store's replicas {Are} {Replicas}",
-            configuration.IsJoint ? "are to be" : "are",
+            configuration.IsJoint ? "are changing to" : "are",
             string.Join(", ", ring.Members.Select(member => member.Name)));
         _ = _engine.CallAsync((engine, _) => engine.Install(cluster, placement));
     }

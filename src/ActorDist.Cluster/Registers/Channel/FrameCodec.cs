@@ -116,7 +116,7 @@ internal static class FrameCodec
         Schema.Message.KindOneofCase.RaiseFloor => new RaiseFloor(Decode(message.RaiseFloor)),
         Schema.Message.KindOneofCase.FloorRaised => new FloorRaised(Decode(message.FloorRaised)),
         Schema.Message.KindOneofCase.Drop => new Drop(Decode(message.Drop)),
-        _ => throw new FormatException("a message of a kind that this node does not know"),
+        _ => throw new FormatException("unknown message kind"),
     };
 
     private static Schema.Ballot? Encode(Ballot ballot) => ballot == Ballot.None

@@ -108,7 +108,7 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
                 engine.Replica!.CollectUnchanged(now, due, now + timeout, engine.Outbox);
         });
         await Task.WhenAll(abandoned.DistinctBy(holder => holder.Transaction).Select(_endTransaction));
-        _log.Debug("Asked for the collection of {Count} deleted registers", due.Count);
+        _log.Debug("Requested the collection of {Count} tombstones", due.Count);
     }
 
     private bool IsUp(Core.Consensus.Member member) =>

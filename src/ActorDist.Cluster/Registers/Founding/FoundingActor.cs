@@ -86,7 +86,7 @@ internal sealed class FoundingActor : ReceiveActor, IWithTimers
             Peer(node.Address).Tell(new Join(step.Cluster!));
         if (step.Announce)
         {
-            _log.Info("The registers are founded: {Configuration}, cluster {Cluster}", step.Install, step.Bind);
+            _log.Info("The registers are bootstrapped: {Configuration}, cluster {Cluster}", step.Install, step.Bind);
             foreach (var node in Others())
                 Peer(node.Address).Tell(new Told(Standing));
         }
@@ -101,11 +101,11 @@ internal sealed class FoundingActor : ReceiveActor, IWithTimers
 
     private void Say(string reason)
     {
-        _engine.WaitFor($"the registers are not founded: {reason}");
+        _engine.WaitFor($"the registers are not bootstrapped: {reason}");
         if (string.Equals(reason, _said, StringComparison.Ordinal))
             return;
         _said = reason;
-        _log.Info("The registers are not founded: {Reason}", reason);
+        _log.Info("The registers are not bootstrapped: {Reason}", reason);
     }
 
     private sealed record Tick : INoSerializationVerificationNeeded

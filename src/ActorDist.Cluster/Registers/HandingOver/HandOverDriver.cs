@@ -113,7 +113,7 @@ internal sealed class HandOverDriver : ReceiveActor, IWithTimers
         if (!configuration.IsJoint || isCalledOff || now - _standing.Since < _resumeAfter.TotalMilliseconds)
             return;
         _standing = _standing with { Since = now };
-        _log.Info("The change of the replicas has not come to its end; this node goes on with it: {Change}", configuration);
+        _log.Info("Resuming an unfinished replica set change: {Change}", configuration);
         var session = EngineOptions.NewSession();
         _ = _engine.CallAsync((engine, at) =>
         {
@@ -129,7 +129,7 @@ internal sealed class HandOverDriver : ReceiveActor, IWithTimers
         if (step.WaitsFor is null || string.Equals(step.WaitsFor, _said, StringComparison.Ordinal))
             return;
         _said = step.WaitsFor;
-        _log.Debug("The change of the replicas waits for {What}", step.WaitsFor);
+        _log.Debug("The replica set change is waiting for {What}", step.WaitsFor);
     }
 
     private sealed record Tick : INoSerializationVerificationNeeded

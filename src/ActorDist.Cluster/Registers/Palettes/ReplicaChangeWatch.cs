@@ -10,7 +10,7 @@ namespace ActorDist.Cluster.Registers.Palettes;
 /// </summary>
 internal sealed class ReplicaChangeWatch : ReceiveActor, IWithTimers
 {
-    private const string Note = "Ctrl+C ends the watching, not the change: replicas progress shows where it stands";
+    private const string Note = "The change continues if you press Ctrl+C. Check on it with: replicas progress";
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
 
     private readonly CancellationTokenSource _watching = new();

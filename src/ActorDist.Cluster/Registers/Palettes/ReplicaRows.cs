@@ -34,7 +34,7 @@ internal static class ReplicaRows
         var copies = reports.Where(report => report.Copied is not null).OrderBy(report => report.Node, StringComparer.Ordinal).ToArray();
         var first = isDriver ? Status(change).Msg
             : view.Configuration.IsJoint
-                ? "a change is under way that this node does not drive; if no node does, ask for the same change again to see it through"
+                ? "a change is under way that this node is not driving. If it stalls, repeat the same command to complete it"
             : change.Failure is { } failure ? $"no change is under way; the last one of this node failed: {failure}"
             : "no change is under way";
         var rows = copies
@@ -91,7 +91,7 @@ internal static class ReplicaRows
     }
 
     private static string Heading(ReplicasView view) => view.WaitingFor is { } waiting
-        ? $"the registers are not founded yet: {waiting}"
+        ? $"the registers are not bootstrapped yet: {waiting}"
         : $"cluster {view.Cluster} | {view.Configuration}{(view.Configuration.IsJoint ? " | changing" : "")}";
 
     private static string Row(ReplicasView view, ReplicaReport report)

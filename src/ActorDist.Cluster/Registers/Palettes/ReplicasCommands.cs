@@ -30,7 +30,7 @@ internal sealed class ReplicasCommands : CommandHandlerActor
     private void Change(IReadOnlyList<string> add, IReadOnlyList<string> remove)
     {
         if (add.Concat(remove).Any(string.IsNullOrWhiteSpace))
-            throw new CommandRefusedException("a node's name is empty; names are such as n4");
+            throw new CommandRefusedException("a node name is empty. Use names such as n4");
         Change(new ReplicaChange(add, remove));
     }
 

@@ -8,25 +8,26 @@ namespace ActorDist.Cluster.Registers.Palettes;
 public sealed class ReplicasPalette(IReplicas replicas) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>replicas</c>.</summary>
-    public static CommandPalette Definition { get; } = new("replicas", "the replicas of the registers; only people change their set",
+    public static CommandPalette Definition { get; } = new("replicas", "the replica set, which changes only by operator command",
     [
-        new CommandDefinitionBuilder().WithName("show").WithDescription("the configuration, and how each node's replica stands").Build(),
+        new CommandDefinitionBuilder().WithName("show").WithDescription("shows the replica set and the status of each node").Build(),
         new CommandDefinitionBuilder().WithName("replace")
-            .WithDescription("puts one replica in another's place while clients go on; Ctrl+C ends the watching, not the change")
-            .WithArgument(b => b.WithName("old").WithDescription("the replica that goes; it need not run")
+            .WithDescription("replaces a replica online; the change continues after Ctrl+C")
+            .WithArgument(b => b.WithName("old").WithDescription("the replica to remove, which may be down")
                 .WithSwitch("-o").WithSwitch("-O").WithSwitch("--old").IsMandatory(true).WithDefaultValue("n4"))
-            .WithArgument(b => b.WithName("with").WithDescription("the node that comes; left out: the old one's name on a new disk")
+            .WithArgument(b => b.WithName("with").WithDescription("the node to add (default: the same name on a new disk)")
                 .WithSwitch("-w").WithSwitch("-W").WithSwitch("--with"))
             .IsStreaming().Build(),
         new CommandDefinitionBuilder().WithName("add")
-            .WithDescription("adds replicas while clients go on; Ctrl+C ends the watching, not the change")
-            .WithArgument(b => Nodes(b, "a running node that comes; may be repeated")).IsStreaming().Build(),
+            .WithDescription("adds replicas online; the change continues after Ctrl+C")
+            .WithArgument(b => Nodes(b, "a running node to add; may be repeated")).IsStreaming().Build(),
         new CommandDefinitionBuilder().WithName("remove")
-            .WithDescription("removes replicas while clients go on; Ctrl+C ends the watching, not the change")
-            .WithArgument(b => Nodes(b, "a replica that goes; it need not run; may be repeated")).IsStreaming().Build(),
+            .WithDescription("removes replicas online; the change continues after Ctrl+C")
+            .WithArgument(b => Nodes(b, "a replica to remove, which may be down; may be repeated")).IsStreaming().Build(),
         new CommandDefinitionBuilder().WithName("cancel")
-            .WithDescription("calls off the change that is under way, as when a node that was to come has died").IsStreaming().Build(),
-        new CommandDefinitionBuilder().WithName("progress").WithDescription("where a change stands: its phase, and how far each copy is").Build(),
+            .WithDescription("cancels the change in progress, for example if a new replica has died").IsStreaming().Build(),
+        new CommandDefinitionBuilder().WithName("progress").WithDescription(
+            "shows the phase of the current change and the progress of each copy").Build(),
     ]);
 
     /// <inheritdoc />

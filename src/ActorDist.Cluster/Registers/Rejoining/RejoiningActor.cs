@@ -156,7 +156,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         {
             Timers.CancelAll();
             Note(_heard, static _ => true);
-            _parts.OnFatal(new StartAgainException($"The node starts again to join the others: {reason}."));
+            _parts.OnFatal(new StartAgainException($"The node is restarting to rejoin the cluster: {reason}."));
         }
         else if (step.Waits is { } waited)
         {
@@ -166,13 +166,14 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         }
         else if (step.Join is { } disk)
         {
-            Attempt(now, "The node joins its cluster again", () => _cluster.JoinSeedNodes([_heard[disk]]));
+            Attempt(now, "The node is rejoining its cluster", () => _cluster.JoinSeedNodes([_heard[disk]]));
         }
         else if (step.Begin)
         {
             _hasBegun = true;
             Attempt(
-                now, "None of the cluster's nodes is a member anywhere, and a majority of its replicas is here: the node begins anew, the others join",
+                now, "No running cluster was found, and a majority of the replicas is present. This node re-forms the cluster for the "
+                    + "others to join",
                 () => _cluster.Join(_cluster.SelfAddress));
         }
     }
@@ -182,7 +183,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     {
         var silent = Known(isSettled: false).Where(peer => !_heard.ContainsValue(peer)).ToList();
         if (silent.Count > 0)
-            Attempt(now, "The node asks those that do not answer whether it may join", () => _cluster.JoinSeedNodes(silent));
+            Attempt(now, "Trying to join through the known peers that have not answered", () => _cluster.JoinSeedNodes(silent));
     }
 
     private void Attempt(long now, string what, Action attempt)
@@ -202,7 +203,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         if (string.Equals(waits, _said, StringComparison.Ordinal))
             return;
         _said = waits;
-        _log.Info("The node's disk belongs to a cluster, so it founds no other one. It waits for {What}", waits);
+        _log.Info("The node's disk belongs to an existing cluster, so it will not bootstrap a new one. Waiting for {What}", waits);
     }
 
     private void Remember(Configuration configuration, HashSet<ReplicaId> together) => Note(
@@ -219,7 +220,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         catch (IOException e)
         {
             // The seeds are known all the same; a full disk says so elsewhere.
-            _log.Debug("Where the others are was not written: {Error}", e.Message);
+            _log.Debug("Could not save the peer addresses: {Error}", e.Message);
         }
     }
 

@@ -46,8 +46,8 @@ internal sealed class AcceptorStore : IAcceptorStore
         if (directory.Identity.ClusterId is { } joined && !string.Equals(joined, Cluster, StringComparison.Ordinal))
         {
             throw new DataDirectoryException(
-                $"The data directory {directory.Path} belongs to cluster {joined}, but its storage holds no replica of it: what it promised "
-                + $"is lost, so {DiskAdvice.StartEmpty}.");
+                $"The data directory {directory.Path} belongs to cluster {joined}, but its storage has no replica state. Its consensus "
+                + $"promises are lost, so {DiskAdvice.StartEmpty}.");
         }
 
         if (Cluster is not null)

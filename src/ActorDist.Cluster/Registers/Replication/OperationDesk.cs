@@ -225,14 +225,18 @@ internal sealed class OperationDesk(
         foreach (var operation in _underWay)
         {
             operation.Answer(new ConsensusAnswer(
-                new Outcome(OutcomeKind.Unknown, null, default, "this node stops; the operation may have taken effect or may yet"),
+                new Outcome(
+                    OutcomeKind.Unknown,
+                    null,
+                    default,
+                    "this node is shutting down; the operation may have taken effect or may still do so"),
                 null,
                 null));
         }
 
         _underWay.Clear();
         foreach (var operation in neverTaken)
-            operation.Answer(new ConsensusAnswer(Failed("this node stops"), null, null));
+            operation.Answer(new ConsensusAnswer(Failed("this node is shutting down"), null, null));
     }
 
     private static Outcome Failed(string reason) => new(OutcomeKind.Failed, null, default, reason);
@@ -246,7 +250,8 @@ internal sealed class OperationDesk(
         (OutcomeKind.Failed, { } there) => there,
         (_, { Kind: OutcomeKind.Failed }) => here,
         _ => new Outcome(
-            OutcomeKind.Unknown, here.Version, default, $"the node that it was handed to did not settle it; here: {here.Reason}"),
+            OutcomeKind.Unknown, here.Version, default,
+                $"the operation was forwarded to another node, which returned no result. On this node: {here.Reason}"),
     };
 
     /// <summary>

@@ -13,7 +13,7 @@ internal static class RegisterMetrics
     private static readonly Meter Meter = new("ActorDist.Registers");
 
     private static readonly Histogram<double> Duration = Meter.CreateHistogram<double>(
-        "actordist.register.operation.duration", "s", "Time from an operation's submission at this node to its answer");
+        "actordist.register.operation.duration", "s", "Operation latency on this node, from submission to reply");
 
     private static readonly Dictionary<(OutcomeKind Kind, bool IsRead), TagList> Tags = Enum.GetValues<OutcomeKind>()
         .SelectMany(kind => (bool[])[false, true], (kind, isRead) => (kind, isRead))

@@ -24,7 +24,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
     private readonly ChosenFeed _feed;
     private readonly Outbox _outbox = new();
     private long _holdUntil;
-    private string? _waitingFor = "the registers are being founded";
+    private string? _waitingFor = "the registers are being bootstrapped";
 
     /// <summary>Does nothing until it is started.</summary>
     public ReplicaEngine(
@@ -50,7 +50,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
     /// <summary>Why no operation can be done; null once the registers are founded.</summary>
     public string? WaitingFor => !(Replica?.Configuration.Epoch > 0) ? Volatile.Read(ref _waitingFor)
         : Replica.IsTrusted ? null
-        : "a majority of the replicas has not compared yet what it remembers of this node's disk";
+        : "waiting for a majority of the replicas to confirm that this node's disk is not an old copy";
 
     /// <summary>What the step under way wants done; for calls that step the replica.</summary>
     public Outbox Outbox => _outbox;

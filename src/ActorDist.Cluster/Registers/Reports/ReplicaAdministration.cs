@@ -74,7 +74,7 @@ internal sealed class ReplicaAdministration(
         if (configuration is { IsJoint: true } joint && !Configuration.AreSame(target, joint.New) && !Configuration.AreSame(target, joint.Old))
         {
             throw new ReplicaChangeException(
-                $"Another change is under way: {joint}. Ask for the same again to see it through, or call it off with replicas cancel.");
+                $"Another change is under way: {joint}. Repeat that change to complete it, or run replicas cancel.");
         }
 
         if (!configuration.IsJoint)
@@ -125,7 +125,7 @@ internal sealed class ReplicaAdministration(
         foreach (var name in change.Remove)
         {
             if (target.RemoveAll(member => string.Equals(member.Name, name, StringComparison.Ordinal)) == 0)
-                throw new ReplicaChangeException($"'{name}' is no replica; the replicas are {known}.");
+                throw new ReplicaChangeException($"'{name}' is not a replica; the replicas are {known}.");
         }
 
         foreach (var name in change.Add)
@@ -139,11 +139,12 @@ internal sealed class ReplicaAdministration(
             }
 
             if (named.Find(node => !old.Exists(member => member.Id == ReplicaNodes.IdOf(node))) is not { } added)
-                throw new ReplicaChangeException($"'{name}' is a replica already, on the disk that it has; the replicas are {known}.");
+                throw new ReplicaChangeException($"'{name}' is already a replica with its current disk; the replicas are {known}.");
             if (target.Exists(member => string.Equals(member.Name, name, StringComparison.Ordinal)))
             {
                 throw new ReplicaChangeException(
-                    $"A replica named '{name}' is there already, on another disk: remove it in the same change (replicas replace -o {name}).");
+                    $"A replica named '{name}' already exists with another disk. Remove it in the same change (replicas replace -o "
+                    + $"{name}).");
             }
 
             target.Add(new Member(ReplicaNodes.IdOf(added), name));

@@ -121,8 +121,8 @@ internal sealed class ReturningActor : ReceiveActor, IWithTimers
             return;
         Timers.CancelAll();
         _parts.OnFatal(new DataDirectoryException(
-            $"The data directory {_parts.Directory} is an older copy: {lacks}. What was acknowledged since is on the other replicas and not here: "
-            + $"{DiskAdvice.StartEmpty}."));
+            $"The data directory {_parts.Directory} is an older copy: {lacks}. It lacks acknowledged writes that the other replicas have, "
+            + $"so {DiskAdvice.StartEmpty}."));
     }
 
     private void Tell()
@@ -149,7 +149,7 @@ internal sealed class ReturningActor : ReceiveActor, IWithTimers
         catch (IOException e)
         {
             // Every other node remembers the same; a full disk says so elsewhere.
-            _log.Debug("What is known of other disks was not written: {Error}", e.Message);
+            _log.Debug("Could not save the synced positions of the other nodes: {Error}", e.Message);
         }
     }
 

@@ -65,24 +65,25 @@ public sealed class Founding(bool isFounder, int replicas)
         if (!(begun is null ? IsOldest ?? isFounder : string.Equals(begun, self.Self.Id.ToString(), StringComparison.Ordinal)))
         {
             return Wait(begun is not null && !others.Any(id => string.Equals(id.ToString(), begun, StringComparison.Ordinal))
-                ? $"the node with disk {begun} has begun to found them and is not here; if that disk is gone, nothing was ever stored: "
-                    + "start all nodes with empty data directories"
-                : $"no node has told of a configuration yet; the {(IsOldest is null ? "first seed" : "oldest member")} founds it once {replicas} nodes are up");
+                ? $"the node with disk {begun} started the bootstrap and is missing. If that disk is lost, no data was stored yet: start "
+                  + "all nodes with empty data directories"
+                : $"no node has reported a replica set yet. The {(IsOldest is null ? "first seed" : "oldest member")} bootstraps it once "
+                  + $"{replicas} nodes are up");
         }
 
         if (members < replicas || heard.Count + 1 < members)
         {
             return Wait(string.Create(
                 CultureInfo.InvariantCulture,
-                $"{heard.Count + 1} of {Math.Max(members, replicas)} nodes are here; the registers are founded when all are "
+                $"{heard.Count + 1} of {Math.Max(members, replicas)} nodes are present, and bootstrap requires all of them "
                 + $"(actordist.node.replicas = {replicas})"));
         }
 
         var cluster = self.Self.Id.ToString();
         if (heard.Find(standing => standing.Cluster is { } other && !string.Equals(other, cluster, StringComparison.Ordinal)) is { } stranger)
         {
-            return Wait($"node {stranger.Self.Name} belongs to cluster {stranger.Cluster}, whose founder's disk is gone: "
-                + "nothing was ever stored in it, so start its nodes with empty data directories");
+            return Wait($"node {stranger.Self.Name} belongs to cluster {stranger.Cluster}, whose bootstrapping node lost its disk. That "
+                + "cluster stored no data, so start its nodes with empty data directories");
         }
 
         var unbound = heard.Where(standing => standing.Cluster is null).Select(standing => standing.Self.Id).ToImmutableArray();

@@ -22,6 +22,6 @@ internal sealed class Pending(RegisterRequest request, bool isRead)
     public bool IsOutOfRange => Result.Kind == Evaluation.Forgotten && MinVersion is not null && !AcceptSent;
 
     public Outcome Expired() => AcceptSent
-        ? Outcome.Unknown(Since, "no quorum confirmed it in time; it may have taken effect or may yet")
+        ? Outcome.Unknown(Since, "no quorum confirmed it in time; it may have taken effect or may still do so")
         : Outcome.Failed("no quorum answered in time; it was not proposed");
 }

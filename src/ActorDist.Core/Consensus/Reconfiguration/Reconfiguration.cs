@@ -98,7 +98,7 @@ internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options)
         else if (Configuration.AreSame(configuration.New, _target))
             Finish(configuration);
         else if (_hasJoined)
-            End(ReconfigurationPhase.Failed, $"the change was called off: {configuration}");
+            End(ReconfigurationPhase.Failed, $"the change was cancelled: {configuration}");
         else
             Decide(ReconfigurationPhase.DecidingJoint, configuration);
     }

@@ -38,14 +38,15 @@ public sealed class StoreHandOver(Configuration joint, long patience)
         var behind = reachable.Keys.Where(node => !Follows(node)).ToImmutableArray();
         var step = new HandOverStep { Round = _round, Behind = behind, PassedOver = [.. away.Select(member => member.Name).Order(StringComparer.Ordinal)] };
         if (!behind.IsEmpty)
-            return step with { WaitsFor = $"{Names(behind.Select(node => reachable[node]))} to go by the new replicas too" };
+            return step with { WaitsFor = $"{Names(behind.Select(node => reachable[node]))} to adopt the new replica set" };
         if (awaited.Length > 0 && now < _waitsUntil)
         {
             var seconds = (_waitsUntil.Value - now + 999) / 1000;
             return step with
             {
                 WaitsFor = string.Create(
-                    CultureInfo.InvariantCulture, $"{Names(awaited.Select(member => member.Name))}, which cannot be reached; the change goes on without it in {seconds} s"),
+                    CultureInfo.InvariantCulture, $"{Names(awaited.Select(member => member.Name))}, which cannot be reached. The change "
+                        + $"continues without it in {seconds} s"),
             };
         }
 

@@ -15,7 +15,8 @@ public readonly record struct DiskMark(long Incarnation, ulong Start, ulong Sync
     /// </summary>
     public string? Lacks(DiskMark known) => this switch
     {
-        _ when Incarnation < known.Incarnation => $"it has been started {known.Incarnation} times and counts {Incarnation}",
+        _ when Incarnation < known.Incarnation =>
+            $"it records {Incarnation} starts, but the node has been started {known.Incarnation} times",
         _ when Incarnation == known.Incarnation && Start != known.Start => $"it has been started {known.Incarnation} times already",
         _ when Synced < known.Synced => $"{known.Synced - Synced} changes that were on it are missing",
         _ => null,

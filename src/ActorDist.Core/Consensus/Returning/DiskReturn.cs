@@ -22,7 +22,7 @@ public sealed class DiskReturn(ReplicaId self)
         if (lacks is null)
             _agreeing.Add(node);
         else
-            Lacks ??= $"{lacks}, as {name} remembers";
+            Lacks ??= $"{lacks}, according to {name}";
     }
 
     /// <summary>Whether it may take part.</summary>

@@ -19,7 +19,7 @@ internal sealed class HashForest
     public HashForest(QuorumReplicaOptions options)
     {
         if (options.TreeBits is < 2 or > 20 || options.TreeBits % 2 != 0)
-            throw new ArgumentOutOfRangeException(nameof(options), options.TreeBits, "TreeBits is an even number from 2 to 20");
+            throw new ArgumentOutOfRangeException(nameof(options), options.TreeBits, "TreeBits must be an even number from 2 to 20");
         _options = options;
     }
 

@@ -152,8 +152,8 @@ internal sealed class PutRequest(
         var reason = _written is null
             ? $"no replica confirmed the write {when}"
             : stored < sizes.W
-                ? $"w is {sizes.W}, but {stored} replicas confirmed the write {when}; it may spread to others yet"
-                : $"pw is {primarySizes.PW}, but {onPrimaries} primaries confirmed the write {when}; it may spread to others yet";
+                ? $"w is {sizes.W}, but {stored} replicas confirmed the write {when}; it may still reach others"
+                : $"pw is {primarySizes.PW}, but {onPrimaries} primaries confirmed the write {when}; it may still reach others";
         Answer(new QuorumOutcome(OutcomeKind.Unknown, reason + Rejection) { Dot = _dot });
     }
 }

@@ -80,7 +80,7 @@ internal sealed record RequestSettings(BucketOptions Bucket, IReadOnlyList<Quoru
     private static string? WriteFault(QuorumRequest request, BucketOptions bucket)
     {
         if (request.Operation == QuorumOperation.Delete)
-            return request.Context is null ? "a delete needs the context of a get: without one it could not say what it deletes" : null;
+            return request.Context is null ? "a delete needs the context of a get, which identifies the values to delete" : null;
         return request.Value.Length > bucket.ValueLimit
             ? $"the value is {request.Value.Length} bytes, the limit is {bucket.ValueLimit}"
             : null;

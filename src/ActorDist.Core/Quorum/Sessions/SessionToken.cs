@@ -31,7 +31,8 @@ public readonly record struct SessionToken(ReadOnlyMemory<byte> Bytes)
     public static SessionToken New(SessionGuarantees guarantees)
     {
         if (!IsKnown(guarantees))
-            throw new ArgumentOutOfRangeException(nameof(guarantees), guarantees, "a session promises one of its guarantees, or both");
+            throw new ArgumentOutOfRangeException(
+                nameof(guarantees), guarantees, "a session requires read-your-writes, monotonic reads, or both");
         return new SessionToken(new[] { Version, (byte)guarantees });
     }
 

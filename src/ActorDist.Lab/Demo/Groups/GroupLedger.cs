@@ -33,11 +33,11 @@ internal sealed record GroupLedger(string? Violation, string? Gap, int Created, 
             else if (run.Find(step => !step.IsAcknowledged) is { } unanswered)
                 gap ??= $"{name}: {unanswered.Key} was never acknowledged";
             else if (run.Find(step => !step.IsConverged) is { } open)
-                gap ??= $"{name}: {open.Key} was acknowledged, and the group did not come to have what was asked for in time";
+                gap ??= $"{name}: {open.Key} was acknowledged, but the group did not reach the requested size in time";
         }
 
         if (at < done.Length)
-            violation ??= $"{name}: after all that was asked for, the cloud {(done[at] > 0 ? "created" : "deleted")} {done.Length - at} servers more";
+            violation ??= $"{name}: the cloud {(done[at] > 0 ? "created" : "deleted")} {done.Length - at} more servers than requested";
 
         return new GroupLedger(violation, violation is null ? gap : null, done.Count(change => change > 0), done.Count(change => change < 0));
     }

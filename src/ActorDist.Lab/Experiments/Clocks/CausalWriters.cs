@@ -50,7 +50,7 @@ internal sealed class CausalWriters(ExperimentCluster cluster, Random random)
             var number = done.Count.ToString(CultureInfo.InvariantCulture);
             var write = await cluster.Quorum(node).PutAsync($"sets/{name}", number, Put, read.Context, cancellation);
             if (!write.IsDone || write.Dot is null)
-                throw new ClusterException($"a put was not done: {write.Error}");
+                throw new ClusterException($"a put did not succeed: {write.Error}");
             done.Add(new CausalWrite(
                 node, past, write.Dot, new EventClock(read.Clock), await StampAsync(node, $"{name}-{number}", cancellation)));
         }
@@ -63,9 +63,9 @@ internal sealed class CausalWriters(ExperimentCluster cluster, Random random)
     {
         var write = await cluster.Quorum(node).PutAsync($"lww/{name}", "now", "w=1&sloppy=off", context: null, cancellation);
         if (!write.IsDone)
-            throw new ClusterException($"a put was not done: {write.Error}");
+            throw new ClusterException($"a put did not succeed: {write.Error}");
         var read = await ReadAsync(node, $"lww/{name}", "r=1&sloppy=off", cancellation);
-        var parts = (read.WrittenAt ?? throw new ClusterException($"lww/{name} has no time")).Split('+');
+        var parts = (read.WrittenAt ?? throw new ClusterException($"lww/{name} has no timestamp")).Split('+');
         return new HybridTimestamp(
             long.Parse(parts[0], CultureInfo.InvariantCulture), ushort.Parse(parts[1], CultureInfo.InvariantCulture));
     }

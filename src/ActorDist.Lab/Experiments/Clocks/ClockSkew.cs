@@ -24,7 +24,7 @@ internal sealed class ClockSkew : IClusterExperiment
     public string Name => "clock-skew";
 
     /// <inheritdoc/>
-    public string Claim => "A node whose clock is 5 s behind has its acknowledged writes lost where the last write wins; the register loses none.";
+    public string Claim => "If a node's clock is 5 s behind, last-write-wins loses its acknowledged writes. Registers lose none.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
@@ -41,7 +41,8 @@ internal sealed class ClockSkew : IClusterExperiment
         var lost = await WriteAsync(cluster, lastWrite, "skewed", cancellation);
         var lostByRegister = await WriteAsync(cluster, registers, "skewed", cancellation);
         if (lost.Lost > before.Lost)
-            cluster.Run.Observed(ExperimentCluster.ClockOf(Wrong), $"{lost.Lost} of its writes count as older than ones acknowledged before them");
+            cluster.Run.Observed(
+                ExperimentCluster.ClockOf(Wrong), $"{lost.Lost} of its writes got older timestamps than writes acknowledged before them");
 
         cluster.Run.Phase("judging");
         var (consistent, available) = (
@@ -57,7 +58,8 @@ internal sealed class ClockSkew : IClusterExperiment
             : lost.Acknowledged == 0 || lostByRegister.Acknowledged == 0 ? Finding.Unknown("no later write was acknowledged", counts)
             : lost.Lost == 0 ? Finding.Unknown("last-write-wins lost nothing", counts)
             : consistent.Verdict == Verdict.Unknown ? Finding.Unknown($"the registers: {consistent.Sentence}", counts)
-            : available.Verdict != Verdict.Violated ? Finding.Unknown($"last-write-wins lost writes, and its history does not show it: {available.Sentence}", counts)
+            : available.Verdict != Verdict.Violated
+                ? Finding.Unknown($"last-write-wins lost writes, but the checker did not detect it: {available.Sentence}", counts)
             : Finding.Held(counts);
 
         StoreHistory History(string store) => cluster.Run.Store(store, cluster.Nodes.Count, _ => "all");
@@ -86,7 +88,9 @@ internal sealed class ClockSkew : IClusterExperiment
             }
         }
 
-        cluster.Say(on.History.Store, $"{phase}: {acknowledged} writes at {Wrong} were acknowledged after one at n1; {lost} of them are gone");
+        cluster.Say(
+            on.History.Store,
+            $"{phase}: {acknowledged} writes on {Wrong} were acknowledged after a write on n1, and {lost} of them were lost");
         return (acknowledged, lost);
     }
 }

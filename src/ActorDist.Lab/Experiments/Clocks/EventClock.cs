@@ -34,6 +34,6 @@ internal sealed class EventClock
         return colon > 0 && !text.Contains('/', StringComparison.Ordinal)
             && long.TryParse(text.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var count)
             ? (text[..colon], count)
-            : throw new ClusterException($"'{text}' is no event of a replica in its first epoch, such as n1:3.");
+            : throw new ClusterException($"'{text}' is not a dot from a replica's first epoch, such as n1:3.");
     }
 }

@@ -5,7 +5,7 @@ internal sealed class OrderTally
 {
     /// <summary>What <see cref="Rows"/> are.</summary>
     public static readonly string[] Columns =
-        ["phase", "clock", "pairs of which one saw the other", "ordered wrongly", "concurrent pairs", "given an order"];
+        ["phase", "clock", "causally related pairs", "ordered wrongly", "concurrent pairs", "given an order"];
 
     /// <summary>Pairs of which one happened before the other.</summary>
     public int Related { get; private set; }

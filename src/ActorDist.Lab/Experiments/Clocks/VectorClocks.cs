@@ -22,7 +22,8 @@ internal sealed class VectorClocks : IClusterExperiment
 
     /// <inheritdoc/>
     public string Claim =>
-        "Vector clocks order exactly the pairs of writes of which one saw the other; wall clocks with skew order some backwards, and concurrent ones too.";
+        "Vector clocks order exactly the causally related writes. Skewed wall clocks reverse some of them, and also order concurrent "
+        + "writes.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
@@ -35,7 +36,8 @@ internal sealed class VectorClocks : IClusterExperiment
     {
         cluster.Run.Phase("siblings");
         var (kept, replaced) = await SiblingsAsync(cluster, cancellation);
-        cluster.Say("siblings", $"{kept} of {SiblingObjects} objects show all {cluster.Nodes.Count} writes of one context; {replaced} show only the write that saw them all");
+        cluster.Say("siblings", $"{kept} of {SiblingObjects} objects kept all {cluster.Nodes.Count} concurrent writes as siblings. In "
+            + $"{replaced}, a write with the merged context replaced them");
 
         var writers = new CausalWriters(cluster, new Random(cluster.Seed));
         var (right, skewed) = (new OrderTally(), new OrderTally());
@@ -47,9 +49,11 @@ internal sealed class VectorClocks : IClusterExperiment
         for (var i = 0; i < Objects; i++)
             skewed.Add(await writers.WriteAsync($"skewed-{i}", WritesEach, cancellation));
         if (skewed.WrongByWall > 0)
-            cluster.Run.Observed(ExperimentCluster.ClockOf(Wrong), $"{skewed.WrongByWall} writes have a time before that of a write that they saw");
+            cluster.Run.Observed(
+                ExperimentCluster.ClockOf(Wrong), $"{skewed.WrongByWall} writes have an older timestamp than a write that they depend on");
         cluster.Run.Measured(new RunTable(
-            "Orders of pairs of writes of an object", OrderTally.Columns, [.. right.Rows("right clocks"), .. skewed.Rows($"{Wrong} wrong by {Skew}")]));
+            "How each clock orders pairs of writes to one "
+            + "object", OrderTally.Columns, [.. right.Rows("accurate clocks"), .. skewed.Rows($"{Wrong} skewed by {Skew}")]));
 
         (string, long)[] counts =
         [
@@ -61,13 +65,17 @@ internal sealed class VectorClocks : IClusterExperiment
             ("ordered wrongly by right wall clocks", right.WrongByWall), ("ordered wrongly by skewed wall clocks", skewed.WrongByWall),
         ];
         var (wrong, ordered) = (right.WrongByVector + skewed.WrongByVector, right.OrderedByVector + skewed.OrderedByVector);
-        return kept < SiblingObjects ? Finding.Violated($"{SiblingObjects - kept} objects do not show all writes of one context", counts)
-            : replaced < SiblingObjects ? Finding.Violated($"{SiblingObjects - replaced} objects show more or less than the write that saw all", counts)
-            : writers.NotReplaced > 0 ? Finding.Violated($"{writers.NotReplaced} values were shown beside one whose writer had seen them", counts)
-            : wrong > 0 ? Finding.Violated($"vector clocks do not order {wrong} pairs of which one saw the other", counts)
-            : ordered > 0 ? Finding.Violated($"vector clocks order {ordered} pairs of which neither saw the other", counts)
+        return kept < SiblingObjects
+            ? Finding.Violated($"{SiblingObjects - kept} objects did not keep all concurrent writes as siblings", counts)
+            : replaced < SiblingObjects ? Finding.Violated(
+                $"in {SiblingObjects - replaced} objects, a write with the merged context was not the only value left", counts)
+            : writers.NotReplaced > 0
+                ? Finding.Violated($"{writers.NotReplaced} values remained as siblings of a write that should have replaced them", counts)
+            : wrong > 0 ? Finding.Violated($"vector clocks misordered {wrong} causally related pairs", counts)
+            : ordered > 0 ? Finding.Violated($"vector clocks ordered {ordered} concurrent pairs", counts)
             : right.Concurrent + skewed.Concurrent == 0 ? Finding.Unknown("no two writes were concurrent", counts)
-            : skewed.WrongByWall == 0 ? Finding.Unknown("the skewed clock ordered every pair rightly: no write saw one of a node that is ahead", counts)
+            : skewed.WrongByWall == 0 ? Finding.Unknown(
+                "the skewed clock ordered every pair correctly, because no write depended on one from a node with a later clock", counts)
             : Finding.Held(counts);
     }
 
@@ -94,7 +102,7 @@ internal sealed class VectorClocks : IClusterExperiment
         ExperimentCluster cluster, string node, string key, string value, string? context, CancellationToken cancellation)
     {
         if (await cluster.Quorum(node).PutAsync(key, value, "w=3&sloppy=off", context, cancellation) is { IsDone: false } write)
-            throw new ClusterException($"a put was not done: {write.Error}");
+            throw new ClusterException($"a put did not succeed: {write.Error}");
     }
 
     private static async Task<QuorumRead> SeenAsync(ExperimentCluster cluster, string key, CancellationToken cancellation)

@@ -16,7 +16,8 @@ internal sealed class CounterAgainstRegister : IClusterExperiment
     public string Name => "crdt-vs-lww";
 
     /// <inheritdoc/>
-    public string Claim => "Clients at three nodes that read, add one and write lose acknowledged updates where the last writer wins; the counter that merges loses none.";
+    public string Claim => "Concurrent read-modify-write increments on three nodes lose acknowledged updates in a last-write-wins "
+        + "register. A CRDT counter loses none.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
@@ -45,7 +46,8 @@ internal sealed class CounterAgainstRegister : IClusterExperiment
             ExperimentCluster.Patience,
             TimeSpan.FromMilliseconds(200),
             cancellation);
-        cluster.Say("read", $"{written.Acknowledged} times one was added to the register, which is {register}; {counted.Acknowledged} times to the counter, which is {counter}");
+        cluster.Say("read", $"the register is {register} after {written.Acknowledged} increments, and the counter is {counter} after "
+            + $"{counted.Acknowledged}");
         (string, long)[] counts =
         [
             ("writes acknowledged", written.Acknowledged), ("lost by the register", written.Acknowledged - register),
@@ -54,8 +56,8 @@ internal sealed class CounterAgainstRegister : IClusterExperiment
         ];
         return counter < counted.Acknowledged ? Finding.Violated($"{counted.Acknowledged} increments were acknowledged, and the counter is {counter}", counts)
             : counter > counted.Acknowledged + counted.Unknown ? Finding.Violated($"the counter is {counter}, which is more than was ever added", counts)
-            : !isSame ? Finding.Unknown("the nodes did not come to show the same", counts)
-            : register >= written.Acknowledged ? Finding.Unknown("no two writers met: the register lost nothing", counts)
+            : !isSame ? Finding.Unknown("the nodes did not converge", counts)
+            : register >= written.Acknowledged ? Finding.Unknown("no two writes overlapped, so the register lost nothing", counts)
             : Finding.Held(counts);
     }
 

@@ -19,7 +19,8 @@ internal sealed class DuplicatedOperations : IClusterExperiment
     public string Name => "op-duplicate";
 
     /// <inheritdoc/>
-    public string Claim => "An operation that is delivered twice or never gives a wrong count for good; the twin by states counts right at every node.";
+    public string Claim =>
+        "An operation-based counter stays wrong if an operation is duplicated or lost. A state-based counter is correct on every node.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []).WithSettings("n2", $"{Fault}=twice").WithSettings("n3", $"{Fault}=never");
@@ -51,15 +52,17 @@ internal sealed class DuplicatedOperations : IClusterExperiment
         cluster.Run.Phase("settling");
         var twins = await SettledAsync(cluster, ByStates, "twin", counts => counts.All(count => count == acknowledged), cancellation);
         var sums = await SettledAsync(cluster, ByOperations, "sum", counts => counts[0] == acknowledged && counts[1] > acknowledged && counts[2] < acknowledged, cancellation);
-        cluster.Say("counted", $"{acknowledged} times one was added; by states n1, n2 and n3 show {string.Join(", ", twins)}, by operations {string.Join(", ", sums)}");
+        cluster.Say("counted", $"after {acknowledged} increments, the state-based counter on n1, n2 and n3 is {string.Join(", ", twins)}, "
+            + $"and the operation-based one is {string.Join(", ", sums)}");
         (string, long)[] counts =
         [
             ("increments acknowledged", acknowledged), ("by operations, delivered once", sums[0]), ("by operations, some twice", sums[1]),
             ("by operations, some never", sums[2]), ("by states, least", twins.Min()), ("by states, most", twins.Max()),
         ];
-        return twins.Any(count => count != acknowledged) ? Finding.Violated("the twin by states does not show what was added", counts)
-            : sums[0] != acknowledged ? Finding.Violated($"where operations are delivered once the count is {sums[0]}", counts)
-            : sums[1] <= acknowledged || sums[2] >= acknowledged ? Finding.Unknown("no operation suffered the fault", counts)
+        return twins.Any(count => count != acknowledged)
+            ? Finding.Violated("the state-based counter does not match the acknowledged increments", counts)
+            : sums[0] != acknowledged ? Finding.Violated($"the node that delivers each operation once counted {sums[0]}", counts)
+            : sums[1] <= acknowledged || sums[2] >= acknowledged ? Finding.Unknown("no operation was duplicated or lost", counts)
             : Finding.Held(counts);
     }
 

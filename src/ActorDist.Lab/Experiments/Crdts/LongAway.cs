@@ -23,7 +23,8 @@ internal sealed class LongAway : IClusterExperiment
     public string Name => "long-away";
 
     /// <inheritdoc/>
-    public string Claim => "What was counted counts once, and what was removed stays away, whoever was gone and for however long.";
+    public string Claim =>
+        "After a long outage of one node or of all nodes, no CRDT increment counts twice and no removed element returns.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true,
@@ -46,7 +47,7 @@ internal sealed class LongAway : IClusterExperiment
         // Of three members one alone is no majority, and ends itself; of the two that are left, the other one may go and come back.
         await ExperimentCluster.UntilAsync(
             async token => (await Task.WhenAll(((string[])["n1", "n2"]).Select(name => cluster.Node(name).Client.MembersAsync(token)))).All(view => view.Member("n3") is null),
-            "n3 is no member any more",
+            "n3 is no longer a member",
             cancellation);
         await cluster.KillAsync("n1", cancellation);
         await cluster.StartAsync("n1", cancellation);
@@ -54,7 +55,7 @@ internal sealed class LongAway : IClusterExperiment
         await Task.Delay(Pruned + Remembered + Remembered, cancellation);
         await cluster.StartAsync("n3", cancellation);
         if (await OtherAsync(First) is { } afterOne)
-            return Finding.Violated($"n3 was away for long, and {afterOne}");
+            return Finding.Violated($"after a long outage of n3, {afterOne}");
 
         cluster.Run.Phase("all-away");
         // n3 is the first to go, and what it counted is moved: the others must still know that when all come back.
@@ -65,7 +66,7 @@ internal sealed class LongAway : IClusterExperiment
         await Task.Delay(Remembered + Remembered, cancellation);
         await Task.WhenAll(cluster.Nodes.Select(node => cluster.StartAsync(node.Name, cancellation)));
         return await OtherAsync(First + Second) is { } afterAll
-            ? Finding.Violated($"all were away for long, and {afterAll}")
+            ? Finding.Violated($"after a long outage of all nodes, {afterAll}")
             : Finding.Held(("likes", First + Second), ("nodes that came back", 1 + cluster.Nodes.Count));
 
         async Task ChangeAsync(string node, string type, string name, CrdtAct act, string level = "all")
@@ -81,7 +82,9 @@ internal sealed class LongAway : IClusterExperiment
             {
                 string? seen = null;
                 if (!await Polling.UntilAsync(_ => ShowsAsync(), ExperimentCluster.Patience, Interval, cancellation))
-                    return seen is null ? throw new ClusterException($"{node.Name} could not be read") : $"{node.Name} shows {seen} in place of {likes} likes and red";
+                    return seen is null
+                        ? throw new ClusterException($"{node.Name} could not be read")
+                        : $"{node.Name} shows {seen} instead of {likes} likes and red";
 
                 async Task<bool> ShowsAsync()
                 {

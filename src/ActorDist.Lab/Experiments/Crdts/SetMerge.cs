@@ -16,7 +16,7 @@ internal sealed class SetMerge : IClusterExperiment
     public string Name => "set-merge";
 
     /// <inheritdoc/>
-    public string Claim => "{1}, {1,2} and {1,3} meet at {1,2,3}, whoever hears of whom first, over links that are cut again and again.";
+    public string Claim => "The sets {1}, {1,2} and {1,3} converge to {1,2,3} in any merge order, despite repeated network partitions.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ExperimentCluster.WhereNobodyLeaves(3);
@@ -37,8 +37,8 @@ internal sealed class SetMerge : IClusterExperiment
             cluster.Run.Phase($"apart-{round}");
             // Each round another node hears of the others last.
             var (alone, left, right) = (nodes[round % 3], nodes[(round + 1) % 3], nodes[(round + 2) % 3]);
-            await cluster.BreakAsync(new LinkFault.Partition([left], [alone, right]), $"nobody hears {left}", cancellation);
-            await cluster.BreakAsync(new LinkFault.Partition([right], [alone, left]), $"nobody hears {right}", cancellation);
+            await cluster.BreakAsync(new LinkFault.Partition([left], [alone, right]), $"{left} is isolated", cancellation);
+            await cluster.BreakAsync(new LinkFault.Partition([right], [alone, left]), $"{right} is isolated", cancellation);
             await AddAsync(left, "2");
             await AddAsync(right, "3");
             if (await IsAsync(alone, name, "1") && await IsAsync(left, name, "1,2") && await IsAsync(right, name, "1,3"))
@@ -50,24 +50,24 @@ internal sealed class SetMerge : IClusterExperiment
             await cluster.HealAsync(cancellation);
 
             cluster.Run.Phase($"flaky-{round}");
-            await cluster.BreakAsync(new LinkFault.Partition([alone], [right]), $"{alone} and {right} do not hear each other", cancellation);
+            await cluster.BreakAsync(new LinkFault.Partition([alone], [right]), $"{alone} and {right} are partitioned", cancellation);
             if (await OtherAsync([alone], name, "1,2,3") is { } notMerged)
                 return Finding.Violated(notMerged);
             await cluster.HealAsync(cancellation);
             if (await OtherAsync(nodes, name, "1,2,3") is { } notMet)
                 return Finding.Violated(notMet);
             met++;
-            cluster.Say("met", $"all show {{1,2,3}}; {alone} heard of {right} through {left}");
+            cluster.Say("met", $"all show {{1,2,3}}. {alone} received the update from {right} through {left}");
 
             async Task AddAsync(string node, string element)
             {
                 if (await cluster.Crdts(node).ChangeAsync(Type, name, new CrdtAct("add", element), "local", cancellation) != OperationOutcome.Ok)
-                    throw new ClusterException($"{node} did not take {element}");
+                    throw new ClusterException($"{node} did not acknowledge adding {element}");
             }
         }
 
         (string, long)[] counts = [("rounds", Rounds), ("apart as they should be", apart), ("met", met)];
-        return apart < Rounds ? Finding.Unknown("copies were not apart when the links were cut", counts) : Finding.Held(counts);
+        return apart < Rounds ? Finding.Unknown("the replicas did not diverge during the partition", counts) : Finding.Held(counts);
 
         async Task<bool> IsAsync(string node, string name, string expected) => string.Equals(await ShownAsync(node, name), expected, StringComparison.Ordinal);
 
@@ -79,7 +79,8 @@ internal sealed class SetMerge : IClusterExperiment
             foreach (var node in all)
             {
                 if (!await Polling.UntilAsync(_ => IsAsync(node, name, expected), ExperimentCluster.Patience, Interval, cancellation))
-                    return $"{node} shows {{{await ShownAsync(node, name)}}} after {ExperimentCluster.Patience.TotalSeconds:0} s, and not {{{expected}}}";
+                    return $"{node} shows {{{await ShownAsync(node, name)}}} instead of {{{expected}}} after "
+                        + $"{ExperimentCluster.Patience.TotalSeconds:0} s";
             }
 
             return null;

@@ -16,7 +16,8 @@ internal sealed class ShoppingCart : IClusterExperiment
     public string Name => "cart";
 
     /// <inheritdoc/>
-    public string Claim => "Milk that one side removes while the other adds it is in the cart after the heal where adds win, and is not where removes win; bread that only one touched is as that one left it.";
+    public string Claim => "One side of a partition removes milk from a cart while the other adds it. After the heal, an add-wins set has "
+        + "the milk and a remove-wins set does not. Both keep the changes that did not conflict.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ExperimentCluster.WhereNobodyLeaves(3);
@@ -32,7 +33,7 @@ internal sealed class ShoppingCart : IClusterExperiment
         }
 
         cluster.Run.Phase("partition");
-        await cluster.BreakAsync(new LinkFault.Partition(["n1"], ["n2", "n3"]), "n1 and the others do not hear each other", cancellation);
+        await cluster.BreakAsync(new LinkFault.Partition(["n1"], ["n2", "n3"]), "n1 is isolated", cancellation);
         foreach (var type in (string[])[AddWins, RemoveWins])
         {
             await DoAsync("n1", type, "remove", "milk", "local");
@@ -48,11 +49,11 @@ internal sealed class ShoppingCart : IClusterExperiment
 
         cluster.Run.Phase("after");
         var (adds, removes) = (await MeetAsync(AddWins), await MeetAsync(RemoveWins));
-        cluster.Say("met", $"where adds win: {{{adds}}}; where removes win: {{{removes}}}");
+        cluster.Say("met", $"add-wins: {{{adds}}}, remove-wins: {{{removes}}}");
         (string, long)[] counts = [("nodes", cluster.Nodes.Count), ("elements where adds win", Count(adds)), ("elements where removes win", Count(removes))];
-        return adds is not "eggs,milk" ? Finding.Violated($"where adds win the cart has {adds}", counts)
-            : removes is not "eggs" ? Finding.Violated($"where removes win the cart has {removes}", counts)
-            : !isApart ? Finding.Unknown("the sides were not apart", counts)
+        return adds is not "eggs,milk" ? Finding.Violated($"the add-wins cart contains {adds}", counts)
+            : removes is not "eggs" ? Finding.Violated($"the remove-wins cart contains {removes}", counts)
+            : !isApart ? Finding.Unknown("the replicas did not diverge during the partition", counts)
             : Finding.Held(counts);
 
         async Task DoAsync(string node, string type, string act, string element, string level)

@@ -15,7 +15,7 @@ internal sealed record ThresholdRow(
 {
     /// <summary>What <see cref="Cells"/> are.</summary>
     public static readonly string[] Columns =
-        ["threshold", "mistakes", "mistakes an hour", "mistake lasts, mean ms", "detection, mean ms", "detection, longest ms"];
+        ["threshold", "mistakes", "mistakes per hour", "mistake duration, mean ms", "detection, mean ms", "detection, longest ms"];
 
     private const double Nanoseconds = 1e6;
 

@@ -45,7 +45,8 @@ internal sealed class EventLoop : ISimulatedExperiment
         var turns = new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler;
         await Task.Factory.StartNew(
             () => Task.WhenAll(Enumerable.Range(0, Senders).Select(_ => IncrementAsync(shared))), cancellation, TaskCreationOptions.None, turns).Unwrap();
-        run.Say("shared", $"{Senders} senders incremented {All} times; the counter says {shared.Value}, and up to {shared.MostInside} were in it at once");
+        run.Say("shared", $"{Senders} senders made {All} increments. The counter is {shared.Value}, and up to {shared.MostInside} "
+            + "increments ran concurrently");
 
         run.Phase("actor");
         var (counter, count) = (new SharedCounter(), 0L);
@@ -66,15 +67,16 @@ internal sealed class EventLoop : ISimulatedExperiment
             await system.Terminate();
         }
 
-        run.Say("actor", $"{Senders} senders told it {All} times; the counter says {count}, and up to {counter.MostInside} were in it at once");
+        run.Say(
+            "actor", $"{Senders} senders sent {All} increments. The counter is {count}, and at most {counter.MostInside} ran at a time");
         (string, long)[] counts =
         [
             ("increments each way", All), ("counted by shared state", shared.Value), ("lost by shared state", All - shared.Value),
             ("at once in shared state", shared.MostInside), ("counted by the actor", count), ("at once in the actor", counter.MostInside),
         ];
-        return count != All ? Finding.Violated($"the actor was told {All} increments and counted {count}", counts)
-            : counter.MostInside > 1 ? Finding.Violated($"{counter.MostInside} increments were in the actor at once", counts)
-            : shared.Value == All ? Finding.Unknown("shared state lost nothing: no two increments met", counts)
+        return count != All ? Finding.Violated($"the actor was sent {All} increments and counted {count}", counts)
+            : counter.MostInside > 1 ? Finding.Violated($"{counter.MostInside} increments ran concurrently in the actor", counts)
+            : shared.Value == All ? Finding.Unknown("no two increments overlapped, so shared state lost nothing", counts)
             : Finding.Held(counts);
     }
 

@@ -16,7 +16,7 @@ internal sealed class BusyMachine : IClusterExperiment
     public string Name => "busy-machine";
 
     /// <inheritdoc/>
-    public string Claim => "Ten minutes of six busy loops on the machine of the nodes: nobody is downed.";
+    public string Claim => "No node is downed while six busy loops compete for the CPU for ten minutes.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(5, "demo", freePorts: true, []);
@@ -51,7 +51,7 @@ internal sealed class BusyMachine : IClusterExperiment
 
                 if (clock.Elapsed >= said)
                 {
-                    cluster.Say("busy", $"for {said.TotalMinutes:0} minutes: {suspicions} times somebody was seen unreachable in {looks} looks");
+                    cluster.Say("busy", $"for {said.TotalMinutes:0} minutes: {suspicions} reports of an unreachable node in {looks} polls");
                     said += Word;
                 }
             }
@@ -61,7 +61,7 @@ internal sealed class BusyMachine : IClusterExperiment
         var after = ended.Count > 0 ? [] : await UidsAsync(cluster.Nodes[0], cancellation);
         (string, long)[] counts = [("looks", looks), ("not answered", unanswered), ("seen unreachable", suspicions), ("ended", ended.Count)];
         return ended.Count > 0 ? Finding.Violated($"{Names.Of(ended)} ended", counts)
-            : !after.SetEquals(before) ? Finding.Violated("the members are not the same as before", counts)
+            : !after.SetEquals(before) ? Finding.Violated("the membership changed", counts)
             : Finding.Held(counts);
     }
 

@@ -17,9 +17,9 @@ internal sealed class Cut(int first, bool oneWay = false) : SplitExperiment
 
     /// <inheritdoc/>
     public override string Claim => (first == Last
-            ? "A cut of two against two: the side of the lowest address lives on, without a majority of the replicas it acknowledges nothing"
-            : $"A cut of {first} against {Last}{(oneWay ? " that loses what goes one way" : "")}: the majority lives on")
-        + ", the other ends first, and never do two sides live.";
+            ? "In a 2 / 2 partition, the side with the lowest address survives, but acknowledges nothing without a majority of the replicas"
+            : $"In a{(oneWay ? " one-way" : "")} {first} / {Last} partition, the majority survives")
+        + ". The other side shuts down before it is removed, so there is no split brain.";
 
     /// <inheritdoc/>
     public override ClusterSpec Cluster => ClusterSpec.Of(first + Last, "demo", freePorts: true, ["actordist.faults.enabled=on"]);
@@ -34,7 +34,9 @@ internal sealed class Cut(int first, bool oneWay = false) : SplitExperiment
 
     /// <inheritdoc/>
     protected override string NotServed =>
-        first > Last ? base.NotServed : "a half of the replicas acknowledged a request, or did not say that it cannot";
+        first > Last
+            ? base.NotServed
+            : "a side with only half of the replicas acknowledged a request, or did not report that it has no majority";
 
     /// <inheritdoc/>
     protected override async Task<bool> ServesAsync(
@@ -51,12 +53,12 @@ internal sealed class Cut(int first, bool oneWay = false) : SplitExperiment
         if (!oneWay)
         {
             await cluster.BreakAsync(
-                new LinkFault.Partition(left, right), $"{Names.Of(left)} and {Names.Of(right)} do not hear each other", cancellation);
+                new LinkFault.Partition(left, right), $"{Names.Of(left)} and {Names.Of(right)} are partitioned", cancellation);
             return null;
         }
 
         foreach (var (from, to) in right.SelectMany(from => left.Select(to => (from, to))))
-            await cluster.BreakAsync(new LinkFault.OneWay(from, to), $"what {from} sends to {to} is lost", cancellation);
+            await cluster.BreakAsync(new LinkFault.OneWay(from, to), $"messages from {from} to {to} are dropped", cancellation);
         return null;
     }
 }

@@ -14,7 +14,8 @@ internal sealed class Flapping : SplitExperiment
     public override string Name => "cut-flapping";
 
     /// <inheritdoc/>
-    public override string Claim => "A cut of 3 against 2 that comes and goes: the majority lives on, whoever else lives is a member of it, and never do two sides live.";
+    public override string Claim =>
+        "Under a flapping 3 / 2 partition, the majority survives and every surviving node belongs to it. There is no split brain.";
 
     /// <inheritdoc/>
     protected override IReadOnlyList<NodeProcess> Survivors(IReadOnlyList<NodeProcess> nodes) => [.. nodes.Take(3)];

@@ -12,7 +12,8 @@ internal sealed class LeftWhileJoining : IClusterExperiment
     public string Name => "left-while-joining";
 
     /// <inheritdoc/>
-    public string Claim => "A node that is left alone while it joins ends, and keeps no membership alive that others could join.";
+    public string Claim =>
+        "A node that loses contact with the cluster while joining shuts down, so other nodes cannot form a second cluster with it.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(1, "lab", freePorts: true, ["akka.cluster.leader-actions-interval=1h"]);
@@ -30,11 +31,12 @@ internal sealed class LeftWhileJoining : IClusterExperiment
         cluster.Say("paused", $"{member.Name} by SIGSTOP");
 
         if (!await Polling.UntilAsync(_ => Task.FromResult(joining.State == NodeState.Ended), ExperimentCluster.Patience, Interval, cancellation))
-            return Finding.Violated($"{joining.Name} hears nobody, and runs still after {ExperimentCluster.Patience.TotalSeconds:0} s");
+            return Finding.Violated(
+                $"{joining.Name} reaches no member but is still running after {ExperimentCluster.Patience.TotalSeconds:0} s");
         cluster.Say("ended", joining.Name);
         return joining.ExitCode == Downed
             ? Finding.Held(("nodes that ended", 1))
-            : Finding.Unknown($"{joining.Name} ended with exit code {joining.ExitCode}, not as one that is downed");
+            : Finding.Unknown($"{joining.Name} exited with code {joining.ExitCode} instead of the code for a downed node");
     }
 
     private static async Task<bool> IsJoiningAsync(NodeProcess node, CancellationToken cancellation) =>

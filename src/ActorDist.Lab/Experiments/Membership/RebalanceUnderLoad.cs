@@ -22,7 +22,8 @@ internal sealed class RebalanceUnderLoad : IClusterExperiment
 
     /// <inheritdoc/>
     public string Claim =>
-        "Nodes join, leave and come back under load, and shards move: every acknowledged request is executed once, and none fails for good.";
+        "While nodes join, leave and rejoin under load and shards rebalance, every request is eventually acknowledged and executes "
+        + "exactly once.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
@@ -93,7 +94,7 @@ internal sealed class RebalanceUnderLoad : IClusterExperiment
         return judgement.Verdict == Judged.Violated ? Finding.Violated(judgement.Sentence, counts)
             : flow.WrongAnswers.Count > 0 ? Finding.Violated(flow.WrongAnswers.First(), counts)
             : flow.Acknowledged.Count < requests.Count ? Finding.Violated($"{requests.Count - flow.Acknowledged.Count} requests were never acknowledged", counts)
-            : again == 0 ? Finding.Unknown("no request that was asked again was answered", counts)
+            : again == 0 ? Finding.Unknown("no retried request was answered", counts)
             : phases.Find(each => each.Acknowledged == 0) is { Phase: { } silent } ? Finding.Unknown($"nothing was acknowledged while {silent}", counts)
             : phases.Skip(1).All(each => each.Moved == 0) ? Finding.Unknown("no shard moved", counts)
             : judgement.Verdict == Judged.Unknown ? Finding.Unknown(judgement.Sentence, counts)
@@ -106,7 +107,7 @@ internal sealed class RebalanceUnderLoad : IClusterExperiment
             await change();
             await Task.Delay(Quiet, cancellation);
             phases.Add((phase, flow.Acknowledged.Count - before, await moves.CountAsync(cancellation)));
-            cluster.Say(phase, $"{phases[^1].Acknowledged} requests acknowledged, {phases[^1].Moved} shards at another node than before");
+            cluster.Say(phase, $"{phases[^1].Acknowledged} requests acknowledged, {phases[^1].Moved} shards moved");
         }
     }
 

@@ -13,7 +13,8 @@ internal sealed class SecondCluster : IClusterExperiment
     public string Name => "second-cluster";
 
     /// <inheritdoc/>
-    public string Claim => "A node whose disk belongs to a cluster never founds another one: it waits for the others, and all are one cluster again.";
+    public string Claim =>
+        "A node whose disk belongs to a cluster never bootstraps a second one. It waits for the other nodes and rejoins them.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
@@ -26,11 +27,12 @@ internal sealed class SecondCluster : IClusterExperiment
         cluster.StartByItself(First);
         var first = cluster.Node(First);
         if (await Polling.UntilAsync(async token => await UpAsync(first, token) > 0, Alone, Interval, cancellation))
-            return Finding.Violated($"{First}, whose disk belongs to a cluster of {cluster.Nodes.Count}, founded one by itself");
+            return Finding.Violated(
+                $"{First} bootstrapped a cluster alone, although its disk belongs to a cluster of {cluster.Nodes.Count}");
         var reasons = await first.Client.ReasonsAsync(cancellation);
         cluster.Say("waits", $"{First}: {string.Join(" ", reasons)}");
         if (reasons.Count == 0)
-            return Finding.Unknown($"{First} did not say what it waits for");
+            return Finding.Unknown($"{First} did not report why it is waiting");
 
         foreach (var node in cluster.Nodes.Where(node => node != first))
             await cluster.StartAsync(node.Name, cancellation);

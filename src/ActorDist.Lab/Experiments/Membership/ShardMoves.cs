@@ -21,7 +21,7 @@ internal sealed class ShardMoves(ExperimentCluster cluster)
                 now = homes;
                 return true;
             },
-            "every region says which shards it has",
+            "every region reports its shards",
             cancellation);
         _homes = now;
         return ShardHomes.Moves(before, now).Count;

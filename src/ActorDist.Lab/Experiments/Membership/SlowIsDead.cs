@@ -11,7 +11,8 @@ internal sealed class SlowIsDead : SplitExperiment
     public override string Name => "slow-is-dead";
 
     /// <inheritdoc/>
-    public override string Claim => "A node that stands still looks like a dead one and is removed; when it goes on it finds out and ends, and takes nothing over.";
+    public override string Claim =>
+        "A paused node is indistinguishable from a dead one and is removed. When it resumes, it shuts down without taking over any shard.";
 
     /// <inheritdoc/>
     protected override IReadOnlyList<NodeProcess> Survivors(IReadOnlyList<NodeProcess> nodes) => [.. nodes.SkipLast(1)];
@@ -37,8 +38,8 @@ internal sealed class SlowIsDead : SplitExperiment
             Interval,
             cancellation);
         if (!isRemoved)
-            return $"{paused.Name} stands still, and is a member still after {ExperimentCluster.Patience.TotalSeconds:0} s";
-        cluster.Say("removed", $"{paused.Name}, which still stands there");
+            return $"{paused.Name} is paused but is still a member after {ExperimentCluster.Patience.TotalSeconds:0} s";
+        cluster.Say("removed", $"{paused.Name}, which is still paused");
         await paused.ResumeAsync(cancellation);
         cluster.Say("resumed", $"{paused.Name} by SIGCONT");
         return null;

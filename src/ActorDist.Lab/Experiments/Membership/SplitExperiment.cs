@@ -69,9 +69,9 @@ internal abstract class SplitExperiment : IClusterExperiment
         if (watch.Ended.Count > 0)
             cluster.Observed($"{Names.Of(watch.Ended.Select(node => node.Name))} shut down");
         foreach (var node in watch.Ended)
-            cluster.Say("ended", $"{node.Name}, by itself, after {watch.EndOf(node)!.Value.TotalSeconds:0.0} s");
+            cluster.Say("ended", $"{node.Name} shut itself down after {watch.EndOf(node)!.Value.TotalSeconds:0.0} s");
         if (watch.Margin is { } gap)
-            cluster.Say("margin", $"{gap.TotalSeconds:0.0} s from the end of a process until somebody had removed it");
+            cluster.Say("margin", $"{gap.TotalSeconds:0.0} s between a node's exit and its removal from the cluster");
         cluster.Say("lives", Names.Of(watch.Living.Select(node => node.Name)));
 
         List<(string, long)> counts =
@@ -83,17 +83,18 @@ internal abstract class SplitExperiment : IClusterExperiment
         if (watch.Margin is { } margin)
             counts.Add(("margin in ms", (long)margin.TotalMilliseconds));
         var died = watch.Ended.Intersect(survivors).Select(node => node.Name).ToList();
-        return died.Count > 0 ? Finding.Violated($"{Names.Of(died)} ended, though the side was to live on", [.. counts])
+        return died.Count > 0 ? Finding.Violated($"{Names.Of(died)} shut down on the side that should have survived", [.. counts])
             : contradiction is not null ? Finding.Violated(contradiction, [.. counts])
             : watch.TooEarly.Count > 0 ? Finding.Violated(watch.TooEarly[0], [.. counts])
             : !isSettled ? Finding.Violated(
-                $"{Names.Of(watch.Living.Select(node => node.Name))} live and are not one cluster after {ExperimentCluster.Patience.TotalSeconds:0} s", [.. counts])
+                $"{Names.Of(watch.Living.Select(node => node.Name))} are running but do not form one cluster after "
+                + $"{ExperimentCluster.Patience.TotalSeconds:0} s", [.. counts])
             : !isServed ? Finding.Violated(NotServed, [.. counts])
             : Finding.Held([.. counts]);
     }
 
     /// <summary>What is wrong where <see cref="ServesAsync"/> says no.</summary>
-    protected virtual string NotServed => "some shard answered nobody on the side that lives on";
+    protected virtual string NotServed => "a shard did not answer on the surviving side";
 
     /// <summary>Whether what lives on serves as it should: the owner of every request answers.</summary>
     /// <param name="requestIds">Requests acknowledged before.</param>

@@ -30,7 +30,8 @@ internal sealed class SplitWatch(IReadOnlyList<NodeProcess> nodes, Stopwatch clo
     public IReadOnlyList<string> TooEarly =>
     [
         .. _removals.Where(pair => pair.Value.State == NodeState.Running)
-            .Select(pair => $"{pair.Key.Viewer} had removed {pair.Key.Member} at {pair.Value.At.TotalSeconds:0.00} s, while its process ran"),
+            .Select(pair =>
+                $"{pair.Key.Viewer} removed {pair.Key.Member} at {pair.Value.At.TotalSeconds:0.00} s, while that node was still running"),
     ];
 
     /// <summary>

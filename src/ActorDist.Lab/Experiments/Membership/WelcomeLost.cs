@@ -18,7 +18,8 @@ internal sealed class WelcomeLost : IClusterExperiment
     public string Name => "welcome-lost";
 
     /// <inheritdoc/>
-    public string Claim => "A node that is removed before its welcome reached it becomes a member all the same, with nobody's help.";
+    public string Claim =>
+        "A joining node that is removed before its Welcome message arrives still becomes a member, without operator action.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(1, "lab", freePorts: true, []);
@@ -41,10 +42,10 @@ internal sealed class WelcomeLost : IClusterExperiment
         await UntilMembersAsync(member, 1, $"{joining.Name} has left", cancellation);
         joining.WipeDisk();
 
-        await cluster.BreakAsync(new LinkFault.Slow(Delay), $"what {member.Name} sends takes {Delay}", cancellation);
+        await cluster.BreakAsync(new LinkFault.Slow(Delay), $"messages from {member.Name} are delayed by {Delay}", cancellation);
         cluster.Faults.Launch(joining.Name);
-        await UntilMembersAsync(member, 2, $"{member.Name} takes {joining.Name} in", cancellation);
-        await cluster.BreakAsync(new LinkFault.OneWay(member.Name, joining.Name), $"what {member.Name} sends is lost", cancellation);
+        await UntilMembersAsync(member, 2, $"{member.Name} admits {joining.Name}", cancellation);
+        await cluster.BreakAsync(new LinkFault.OneWay(member.Name, joining.Name), $"messages from {member.Name} are dropped", cancellation);
         await UntilMembersAsync(member, 1, $"{member.Name} removes {joining.Name}", cancellation);
         cluster.Say("removed", $"{joining.Name}, by {member.Name}");
         if (joining.State != NodeState.Running || (await joining.Client.MembersAsync(cancellation)).Members.Count > 0)
@@ -53,7 +54,8 @@ internal sealed class WelcomeLost : IClusterExperiment
         await cluster.HealAsync(cancellation);
         return await Polling.UntilAsync(token => AreUpAsync(joining, token), ExperimentCluster.Patience, Interval, cancellation)
             ? Finding.Held(("members", 2))
-            : Finding.Violated($"every link is whole, and {joining.Name} is no member after {ExperimentCluster.Patience.TotalSeconds:0} s");
+            : Finding.Violated(
+                $"all links are restored, but {joining.Name} is not a member after {ExperimentCluster.Patience.TotalSeconds:0} s");
     }
 
     private static async Task<bool> AreUpAsync(NodeProcess node, CancellationToken cancellation) =>

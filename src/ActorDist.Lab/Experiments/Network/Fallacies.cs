@@ -25,7 +25,7 @@ internal sealed class Fallacies : IClusterExperiment
 
     /// <inheritdoc/>
     public string Claim =>
-        "Latency, loss, bandwidth and a cut are seen from inside as much as they are made: in round trips before, during and after.";
+        "Injected latency, loss, bandwidth limits and a partition each show up in round-trip times, which recover after the heal.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ExperimentCluster.WhereNobodyLeaves(3);
@@ -40,10 +40,12 @@ internal sealed class Fallacies : IClusterExperiment
         await RoundTrips.MeasureAsync("warm-up", cluster.Quorum("n1"), isCut: false, cancellation);
         var before = await MeasureAsync(cluster, "before", fault: null, "", cancellation);
         var delay = await MeasureAsync(cluster, "latency", new LinkFault.Slow(Delay: $"{Delay}ms"), $"every link delays by {Delay} ms", cancellation);
-        var loss = await MeasureAsync(cluster, "loss", new LinkFault.Slow(Loss: "20%"), "every link loses 20 % of its frames, which TCP sends again", cancellation);
-        var rate = await MeasureAsync(cluster, "bandwidth", new LinkFault.Slow(Rate: "128KiB"), "every link carries 128 KiB a second", cancellation);
+        var loss = await MeasureAsync(
+            cluster, "loss", new LinkFault.Slow(Loss: "20%"), "every link loses 20 % of its frames, which TCP retransmits", cancellation);
+        var rate = await MeasureAsync(
+            cluster, "bandwidth", new LinkFault.Slow(Rate: "128KiB"), "every link is limited to 128 KiB/s", cancellation);
         var cut = await MeasureAsync(
-            cluster, "cut", new LinkFault.Partition(["n1", "n2"], ["n3"]), "n3 hears nobody, and nobody hears n3", cancellation);
+            cluster, "cut", new LinkFault.Partition(["n1", "n2"], ["n3"]), "n3 is isolated", cancellation);
         var after = await MeasureAsync(cluster, "after", fault: null, "", cancellation);
         cluster.Run.Measured(new RunTable("Round trips", RoundTrips.Columns, [.. new[] { before, delay, loss, rate, cut, after }.Select(row => row.Cells)]));
 
@@ -55,12 +57,14 @@ internal sealed class Fallacies : IClusterExperiment
             ("put of 60 KiB before in ms", (long)before.Put!), ("with bandwidth", (long)rate.Put!), ("round trip after in microseconds", (long)(1000 * after.Median)),
         ];
         var carried = 1000.0 * RoundTrips.LargeValue / Rate;
-        return delay.Median < 2 * Delay ? Violated($"a delay of {Delay} ms each way, and a round trip takes {delay.Median:0.0} ms")
-            : rate.Put < 0.8 * carried ? Violated($"60 KiB at 128 KiB a second take {carried:0} ms, and were put in {rate.Put:0} ms")
-            : late == 0 ? Violated($"a fifth of the frames is lost, and no round trip was late by a retransmission")
-            : cut.Gets.Count > 0 ? Violated($"all three replicas answered {cut.Gets.Count} gets in the cut")
-            : after.Median >= before.Median + (2 * Delay) ? Violated($"after the heal a round trip takes {after.Median:0.0} ms, and {before.Median:0.0} ms before")
-            : new[] { before, delay, loss, rate, after }.Any(row => row.Unanswered > 0) ? Finding.Unknown("gets were not answered where no link was cut", counts)
+        return delay.Median < 2 * Delay ? Violated($"a round trip took {delay.Median:0.0} ms despite a delay of {Delay} ms each way")
+            : rate.Put < 0.8 * carried ? Violated($"60 KiB at 128 KiB/s should take {carried:0} ms, but the put took {rate.Put:0} ms")
+            : late == 0 ? Finding.Violated("no round trip was delayed by a retransmission despite 20 % loss", counts)
+            : cut.Gets.Count > 0 ? Violated($"all three replicas answered {cut.Gets.Count} gets during the partition")
+            : after.Median >= before.Median + (2 * Delay)
+                ? Violated($"a round trip takes {after.Median:0.0} ms after the heal, and took {before.Median:0.0} ms before the faults")
+            : new[] { before, delay, loss, rate, after }.Any(row => row.Unanswered > 0)
+                ? Finding.Unknown("some gets were not answered although no link was cut", counts)
             : delay.Median > before.Median + (2 * Delay) + Busy ? Finding.Unknown("the machine was too busy: round trips took longer than their delay explains", counts)
             : Finding.Held(counts);
 

@@ -17,7 +17,7 @@ internal sealed record RoundTrips(string Phase, IReadOnlyList<double> Gets, int 
 
     /// <summary>What <see cref="Cells"/> are.</summary>
     public static readonly string[] Columns =
-        ["phase", "gets answered by three", "median ms", "90 % below ms", "longest ms", "not answered", "put of 60 KiB, median ms"];
+        ["phase", "gets answered by three", "median ms", "p90 ms", "longest ms", "not answered", "put of 60 KiB, median ms"];
 
     private const int Asked = 40;
     private const int AskedInACut = 10;
@@ -62,7 +62,7 @@ internal sealed record RoundTrips(string Phase, IReadOnlyList<double> Gets, int 
             var write = await node.PutAsync(
                 string.Create(CultureInfo.InvariantCulture, $"sets/{phase}-{i}"), Large, "w=3&sloppy=off&timeout=8s", context: null, cancellation);
             if (!write.IsDone)
-                throw new ClusterException($"a put of {LargeValue} bytes was not done: {write.Error}");
+                throw new ClusterException($"a put of {LargeValue} bytes did not succeed: {write.Error}");
             puts.Add(Stopwatch.GetElapsedTime(began).TotalMilliseconds);
         }
 

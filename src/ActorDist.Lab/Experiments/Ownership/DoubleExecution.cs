@@ -27,7 +27,8 @@ internal sealed class DoubleExecution : IClusterExperiment
 
     /// <inheritdoc/>
     public string Claim =>
-        "A request submitted at both sides of a partition takes effect once, since a register decides it; owners by membership alone execute it twice.";
+        "A request submitted on both sides of a partition takes effect once, because a register decides it. Owners chosen by membership "
+        + "alone execute it twice.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ExperimentCluster.WhereNobodyLeaves(5);
@@ -37,7 +38,8 @@ internal sealed class DoubleExecution : IClusterExperiment
     {
         var (requests, naive) = (Workload.Of(cluster.Seed, Requests), new NaiveOwners(cluster.Run));
         cluster.Run.Phase("partition");
-        await cluster.BreakAsync(new LinkFault.Partition(Three, Two), $"{Names.Of(Three)} and {Names.Of(Two)} do not hear each other", cancellation);
+        await cluster.BreakAsync(
+            new LinkFault.Partition(Three, Two), $"{Names.Of(Three)} and {Names.Of(Two)} are partitioned", cancellation);
         await UntilSuspectsAsync(cluster, Left, Two, cancellation);
         await UntilSuspectsAsync(cluster, Right, Three, cancellation);
         var views = await Task.WhenAll(new[] { Left, Right }.Select(node => cluster.Node(node).Client.MembersAsync(cancellation)));
@@ -82,11 +84,12 @@ internal sealed class DoubleExecution : IClusterExperiment
         return decided.Verdict == Judged.Violated ? Finding.Violated(decided.Sentence, counts)
             : right > 0 ? Finding.Violated($"the minority acknowledged {right} requests in the partition", counts)
             : Array.TrueForAll(settled, each => each == OperationOutcome.Ok) && capacity != wanted
-                ? Finding.Violated($"the requests change servers by {wanted}, and they were changed by {capacity}", counts)
+                ? Finding.Violated($"the requests add up to a change of {wanted} servers, but the capacity changed by {capacity}", counts)
             : left == 0 ? Finding.Unknown("nothing was executed in the partition", counts)
-            : decided.UnknownOperations > 0 ? Finding.Unknown($"{decided.UnknownOperations} requests were not settled after the heal", counts)
+            : decided.UnknownOperations > 0
+                ? Finding.Unknown($"{decided.UnknownOperations} requests still had an unknown outcome after the heal", counts)
             : decided.Verdict == Judged.Unknown ? Finding.Unknown(decided.Sentence, counts)
-            : undecided.Verdict != Judged.Violated ? Finding.Unknown("owners by membership executed nothing twice", counts)
+            : undecided.Verdict != Judged.Violated ? Finding.Unknown("the owners chosen by membership alone executed nothing twice", counts)
             : Finding.Held(counts);
     }
 
@@ -110,7 +113,7 @@ internal sealed class DoubleExecution : IClusterExperiment
     private static async Task UntilSuspectsAsync(
         ExperimentCluster cluster, string node, IReadOnlyCollection<string> others, CancellationToken cancellation)
     {
-        var what = $"{node} calls {(others.Count == 0 ? "nobody" : Names.Of(others))} unreachable";
+        var what = $"{node} reports {(others.Count == 0 ? "no node" : Names.Of(others))} as unreachable";
         await ExperimentCluster.UntilAsync(
             async token => (await cluster.Node(node).Client.MembersAsync(token)).Unreachable.Select(each => each.Name)
                 .ToHashSet(StringComparer.Ordinal).SetEquals(others),

@@ -23,7 +23,8 @@ internal sealed class PartitionOfASet : IClusterExperiment
     public string Name => "partition-of-a-set";
 
     /// <inheritdoc/>
-    public string Claim => "The numbers 1 to 5 are divided over the nodes; one is killed, its number is owned again, and no number ever has two owners with valid sessions.";
+    public string Claim => "The numbers 1 to 5 are divided among the nodes. When a node is killed, its number is reassigned, and no "
+        + "number ever has two owners with valid sessions.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(Numbers.Length, "lab", freePorts: true, []);
@@ -75,7 +76,7 @@ internal sealed class PartitionOfASet : IClusterExperiment
             ("longest time without an owner in ms", gap / 1_000_000), ("writes of an old epoch refused", refused),
         ];
         return judgement.Verdict == Verdict.Violated ? Finding.Violated(judgement.Sentence, counts)
-            : refused < orphans.Count ? Finding.Violated($"{orphans.Count - refused} writes with an old epoch were taken", counts)
+            : refused < orphans.Count ? Finding.Violated($"{orphans.Count - refused} writes with an old epoch were accepted", counts)
             : orphans.Count == 0 ? Finding.Unknown("the node that was killed owned nothing", counts)
             : judgement.Verdict == Verdict.Unknown ? Finding.Unknown(judgement.Sentence, counts)
             : Finding.Held(counts);
@@ -102,7 +103,7 @@ internal sealed class PartitionOfASet : IClusterExperiment
                 owned = workers.ToDictionary(worker => worker.Name, worker => worker.Owned, StringComparer.Ordinal);
                 return Task.FromResult(owned.Values.Count(items => items.Count == 1) == Numbers.Length);
             },
-            "each number has an owner of its own",
+            "each number has a different owner",
             cancellation);
         return owned;
     }
@@ -125,7 +126,7 @@ internal sealed class PartitionOfASet : IClusterExperiment
                     refused += write.Code == HttpStatusCode.PreconditionFailed ? 1 : 0;
                     return write.Code is HttpStatusCode.PreconditionFailed or HttpStatusCode.OK;
                 },
-                $"a write to {number} with its old epoch is taken or refused",
+                $"a write to {number} with its old epoch is accepted or rejected",
                 cancellation);
         }
 

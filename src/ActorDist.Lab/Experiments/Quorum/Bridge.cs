@@ -23,7 +23,8 @@ internal sealed class Bridge : IClusterExperiment
     public string Name => "bridge";
 
     /// <inheritdoc/>
-    public string Claim => "With one node in both groups both believe in a majority: the quorum store diverges into siblings, a register refuses one side.";
+    public string Claim => "If one node bridges a partition, both sides see a majority. The quorum store accepts both writes as siblings, "
+        + "and a register rejects one.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ExperimentCluster.WhereNobodyLeaves(
@@ -39,13 +40,13 @@ internal sealed class Bridge : IClusterExperiment
             if (!(await cluster.Quorum(Left).PutAsync(Key(i), "before", "w=5", context: null, cancellation)).IsDone
                 || !IsTaken(await left.DoAsync(Register(i), RegisterCommand.Put("before", ifVersion: 0), cancellation)))
             {
-                throw new ClusterException("what both sides shall replace could not be written");
+                throw new ClusterException("the initial values could not be written");
             }
         }
 
         await cluster.BreakAsync(
             new LinkFault.Partition([Left, "n2"], ["n4", Right]),
-            "n1, n2 and n4, n5 hear each other no more; n3 hears all",
+            "n1, n2 and n4, n5 are partitioned, and n3 reaches all of them",
             cancellation);
         await cluster.UntilReachesAsync(Left, ["n2", "n3"], cancellation);
         await cluster.UntilReachesAsync(Right, ["n3", "n4"], cancellation);
@@ -67,13 +68,15 @@ internal sealed class Bridge : IClusterExperiment
         }
 
         cluster.Say("quorum", $"{both} of {Keys} objects: w=3 of n=5 was acknowledged on both sides; {siblings} show both as siblings");
-        cluster.Say("registers", $"{taken} of {Keys}: one side's write was taken, {refused}: and the other's was refused; {twice}: both were taken");
+        cluster.Say(
+            "registers",
+            $"{taken} of {Keys} accepted one side's write, {refused} also rejected the other side's, and {twice} accepted both");
         await cluster.HealAsync(cancellation);
         var torn = await cluster.UntilWholeAsync(Left, [.. Enumerable.Range(0, Keys).Select(Key)], cancellation);
         var kept = 0;
         for (var i = 0; i < Keys; i++)
             kept += await ShowsBothAsync(cluster.Quorum(Left), Key(i), "r=5&sloppy=off", cancellation) ? 1 : 0;
-        cluster.Say("whole", $"all five replicas of {Keys - torn} objects hold the same; {kept} show both sides' writes");
+        cluster.Say("whole", $"{Keys - torn} objects converged on all five replicas, and {kept} show both sides' writes");
 
         (string, long)[] counts =
         [
@@ -81,7 +84,7 @@ internal sealed class Bridge : IClusterExperiment
             ("siblings after the heal", kept), ("not whole", torn), ("registers taken by one side", taken),
             ("registers that refused the other", refused), ("registers taken by both", twice),
         ];
-        return twice > 0 ? Finding.Violated($"{twice} registers took the writes of both sides at one version", counts)
+        return twice > 0 ? Finding.Violated($"{twice} registers accepted writes from both sides at the same version", counts)
             : torn > 0 ? Finding.Violated($"the replicas of {torn} objects differ {ExperimentCluster.Patience.TotalSeconds:0} s after the heal", counts)
             : siblings < both || kept < both ? Finding.Violated($"{both - Math.Min(siblings, kept)} objects lack an acknowledged write", counts)
             : believers < 2 || both < Keys || refused == 0 ? Finding.Unknown("the sides did not both write, or no register refused one", counts)

@@ -16,7 +16,7 @@ internal sealed class LastWriteWinsLoss : IClusterExperiment
     public string Name => "lww-loss";
 
     /// <inheritdoc/>
-    public string Claim => "With one clock 5 s behind, last-write-wins loses later, acknowledged writes; siblings lose none.";
+    public string Claim => "With one clock 5 s behind, last-write-wins loses newer acknowledged writes. Keeping siblings loses none.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []).WithClockSkew(Slow, Skew);
@@ -24,7 +24,7 @@ internal sealed class LastWriteWinsLoss : IClusterExperiment
     /// <inheritdoc/>
     public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
     {
-        cluster.Say("clocks", $"{Slow} is wrong by {Skew}, n1 and n3 are right");
+        cluster.Say("clocks", $"{Slow} is skewed by {Skew}, while n1 and n3 are accurate");
         var (latest, lost) = await WriteAsync(cluster, "lww", cancellation);
         var (kept, missing) = await WriteAsync(cluster, "sets", cancellation);
         (string, long)[] counts =
@@ -32,7 +32,7 @@ internal sealed class LastWriteWinsLoss : IClusterExperiment
             ("acknowledged later, last write wins", latest), ("lost by last write wins", lost),
             ("acknowledged later, siblings", kept), ("lost by siblings", missing),
         ];
-        return missing > 0 ? Finding.Violated($"{missing} acknowledged writes are in no sibling", counts)
+        return missing > 0 ? Finding.Violated($"{missing} acknowledged writes are missing from the siblings", counts)
             : kept == 0 || latest == 0 ? Finding.Unknown("no later write was acknowledged", counts)
             : lost == 0 ? Finding.Unknown("last-write-wins lost nothing", counts)
             : Finding.Held(counts);
@@ -47,7 +47,7 @@ internal sealed class LastWriteWinsLoss : IClusterExperiment
             var key = $"{bucket}/{i}";
             var first = await cluster.Quorum("n1").PutAsync(key, "first", "w=2", context: null, cancellation);
             if (!first.IsDone)
-                throw new ClusterException($"a put was not done: {first.Error}");
+                throw new ClusterException($"a put did not succeed: {first.Error}");
             if (!(await cluster.Quorum(Slow).PutAsync(key, "second", "w=2", context: null, cancellation)).IsDone)
                 continue;
             acknowledged++;
@@ -57,7 +57,7 @@ internal sealed class LastWriteWinsLoss : IClusterExperiment
             lost += read.Values.Contains("second", StringComparer.Ordinal) ? 0 : 1;
         }
 
-        cluster.Say(bucket, $"{acknowledged} of {Keys} second writes were acknowledged after the first; {lost} of them are gone");
+        cluster.Say(bucket, $"{acknowledged} of {Keys} second writes were acknowledged after the first, and {lost} of them were lost");
         return (acknowledged, lost);
     }
 }

@@ -16,7 +16,7 @@ internal sealed class MachinesReplaced : IClusterExperiment
     public string Name => "machines-replaced";
 
     /// <inheritdoc/>
-    public string Claim => "Three of five machines replaced one after another lose nothing that the quorum store acknowledged.";
+    public string Claim => "The quorum store loses no acknowledged write when three of five machines are replaced, one at a time.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(Nodes, "lab", freePorts: true, []);
@@ -50,7 +50,7 @@ internal sealed class MachinesReplaced : IClusterExperiment
         }
 
         (string, long)[] counts = [("objects", Objects), ("with all primaries replaced", atRisk), ("lost", missing)];
-        return missing > 0 ? Finding.Violated($"{missing} of {Objects} acknowledged objects are gone", counts)
+        return missing > 0 ? Finding.Violated($"{missing} of {Objects} acknowledged objects were lost", counts)
             : atRisk == 0 ? Finding.Unknown("no object had all of its primaries replaced", counts)
             : Finding.Held(counts);
     }

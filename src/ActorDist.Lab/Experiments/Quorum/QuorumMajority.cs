@@ -25,7 +25,8 @@ internal sealed class QuorumMajority : IClusterExperiment
     public string Name => "quorum-majority";
 
     /// <inheritdoc/>
-    public string Claim => "In a partition the minority refuses w=2 and takes sloppy writes; after the heal every replica holds the writes of both sides.";
+    public string Claim => "In a partition, the minority rejects strict w=2 writes and accepts sloppy ones. After the heal, every replica "
+        + "has the writes of both sides.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ExperimentCluster.WhereNobodyLeaves(5, "actordist.quorum.exchange-every=2s");
@@ -37,11 +38,11 @@ internal sealed class QuorumMajority : IClusterExperiment
         foreach (var key in keys)
         {
             if (!(await cluster.Quorum("n1").PutAsync(key, "before", "w=3", context: null, cancellation)).IsDone)
-                throw new ClusterException("what both sides shall replace could not be written");
+                throw new ClusterException("the initial values could not be written");
         }
 
         await cluster.BreakAsync(
-            new LinkFault.Partition(Majority, Minority), $"{Names.Of(Majority)} and {Names.Of(Minority)} do not hear each other", cancellation);
+            new LinkFault.Partition(Majority, Minority), $"{Names.Of(Majority)} and {Names.Of(Minority)} are partitioned", cancellation);
         await cluster.UntilReachesAsync("n1", ["n2", "n3"], cancellation);
         await cluster.UntilReachesAsync("n4", ["n5"], cancellation);
 
@@ -59,23 +60,26 @@ internal sealed class QuorumMajority : IClusterExperiment
 
         cluster.Say("majority", $"{left} of {Keys} writes with w=2 were acknowledged at n1");
         cluster.Say("minority", $"{refused} of {Keys} writes with w=2 were refused at n4: {refusal}");
-        cluster.Say("minority", $"{right} of {Keys} sloppy writes with w=2 were acknowledged at n4, a fallback standing in");
+        cluster.Say("minority", $"{right} of {Keys} sloppy writes with w=2 were acknowledged at n4, using a fallback replica");
         await cluster.HealAsync(cancellation);
 
         var (lost, wrong) = await LostAsync(cluster, keys, cancellation);
         var torn = await cluster.UntilWholeAsync("n1", keys, cancellation);
 
-        cluster.Say("whole", $"the three primaries of {Keys - torn} of {Keys} objects hold the same; {Keys - lost} show both sides' writes, as siblings");
+        cluster.Say(
+            "whole",
+            $"{Keys - torn} of {Keys} objects converged on their three primaries, and {Keys - lost} show both sides' writes as siblings");
         (string, long)[] counts =
         [
             ("acknowledged by the majority", left), ("refused by the minority", refused), ("strict and acknowledged by the minority", accepted),
             ("taken sloppily", right), ("not whole", torn), ("lost", lost), ("replaced or refused and still there", wrong),
         ];
-        return accepted > 0 ? Finding.Violated($"{accepted} strict writes with w=2 were acknowledged on the side of one primary", counts)
+        return accepted > 0
+            ? Finding.Violated($"{accepted} strict writes with w=2 were acknowledged on a side with only one primary", counts)
             : torn > 0 ? Finding.Violated($"the replicas of {torn} objects differ {ExperimentCluster.Patience.TotalSeconds:0} s after the heal", counts)
             : left < Keys || right < Keys || refused < Keys ? Finding.Unknown("not every write was acknowledged or refused as it should be", counts)
             : lost > 0 ? Finding.Violated($"{lost} objects lack an acknowledged write after the heal", counts)
-            : wrong > 0 ? Finding.Violated($"{wrong} objects show what was replaced, or refused", counts)
+            : wrong > 0 ? Finding.Violated($"{wrong} objects contain a value that was overwritten or rejected", counts)
             : Finding.Held(counts);
     }
 

@@ -20,7 +20,8 @@ internal sealed class Reorder : IClusterExperiment
     public string Name => "reorder";
 
     /// <inheritdoc/>
-    public string Claim => "Of two concurrent writes one node sees X first and another Y first; every node sees a register's appends in one order.";
+    public string Claim =>
+        "Quorum store nodes can see two concurrent writes in different orders. All nodes see the appends to a register in the same order.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
@@ -41,7 +42,7 @@ internal sealed class Reorder : IClusterExperiment
                 cluster.Quorum("n1").PutAsync(key, "X", "w=1", context: null, cancellation),
                 cluster.Quorum("n2").PutAsync(key, "Y", "w=1", context: null, cancellation));
             if (puts.FirstOrDefault(put => !put.IsDone) is { } failed)
-                throw new ClusterException($"a put was not done: {failed.Error}");
+                throw new ClusterException($"a put did not succeed: {failed.Error}");
             if (await here is not { } first || await there is not { } other || string.Equals(first, other, StringComparison.Ordinal))
                 continue;
             reordered++;
@@ -53,7 +54,7 @@ internal sealed class Reorder : IClusterExperiment
         cluster.Say("registers", $"{RegisterRounds} pairs of appends, read at three nodes: {differing} read in different orders");
         (string, long)[] counts = [("pairs", rounds), ("seen in different orders", reordered), ("registers read in different orders", differing)];
         return differing > 0 ? Finding.Violated($"{differing} registers were read in different orders at different nodes", counts)
-            : reordered == 0 ? Finding.Unknown("no pair was seen in different orders: writes were too fast to be watched", counts)
+            : reordered == 0 ? Finding.Unknown("no pair was seen in different orders, because the writes replicated too quickly", counts)
             : Finding.Held(counts);
     }
 
@@ -73,7 +74,7 @@ internal sealed class Reorder : IClusterExperiment
                 first ??= only;
         }
 
-        throw new ClusterException($"{key} did not come to hold both values within {Settle.TotalSeconds:0} s.");
+        throw new ClusterException($"{key} did not receive both values within {Settle.TotalSeconds:0} s.");
     }
 
     private static async Task<int> RegisterOrdersAsync(ExperimentCluster cluster, CancellationToken cancellation)
@@ -86,7 +87,7 @@ internal sealed class Reorder : IClusterExperiment
             var appends = await Task.WhenAll(
                 nodes[0].DoAsync(name, RegisterCommand.Append("X"), cancellation), nodes[1].DoAsync(name, RegisterCommand.Append("Y"), cancellation));
             if (appends.Any(append => append.Outcome != OperationOutcome.Ok))
-                throw new ClusterException($"an append to {name} was not done");
+                throw new ClusterException($"an append to {name} did not succeed");
             var reads = await Task.WhenAll(nodes.Select(node => node.DoAsync(name, RegisterCommand.Get(), cancellation)));
             differing += reads.Select(read => read.Reply.Value).Distinct(StringComparer.Ordinal).Count() > 1 ? 1 : 0;
         }

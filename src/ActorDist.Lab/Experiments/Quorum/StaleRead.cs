@@ -15,7 +15,7 @@ internal sealed class StaleRead : IClusterExperiment
     public string Name => "stale-read";
 
     /// <inheritdoc/>
-    public string Claim => "A get with r=1 at another node misses acknowledged puts; with r=2, w=2 of n=3 it misses none.";
+    public string Claim => "A get with r=1 on another node can miss acknowledged puts. With n=3, r=2 and w=2 it misses none.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, ["actordist.quorum.exchange-every=1h"]);
@@ -33,7 +33,7 @@ internal sealed class StaleRead : IClusterExperiment
             await DoneAsync(cluster.Quorum("n1").PutAsync(Key(i), "new", "w=2&sloppy=off", seen.Context, cancellation));
         }
 
-        cluster.Say("put", $"'new' in place of each, acknowledged by n1 and n2 (w=2)");
+        cluster.Say("put", "'new' to each object, acknowledged by n1 and n2 (w=2)");
         await cluster.StartAsync(Back, cancellation);
 
         var (stale, missed) = (0, 0);
@@ -46,11 +46,11 @@ internal sealed class StaleRead : IClusterExperiment
                 missed += await SeesOldAsync(cluster, i, "r=2&sloppy=off", cancellation) ? 1 : 0;
         }
 
-        cluster.Say("got", $"at {Back} with r=1: {stale} of {Keys / 2} are 'old', acknowledged puts are not seen");
+        cluster.Say("got", $"at {Back} with r=1: {stale} of {Keys / 2} are 'old', missing acknowledged puts");
         cluster.Say("got", $"at {Back} with r=2: {missed} of {Keys / 2} are 'old'");
         (string, long)[] counts = [("stale with r=1", stale), ("stale with r=2", missed), ("read each", Keys / 2)];
         return missed > 0 ? Finding.Violated($"{missed} gets with r + w > n missed an acknowledged put", counts)
-            : stale == 0 ? Finding.Unknown("no get with r=1 was stale: somebody else answered each time", counts)
+            : stale == 0 ? Finding.Unknown("no get with r=1 was stale, because an up-to-date replica answered each time", counts)
             : Finding.Held(counts);
     }
 
@@ -59,7 +59,7 @@ internal sealed class StaleRead : IClusterExperiment
     private static async Task DoneAsync(Task<QuorumWrite> put)
     {
         if (await put is { IsDone: false } write)
-            throw new ClusterException($"a put was not done: {write.Error}");
+            throw new ClusterException($"a put did not succeed: {write.Error}");
     }
 
     private static async Task<bool> SeesOldAsync(ExperimentCluster cluster, int key, string query, CancellationToken cancellation)

@@ -25,7 +25,7 @@ internal sealed class Blackout : IClusterExperiment
     public string Name => "blackout";
 
     /// <inheritdoc/>
-    public string Claim => "All nodes lose their power at once, and everything that was acknowledged is there when they are back.";
+    public string Claim => "Every acknowledged write survives a simultaneous power loss on all nodes.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
@@ -34,7 +34,7 @@ internal sealed class Blackout : IClusterExperiment
     public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
     {
         if (DiskImage.Lack(Machine.Own) is { } lack)
-            return Finding.Unknown($"no node can lose its power here: {lack}");
+            return Finding.Unknown($"power loss cannot be simulated on this machine: {lack}");
         var registers = new ConsensusRegisters(cluster);
         Store[] stores =
         [
@@ -65,8 +65,9 @@ internal sealed class Blackout : IClusterExperiment
         foreach (var store in stores)
             counts = [.. counts, (store.Name, store.Acknowledged), ($"{store.Name} lost", await store.LostAsync(cancellation))];
         var lost = counts.Where(count => count.Item1.EndsWith(" lost", StringComparison.Ordinal) && count.Item2 > 0).ToList();
-        return lost.Count > 0 ? Finding.Violated($"acknowledged and gone: {string.Join(", ", lost.Select(count => $"{count.Item2} {count.Item1[..^5]}"))}", counts)
-            : least < Least ? Finding.Unknown("too little was acknowledged before the power went", counts)
+        return lost.Count > 0 ? Finding.Violated(
+            $"acknowledged and lost: {string.Join(", ", lost.Select(count => $"{count.Item2} {count.Item1[..^5]}"))}", counts)
+            : least < Least ? Finding.Unknown("too few writes were acknowledged before the power loss", counts)
             : Finding.Held(counts);
 
         Store Set(string type) => new(

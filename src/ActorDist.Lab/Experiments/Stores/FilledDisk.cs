@@ -21,7 +21,8 @@ internal sealed class FilledDisk : IClusterExperiment
     public string Name => "full-disk";
 
     /// <inheritdoc/>
-    public string Claim => "A node whose disk is full takes nothing in and lives, and goes on by itself when there is room again.";
+    public string Claim =>
+        "A node with a full disk stops storing writes but keeps running, and recovers automatically when space is freed.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
@@ -30,7 +31,7 @@ internal sealed class FilledDisk : IClusterExperiment
     public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
     {
         if (DiskImage.Lack(Machine.Own) is { } lack)
-            return Finding.Unknown($"no node can have a small disk here: {lack}");
+            return Finding.Unknown($"a full disk cannot be simulated on this machine: {lack}");
         var (registers, disk) = (new ConsensusRegisters(cluster), new FullDisk(On));
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         List<string> written = [];
@@ -40,7 +41,7 @@ internal sealed class FilledDisk : IClusterExperiment
             await cluster.Faults.BeginAsync(disk, cancellation);
             await Task.Delay(Full, cancellation);
             if (!await Polling.UntilAsync(async _ => await disk.KeepUpAsync(cluster.Faults, cancellation) is not null, Full, Interval, cancellation))
-                return Finding.Violated($"{On} does not say that its disk is full", ("written", written.Count));
+                return Finding.Violated($"{On} does not report that its disk is full", ("written", written.Count));
             await cluster.Faults.EndAsync(disk, cancellation);
         }
         catch (UnsafeNodeException e)
@@ -68,8 +69,8 @@ internal sealed class FilledDisk : IClusterExperiment
         }
 
         (string, long)[] counts = [("written", written.Count), ("lost", lost)];
-        return lost > 0 ? Finding.Violated($"{lost} of {written.Count} acknowledged writes are gone", counts)
-            : written.Count < Least ? Finding.Unknown("too little was written", counts)
+        return lost > 0 ? Finding.Violated($"{lost} of {written.Count} acknowledged writes were lost", counts)
+            : written.Count < Least ? Finding.Unknown("too few writes were acknowledged", counts)
             : Finding.Held(counts);
     }
 

@@ -21,7 +21,7 @@ internal sealed class FolderPutBack : IClusterExperiment
     public string Name => "folder-put-back";
 
     /// <inheritdoc/>
-    public string Claim => "A node whose folder was put back from a copy does not vote, so no acknowledged write is forgotten.";
+    public string Claim => "A node whose data directory was restored from an old copy does not vote, so no acknowledged write is lost.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
@@ -32,13 +32,13 @@ internal sealed class FolderPutBack : IClusterExperiment
         var store = new ConsensusRegisters(cluster);
         await WriteAsync(store, Old, cancellation);
         cluster.Node("n3").CopyDisk();
-        cluster.Say("copied", "the folder of n3");
+        cluster.Say("copied", "the data directory of n3");
         await cluster.KillAsync("n1", cancellation);
         await WriteAsync(store, New, cancellation);
         await Task.Delay(Told, cancellation);
         await cluster.KillAsync("n3", cancellation);
         cluster.Node("n3").PutCopyBack();
-        cluster.Say("put back", "the folder of n3");
+        cluster.Say("put back", "the data directory of n3");
         await cluster.StartAsync("n1", cancellation);
         var isRefused = await IsRefusedAsync(cluster, cancellation);
 
@@ -51,7 +51,7 @@ internal sealed class FolderPutBack : IClusterExperiment
         }
 
         (string, long)[] counts = [("registers", Registers), ("read", answered), ("forgotten", forgotten), ("copies refused", isRefused ? 1 : 0)];
-        return forgotten > 0 ? Finding.Violated($"{forgotten} of {Registers} acknowledged writes are forgotten", counts)
+        return forgotten > 0 ? Finding.Violated($"{forgotten} of {Registers} acknowledged writes were lost", counts)
             : answered == 0 ? Finding.Unknown("no register could be read", counts)
             : Finding.Held(counts);
     }

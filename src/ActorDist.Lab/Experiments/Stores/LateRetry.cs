@@ -20,7 +20,8 @@ internal sealed class LateRetry : IClusterExperiment
     public string Name => "late-retry";
 
     /// <inheritdoc/>
-    public string Claim => $"An increment that is sent again after {Others} others, through any node, is answered the same and changes nothing; nor does a deletion whose name another group has by then.";
+    public string Claim => $"An increment that is retried on any node after {Others} other writes returns its original result and changes "
+        + "nothing. A retried group deletion does not delete a newer group with the same name.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
@@ -29,7 +30,7 @@ internal sealed class LateRetry : IClusterExperiment
     public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
     {
         var first = await IncrementAsync(cluster.Nodes[0], "order 1", cancellation);
-        cluster.Say("sold", $"order 1 makes it {first}");
+        cluster.Say("sold", $"order 1 returned {first}");
         await Parallel.ForAsync(0, Others, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellation }, async (number, stop) =>
             await IncrementAsync(cluster.Nodes[number % cluster.Nodes.Count], $"another {number}", stop));
         foreach (var node in cluster.Nodes)
@@ -37,12 +38,13 @@ internal sealed class LateRetry : IClusterExperiment
             var again = await IncrementAsync(node, "order 1", cancellation);
             cluster.Say("sent again", $"{node.Name} answers {again}");
             if (again != first)
-                return Finding.Violated($"order 1 was answered {first}, and {again} when it was sent again to {node.Name} after {Others} others");
+                return Finding.Violated(
+                    $"order 1 returned {first}, but its retry on {node.Name} returned {again} after {Others} other orders");
         }
 
         var sold = await NodeHttp.GetAsync<long>(new Uri(cluster.Nodes[0].Spec.Http, Register), Patience, cancellation);
         (string, long)[] counts = [("others", Others), ("sent again", cluster.Nodes.Count), ("sold", sold)];
-        return sold != Others + 1 ? Finding.Violated($"{Others + 1} orders made {sold}", counts)
+        return sold != Others + 1 ? Finding.Violated($"the counter is {sold} after {Others + 1} orders", counts)
             : await IsSuccessorLeftAsync(cluster, cancellation) ? Finding.Held(counts)
             : Finding.Violated("the deletion of the group 'web' was sent again, and deleted the new group of that name", counts);
     }
@@ -53,7 +55,8 @@ internal sealed class LateRetry : IClusterExperiment
         await groups.CreateAsync("web", most: 1, [], "first web", cancellation);
         await AskAsync(HttpMethod.Delete, cluster.Nodes[0], "web");
         var successor = await groups.CreateAsync("web", most: 1, [], "second web", cancellation);
-        cluster.Say("sent again", $"the deletion of the first 'web' is answered {await AskAsync(HttpMethod.Delete, cluster.Nodes[^1], "web")}");
+        cluster.Say(
+            "sent again", $"the deletion of the first 'web' returned {await AskAsync(HttpMethod.Delete, cluster.Nodes[^1], "web")}");
         return await AskAsync(HttpMethod.Get, cluster.Nodes[0], successor.Id) != 404;
 
         async Task<int> AskAsync(HttpMethod method, NodeProcess node, string group)

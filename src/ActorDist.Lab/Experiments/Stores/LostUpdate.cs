@@ -14,7 +14,8 @@ internal sealed class LostUpdate : IClusterExperiment
     public string Name => "lost-update";
 
     /// <inheritdoc/>
-    public string Claim => "Reading, adding one and writing loses acknowledged updates, though the register is linearizable; with compare-and-swap none is lost.";
+    public string Claim =>
+        "Read-modify-write increments lose acknowledged updates, even on a linearizable register. With compare-and-swap, none is lost.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
@@ -36,7 +37,7 @@ internal sealed class LostUpdate : IClusterExperiment
         return swapped.Sum < swapped.Acknowledged ? Finding.Violated($"{swapped.Acknowledged} swaps were acknowledged, and the sum is {swapped.Sum}", counts)
             : swapped.Sum > swapped.Acknowledged + swapped.Unknown ? Finding.Violated($"the sum {swapped.Sum} is more than was ever added", counts)
             : written.Acknowledged == 0 || swapped.Acknowledged == 0 ? Finding.Unknown("no update was acknowledged", counts)
-            : written.Sum >= written.Acknowledged ? Finding.Unknown("no two writers met: nothing was lost", counts)
+            : written.Sum >= written.Acknowledged ? Finding.Unknown("no two updates overlapped, so nothing was lost", counts)
             : Finding.Held(counts);
     }
 
@@ -56,7 +57,7 @@ internal sealed class LostUpdate : IClusterExperiment
         if (last is not { Outcome: OperationOutcome.Ok, Output.Value: { } sum })
             throw new ClusterException("the sum could not be read");
         var (acknowledged, unknown) = (ends.Sum(end => end.Acknowledged), ends.Sum(end => end.Unknown));
-        cluster.Say(phase, $"{acknowledged} times one was added and acknowledged; the sum is {sum}");
+        cluster.Say(phase, $"{acknowledged} increments were acknowledged, and the sum is {sum}");
         return (acknowledged, unknown, sum);
     }
 

@@ -18,8 +18,8 @@ internal sealed record NodeAges(
     /// <summary>What <see cref="Cells"/> are.</summary>
     public static readonly string[] Columns =
     [
-        "node", "side", "reads answered", "replaced before", "most versions behind", "oldest, ms", "oldest that the node said, ms", "age not said",
-        "older than said by at most, ms",
+        "node", "side", "reads answered", "stale", "most versions behind", "oldest, ms", "oldest reported, ms", "age not reported",
+        "age understated by at most, ms",
     ];
 
     /// <summary>For people.</summary>

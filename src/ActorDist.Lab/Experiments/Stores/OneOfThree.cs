@@ -19,7 +19,8 @@ internal sealed class OneOfThree : IClusterExperiment
     public string Name => "serializable-register";
 
     /// <inheritdoc/>
-    public string Claim => "Of 0, 1 and 2 written at once all are acknowledged, and which is left is open; of three compare-and-swaps exactly one is.";
+    public string Claim => "Concurrent writes of 0, 1 and 2 all succeed, and any of them may be the final value. Of three concurrent "
+        + "compare-and-swaps, exactly one succeeds.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
@@ -40,8 +41,10 @@ internal sealed class OneOfThree : IClusterExperiment
             : judgementOfSwaps.Verdict == Verdict.Violated ? Finding.Violated(judgementOfSwaps.Sentence, counts)
             : swaps.Acknowledged > Rounds ? Finding.Violated($"{swaps.Acknowledged} swaps were acknowledged in {Rounds} rounds", counts)
             : writes.Acknowledged < 3 * Rounds || swaps.RoundsWithOne < Rounds ? Finding.Unknown("not every operation was answered", counts)
-            : writes.Left.Count < 2 ? Finding.Unknown("the same value was left each time: nothing showed that the order is open", counts)
-            : judgement.Verdict == Verdict.Unknown || judgementOfSwaps.Verdict == Verdict.Unknown ? Finding.Unknown("the judges did not decide", counts)
+            : writes.Left.Count < 2
+                ? Finding.Unknown("every round ended with the same value, so the run did not show that the order varies", counts)
+            : judgement.Verdict == Verdict.Unknown || judgementOfSwaps.Verdict == Verdict.Unknown
+                ? Finding.Unknown("the checkers reached no verdict", counts)
             : Finding.Held(counts);
     }
 
@@ -74,7 +77,8 @@ internal sealed class OneOfThree : IClusterExperiment
             }
         }
 
-        cluster.Say(phase, $"{acknowledged} of {3 * Rounds} were acknowledged; left were {Names.Of(left.Select(each => each?.ToString(CultureInfo.InvariantCulture) ?? "nothing"))}");
+        cluster.Say(phase, $"{acknowledged} of {3 * Rounds} were acknowledged. Final values: "
+            + $"{Names.Of(left.Select(each => each?.ToString(CultureInfo.InvariantCulture) ?? "nothing"))}");
         return (history, acknowledged, one, left);
     }
 }

@@ -21,7 +21,7 @@ internal sealed class QuorumRegisters(ExperimentCluster cluster, int answers = 1
                 return (OperationOutcome.Failed, default);
             return read.Values.Count < 2
                 ? (OperationOutcome.Ok, CasRegisterOutput.Found(read.Values.Count == 0 ? null : long.Parse(read.Values[0], CultureInfo.InvariantCulture)))
-                : throw new ClusterException($"{name} shows {read.Values.Count} siblings; in its bucket the last write wins.");
+                : throw new ClusterException($"{name} has {read.Values.Count} siblings, although its bucket is last-write-wins.");
         }
 
         var value = input.Value!.Value.ToString(CultureInfo.InvariantCulture);

@@ -19,7 +19,8 @@ internal sealed class SerializableRead : IClusterExperiment
 
     /// <inheritdoc/>
     public string Claim =>
-        "Cut off from the majority a node refuses a linearizable read; with ?read=stale it answers what has been replaced, and says how old that may be.";
+        "A node that cannot reach a majority rejects linearizable reads. With ?read=stale it returns an outdated value and an upper bound "
+        + "on its age.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ExperimentCluster.WhereNobodyLeaves(5, "actordist.registers.operation-timeout=800ms");
@@ -36,7 +37,8 @@ internal sealed class SerializableRead : IClusterExperiment
         // A client stays at its node and asks one thing at a time, so its reads and what the node said of them are in one order.
         var reads = new StalenessMeter().Measure(stale.Operations()).Reads.ToLookup(read => read.Process % stale.Clients);
         var ages = cluster.Nodes.Select((node, client) => NodeAges.Of(node.Name, reads[client], copies.AgesSaidBy(node.Name))).ToList();
-        cluster.Run.Measured(new RunTable("How old the answers of ?read=stale were, and what the node said", NodeAges.Columns, [.. ages.Select(each => each.Cells)]));
+        cluster.Run.Measured(new RunTable(
+            "Measured and reported age of ?read=stale results", NodeAges.Columns, [.. ages.Select(each => each.Cells)]));
 
         var (refused, answered) = (TwoSides.Answered(linearizable, TwoSides.Minority), TwoSides.Answered(stale, TwoSides.Minority));
         var written = TwoSides.Answered(linearizable, TwoSides.Majority);
@@ -49,14 +51,15 @@ internal sealed class SerializableRead : IClusterExperiment
             ("most ms that a value was older than its node said", (long)understated.Understated.TotalMilliseconds),
         ];
         return fresh.Verdict == Verdict.Violated ? Finding.Violated($"with linearizable reads: {fresh.Sentence}", counts)
-            : refused > 0 ? Finding.Violated($"{refused} linearizable operations were answered to the minority in the partition", counts)
+            : refused > 0 ? Finding.Violated($"the minority answered {refused} linearizable operations during the partition", counts)
             : answered == 0 ? Finding.Violated("the minority answered no stale read in the partition", counts)
             : understated.Understated > Travel ? Finding.Violated(
-                $"{understated.Node} answered a value that was {understated.Understated.TotalMilliseconds:0} ms older than it said", counts)
-            : written == 0 ? Finding.Unknown("the majority was not answered in the partition: nothing was tested", counts)
+                $"{understated.Node} returned a value that was {understated.Understated.TotalMilliseconds:0} ms older than it reported",
+                counts)
+            : written == 0 ? Finding.Unknown("the majority answered no operation during the partition, so nothing was tested", counts)
             : fresh.Verdict == Verdict.Unknown ? Finding.Unknown($"with linearizable reads: {fresh.Sentence}", counts)
             : old.Verdict != Verdict.Violated ? Finding.Unknown($"with stale reads: {old.Sentence}", counts)
-            : ages.Sum(each => each.Stale) == 0 ? Finding.Unknown("no answer had been replaced for certain", counts)
+            : ages.Sum(each => each.Stale) == 0 ? Finding.Unknown("no read was provably stale", counts)
             : Finding.Held(counts);
     }
 }

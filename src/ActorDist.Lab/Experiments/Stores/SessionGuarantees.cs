@@ -36,7 +36,8 @@ internal sealed class SessionGuarantees : IClusterExperiment
                 return Finding.Violated($"registers: {kept[guarantee].Sentence}", counts);
         }
 
-        return counts.Any(count => count.Item2 == 0) ? Finding.Unknown("nobody was answered where somebody should have been: nothing was tested", counts)
+        return counts.Any(count => count.Item2 == 0)
+            ? Finding.Unknown("a side that should have been available answered no operation, so nothing was tested", counts)
             : Array.Find(Lost, each => kept[each].Verdict == Verdict.Unknown) is { } open ? Finding.Unknown($"registers, {open}: {kept[open].Sentence}", counts)
             : Array.Find(Lost, each => given[each].Verdict != Verdict.Violated) is { } whole
                 ? Finding.Unknown($"quorum store, {whole}: {given[whole].Sentence}", counts)

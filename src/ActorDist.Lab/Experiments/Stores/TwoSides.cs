@@ -45,7 +45,8 @@ internal static class TwoSides
             await Task.Delay(Whole, cancellation);
             // Until the nodes believe it, nothing is said of who is available.
             cluster.Run.Phase("cutting");
-            await cluster.BreakAsync(new LinkFault.Partition(Three, Two), $"{Names.Of(Three)} and {Names.Of(Two)} do not hear each other", cancellation);
+            await cluster.BreakAsync(
+                new LinkFault.Partition(Three, Two), $"{Names.Of(Three)} and {Names.Of(Two)} are partitioned", cancellation);
             await cluster.UntilReachesAsync("n1", ["n2", "n3"], cancellation);
             await cluster.UntilReachesAsync("n4", ["n5"], cancellation);
             cluster.Run.Phase(Partition);

@@ -19,31 +19,39 @@ internal static class Anomalies
     private static readonly Anomaly[] Each =
     [
         new Anomaly(
-            "dirty-write", "Without isolation two writers of the same registers leave a mix of both (G0); at every other level the whole of one.",
+            "dirty-write",
+                "Dirty write (G0): without isolation, two transactions can leave a mix of their writes. Every other level prevents it.",
             Isolation.None, Isolation.None, DirtyWriteAsync),
         new Anomaly(
-            "aborted-read", "Read uncommitted finds what a transaction is about to write that is refused then (G1a); no other level does.",
+            "aborted-read", "Aborted read (G1a): read uncommitted can see a write of a transaction that later aborts. No other level does.",
             Isolation.ReadUncommitted, Isolation.ReadUncommitted, AbortedRead.PlayAsync),
         new Anomaly(
-            "intermediate-read", "Without isolation a reader finds what a writer writes over before its end (G1b); every other level shows the last write only.",
+            "intermediate-read", "Intermediate read (G1b): without isolation, a reader can see a value that its writer overwrites before "
+                + "committing. Every other level prevents it.",
             Isolation.None, Isolation.None, IntermediateReadAsync),
         new Anomaly(
-            "circular-reads", "Without isolation two transactions can each read what the other writes (G1c); at every other level one of them at most.",
+            "circular-reads", "Circular information flow (G1c): without isolation, two transactions can each read the other's write. "
+                + "Every other level prevents it.",
             Isolation.None, Isolation.None, CircularReadsAsync),
         new Anomaly(
-            "read-skew", "Read committed and below show one register before a transaction and the other after it (G-single); above, both are of one moment.",
+            "read-skew", "Read skew (G-single): at read committed and below, a reader can see one register before a transaction and "
+                + "another after it. Stronger levels prevent it.",
             Isolation.ReadCommitted, Isolation.None, ReadSkewAsync),
         new Anomaly(
-            "txn-lost-update", "Read committed and below let two transactions change what both have read, so that one change is lost (P4); above, the second is refused.",
+            "txn-lost-update", "Lost update (P4): at read committed and below, two transactions can both update a value that they read. "
+                + "Stronger levels reject the second.",
             Isolation.ReadCommitted, Isolation.None, LostUpdateAsync),
         new Anomaly(
-            "write-skew", "Snapshot isolation and below let two transactions commit of which each rests on what the other changes (G2-item); above, one is refused.",
+            "write-skew", "Write skew (G2-item): at snapshot isolation and below, two transactions can commit although each read a value "
+                + "that the other changed. Stronger levels reject one.",
             Isolation.Snapshot, Isolation.None, WriteSkewAsync),
         new Anomaly(
-            "phantom", "Repeatable read and below let a register appear in a list on which another transaction rests; serializable ones refuse.",
+            "phantom", "Phantom: at repeatable read and below, a transaction can commit although a new register appeared in a list that "
+                + "it read. Serializable levels reject it.",
             Isolation.RepeatableRead, Isolation.None, PhantomAsync),
         new Anomaly(
-            "old-snapshot", "Serializable and repeatable read may show what was replaced before the reader began; strict serializable and the others do not.",
+            "old-snapshot", "Stale read: serializable and repeatable read can return a value that was overwritten before the reader "
+                + "started. Strict serializable and the other levels do not.",
             Isolation.Serializable, Isolation.RepeatableRead, OldSnapshotAsync),
     ];
 

@@ -20,7 +20,8 @@ internal sealed class CommitWait : IClusterExperiment
     public string Name => "commit-wait";
 
     /// <inheritdoc/>
-    public string Claim => "Timestamps follow real time where a transaction waits until its own has passed everywhere, as long as clocks are as right as is said.";
+    public string Claim =>
+        "With commit wait, transaction timestamps follow real-time order, provided that clock error stays within the configured bound.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => ClusterSpec.Of(3, "lab", freePorts: true, []);
@@ -36,13 +37,14 @@ internal sealed class CommitWait : IClusterExperiment
         var wrong = await PlayAsync(cluster, "clocks-beyond-their-bound", waits: true, cancellation);
         Play[] plays = [hasty, patient, wrong];
         cluster.Run.Measured(new RunTable(
-            $"Pairs of transactions, clocks said to be wrong by at most {BoundMs} ms",
-            ["", "in the wrong order", "an example", "median ms a transaction"],
+            $"Pairs of transactions, with an assumed clock error of at most {BoundMs} ms",
+            ["", "in the wrong order", "example", "median ms per transaction"],
             [.. plays.Select(play => (string[])[play.Name, $"{play.Wrong} of {Pairs}", play.Example ?? "", $"{play.MedianMs:0.0}"])]));
         (string, long)[] counts = [.. plays.Select(play => ($"wrong order, {play.Name}", (long)play.Wrong)), ("ms that the wait costs", (long)(patient.MedianMs - hasty.MedianMs))];
-        return patient.Wrong > 0 ? Finding.Violated($"with the wait, and clocks within their bound: {patient.Example}", counts)
-            : hasty.Wrong == 0 ? Finding.Unknown("without the wait no pair came out in the wrong order either: the machine was too slow", counts)
-            : wrong.Wrong == 0 ? Finding.Unknown("a clock beyond its bound did not show: the machine was too slow", counts)
+        return patient.Wrong > 0 ? Finding.Violated($"despite commit wait and clocks within their bound: {patient.Example}", counts)
+            : hasty.Wrong == 0
+                ? Finding.Unknown("no pair was misordered even without commit wait, because the machine was too slow", counts)
+            : wrong.Wrong == 0 ? Finding.Unknown("a clock beyond its bound misordered no pair, because the machine was too slow", counts)
             : Finding.Held(counts);
     }
 
@@ -57,7 +59,8 @@ internal sealed class CommitWait : IClusterExperiment
             if (cause < effect)
                 continue;
             wrong++;
-            example ??= $"n1 answered a transaction of {cause % 100_000}, then n2 made one of {effect % 100_000}: an auditor at {effect % 100_000} sees the effect without its cause";
+            example ??= $"n1 committed at timestamp {cause % 100_000}, then n2 at {effect % 100_000}: a snapshot at {effect % 100_000} "
+                + "shows the effect without its cause";
         }
 
         return new Play(name, wrong, example, times.Order().ElementAt(times.Count / 2));
@@ -68,7 +71,9 @@ internal sealed class CommitWait : IClusterExperiment
             var reply = await new TransactionHttpClient(cluster.Node(node).Spec.Http, Patience).SendAsync(
                 new TransactionAsk(AskedStep.Add($"{name}-{register}", 1)) { ClockBoundMs = BoundMs, CommitWait = waits }, cancellation);
             times.Add(Stopwatch.GetElapsedTime(began).TotalMilliseconds);
-            return reply is { Outcome: OperationOutcome.Ok, Timestamp: { } timestamp } ? timestamp : throw new ClusterException($"{node} did not do a transaction: {reply.Error}");
+            return reply is { Outcome: OperationOutcome.Ok, Timestamp: { } timestamp }
+                ? timestamp
+                : throw new ClusterException($"a transaction on {node} did not succeed: {reply.Error}");
         }
     }
 

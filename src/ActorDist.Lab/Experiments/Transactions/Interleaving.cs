@@ -88,6 +88,8 @@ internal sealed class Interleaving(ExperimentCluster cluster, string prefix, Iso
     private async Task<TransactionReply> DoneAsync(TransactionAsk ask)
     {
         var reply = await Door(cluster.Nodes[0].Name).SendAsync(ask, CancellationToken.None);
-        return reply.Outcome == OperationOutcome.Ok ? reply : throw new ClusterException($"{cluster.Nodes[0].Name} did not do a transaction: {reply.Error}");
+        return reply.Outcome == OperationOutcome.Ok
+            ? reply
+            : throw new ClusterException($"a transaction on {cluster.Nodes[0].Name} did not succeed: {reply.Error}");
     }
 }

@@ -12,7 +12,7 @@ internal sealed class IsolationTable(IReadOnlyList<Anomaly> anomalies) : IIsolat
     public string Name => "isolation-levels";
 
     /// <inheritdoc/>
-    public string Claim => "Each isolation level lets through the anomalies that it allows, and no other.";
+    public string Claim => "Each isolation level shows exactly the anomalies that it allows.";
 
     /// <inheritdoc/>
     public ClusterSpec Cluster => anomalies[0].Cluster;
@@ -37,7 +37,7 @@ internal sealed class IsolationTable(IReadOnlyList<Anomaly> anomalies) : IIsolat
         }
 
         cluster.Run.Measured(new RunTable(
-            "What each level lets through",
+            "Anomalies by isolation level",
             ["", .. anomalies.Select(anomaly => anomaly.Name)],
             [.. played.GroupBy(each => each.Level).Select(row => (string[])
                 [row.Key.Name(), .. row.Select(each => each.IsFound switch { true => "found", false => "", _ => "not shown" })])]));

@@ -23,7 +23,7 @@ internal sealed class OpenTransaction(Interleaving told, string name, Transactio
         var reply = await SendAsync(AskedStep.Read(told.Register(register)));
         if (reply.IsOutdated)
         {
-            Say($"reads {register}: refused, what it read before has changed");
+            Say($"reads {register}: refused, a value that it read earlier has changed");
             _read.Clear();
             _writes.Clear();
             return null;
@@ -52,7 +52,7 @@ internal sealed class OpenTransaction(Interleaving told, string name, Transactio
     {
         var reply = _writes.Count == 0 ? null : await SendAsync([.. _writes]);
         var isDone = reply is not { IsOutdated: true };
-        Say(isDone ? "commits" : "refused: what it read has changed");
+        Say(isDone ? "commits" : "refused: a value that it read has changed");
         return isDone;
     }
 

@@ -13,12 +13,20 @@ internal static class TransactionExperiments
         new CommitWait(),
         new TransactionOrders(new TransactionRules()),
         new WorkloadUnderFaults(
-            "bank", "Whoever is paused or killed in the middle of transfers, no money is made or lost, and each transfer is done once.", place => new BankClients(place)),
+            "bank",
+            "While nodes are paused and killed, bank transfers preserve the total and each applies once.",
+            place => new BankClients(place)),
         new WorkloadUnderFaults(
-            "txn-lists", "Transactions that append to lists and read them are strict serializable, whoever is paused or killed.", place => new ListTransactions(place)),
+            "txn-lists",
+            "List-append transactions stay strict serializable while nodes are paused and killed.",
+            place => new ListTransactions(place)),
         new WorkloadUnderFaults(
-            "txn-registers", "Transactions that write registers and read them are strict serializable, whoever is paused or killed.", place => new RegisterTransactions(place)),
+            "txn-registers",
+            "Read-write register transactions stay strict serializable while nodes are paused and killed.",
+            place => new RegisterTransactions(place)),
         new WorkloadUnderFaults(
-            "duty", "Of two people of whom one must stay, both never leave, though each writes only about himself.", place => new DutyClients(place)),
+            "duty",
+            "No write skew: one of two people must stay on call, and although each updates only their own register, they never both leave.",
+            place => new DutyClients(place)),
     ];
 }

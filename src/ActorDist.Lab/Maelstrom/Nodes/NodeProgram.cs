@@ -27,9 +27,10 @@ internal static class NodeProgram
         if (!File.Exists(path) && !program.Contains('/') && OnPath(program) is { } found)
             return found;
         if (Directory.Exists(path))
-            throw new ClusterException($"{program} is a folder; --bin is the program in it.");
+            throw new ClusterException($"{program} is a directory. Pass the program's file to --bin.");
         if (!File.Exists(path))
-            throw new ClusterException($"there is no program {program}: {path} does not exist. Is it built, and are you in the right folder?");
+            throw new ClusterException(
+                $"program {program} was not found: {path} does not exist. Build it first, or check the working directory.");
         using var file = File.OpenRead(path);
         var start = new byte[Beginning];
         var length = file.ReadAtLeast(start, start.Length, throwOnEndOfStream: false);
@@ -48,34 +49,34 @@ internal static class NodeProgram
     {
         var kind = Path.GetExtension(program);
         if (kind is ".dll")
-            return $"{program} is a library of .NET. Start it by: --bin dotnet -- {program}";
+            return $"{program} is a .NET assembly. Use: --bin dotnet -- {program}";
         if (kind is ".jar")
-            return $"{program} is an archive of Java. Start it by: --bin java -- -jar {program}";
+            return $"{program} is a Java archive. Use: --bin java -- -jar {program}";
         var hasMark = start.StartsWith(Mark);
         var text = Encoding.UTF8.GetString(hasMark ? start[Mark.Length..] : start);
         var isScript = text.StartsWith("#!", StringComparison.Ordinal);
         if (!isScript && !start.StartsWith("\u007fELF"u8))
         {
-            return $"{program} does not say what runs it. Make this its first line: #!/usr/bin/env {Interpreters.GetValueOrDefault(kind, "python3")}"
+            return $"{program} has no shebang. Make this its first line: #!/usr/bin/env {Interpreters.GetValueOrDefault(kind, "python3")}"
                 + (isExecutable ? "" : $", and run: chmod +x {program}");
         }
 
         if (!isExecutable)
-            return $"{program} may not be executed. Run: chmod +x {program}";
+            return $"{program} is not executable. Run: chmod +x {program}";
         if (!isScript)
             return null;
         if (hasMark)
-            return $"{program} begins with a byte-order mark, so that Linux does not see its #!. Run: sed -i '1s/^\\xEF\\xBB\\xBF//' {program}";
+            return $"{program} starts with a byte-order mark, which hides its #! line. Run: sed -i '1s/^\\xEF\\xBB\\xBF//' {program}";
         var line = text.Split('\n')[0];
         if (line.EndsWith('\r'))
-            return $"{program} has the line ends of Windows, so that Linux looks for a program whose name ends in one. Run: sed -i 's/\\r$//' {program}";
+            return $"{program} has Windows line endings, which break its #! line. Run: sed -i 's/\\r$//' {program}";
         var words = line[2..].Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries);
         var interpreter = words.Length > 1 && words[0].EndsWith("/env", StringComparison.Ordinal)
             ? words.Skip(1).FirstOrDefault(word => !word.StartsWith('-') && !word.Contains('='))
             : words.FirstOrDefault();
         return interpreter is null || isInstalled(interpreter)
             ? null
-            : $"{program} is run by {interpreter}, as its first line says, and that is not installed here.";
+            : $"{program} names the interpreter {interpreter} in its #! line, but that is not installed.";
     }
 
     private static string? OnPath(string name) => (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)

@@ -155,7 +155,7 @@ internal sealed class TestFaults(
         var names = nodes.Select(node => node.Name).ToArray();
         if (names.Length < 2)
         {
-            run.FaultNotMade(fault, "there is one node, and no link");
+            run.FaultNotMade(fault, "a single node has no links");
             return Task.FromResult<Func<Task>>(() => Task.CompletedTask);
         }
 

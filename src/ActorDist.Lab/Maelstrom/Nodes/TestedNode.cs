@@ -91,7 +91,9 @@ internal sealed class TestedNode(string name, NodePlace place)
             var answer = await place.Exchange.AskAsync(place.Exchange.NewClient(), name, 1, request, InitTimeout, cancellation);
             var expected = $"{request["type"]}_ok";
             if (answer is not null && !string.Equals(answer["type"]?.ToString(), expected, StringComparison.Ordinal))
-                place.Complaints.Raise(NodeTestResult.Protocol, $"{name} answered {request["type"]} with {Message.Shown(answer.ToJsonString())}, and not with {expected}.");
+                place.Complaints.Raise(
+                    NodeTestResult.Protocol,
+                    $"{name} answered {request["type"]} with {Message.Shown(answer.ToJsonString())} instead of {expected}.");
             return answer is not null || !IsThere || _life.MayEnd || cancellation.IsCancellationRequested;
         }
         catch (NodeAwayException)
@@ -144,7 +146,8 @@ internal sealed class TestedNode(string name, NodePlace place)
         if (life.MayEnd)
             return;
         place.Exchange.Disconnect(name);
-        place.Complaints.Raise(NodeTestResult.Running, $"{name} ended by itself with exit code {code}. A node must run until it is killed.{LastErrors()}");
+        place.Complaints.Raise(
+            NodeTestResult.Running, $"{name} exited with code {code}. A node must run until it is killed.{LastErrors()}");
     }
 
     private string LastErrors()

@@ -27,7 +27,7 @@ internal static class NodeTestReport
             new RunRecord(
                 options.Workload,
                 $"{options.Program}: {result.Workload.Claim}",
-                "a program's own processes, over a simulated network",
+                "real processes over a simulated network",
                 options.Seed,
                 command,
                 began,

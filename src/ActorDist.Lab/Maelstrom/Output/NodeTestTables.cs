@@ -30,7 +30,8 @@ internal static class NodeTestTables
         if (result.Workload is Workloads.GrowingSet && Delays(result.Events) is { Count: > 0 } delays)
         {
             tables.Add(new RunTable(
-                "How long it took until every read had an element", [.. Quantiles.Select(part => $"{100 * part:0} %, ms")], [[.. Quantiles.Select(part => Ms(At(delays, part) / 1e6))]]));
+                "Time until an element appeared in every "
+                + "read", [.. Quantiles.Select(part => $"{100 * part:0} %, ms")], [[.. Quantiles.Select(part => Ms(At(delays, part) / 1e6))]]));
         }
 
         return tables;

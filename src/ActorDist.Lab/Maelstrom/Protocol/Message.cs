@@ -42,11 +42,11 @@ internal sealed record Message(string Source, string Destination, JsonObject Bod
         }
         catch (JsonException e)
         {
-            throw new FormatException($"is no JSON: {Shown(line)} A node prints messages on standard output, and all else on standard error", e);
+            throw new FormatException($"is not JSON: {Shown(line)} Print only messages on standard output, and logs on standard error", e);
         }
 
         if (node is not JsonObject message)
-            throw new FormatException($"is no JSON object: {Shown(line)}");
+            throw new FormatException($"is not a JSON object: {Shown(line)}");
         return new Message(Name(message, "src", line), Name(message, "dest", line), message["body"] as JsonObject ?? throw Lacking("body", "an object", line));
     }
 

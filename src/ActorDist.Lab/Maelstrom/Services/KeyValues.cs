@@ -33,7 +33,8 @@ internal sealed class KeyValues
             "cas" when isThere && !JsonNode.DeepEquals(held.Value, request["from"]) => (this, Message.Error(
                 ProtocolError.PreconditionFailed, $"expected {request["from"]?.ToJsonString() ?? "null"}, but had {held.Value?.ToJsonString() ?? "null"}"), false),
             "cas" => With(key, request["to"], "cas_ok"),
-            _ => (this, Message.Error(ProtocolError.NotSupported, $"a key-value service knows read, write and cas, not '{type}'"), false),
+            _ => (this, Message.Error(
+                ProtocolError.NotSupported, $"the key-value service supports read, write and cas, not '{type}'"), false),
         };
     }
 

@@ -11,5 +11,5 @@ internal sealed class TimestampOracle : IService
     /// <inheritdoc/>
     public JsonObject Handle(string client, JsonObject request) => request["type"]?.ToString() is "ts"
         ? new JsonObject { ["type"] = "ts_ok", ["ts"] = _next++ }
-        : Message.Error(ProtocolError.NotSupported, "the timestamp service knows ts only");
+        : Message.Error(ProtocolError.NotSupported, "the timestamp service supports only ts");
 }

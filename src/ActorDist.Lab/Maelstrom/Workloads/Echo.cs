@@ -10,7 +10,7 @@ internal sealed class Echo(SeededRandom random) : Workload
     private const int Texts = 128;
 
     /// <inheritdoc/>
-    public override string Claim => "Every node sends back what it is sent.";
+    public override string Claim => "Every node echoes each request.";
 
     /// <inheritdoc/>
     public override IReadOnlyList<string> Judges => ["echo"];

@@ -36,7 +36,7 @@ internal sealed class LinearizableKeys : Workload
     }
 
     /// <inheritdoc/>
-    public override string Claim => "Every operation on a key seems to happen at one instant between its request and its answer.";
+    public override string Claim => "Every operation on a key appears to happen at one instant between its request and its reply.";
 
     /// <inheritdoc/>
     public override IReadOnlyList<string> Judges => ["cas-register"];

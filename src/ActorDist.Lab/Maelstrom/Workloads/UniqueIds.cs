@@ -6,7 +6,7 @@ namespace ActorDist.Lab.Maelstrom.Workloads;
 internal sealed class UniqueIds : Workload
 {
     /// <inheritdoc/>
-    public override string Claim => "No ID is given twice, whichever nodes are asked.";
+    public override string Claim => "Generated IDs are unique across all nodes.";
 
     /// <inheritdoc/>
     public override IReadOnlyList<string> Judges => ["unique-ids"];

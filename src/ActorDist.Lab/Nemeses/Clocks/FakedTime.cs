@@ -9,7 +9,8 @@ namespace ActorDist.Lab.Nemeses.Clocks;
 /// timers are not. It jumps to the other side while the node runs. The machine's clock is left alone.
 /// </summary>
 /// <param name="name">The node.</param>
-internal sealed class FakedTime(string name) : Fault($"time of {name}", $"{name} started again with a system clock that is an hour wrong and jumps")
+internal sealed class FakedTime(string name) : Fault(
+    $"time of {name}", $"{name} restarted with a system clock that is an hour off and jumps")
 {
     private const int Seconds = 3600;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
@@ -59,7 +60,7 @@ internal sealed class FakedTime(string name) : Fault($"time of {name}", $"{name}
         var at = new Uri(node.Spec.Http, "alive");
         var reply = (await NodeHttp.SendAsync(HttpMethod.Get, at, body: null, Patience, cancellation)).Demand(at);
         return DateTimeOffset.TryParse(reply.Headers.GetValueOrDefault("Date"), CultureInfo.InvariantCulture, out var told) && Math.Abs((told - DateTimeOffset.UtcNow).TotalSeconds - _offset) < Seconds / 10.0
-            ? string.Create(CultureInfo.InvariantCulture, $"{name} answers at {DateTimeOffset.UtcNow:HH:mm:ss} that it is {told:HH:mm:ss}")
+            ? string.Create(CultureInfo.InvariantCulture, $"{name} reported the time {told:HH:mm:ss} at {DateTimeOffset.UtcNow:HH:mm:ss}")
             : null;
     }
 

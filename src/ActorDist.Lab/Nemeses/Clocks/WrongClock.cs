@@ -6,7 +6,7 @@ namespace ActorDist.Lab.Nemeses.Clocks;
 /// <summary>The clock that only hybrid clocks and last-write-wins read is wrong at a node, by the node's own switch.</summary>
 /// <param name="name">The node.</param>
 /// <param name="skew">How wrong, such as -5s.</param>
-internal class WrongClock(string name, string skew) : Fault(ClockOf(name), $"the clock of {name} is wrong by {skew}")
+internal class WrongClock(string name, string skew) : Fault(ClockOf(name), $"the clock of {name} is skewed by {skew}")
 {
     private const string Right = "0s";
 
@@ -27,5 +27,5 @@ internal class WrongClock(string name, string skew) : Fault(ClockOf(name), $"the
     }
 
     /// <summary>What the node's answer shows.</summary>
-    protected string Says(string told) => $"{name} says that its clock is wrong by {told}";
+    protected string Says(string told) => $"{name} reports a clock skew of {told}";
 }

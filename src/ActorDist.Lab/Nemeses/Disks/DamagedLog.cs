@@ -21,9 +21,11 @@ internal sealed class DamagedLog(string name) : Fault(name, $"{name} killed by S
         var isDecided = await Polling.UntilAsync(
             async token => node.State == NodeState.Ended || await node.Client.IsReadyAsync(token), ClusterControl.StartTimeout, Interval, cancellation);
         var said = node.LogTail(1).FirstOrDefault() ?? "";
-        return !isDecided ? throw new ClusterException($"{On} neither started nor ended; its log: {node.ConsoleLog}")
-            : node.State != NodeState.Ended ? throw new UnsafeNodeException($"{On} started though {file} is damaged, which held what it had acknowledged")
-            : !said.Contains(file, StringComparison.Ordinal) ? throw new UnsafeNodeException($"{On} ended and did not say that {file} is damaged: {said}")
+        return !isDecided ? throw new ClusterException($"{On} neither became ready nor exited. See {node.ConsoleLog}")
+            : node.State != NodeState.Ended
+                ? throw new UnsafeNodeException($"{On} started although {file}, which held acknowledged writes, is damaged")
+            : !said.Contains(file, StringComparison.Ordinal)
+                ? throw new UnsafeNodeException($"{On} exited without reporting that {file} is damaged: {said}")
             : said;
     }
 

@@ -103,7 +103,8 @@ internal sealed class DiskImage(NodeProcess node, string type, string options, l
         RandomAccess.Write(written, new byte[Chunk], fileOffset: 0);
         var how = NothingMore;
         if (Control(written, ShutDown, ref how) != 0)
-            throw new ClusterException($"{File} cannot lose its power: {new Win32Exception(Marshal.GetLastPInvokeError()).Message}");
+            throw new ClusterException(
+                $"Cannot simulate a power loss on {File}: {new Win32Exception(Marshal.GetLastPInvokeError()).Message}");
     }
 
     /// <summary>Puts what the node, which does not run any more, has kept there back into its data folder, where there is room.</summary>
@@ -126,7 +127,7 @@ internal sealed class DiskImage(NodeProcess node, string type, string options, l
         Directory.Delete(mount);
         System.IO.File.Delete(File);
         if (System.IO.File.Exists(Path.Combine(node.DataFolder, Unsynced)))
-            throw new ClusterException($"what {node.Name} had not synced is still there");
+            throw new ClusterException($"unsynced data of {node.Name} survived the power loss");
     }
 
     [DllImport("libc", EntryPoint = "ioctl", SetLastError = true)]

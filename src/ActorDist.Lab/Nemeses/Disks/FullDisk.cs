@@ -7,7 +7,7 @@ namespace ActorDist.Lab.Nemeses.Disks;
 /// acknowledged is there.
 /// </summary>
 /// <param name="name">The node.</param>
-internal sealed class FullDisk(string name) : Fault(name, $"{name} started again on a small disk, which was filled")
+internal sealed class FullDisk(string name) : Fault(name, $"{name} restarted on a small disk, which was then filled")
 {
     private const string Said = "is full: ";
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
@@ -22,7 +22,7 @@ internal sealed class FullDisk(string name) : Fault(name, $"{name} started again
         _disk = DiskImage.Small(node);
         await _disk.MakeAsync(cancellation);
         await cluster.StartAsync(On, cancellation, _disk.Through);
-        return $"not a byte more fits on the disk of {On}: {_disk.Fill()}";
+        return $"the disk of {On} has no free space left: {_disk.Fill()}";
     }
 
     /// <inheritdoc/>
@@ -30,7 +30,7 @@ internal sealed class FullDisk(string name) : Fault(name, $"{name} started again
     {
         var node = cluster.Node(On);
         if (node.State == NodeState.Ended)
-            throw new UnsafeNodeException($"{On} ended on a full disk");
+            throw new UnsafeNodeException($"{On} exited when its disk was full");
         if (_isSaid || (await node.Client.ReasonsAsync(cancellation)).FirstOrDefault(reason => reason.Contains(Said, StringComparison.Ordinal)) is not { } reason)
             return null;
         _isSaid = true;
@@ -46,8 +46,8 @@ internal sealed class FullDisk(string name) : Fault(name, $"{name} started again
         {
             _disk.MakeRoom();
             if (!await Polling.UntilAsync(async token => await node.Client.IsReadyAsync(token), ClusterControl.StartTimeout, Interval, cancellation))
-                throw new UnsafeNodeException($"{On} does not go on though its disk has room again");
-            seen = $"{On} goes on by itself with room on its disk";
+                throw new UnsafeNodeException($"{On} did not recover after disk space was freed");
+            seen = $"{On} recovered after disk space was freed";
         }
 
         if (node.State != NodeState.Ended)

@@ -8,7 +8,7 @@ namespace ActorDist.Lab.Nemeses.Disks;
 /// </summary>
 /// <param name="names">The nodes.</param>
 internal sealed class PowerLoss(params string[] names)
-    : Fault($"power of {Names.Of(names)}", $"{Names.Of(names)} lost power, with all that was not synced")
+    : Fault($"power of {Names.Of(names)}", $"{Names.Of(names)} lost power and all unsynced data")
 {
     private readonly List<(NodeProcess Node, DiskImage Disk)> _disks = [];
 
@@ -46,7 +46,7 @@ internal sealed class PowerLoss(params string[] names)
             cluster.Launch(name);
         await ClusterControl.WaitUntilUpAsync([.. names.Select(cluster.Node)], new Progress<string>(), cancellation);
         return running.Count == 0
-            ? $"{Names.Of(names)} had ended before"
-            : $"what {Names.Of(running.Select(each => each.Node.Name))} had written and not synced is gone";
+            ? $"{Names.Of(names)} had already exited"
+            : $"the unsynced data of {Names.Of(running.Select(each => each.Node.Name))} is gone";
     }
 }

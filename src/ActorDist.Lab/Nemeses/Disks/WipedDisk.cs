@@ -10,7 +10,7 @@ internal sealed class WipedDisk(string name) : Fault(name, $"{name} killed by SI
         var node = cluster.Node(On);
         await node.KillAsync(cancellation);
         node.WipeDisk();
-        return $"the data folder of {On} is gone";
+        return $"the data directory of {On} is gone";
     }
 
     /// <inheritdoc/>

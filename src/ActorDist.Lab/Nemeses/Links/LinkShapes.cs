@@ -10,7 +10,8 @@ internal static class LinkShapes
     public static BrokenLinks Cut(IReadOnlyList<string> nodes, Random random)
     {
         var (minority, majority) = Sides(nodes, random);
-        return new BrokenLinks([new LinkFault.Partition(majority, minority)], $"{Names.Of(majority)} and {Names.Of(minority)} do not hear each other");
+        return new BrokenLinks(
+            [new LinkFault.Partition(majority, minority)], $"{Names.Of(majority)} and {Names.Of(minority)} are partitioned");
     }
 
     /// <summary>The others do not hear a minority, which hears them.</summary>
@@ -19,14 +20,14 @@ internal static class LinkShapes
         var (minority, majority) = Sides(nodes, random);
         return new BrokenLinks(
             [.. minority.SelectMany(from => majority.Select(to => new LinkFault.OneWay(from, to)))],
-            $"what {Names.Of(minority)} sends to {Names.Of(majority)} is lost");
+            $"messages from {Names.Of(minority)} to {Names.Of(majority)} are dropped");
     }
 
     /// <summary>One node and the others do not hear each other.</summary>
     public static BrokenLinks Isolate(IReadOnlyList<string> nodes, Random random)
     {
         var drawn = Shuffled(nodes, random);
-        return new BrokenLinks([new LinkFault.Partition([drawn[0]], drawn[1..])], $"{drawn[0]} and the others do not hear each other");
+        return new BrokenLinks([new LinkFault.Partition([drawn[0]], drawn[1..])], $"{drawn[0]} is isolated");
     }
 
     /// <summary>Two sides hear one node in common, and not each other.</summary>
@@ -34,7 +35,8 @@ internal static class LinkShapes
     {
         var drawn = Shuffled(nodes, random);
         var (left, right) = (drawn[1..((drawn.Length / 2) + 1)], drawn[((drawn.Length / 2) + 1)..]);
-        return new BrokenLinks([new LinkFault.Partition(left, right)], $"{Names.Of(left)} and {Names.Of(right)} hear only {drawn[0]} in common");
+        return new BrokenLinks(
+            [new LinkFault.Partition(left, right)], $"{Names.Of(left)} and {Names.Of(right)} are connected only through {drawn[0]}");
     }
 
     /// <summary>Each node hears as many neighbours on either side as make a majority with itself, and no two the same: of five, one.</summary>
@@ -47,7 +49,7 @@ internal static class LinkShapes
             from second in Enumerable.Range(first + 1, drawn.Length - first - 1)
             where Math.Min(second - first, drawn.Length - (second - first)) > heard
             select new LinkFault.Partition([drawn[first]], [drawn[second]]);
-        return new BrokenLinks([.. cuts], $"in the ring {string.Join(", ", drawn)} each hears its neighbours only");
+        return new BrokenLinks([.. cuts], $"each node in the ring {string.Join(", ", drawn)} reaches only its neighbours");
     }
 
     private static (string[] Minority, string[] Majority) Sides(IReadOnlyList<string> nodes, Random random)

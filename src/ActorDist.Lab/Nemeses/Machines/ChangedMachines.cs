@@ -10,7 +10,9 @@ namespace ActorDist.Lab.Nemeses.Machines;
 /// <param name="comes">Whether a new one comes.</param>
 /// <param name="farewells">How whoever goes does so, first and in the end.</param>
 internal sealed class ChangedMachines(string? goes, bool comes, (Farewell First, Farewell Last) farewells)
-    : Fault(goes is null ? "machines" : $"machine {goes}", goes is null ? "a new machine is one more replica" : $"{goes} is given up{(comes ? " for a new machine" : "")}")
+    : Fault(
+        goes is null ? "machines" : $"machine {goes}",
+        goes is null ? "a new machine joins the replica set" : $"{goes} is removed{(comes ? " and replaced by a new machine" : "")}")
 {
     private static readonly TimeSpan Begun = TimeSpan.FromMilliseconds(200);
     private string? _new;
@@ -64,9 +66,9 @@ internal sealed class ChangedMachines(string? goes, bool comes, (Farewell First,
 
     private static string Told(Farewell farewell) => farewell switch
     {
-        Farewell.Died => "died before",
-        Farewell.Left => "left before",
-        Farewell.DiesMeanwhile => "died meanwhile",
-        _ => "left after that",
+        Farewell.Died => "died before the change",
+        Farewell.Left => "left before the change",
+        Farewell.DiesMeanwhile => "died during the change",
+        _ => "left after the change",
     };
 }

@@ -41,7 +41,7 @@ internal static class ReplicaSet
 
                 return false;
             },
-            $"{(add.Count > 0 ? $"the disks of {Names.Of(add)} are replicas" : "")}{(remove.Count > 0 ? $" those of {Names.Of(remove)} are none" : "")}",
+            $"{(add.Count > 0 ? $"the disks of {Names.Of(add)} are replicas" : "")}{(remove.Count > 0 ? $" (removing {Names.Of(remove)})" : "")}",
             cancellation);
         return replicas;
     }

@@ -11,7 +11,7 @@ namespace ActorDist.Lab.Nemeses.Machines;
 /// <param name="others">All others.</param>
 /// <param name="isWiped">Whether it has lost its disk.</param>
 internal sealed class StartedAlone(string name, IReadOnlyList<string> others, bool isWiped)
-    : Fault($"{name} alone", $"{name} cut off, killed by SIGKILL and started again{(isWiped ? " on an empty disk" : "")}")
+    : Fault($"{name} alone", $"{name} isolated, killed by SIGKILL and restarted{(isWiped ? " on an empty disk" : "")}")
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
 
@@ -25,7 +25,7 @@ internal sealed class StartedAlone(string name, IReadOnlyList<string> others, bo
         if (isWiped)
             node.WipeDisk();
         cluster.LaunchAsConfigured(name);
-        return $"process {node.Identity?.Pid} of {name} follows process {before}";
+        return $"{name} restarted as process {node.Identity?.Pid}, replacing process {before}";
     }
 
     /// <inheritdoc/>
@@ -45,7 +45,8 @@ internal sealed class StartedAlone(string name, IReadOnlyList<string> others, bo
         if (isWiped)
             await cluster.TakeInAsync(name, cancellation);
         else if (!await Polling.UntilAsync(node.Client.IsReadyAsync, ClusterControl.StartTimeout, Interval, cancellation))
-            throw new ClusterException($"{name} does not take part {ClusterControl.StartTimeout.TotalSeconds:0} s after its links are whole; its log: {node.ConsoleLog}");
+            throw new ClusterException(
+                $"{name} has not rejoined {ClusterControl.StartTimeout.TotalSeconds:0} s after the heal. See {node.ConsoleLog}");
         return lost;
     }
 }

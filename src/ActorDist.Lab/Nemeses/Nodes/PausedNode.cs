@@ -10,7 +10,7 @@ internal sealed class PausedNode(string name) : Fault(name, $"{name} paused by S
     public override async Task<string?> BeginAsync(FaultyCluster cluster, CancellationToken cancellation)
     {
         await cluster.Node(On).PauseAsync(cancellation);
-        return $"the process of {On} stands still";
+        return $"the process of {On} is paused";
     }
 
     /// <inheritdoc/>

@@ -4,7 +4,7 @@ namespace ActorDist.Lab.Nemeses.Nodes;
 
 /// <summary>A node that is started at once after SIGKILL, while the others still believe in its last start.</summary>
 /// <param name="name">The node.</param>
-internal sealed class RestartedNode(string name) : Fault(name, $"{name} killed by SIGKILL and started at once")
+internal sealed class RestartedNode(string name) : Fault(name, $"{name} killed by SIGKILL and restarted at once")
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
 
@@ -15,7 +15,7 @@ internal sealed class RestartedNode(string name) : Fault(name, $"{name} killed b
         var before = node.Identity?.Pid;
         await node.KillAsync(cancellation);
         cluster.Launch(On);
-        return $"process {node.Identity?.Pid} of {On} follows process {before}";
+        return $"{On} restarted as process {node.Identity?.Pid}, replacing process {before}";
     }
 
     /// <inheritdoc/>
@@ -25,7 +25,8 @@ internal sealed class RestartedNode(string name) : Fault(name, $"{name} killed b
         if (node.State == NodeState.Ended)
             await cluster.StartAsync(On, cancellation);
         else if (!await Polling.UntilAsync(node.Client.IsReadyAsync, ClusterControl.StartTimeout, Interval, cancellation))
-            throw new ClusterException($"{On} does not take part {ClusterControl.StartTimeout.TotalSeconds:0} s after its restart; its log: {node.ConsoleLog}");
+            throw new ClusterException(
+                $"{On} has not rejoined {ClusterControl.StartTimeout.TotalSeconds:0} s after its restart. See {node.ConsoleLog}");
         return null;
     }
 }

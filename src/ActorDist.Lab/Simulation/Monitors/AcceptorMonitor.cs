@@ -65,13 +65,13 @@ internal sealed class AcceptorMonitor(ViolationLog log)
                 Tell(node, sample.Key, sample.Promised, sample.Accepted);
                 break;
             case Installed installed when node.Disk.DurableMeta.Configuration.Epoch < installed.Epoch:
-                log.Add(Invariants.DurableFirst, $"{node.Name}: told epoch {installed.Epoch} before it was durable");
+                log.Add(Invariants.DurableFirst, $"{node.Name}: reported epoch {installed.Epoch} before it was durable");
                 break;
             case FloorRaised raised when Floor.Max(node.Disk.DurableMeta.Floor, raised.Floor) != node.Disk.DurableMeta.Floor:
-                log.Add(Invariants.DurableFirst, $"{node.Name}: told floor {raised.Floor} before it was durable");
+                log.Add(Invariants.DurableFirst, $"{node.Name}: reported floor {raised.Floor} before it was durable");
                 break;
             case CopyReport report when IsAhead(report.Progress, node.Disk.DurableMeta.Copy):
-                log.Add(Invariants.DurableFirst, $"{node.Name}: told its copy is at {report.Progress.Cursor} before that was durable");
+                log.Add(Invariants.DurableFirst, $"{node.Name}: reported copy position {report.Progress.Cursor} before it was durable");
                 break;
         }
     }
@@ -112,7 +112,7 @@ internal sealed class AcceptorMonitor(ViolationLog log)
     private void Tell(SimulatedNode node, RegisterKey key, Ballot promised, Ballot accepted)
     {
         if (!Covers(node, key, promised, accepted))
-            log.Add(Invariants.DurableFirst, $"{node.Name} {key}: told {promised}/{accepted} before it was durable");
+            log.Add(Invariants.DurableFirst, $"{node.Name} {key}: reported {promised}/{accepted} before it was durable");
         _told.TryGetValue((node.Disk.Id, key), out var before);
         _told[(node.Disk.Id, key)] = (Ballot.Max(before.Promised, promised), Ballot.Max(before.Accepted, accepted));
     }

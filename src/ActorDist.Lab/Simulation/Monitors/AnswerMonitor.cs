@@ -76,6 +76,6 @@ internal sealed class AnswerMonitor(ViolationLog log, ChosenLedger ledger)
             return;
         var first = _users[(key, ballot, isAccept)];
         if (first != node.Lives)
-            log.Add(Invariants.BallotUsedOnce, $"{node.Name} {key}: {ballot} is used by life {first} and by life {node.Lives}");
+            log.Add(Invariants.BallotUsedOnce, $"{node.Name} {key}: {ballot} is used by incarnations {first} and {node.Lives}");
     }
 }

@@ -43,7 +43,7 @@ internal sealed class ChosenLedger(ViolationLog log, ConfigurationMonitor config
         if (!IsHeldByMajority(proposal))
             return;
         if (configurations.LeftAt(proposal.Epoch) < proposal.SentAt && HasMajority(configurations.Of(proposal.Epoch), proposal))
-            log.Add(Invariants.OldEpochIsFenced, $"{key} at {proposal.Ballot} was chosen under epoch {proposal.Epoch}, which was left");
+            log.Add(Invariants.OldEpochIsFenced, $"{key} at {proposal.Ballot} was chosen under the superseded epoch {proposal.Epoch}");
         Choose(key, proposal);
     }
 

@@ -72,7 +72,7 @@ public static class AutoscaleRoutes
             return;
         http.Response.Headers.WWWAuthenticate = "Bearer";
         throw new OtterRefusalException(
-            StatusCodes.Status401Unauthorized, "Unauthorized", "The URL of a webhook is a secret: send the node's token as Authorization: Bearer.");
+            StatusCodes.Status401Unauthorized, "Unauthorized", "Webhook URLs are secret. Send the node's token as Authorization: Bearer.");
     }
 
     /// <summary>Has something decided and returns the reply to a decision that was made.</summary>
@@ -88,13 +88,15 @@ public static class AutoscaleRoutes
         {
             http.Response.Headers.RetryAfter = NodeJson.Soon;
             throw new OtterRefusalException(
-                StatusCodes.Status409Conflict, "IdempotencyKeyInProgress", "A request with this Idempotency-Key is being decided; ask again for its answer.");
+                StatusCodes.Status409Conflict, "IdempotencyKeyInProgress",
+                    "A request with this Idempotency-Key is in progress. Retry to get its result.");
         }
 
         if (answer.Listed is TenantOutcome.TooManyGroups)
         {
             throw new OtterRefusalException(
-                StatusCodes.Status422UnprocessableEntity, "ScalingGroupOverLimitError", $"A tenant has at most {GroupLimits.MaxGroups} groups.");
+                StatusCodes.Status422UnprocessableEntity, "ScalingGroupOverLimitError",
+                    $"A tenant can have at most {GroupLimits.MaxGroups} groups.");
         }
 
         if (answer.Listed is TenantOutcome.KeyReused)
@@ -181,7 +183,8 @@ internal sealed class ServedRoutes(IEndpointRouteBuilder routes)
         catch (Exception e) when (!http.RequestAborted.IsCancellationRequested && !http.Response.HasStarted)
         {
             http.RequestServices.GetRequiredService<ILogger<ServedRoutes>>().LogError(e, "{Method} {Path} failed", http.Request.Method, http.Request.Path);
-            await OtterError.WriteAsync(http, StatusCodes.Status500InternalServerError, "InternalError", "The node failed over this request; its log says why.");
+            await OtterError.WriteAsync(
+                http, StatusCodes.Status500InternalServerError, "InternalError", "Internal error. See the node's log for the cause.");
         }
     }
 

@@ -65,7 +65,7 @@ internal static class DefinitionReader
         return least <= most
             ? new GroupConfiguration(name, cooldown, least, most, order, metadata)
             : throw new OtterRefusalException(
-                StatusCodes.Status400BadRequest, "InvalidMinEntities", $"minEntities, {least}, is above maxEntities, {most}.");
+                StatusCodes.Status400BadRequest, "InvalidMinEntities", $"minEntities ({least}) must not exceed maxEntities ({most}).");
     }
 
     /// <summary>A <c>launchConfiguration</c>, as it is stored.</summary>
@@ -76,7 +76,7 @@ internal static class DefinitionReader
         var args = body.Object("args");
         body.End();
         if (!string.Equals(type, "launch_server", StringComparison.Ordinal))
-            throw InvalidLaunch($"launchConfiguration.type must be launch_server, which is what the cloud has; it is '{type}'.");
+            throw InvalidLaunch($"launchConfiguration.type must be launch_server, the only supported type; it is '{type}'.");
         var server = args.Object("server");
         _ = server.Text("flavorRef", GroupLimits.MaxText);
         CheckBalancing(args);
@@ -106,10 +106,10 @@ internal static class DefinitionReader
                 throw balancer.Wrong("loadBalancerId", $"1 to {LoadBalancing.MaxId} letters, digits, dots, hyphens and underscores");
             _ = balancer.Integer("port", 1, ushort.MaxValue);
             if (balancer.Has("type") && balancer.Text("type", GroupLimits.MaxText) is not "CloudLoadBalancer")
-                throw balancer.Wrong("type", "CloudLoadBalancer, which is what the cloud has");
+                throw balancer.Wrong("type", "CloudLoadBalancer, the only supported type");
             balancer.End();
             if (!seen.Add(id))
-                throw InvalidLaunch($"{Path}: load balancer {id} is named twice; a server has one node there.");
+                throw InvalidLaunch($"{Path}: load balancer {id} is listed twice.");
         }
     }
 
@@ -147,7 +147,7 @@ internal static class DefinitionReader
         body.End();
         return schedule is null || !adjustment.NeedsMetric
             ? new PolicyDraft(name, cooldown, schedule is null ? PolicyType.Webhook : PolicyType.Schedule, adjustment, schedule)
-            : throw OtterRefusalException.Validation($"{path}: a schedule has no metric, so it can follow neither steps nor a target.");
+            : throw OtterRefusalException.Validation($"{path}: a schedule has no metric, so it cannot use steps or target tracking.");
     }
 
     /// <summary>The body of a request to scale: <c>{"change": -2}</c>.</summary>
@@ -227,7 +227,8 @@ internal static class DefinitionReader
             var by = Adjustment(body, $"{path}[{i}]", []);
             body.End();
             if (lower >= upper || (steps.Count > 0 && lower < steps[^1].Upper))
-                throw OtterRefusalException.Validation($"{path}[{i}] must begin where the one before ends or later, and end after it begins.");
+                throw OtterRefusalException.Validation(
+                    $"{path}[{i}] must not overlap or precede the previous step, and must end after it begins.");
             steps.Add(new Adjustment.Step(lower, upper, by));
         }
 
@@ -257,7 +258,8 @@ internal static class DefinitionReader
         if (!text.EndsWith('Z') || !text.Contains('T', StringComparison.Ordinal)
             || !DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at))
         {
-            throw OtterRefusalException.Validation($"args.at must be a time of ISO 8601 in UTC, such as 2030-01-31T03:00:00Z; it is '{text}'.");
+            throw OtterRefusalException.Validation(
+                $"args.at must be an ISO 8601 time in UTC, such as 2030-01-31T03:00:00Z; it is '{text}'.");
         }
 
         return at.ToUnixTimeMilliseconds();

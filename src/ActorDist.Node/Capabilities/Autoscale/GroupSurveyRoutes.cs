@@ -13,7 +13,7 @@ public static class GroupSurveyRoutes
 
     /// <summary>Maps /cluster/groups.</summary>
     public static void MapGroupSurvey(this IEndpointRouteBuilder routes) => routes.MapGet("/cluster/groups", SurveyAsync).WithMetadata(new RouteDescription(
-                "cluster", "The scaling groups of all tenants, the first by name.")
+                "cluster", "Lists the first scaling groups of all tenants, ordered by name.")
     { Answer = typeof(System.Text.Json.Nodes.JsonObject) });
 
     private static async Task SurveyAsync(HttpContext http)

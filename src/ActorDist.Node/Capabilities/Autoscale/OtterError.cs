@@ -51,8 +51,11 @@ internal static class OtterError
             "ServerNotFoundError" => ($"There is no server {Part("serverId")} in {group}.", ""),
             "CannotExecutePolicyError" => ($"Policy {policy} of {group} was not executed: {message}", ""),
             "GroupPausedError" => ($"The {group} is paused.", "Resume it: POST .../resume."),
-            "GroupNotEmptyError" => ($"The {group} has servers, or wants some.", "Set minEntities and maxEntities to 0 first, or give ?force=true."),
-            "CannotDeleteServerBelowMinError" => ($"Without server {Part("serverId")} the {group} would be below its minimum.", "Lower minEntities, or give ?replace=true."),
+            "GroupNotEmptyError" => (
+                $"The {group} has servers, or its desired capacity is above 0.",
+                "Set minEntities and maxEntities to 0 first, or add ?force=true."),
+            "CannotDeleteServerBelowMinError" => (
+                $"Without server {Part("serverId")} the {group} would be below its minimum.", "Lower minEntities, or add ?replace=true."),
             "ScalingGroupOverLimitError" => ($"Tenant {Part("tenant")} has {GroupLimits.MaxGroups} groups, which is the limit.", "Delete one that is not needed."),
             _ => (message, ""),
         };

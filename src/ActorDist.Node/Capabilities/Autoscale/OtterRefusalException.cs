@@ -39,20 +39,25 @@ internal sealed class OtterRefusalException(int status, string type, string mess
         GroupOutcome.CooldownNotMet => Forbidden("CannotExecutePolicyError", "Cooldowns not met."),
         GroupOutcome.NoChange => Forbidden("CannotExecutePolicyError", "No change in servers"),
         GroupOutcome.Paused => Forbidden("GroupPausedError", "The group is paused."),
-        GroupOutcome.NotEmpty => Forbidden("GroupNotEmptyError", "The group has servers, or wants some."),
-        GroupOutcome.BelowMin => Forbidden("CannotDeleteServerBelowMinError", "One server fewer would be below the group's minimum."),
-        GroupOutcome.TooManyPolicies => OverLimit("PoliciesOverLimitError", $"A group has at most {GroupLimits.MaxPolicies} policies."),
-        GroupOutcome.TooManyWebhooks => OverLimit("WebhooksOverLimitError", $"A policy has at most {GroupLimits.MaxWebhooks} webhooks."),
+        GroupOutcome.NotEmpty => Forbidden("GroupNotEmptyError", "The group has servers, or its desired capacity is above 0."),
+        GroupOutcome.BelowMin => Forbidden(
+            "CannotDeleteServerBelowMinError", "Removing the server would take the group below its minimum."),
+        GroupOutcome.TooManyPolicies => OverLimit(
+            "PoliciesOverLimitError", $"A group can have at most {GroupLimits.MaxPolicies} policies."),
+        GroupOutcome.TooManyWebhooks => OverLimit(
+            "WebhooksOverLimitError", $"A policy can have at most {GroupLimits.MaxWebhooks} webhooks."),
         GroupOutcome.TooLarge => OverLimit(
             "DefinitionTooLargeError",
-            $"Configuration, launch configuration, policies and webhooks of a group have at most {GroupLimits.MaxDefinitionBytes} bytes together."),
+            $"A group's configuration, launch configuration, policies and webhooks must not exceed {GroupLimits.MaxDefinitionBytes} bytes "
+            + "in total."),
         GroupOutcome.KeyReused => OverLimit("IdempotencyKeyReused", "The key was used for another request; use a new one."),
         GroupOutcome.KeyForgotten => new(
             StatusCodes.Status409Conflict,
             "IdempotencyKeyForgotten",
-            $"The key is older than the last {GroupLimits.MaxKeys} that are remembered: whether it was used is unknown, and nothing was done."),
-        GroupOutcome.PolicyTypeFixed => Validation("The type of a policy stays what it is."),
-        GroupOutcome.MetricMissing => Validation("The policy needs the value of a metric: give ?metric=NUMBER."),
+            $"The key is older than the {GroupLimits.MaxKeys} most recent keys, so its earlier outcome is unknown. This request was not "
+            + "executed."),
+        GroupOutcome.PolicyTypeFixed => Validation("The type of a policy cannot be changed."),
+        GroupOutcome.MetricMissing => Validation("The policy requires a metric value. Add ?metric=NUMBER."),
         _ => Validation($"The group refused: {outcome}."),
     };
 

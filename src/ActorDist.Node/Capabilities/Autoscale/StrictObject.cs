@@ -47,7 +47,7 @@ internal sealed class StrictObject
     public string Text(string name, int most) => Required(name) is var value && value.ValueKind == JsonValueKind.String
         && value.GetString() is { } text && text.Length <= most && !string.IsNullOrWhiteSpace(text)
             ? text
-            : throw Wrong(name, $"a text of 1 to {most} characters that is not only blanks");
+            : throw Wrong(name, $"a non-blank string of 1 to {most} characters");
 
     /// <summary>A whole number.</summary>
     public int Integer(string name, int least, int most) => Required(name) is var value && value.ValueKind == JsonValueKind.Number
@@ -80,7 +80,7 @@ internal sealed class StrictObject
         foreach (var property in inner._element.EnumerateObject())
         {
             if (property.Value.ValueKind != JsonValueKind.String || property.Name.Length > mostLetters || property.Value.GetString()!.Length > mostLetters)
-                throw Wrong(name, $"texts by texts, each of at most {mostLetters} characters");
+                throw Wrong(name, $"an object with string values, each key and value of at most {mostLetters} characters");
             entries.Add(new(property.Name, property.Value.GetString()!));
         }
 
@@ -93,7 +93,7 @@ internal sealed class StrictObject
         foreach (var property in _element.EnumerateObject())
         {
             if (!_taken.Contains(property.Name))
-                throw OtterRefusalException.Validation($"{At(property.Name)} is not known.");
+                throw OtterRefusalException.Validation($"{At(property.Name)} is not a known field.");
         }
     }
 

@@ -41,7 +41,8 @@ public static partial class BackupRoutes
         var job = jobs.Start(name);
         return string.Equals(job.Name, name, StringComparison.Ordinal)
             ? WriteAsync(http, job.Stage == BackupStage.Written ? StatusCodes.Status200OK : StatusCodes.Status202Accepted, job)
-            : throw new RefusedRequestException(StatusCodes.Status409Conflict, $"This node is writing the backup '{job.Name}'; it writes one at a time.");
+            : throw new RefusedRequestException(
+                StatusCodes.Status409Conflict, $"This node is still writing the backup '{job.Name}'. Retry when it has finished.");
     }
 
     private static Task WriteAsync(HttpContext http, int status, BackupJob job) => NodeJson.WriteAsync(http, status, new BackupJson.BackupBody(
@@ -65,7 +66,8 @@ public static partial class BackupRoutes
     /// <summary>Not a path: whoever may start a backup here may not say where on the machine it is.</summary>
     private static string Name(HttpContext http) => (string)http.Request.RouteValues["name"]! is var name && Word().IsMatch(name)
         ? name
-        : throw RefusedRequestException.BadRequest("A backup's name has 1 to 64 letters, digits, dots, dashes and underscores, and does not begin with a dot.");
+        : throw RefusedRequestException.BadRequest(
+            "A backup name must have 1 to 64 letters, digits, dots, dashes or underscores, and must not start with a dot.");
 
     [GeneratedRegex(@"\A[A-Za-z0-9_-][A-Za-z0-9._-]{0,63}\z", RegexOptions.CultureInvariant, matchTimeoutMilliseconds: 100)]
     private static partial Regex Word();

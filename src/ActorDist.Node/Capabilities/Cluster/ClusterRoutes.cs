@@ -15,19 +15,19 @@ public static class ClusterRoutes
     {
         routes.MapGet("/cluster/members", MembersAsync)
             .WithMetadata(new RouteDescription(
-                "cluster", "The members, the leader, the oldest, and who is unreachable.")
+                "cluster", "Returns the members, the leader, the oldest member and the unreachable members.")
             { Answer = typeof(NodeJson.MembersBody) });
         routes.MapGet("/cluster/phi", PhiAsync)
             .WithMetadata(new RouteDescription(
-                "cluster", "How this node suspects each other one, and the evidence of crashes.")
+                "cluster", "Returns this node's phi for each peer, and its crash evidence.")
             { Answer = typeof(NodeJson.PhiBody) });
         routes.MapGet("/cluster/shards", ShardTypesAsync)
             .WithMetadata(new RouteDescription(
-                "cluster", "The entity types.")
+                "cluster", "Lists the sharded entity types.")
             { Answer = typeof(NodeJson.ShardTypesBody) });
         routes.MapGet("/cluster/shards/{name}", ShardsAsync)
             .WithMetadata(new RouteDescription(
-                "cluster", "Where the shards of a type live, and which regions did not answer.")
+                "cluster", "Returns the location of each shard of an entity type, and the regions that did not answer.")
             {
                 Answer = typeof(NodeJson.ShardsBody),
                 Refusals = [404],
@@ -76,7 +76,7 @@ public static class ClusterRoutes
         if (!ClusterSharding.Get(system).ShardTypeNames.Contains(name))
         {
             await NodeJson.WriteErrorAsync(
-                http, StatusCodes.Status404NotFound, $"There is no entity type '{name}'; /cluster/shards lists those that there are.");
+                http, StatusCodes.Status404NotFound, $"There is no entity type '{name}'. See /cluster/shards for the list.");
             return;
         }
 

@@ -13,9 +13,9 @@ public static class LogRoutes
     public static void MapLogRoutes(this IEndpointRouteBuilder routes)
     {
         routes.MapGet("/v1/log/level", Serve((http, log) => WriteAsync(http, log)))
-            .WithMetadata(new RouteDescription("cluster", "From which level on this node logs.") { Answer = typeof(NodeJson.LogLevelBody) });
+            .WithMetadata(new RouteDescription("cluster", "Returns this node's log level.") { Answer = typeof(NodeJson.LogLevelBody) });
         routes.MapPut("/v1/log/level", Serve(SetAsync))
-            .WithMetadata(new RouteDescription("cluster", "Changes it until the node is started again: debug, info, warning or error.")
+            .WithMetadata(new RouteDescription("cluster", "Sets the log level until the next restart: debug, info, warning or error.")
             {
                 Body = typeof(NodeJson.LogLevelBody),
                 Answer = typeof(NodeJson.LogLevelBody),

@@ -14,17 +14,17 @@ public static class MemberRoutes
         const string Route = "/cluster/members/{address}";
         routes.MapGet(Route, Serve(ShowAsync))
             .WithMetadata(new RouteDescription(
-                "cluster", "A member, by its address or its name.")
+                "cluster", "Returns a member by address or name.")
             { Answer = typeof(NodeJson.MemberBody), Refusals = [404] });
         routes.MapDelete(Route, Serve((http, system) => ChangeAsync(http, system, "leave")))
             .WithMetadata(new RouteDescription(
-                "cluster", "The member leaves.")
+                "cluster", "Makes the member leave the cluster gracefully.")
             { Answer = typeof(NodeJson.MemberChangeBody), Status = 202, Refusals = [404] });
         routes.MapPut(Route, Serve((http, system) => ChangeAsync(http, system, http.Request.Query["operation"].ToString().ToLowerInvariant())))
             .WithMetadata(new RouteDescription(
-                "cluster", "The member leaves, or is declared dead where it is unreachable.",
-                RouteInput.Query("operation", "What happens to it.", "leave", "down"),
-                RouteInput.Switch("force", "Declares it dead though it is reachable."))
+                "cluster", "Makes the member leave, or downs it if it is unreachable.",
+                RouteInput.Query("operation", "The operation to apply to the member.", "leave", "down"),
+                RouteInput.Switch("force", "Downs the member even if it is reachable."))
             {
                 Answer = typeof(NodeJson.MemberChangeBody),
                 Status = 202,
@@ -77,6 +77,7 @@ public static class MemberRoutes
             || string.Equals(member.Address.ToString(), wanted, StringComparison.Ordinal));
         return member is not null
             ? (state, member)
-            : throw new RefusedRequestException(StatusCodes.Status404NotFound, $"'{wanted}' is no member; /cluster/members lists those that there are.");
+            : throw new RefusedRequestException(
+                StatusCodes.Status404NotFound, $"'{wanted}' is not a member. See /cluster/members for the list.");
     }
 }

@@ -22,7 +22,9 @@ public static class StoreLag
             stores = census.Count();
         }
 
-        return stores.FirstOrDefault(store => store.Replicas == 0) is { } late ? $"The replicas of the {late.Store} are not known here yet." : null;
+        return stores.FirstOrDefault(store => store.Replicas == 0) is { } late
+            ? $"This node does not know the replica set of the {late.Store} yet."
+            : null;
     }
 
     private static bool IsOneBehind(IReadOnlyList<ReplicaCount> stores) => stores.Any(store => store.Replicas == 0 || store.Missing.Count > stores[0].Missing.Count);

@@ -18,23 +18,28 @@ public static class CrdtRoutes
     {
         routes.MapGet(Prefix, Serve(async (http, crdts) => await NodeJson.WriteAsync(http, StatusCodes.Status200OK, new CrdtJson.NamesBody(
             [.. (await crdts.ListAsync(http.RequestAborted)).Select(name => new CrdtJson.NameBody(name.Name, name.Type.Name))])))).WithMetadata(new RouteDescription(
-                "crdts", "The objects that this node has heard of.")
+                "crdts", "Lists the CRDTs known to this node.")
             { Answer = typeof(CrdtJson.NamesBody) });
         routes.MapGet(Prefix + "/types", Serve((http, _) => NodeJson.WriteAsync(http, StatusCodes.Status200OK, new CrdtJson.TypesBody(
             [.. CrdtTypes.All.Select(type => new CrdtJson.TypeBody(type.Name, type.Acts, type.Description, type.Family.ToString().ToLowerInvariant()))])))).WithMetadata(new RouteDescription(
-                "crdts", "The types, and what can be done to each.")
+                "crdts", "Lists the CRDT types and their operations.")
             { Answer = typeof(CrdtJson.TypesBody) });
         routes.MapGet(Route, Serve(GetAsync)).WithMetadata(new RouteDescription(
-                "crdts", "What an object shows.",
-                RouteInput.Query("r", "Who is asked.", "local", "majority", "all"),
-                RouteInput.Switch("raw", "What the node holds of it too."))
+                "crdts", "Returns the value of a CRDT.",
+                RouteInput.Query("r", "The read consistency level.", "local", "majority", "all"),
+                RouteInput.Switch("raw", "Also returns this node's internal state of the CRDT."))
         {
             Answer = typeof(CrdtJson.CrdtBody),
             Refusals = [404, 409],
         });
         routes.MapPut(Route, Serve((http, crdts) => ChangeAsync(http, crdts, crdts.CreateAsync))).WithMetadata(new RouteDescription(
-                "crdts", "Makes an object without contents.",
-                RouteInput.Query("w", "Who has it on disk before the answer.", "local", "majority", "all"),
+                "crdts", "Creates an empty CRDT.",
+                RouteInput.Query(
+                    "w",
+                    "The write consistency level: the replicas that must sync the update before the reply.",
+                    "local",
+                    "majority",
+                    "all"),
                 RouteInput.IdempotencyKey)
         {
             Status = 204,
@@ -44,7 +49,7 @@ public static class CrdtRoutes
         {
             var body = await RequestBody.ReadJsonAsync(
                 http.Request, NodeJsonContext.Default.ChangeCrdtBody, MaxBody, """such as {"act": "add", "element": "milk"}""")
-                ?? throw RefusedRequestException.BadRequest("""The body must be such as {"act": "add", "element": "milk"}; it is empty.""");
+                ?? throw RefusedRequestException.BadRequest("""The body is empty. Send an operation such as {"act": "add", "element": "milk"}.""");
             var change = new CrdtChange(body.Act)
             {
                 By = body.By,
@@ -60,7 +65,12 @@ public static class CrdtRoutes
             };
             await ChangeAsync(http, crdts, (name, level, cancellation) => crdts.ChangeAsync(name, change, level, cancellation));
         })).WithMetadata(new RouteDescription(
-                "crdts", "Changes an object.", RouteInput.Query("w", "Who has it on disk before the answer.", "local", "majority", "all"),
+                "crdts", "Applies an operation to a CRDT.", RouteInput.Query(
+                    "w",
+                    "The write consistency level: the replicas that must sync the update before the reply.",
+                    "local",
+                    "majority",
+                    "all"),
                 RouteInput.IdempotencyKey)
         {
             Body = typeof(CrdtJson.ChangeCrdtBody),
@@ -76,8 +86,13 @@ public static class CrdtRoutes
             else
                 await WriteNotDoneAsync(http, name, outcome);
         })).WithMetadata(new RouteDescription(
-                "crdts", "Deletes an object for good.",
-                RouteInput.Query("w", "Who has it on disk before the answer.", "local", "majority", "all"),
+                "crdts", "Deletes a CRDT permanently.",
+                RouteInput.Query(
+                    "w",
+                    "The write consistency level: the replicas that must sync the update before the reply.",
+                    "local",
+                    "majority",
+                    "all"),
                 RouteInput.IdempotencyKey)
         {
             Status = 204,
@@ -85,9 +100,10 @@ public static class CrdtRoutes
         });
         var stopping = routes.ServiceProvider.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
         routes.MapGet(Route + "/changes", Serve((http, crdts) => WatchAsync(http, crdts, stopping))).WithMetadata(new RouteDescription(
-                "crdts", "What an object shows after each change, and who made it.",
-                RouteInput.Query("after", "The ID of the last message that the reader has: it is shown nothing older that a majority had."),
-                RouteInput.Header(ServerSentEvents.ResumeHeader, "The same; browsers send it."))
+                "crdts", "Streams the value of a CRDT after each change, with the origin of the change.",
+                RouteInput.Query(
+                    "after", "The ID of the last message received. The resumed stream includes every update that had reached a majority."),
+                RouteInput.Header(ServerSentEvents.ResumeHeader, "Same as after. Browsers send it when they reconnect."))
         {
             Answer = typeof(CrdtJson.CrdtBody),
             IsStream = true,

@@ -75,11 +75,13 @@ internal static class CrdtStream
         catch (CrdtRefusedException refused)
         {
             // What is in no majority will come; what was deleted ends the stream.
-            return refused.Reason == CrdtRefusal.Malformed ? $"what follows may be older than what was shown before: {refused.Message}" : null;
+            return refused.Reason == CrdtRefusal.Malformed
+                ? $"the following values may be older than those already received: {refused.Message}"
+                : null;
         }
         catch (CrdtUnansweredException unanswered)
         {
-            return $"what follows may be older than what was shown before: {unanswered.Message}";
+            return $"the following values may be older than those already received: {unanswered.Message}";
         }
     }
 

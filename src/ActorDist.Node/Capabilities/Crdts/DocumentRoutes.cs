@@ -19,25 +19,25 @@ public static class DocumentRoutes
     {
         var stopping = routes.ServiceProvider.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
         routes.MapGet(Route + "/changes", Serve((http, documents) => FollowAsync(http, documents, stopping))).WithMetadata(new RouteDescription(
-                "documents", "The text, then each change, and who has the document open.",
-                RouteInput.Query("session", "The page that reads."),
-                RouteInput.Query("as", "What the person is called."),
-                RouteInput.Query("after", "Goes on behind this revision."),
-                RouteInput.Header(ServerSentEvents.ResumeHeader, "Goes on behind this; browsers send it."))
+                "documents", "Streams the text, then each edit and the users who have the document open.",
+                RouteInput.Query("session", "The ID of the editor session."),
+                RouteInput.Query("as", "The user's display name."),
+                RouteInput.Query("after", "Resumes after this revision."),
+                RouteInput.Header(ServerSentEvents.ResumeHeader, "Same as after. Browsers send it when they reconnect."))
         {
             Answer = typeof(DocumentJson.TextChangeBody),
             IsStream = true,
             Refusals = [404, 409],
         });
         routes.MapPost(Route + "/edits", Serve(EditAsync)).WithMetadata(new RouteDescription(
-                "documents", "Changes the text of the last revision.", RouteInput.IdempotencyKey)
+                "documents", "Edits the text of the latest revision.", RouteInput.IdempotencyKey)
         {
             Body = typeof(DocumentJson.EditBody),
             Answer = typeof(DocumentJson.EditedBody),
             Refusals = [404, 409, 413],
         });
         routes.MapPost(Route + "/cursors", Serve(MoveAsync)).WithMetadata(new RouteDescription(
-                "documents", "Tells the others where a cursor is.")
+                "documents", "Publishes a cursor position to the other editors.")
         { Body = typeof(DocumentJson.CursorBody), Status = 204, Refusals = [404, 409] });
 
         RequestDelegate Serve(Func<HttpContext, IDocuments, Task> serve) => RefusedRequestException.Answered<IDocuments>(
@@ -47,7 +47,7 @@ public static class DocumentRoutes
     private static async Task EditAsync(HttpContext http, IDocuments documents)
     {
         var body = await RequestBody.ReadJsonAsync(http.Request, NodeJsonContext.Default.EditBody, MaxBody, "such as " + EditExample)
-            ?? throw RefusedRequestException.BadRequest($"The body must be such as {EditExample}; it is empty.");
+            ?? throw RefusedRequestException.BadRequest($"The body is empty. Send an edit such as {EditExample}.");
         var edit = new DocumentEdit(Revision(body.Revision, "revision"), body.Index, body.Delete, body.Insert, body.Session, body.Cursor);
         // Whether the client still listens makes no difference to what is done.
         var outcome = await documents.EditAsync(Name(http), edit, CancellationToken.None).WaitAsync(http.RequestAborted);
@@ -64,7 +64,7 @@ public static class DocumentRoutes
     private static async Task MoveAsync(HttpContext http, IDocuments documents)
     {
         var body = await RequestBody.ReadJsonAsync(http.Request, NodeJsonContext.Default.CursorBody, MaxBody, "such as " + CursorExample)
-            ?? throw RefusedRequestException.BadRequest($"The body must be such as {CursorExample}; it is empty.");
+            ?? throw RefusedRequestException.BadRequest($"The body is empty. Send an edit such as {CursorExample}.");
         await documents.MoveAsync(Name(http), body.Session, body.Name, body.Index, http.RequestAborted);
         http.Response.StatusCode = StatusCodes.Status204NoContent;
     }
@@ -105,7 +105,7 @@ public static class DocumentRoutes
     }
 
     private static DocumentRevision Revision(string text, string input) => DocumentRevision.TryParse(text)
-        ?? throw RefusedRequestException.BadRequest($"{input}: a revision is such as 9f0c.12, as the changes have it; it is '{text}'.");
+        ?? throw RefusedRequestException.BadRequest($"{input} must be a revision from the change stream, such as 9f0c.12; it is '{text}'.");
 
     private static string Name(HttpContext http) => (string)http.Request.RouteValues["name"]!;
 }

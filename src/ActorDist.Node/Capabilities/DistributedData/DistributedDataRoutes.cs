@@ -21,7 +21,7 @@ public static class DistributedDataRoutes
     public static void MapDistributedDataRoutes(this IEndpointRouteBuilder routes)
     {
         routes.MapGet(Route, RefusedRequestException.Answered<ActorSystem>(routes.ServiceProvider, GetAsync)).WithMetadata(new RouteDescription(
-                "distributed-data", "The value that a majority of the nodes has.")
+                "distributed-data", "Reads the value from a majority of the nodes.")
         { Answer = RouteDescription.Bytes, Refusals = [404] });
         routes.MapPut(Route, RefusedRequestException.Answered<ActorSystem>(routes.ServiceProvider, PutAsync)).WithMetadata(new RouteDescription(
                 "distributed-data", "Writes the value to a majority of the nodes.")
@@ -77,7 +77,8 @@ public static class DistributedDataRoutes
         catch (AskTimeoutException)
         {
             throw new RefusedRequestException(
-                StatusCodes.Status503ServiceUnavailable, "This node's replicator did not answer in time; what should be written may have been.");
+                StatusCodes.Status503ServiceUnavailable,
+                    "This node's replicator did not answer in time. A write may still have taken effect.");
         }
     }
 

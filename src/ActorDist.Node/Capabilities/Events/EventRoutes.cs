@@ -23,11 +23,11 @@ public static class EventRoutes
         var stopping = routes.ServiceProvider.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
         routes.MapGet("/events", RefusedRequestException.Answered<GatheredEvents>(
             routes.ServiceProvider, (http, events) => ServeAsync(http, events, stopping))).WithMetadata(new RouteDescription(
-                "cluster", "What happens in the whole cluster, as it happens.",
-                RouteInput.Query("kinds", "Only these kinds or families, with commas between."),
-                RouteInput.Query("after", "Goes on behind this position, which the stream tells as its ID."),
-                RouteInput.Whole("since", "Only events of the last so many seconds; without after."),
-                RouteInput.Header(ServerSentEvents.ResumeHeader, "Goes on behind this; browsers send it."))
+                "cluster", "Streams the events of the whole cluster.",
+                RouteInput.Query("kinds", "Comma-separated event kinds or families to include."),
+                RouteInput.Query("after", "Resumes after this position, the ID of an earlier message."),
+                RouteInput.Whole("since", "Includes only events at most this many seconds old. Applies if after is absent."),
+                RouteInput.Header(ServerSentEvents.ResumeHeader, "Same as after. Browsers send it when they reconnect."))
             {
                 Answer = typeof(EventRow),
                 IsStream = true,
@@ -45,7 +45,7 @@ public static class EventRoutes
         {
             throw new RefusedRequestException(
                 StatusCodes.Status503ServiceUnavailable,
-                $"{events.Readers} readers follow the events of this node, which is the limit (actordist.events.max-readers); ask another node.");
+                $"This node has reached its limit of {events.Readers} event readers (actordist.events.max-readers). Use another node.");
         }
 
         // Who reads slowly loses events, and nothing is kept for it.

@@ -39,7 +39,7 @@ public static class FaultJson
             "slow" => new FaultShape.Slow(LinkRule.Slow(Delay, Jitter, Rate, Loss), From, To, OneWay),
             "mend" => new FaultShape.Mend(Needed("from", From), Needed("to", To), OneWay),
             _ => throw new FaultRefusedException(
-                $"there is no shape '{Shape}'; shapes are partition, isolate, bridge, majorities-ring, cut, slow, mend"),
+                $"there is no shape '{Shape}'. Use partition, isolate, bridge, majorities-ring, cut, slow or mend"),
         };
 
         private static IReadOnlyList<string> Group(string name, IReadOnlyList<string>? names) => FaultShape.Group(name, names ?? []);
@@ -96,7 +96,7 @@ public static class FaultJson
         /// <summary>The rule.</summary>
         /// <exception cref="FaultRefusedException">A part of it is malformed.</exception>
         public LinkFault ToFault() => string.Equals(From, To, StringComparison.Ordinal) || From.Length == 0 || To.Length == 0
-            ? throw new FaultRefusedException($"a link has two ends, each a node's name; they are '{From}' and '{To}'")
+            ? throw new FaultRefusedException($"'from' and 'to' must be different nodes; they are '{From}' and '{To}'")
             : new LinkFault(new Link(From, To), LinkRule.Of(Cut, Delay, Jitter, Rate, Loss));
     }
 

@@ -42,14 +42,14 @@ public static class FaultRoutes
     {
         routes.MapGet("/v1/faults", Serve<IFaults>(async (http, faults) =>
             await AnswerAsync(http, FaultJson.StatusBody.Of(await faults.StatusAsync(http.RequestAborted))))).WithMetadata(new RouteDescription(
-                "faults", "The rules of every link, and what each node saw pass and drop.")
+                "faults", "Returns the fault rules of every link, and the frames that each node passed and dropped.")
             { Answer = typeof(FaultJson.StatusBody) });
         routes.MapPost("/v1/faults", Serve<IFaults>(async (http, faults) =>
         {
             var body = await BodyAsync(http, NodeJsonContext.Default.ShapeBody, MaxShapeBody, ShapeExample);
             await ReportAsync(http, await faults.MakeAsync(body.ToShape(), http.RequestAborted));
         })).WithMetadata(new RouteDescription(
-                "faults", "Breaks links: a shape, and what it needs.")
+                "faults", "Injects a network fault, given as a shape and its parameters.")
         {
             Body = typeof(FaultJson.ShapeBody),
             Answer = typeof(FaultJson.OutcomeBody),
@@ -57,14 +57,14 @@ public static class FaultRoutes
         });
         routes.MapDelete("/v1/faults", Serve<IFaults>(async (http, faults) =>
             await ReportAsync(http, await faults.HealAsync(http.RequestAborted)))).WithMetadata(new RouteDescription(
-                "faults", "Ends every fault of every link.")
+                "faults", "Heals all links.")
             { Answer = typeof(FaultJson.OutcomeBody), Refusals = [403, 502] });
         routes.MapPut("/v1/faults/clock", Serve<IFaults>(async (http, faults) =>
         {
             var body = await BodyAsync(http, NodeJsonContext.Default.ClockBody, MaxShapeBody, ClockExample);
             await ReportAsync(http, await faults.SkewAsync(body.Node, Skew(body.Skew), http.RequestAborted));
         })).WithMetadata(new RouteDescription(
-                "faults", "Sets a node's clock of last-write-wins wrong.")
+                "faults", "Skews a node's last-write-wins clock.")
         {
             Body = typeof(FaultJson.ClockBody),
             Answer = typeof(FaultJson.OutcomeBody),
@@ -83,18 +83,18 @@ public static class FaultRoutes
         });
 
         routes.MapGet(NodeRoute, Serve<FaultSwitch>((http, own) => AnswerAsync(http, own.Status()))).WithMetadata(new RouteDescription(
-                "faults", "What this node alone does wrong.")
+                "faults", "Returns the faults of this node only.")
         { Answer = typeof(NodeFaultStatus), Refusals = [403] });
         routes.MapPost(NodeRoute, Serve<FaultSwitch>(async (http, own) =>
         {
             var body = await BodyAsync(http, NodeJsonContext.Default.RulesBody, MaxRulesBody, RulesExample);
             CheckTime(http);
             own.Apply([.. body.Rules.Select(rule =>
-                (rule ?? throw RefusedRequestException.BadRequest($"A rule is null; they are as in {RulesExample}.")).ToFault())]);
+                (rule ?? throw RefusedRequestException.BadRequest($"A rule is null. Example of valid rules: {RulesExample}.")).ToFault())]);
             await AnswerAsync(http, own.Status());
         })).WithMetadata(new RouteDescription(
-                "faults", "The rules of this node alone.",
-                RouteInput.Header(BeforeHeader, "Unix milliseconds after which it must not be done any more."))
+                "faults", "Sets link rules on this node only.",
+                RouteInput.Header(BeforeHeader, "The deadline in Unix milliseconds. A request that arrives later is rejected."))
         {
             Body = typeof(FaultJson.RulesBody),
             Answer = typeof(NodeFaultStatus),
@@ -106,8 +106,8 @@ public static class FaultRoutes
             own.Heal();
             return AnswerAsync(http, own.Status());
         })).WithMetadata(new RouteDescription(
-                "faults", "Ends the rules of this node alone.",
-                RouteInput.Header(BeforeHeader, "Unix milliseconds after which it must not be done any more."))
+                "faults", "Removes the link rules of this node only.",
+                RouteInput.Header(BeforeHeader, "The deadline in Unix milliseconds. A request that arrives later is rejected."))
         {
             Answer = typeof(NodeFaultStatus),
             Refusals = [403],
@@ -119,8 +119,8 @@ public static class FaultRoutes
             own.Skew(Skew(body.Skew));
             await AnswerAsync(http, own.Status());
         })).WithMetadata(new RouteDescription(
-                "faults", "The clock of this node alone.",
-                RouteInput.Header(BeforeHeader, "Unix milliseconds after which it must not be done any more."))
+                "faults", "Skews this node's last-write-wins clock.",
+                RouteInput.Header(BeforeHeader, "The deadline in Unix milliseconds. A request that arrives later is rejected."))
         {
             Body = typeof(FaultJson.NodeClockBody),
             Answer = typeof(NodeFaultStatus),
@@ -134,8 +134,8 @@ public static class FaultRoutes
             own.Break(ProcessFault.Of(body.Fault, body.For));
             await AnswerAsync(http, own.Status());
         })).WithMetadata(new RouteDescription(
-                "faults", "The process of this node alone.",
-                RouteInput.Header(BeforeHeader, "Unix milliseconds after which it must not be done any more."))
+                "faults", "Pauses or kills this node's process.",
+                RouteInput.Header(BeforeHeader, "The deadline in Unix milliseconds. A request that arrives later is rejected."))
         {
             Body = typeof(FaultJson.NodeProcessBody),
             Answer = typeof(NodeFaultStatus),
@@ -157,7 +157,7 @@ public static class FaultRoutes
             throw RefusedRequestException.BadRequest($"{BeforeHeader} must be Unix milliseconds; it is '{text}'.");
         if (DateTimeOffset.UtcNow.ToUnixTimeMilliseconds() > before)
         {
-            throw new FaultRefusedException("this was to be done before now; nothing was changed");
+            throw new FaultRefusedException("the request's deadline has passed; nothing was changed");
         }
     }
 
@@ -182,7 +182,7 @@ public static class FaultRoutes
     private static async Task<T> BodyAsync<T>(HttpContext http, JsonTypeInfo<T> type, int limit, string example)
         where T : class =>
         await RequestBody.ReadJsonAsync(http.Request, type, limit, example)
-        ?? throw RefusedRequestException.BadRequest($"The body must be {example}; there is none.");
+        ?? throw RefusedRequestException.BadRequest($"The body is empty. It must be {example}.");
 
     private static TimeSpan Skew(string text) => DurationText.TryParse(text, out var skew)
         ? skew

@@ -25,8 +25,8 @@ public static class OverviewRoutes
     public static void MapOverviewRoutes(this IEndpointRouteBuilder routes, IReadOnlyList<string> features, Uri? tour = null) =>
         routes.MapGet("/cluster/overview", http => ServeAsync(http, features, tour))
             .WithMetadata(new RouteDescription(
-                "cluster", "Every node's report about itself and the others.",
-                RouteInput.Query("peers", "unusual leaves out the peers with which all is well.", "all", "unusual"))
+                "cluster", "Returns each node's report on itself and its peers.",
+                RouteInput.Query("peers", "With unusual, healthy peers are omitted.", "all", "unusual"))
             {
                 Answer = typeof(NodeJson.OverviewBody),
             });

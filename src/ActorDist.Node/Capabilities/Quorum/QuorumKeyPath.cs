@@ -35,5 +35,5 @@ internal static class QuorumKeyPath
     private static bool IsDots(string segment) => Uri.UnescapeDataString(segment) is "." or "..";
 
     private static RefusedRequestException NotPlain() =>
-        RefusedRequestException.BadRequest($"The path must be sent as {Prefix}BUCKET/NAME, a slash within the name as %2F.");
+        RefusedRequestException.BadRequest($"The path must be {Prefix}BUCKET/NAME. Encode a slash in the name as %2F.");
 }

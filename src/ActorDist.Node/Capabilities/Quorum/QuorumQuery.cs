@@ -60,7 +60,7 @@ internal static class QuorumQuery
         {
             options = known.Contains(name, StringComparer.Ordinal)
                 ? With(options, name, One(name, values))
-                : throw RefusedRequestException.BadRequest($"There is no parameter {name} here; there are {string.Join(", ", known)}.");
+                : throw RefusedRequestException.BadRequest($"Unknown parameter {name}. This route accepts {string.Join(", ", known)}.");
         }
 
         return options;

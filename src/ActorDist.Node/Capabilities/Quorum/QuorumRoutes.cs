@@ -19,15 +19,17 @@ public static class QuorumRoutes
             var outcome = await quorum.GetAsync(key, QuorumQuery.Reading(http.Request));
             await QuorumAnswer.WriteValuesAsync(http, key, outcome, replicas.Value.Ring);
         })).WithMetadata(new RouteDescription(
-                "quorum", "The value as bytes; siblings are 300 with all of them as JSON.", RouteInput.Query("n", "Replicas of the key."),
+                "quorum",
+                "Returns the value as bytes. If there are siblings, returns 300 with all of them as JSON.",
+                RouteInput.Query("n", "The number of replicas of the key."),
                 RouteInput.Query("r", "Replicas that must answer: a number, one, quorum or all."),
-                RouteInput.Query("pr", "Of these, primaries."),
+                RouteInput.Query("pr", "The number of replies that must come from primaries."),
                 RouteInput.Switch("sloppy", "Whether fallbacks may stand in for primaries."),
-                RouteInput.Switch("notfound-ok", "Whether a replica that has nothing counts as an answer."),
-                RouteInput.Switch("basic-quorum", "Whether half of the replicas having nothing is enough."),
-                RouteInput.Switch("blocking-repair", "Answers only when no later get can show less."),
-                RouteInput.Query("timeout", "Answered by then anyway, such as 500ms."),
-                RouteInput.Header("Quorum-Session", "new, or what the last answer gave: shows at least what it showed."))
+                RouteInput.Switch("notfound-ok", "Whether a not-found reply counts towards r."),
+                RouteInput.Switch("basic-quorum", "Whether to stop once a majority has replied not found."),
+                RouteInput.Switch("blocking-repair", "Completes read repair before replying, so that no later get returns an older value."),
+                RouteInput.Query("timeout", "The request timeout, such as 500ms."),
+                RouteInput.Header("Quorum-Session", "new, or the token from the previous reply, for read-your-writes and monotonic reads."))
         {
             Answer = typeof(QuorumJson.ObjectBody),
             Refusals = [300, 404],
@@ -40,15 +42,17 @@ public static class QuorumRoutes
             var outcome = await quorum.PutAsync(key, value, context, options);
             await QuorumAnswer.WriteWrittenAsync(http, key, outcome, options.ReturnBody, replicas.Value.Ring);
         })).WithMetadata(new RouteDescription(
-                "quorum", "Writes a value in place of what the context saw.", RouteInput.Query("n", "Replicas of the key."),
+                "quorum",
+                "Writes a value, replacing the values covered by the context.",
+                RouteInput.Query("n", "The number of replicas of the key."),
                 RouteInput.Query("w", "Replicas that must have it on disk: a number, one, quorum or all."),
-                RouteInput.Query("pw", "Of these, primaries."),
+                RouteInput.Query("pw", "The number of replies that must come from primaries."),
                 RouteInput.Switch("sloppy", "Whether fallbacks may stand in for primaries."),
-                RouteInput.Switch("return-body", "Answers with the values after the write."),
-                RouteInput.Query("timeout", "Answered by then anyway, such as 500ms."),
+                RouteInput.Switch("return-body", "Returns the object's values after the write."),
+                RouteInput.Query("timeout", "The request timeout, such as 500ms."),
                 RouteInput.IdempotencyKey,
-                RouteInput.Header("Quorum-Context", "Of a get: what is replaced."),
-                RouteInput.Header("Quorum-Session", "new, or what the last answer gave: shows at least what it showed."))
+                RouteInput.Header("Quorum-Context", "The context from a get. The values that the get returned are replaced."),
+                RouteInput.Header("Quorum-Session", "new, or the token from the previous reply, for read-your-writes and monotonic reads."))
         {
             Body = RouteDescription.Bytes,
             Status = 204,
@@ -61,26 +65,26 @@ public static class QuorumRoutes
             var outcome = await quorum.DeleteAsync(key, QuorumQuery.Context(http.Request), options);
             await QuorumAnswer.WriteWrittenAsync(http, key, outcome, options.ReturnBody, replicas.Value.Ring);
         })).WithMetadata(new RouteDescription(
-                "quorum", "Deletes what the context saw.", RouteInput.Query("n", "Replicas of the key."),
+                "quorum", "Deletes the values covered by the context.", RouteInput.Query("n", "The number of replicas of the key."),
                 RouteInput.Query("w", "Replicas that must have it on disk: a number, one, quorum or all."),
-                RouteInput.Query("pw", "Of these, primaries."),
+                RouteInput.Query("pw", "The number of replies that must come from primaries."),
                 RouteInput.Switch("sloppy", "Whether fallbacks may stand in for primaries."),
-                RouteInput.Switch("return-body", "Answers with the values after the write."),
-                RouteInput.Query("timeout", "Answered by then anyway, such as 500ms."),
+                RouteInput.Switch("return-body", "Returns the object's values after the write."),
+                RouteInput.Query("timeout", "The request timeout, such as 500ms."),
                 RouteInput.IdempotencyKey,
-                RouteInput.Header("Quorum-Context", "Of a get: what is replaced."),
-                RouteInput.Header("Quorum-Session", "new, or what the last answer gave: shows at least what it showed."))
+                RouteInput.Header("Quorum-Context", "The context from a get. The values that the get returned are replaced."),
+                RouteInput.Header("Quorum-Session", "new, or the token from the previous reply, for read-your-writes and monotonic reads."))
         { Status = 204 });
         routes.MapGet("/v1/quorum", RefusedRequestException.Answered<IQuorumReplicas>(services, async (http, on) =>
             await NodeJson.WriteAsync(http, StatusCodes.Status200OK, new QuorumJson.ReportsBody(await on.SurveyAsync())))).WithMetadata(new RouteDescription(
-                "quorum", "How each replica stands.")
+                "quorum", "Returns the status of each replica.")
             { Answer = typeof(QuorumJson.ReportsBody) });
         routes.MapPost("/v1/quorum/repair", RefusedRequestException.Answered<IQuorumReplicas>(services, async (http, on) =>
             await NodeJson.WriteAsync(http, StatusCodes.Status200OK, new QuorumJson.RepairsBody(await on.RepairAsync())))).WithMetadata(new RouteDescription(
-                "quorum", "Has the replicas compare and exchange now.")
+                "quorum", "Runs anti-entropy between the replicas now.")
             { Answer = typeof(QuorumJson.RepairsBody) });
         routes.MapGet("/v1/quorum-replicas/{bucket}/{key}", RefusedRequestException.Answered<IQuorumReplicas>(services, InspectAsync)).WithMetadata(new RouteDescription(
-                "quorum", "What each replica holds of an object.")
+                "quorum", "Returns each replica's copy of an object.")
         { Answer = typeof(QuorumJson.PlacementBody) });
 
         RequestDelegate Serve(Func<HttpContext, IQuorum, Task> serve) => RefusedRequestException.Answered(services, serve);

@@ -53,23 +53,24 @@ public static class RecipeRoutes
             Status = 201,
         });
         routes.MapPost(Prefix + "sessions/renew", Serve(RenewAsync)).WithMetadata(new RouteDescription(
-                "recipes", "Renews sessions, and tells which have ended.")
+                "recipes", "Renews sessions and reports those that have ended.")
         {
             Body = typeof(RecipeJson.RenewBody),
             Answer = typeof(RecipeJson.RenewedBody),
         });
         routes.MapDelete(Prefix + "sessions/{session}", Serve(CloseAsync)).WithMetadata(new RouteDescription(
-                "recipes", "Ends a session and gives up what it holds.")
+                "recipes", "Closes a session and releases everything that it holds.")
         { Answer = typeof(System.Text.Json.Nodes.JsonObject), Refusals = [404] });
         routes.MapGet(Prefix + "{kind}/{name}", Serve(ShowAsync)).WithMetadata(new RouteDescription(
-                "recipes", "The state; with after, once there is a newer one (304 where none came).",
-                RouteInput.Whole("after", "The version that is known; -1 for none."),
-                RouteInput.Whole("waitMs", $"How long to wait for a newer one, up to {MaxWaitMs}; with after."))
+                "recipes", "Returns a recipe's state. With after, waits for a newer version and returns 304 on timeout.",
+                RouteInput.Whole("after", "The last version that the client has seen, or -1 for none."),
+                RouteInput.Whole("waitMs", $"With after, the milliseconds to wait for a newer version, up to {MaxWaitMs}."))
         {
             Answer = typeof(System.Text.Json.Nodes.JsonObject),
         });
         routes.MapPost(Prefix + "{kind}/{name}/{operation}", Serve(ExecuteAsync)).WithMetadata(new RouteDescription(
-                "recipes", "Executes a command, such as lock/deploy/acquire; with waitMs it waits for its turn, and is withdrawn if that does not come, unless keepPlace is true.",
+                "recipes", "Executes a command, such as lock/deploy/acquire. With waitMs it waits in line. On timeout it leaves the line "
+                    + "unless keepPlace is true.",
                 RouteInput.IdempotencyKey)
         {
             Body = typeof(RecipeJson.CommandBody),
@@ -129,7 +130,7 @@ public static class RecipeRoutes
             || operation == RecipeOperation.Get && !string.Equals(kind, BarrierMachine.KindName, StringComparison.Ordinal))
         {
             throw RefusedRequestException.BadRequest(
-                $"'{word}' is no operation of '{kind}'; operations are {string.Join(", ", Operations.Keys)}.");
+                $"'{kind}' has no operation '{word}'. The operations are {string.Join(", ", Operations.Keys)}.");
         }
 
         var id = RegisterHeaders.IdempotencyKey(http.Request);

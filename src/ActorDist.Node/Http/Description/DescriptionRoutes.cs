@@ -29,7 +29,8 @@ public static class DescriptionRoutes
             .ToArray();
         if (described.Length == 0)
         {
-            await NodeJson.WriteErrorAsync(http, StatusCodes.Status404NotFound, $"There is no capability '{capability}'; /openapi.json has all of them.");
+            await NodeJson.WriteErrorAsync(
+                http, StatusCodes.Status404NotFound, $"There is no capability '{capability}'. See /openapi.json for all of them.");
             return;
         }
 

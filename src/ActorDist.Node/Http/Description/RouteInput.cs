@@ -10,7 +10,8 @@ namespace ActorDist.Node.Http.Description;
 public sealed record RouteInput(string Name, string Description, bool IsHeader = false, string Type = "string")
 {
     /// <summary>Names a change across retries.</summary>
-    public static RouteInput IdempotencyKey { get; } = Header(RegisterHeaders.IdempotencyKeyName, $"A name for the change: {ReceiptSettings.Promise}.");
+    public static RouteInput IdempotencyKey { get; } = Header(
+        RegisterHeaders.IdempotencyKeyName, $"An idempotency key: {ReceiptSettings.Promise}.");
 
     /// <summary>The values that it takes; empty for any.</summary>
     public IReadOnlyList<string> Values { get; private init; } = [];

@@ -148,8 +148,8 @@ public sealed class ZoneJudge(long? initial = null)
         return Judgement.Violated(
             Property,
             "stale-read",
-            $"{history.Accuse(read)}, but {history.ValueOf(early.Source)} was seen both after and before "
-            + $"{history.ValueOf(late.Source)} was, so that one of the two must have come back.",
+            $"{history.Accuse(read)}, but {history.ValueOf(early.Source)} was observed both before and after "
+            + $"{history.ValueOf(late.Source)}, although each was written only once.",
             history.Witness(
                 first.FirstReturner, first.LastCaller, second.FirstReturner, second.LastCaller, first.Source, second.Source),
             history.Size);

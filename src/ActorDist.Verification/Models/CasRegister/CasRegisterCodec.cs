@@ -19,7 +19,7 @@ public sealed class CasRegisterCodec(FailedCas failedCas, NilRead nilRead) : IOp
             "write" => CasRegisterInput.Write(Integer(invocation.Value)),
             "cas" when invocation.Value is JsonArray { Count: 2 } pair => CasRegisterInput.Cas(Integer(pair[0]), Integer(pair[1])),
             "cas" => throw new FormatException("cas needs [expected value]"),
-            _ => throw new FormatException($"'{invocation.Function}' is none of read, write, cas"),
+            _ => throw new FormatException($"unknown function '{invocation.Function}'. Expected read, write or cas"),
         };
     }
 

@@ -17,7 +17,7 @@ public sealed class CounterCodec : IOperationCodec<CounterInput, long?>
         {
             "read" => CounterInput.Read(),
             "add" or "add-and-get" => CounterInput.Add(EventValues.Integer(invocation.Value)),
-            _ => throw new FormatException($"'{invocation.Function}' is none of add, add-and-get, read"),
+            _ => throw new FormatException($"unknown function '{invocation.Function}'. Expected add, add-and-get or read"),
         };
     }
 

@@ -20,7 +20,7 @@ public sealed class CounterModel : ISequentialModel<long, CounterInput, long?>
     public bool IsObservation(in Operation operation) => operation.Input.Amount is null or 0;
 
     /// <inheritdoc/>
-    public string DescribeState(in long state) => $"stand at {state}";
+    public string DescribeState(in long state) => $"equal {state}";
 
     /// <inheritdoc/>
     public string DescribeOperation(in Operation operation)
@@ -28,6 +28,6 @@ public sealed class CounterModel : ISequentialModel<long, CounterInput, long?>
         var request = operation.Input.Amount is { } amount ? $"add {amount}" : "read";
         if (operation.Outcome != OperationOutcome.Ok)
             return request + " without a reply";
-        return operation.Output is { } sum ? $"{request} returned {sum}" : request + " was done";
+        return operation.Output is { } sum ? $"{request} returned {sum}" : request + " succeeded";
     }
 }

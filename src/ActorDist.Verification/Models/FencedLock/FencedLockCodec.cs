@@ -14,7 +14,7 @@ public sealed class FencedLockCodec : IOperationCodec<FencedLockInput, long>
         {
             "acquire" => FencedLockInput.Acquire(),
             "release" => FencedLockInput.Release(EventValues.Integer(invocation.Value)),
-            _ => throw new FormatException($"'{invocation.Function}' is none of acquire, release"),
+            _ => throw new FormatException($"unknown function '{invocation.Function}'. Expected acquire or release"),
         };
     }
 

@@ -56,7 +56,7 @@ public sealed class FencedLockModel : ISequentialModel<FencedLockState, FencedLo
     {
         var isKnown = operation.Outcome == OperationOutcome.Ok;
         if (operation.Input.Function == FencedLockFunction.Release)
-            return $"release of token {operation.Input.Token}" + (isKnown ? " was done" : " without a reply");
+            return $"release of token {operation.Input.Token}" + (isKnown ? " succeeded" : " without a reply");
         return isKnown ? $"acquire returned token {operation.Output}" : "acquire without a reply";
     }
 }

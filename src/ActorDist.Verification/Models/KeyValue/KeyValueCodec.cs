@@ -15,7 +15,7 @@ public sealed class KeyValueCodec : IOperationCodec<KeyValueInput, string>
             "get" => new KeyValueInput(KeyValueFunction.Get, ""),
             "put" => new KeyValueInput(KeyValueFunction.Put, ReadText(invocation.Value)),
             "append" => new KeyValueInput(KeyValueFunction.Append, ReadText(invocation.Value)),
-            _ => throw new FormatException($"'{invocation.Function}' is none of get, put, append"),
+            _ => throw new FormatException($"unknown function '{invocation.Function}'. Expected get, put or append"),
         };
     }
 
@@ -46,5 +46,5 @@ public sealed class KeyValueCodec : IOperationCodec<KeyValueInput, string>
     private static string ReadText(JsonNode? node) =>
         node is JsonValue value && value.TryGetValue<string>(out var text)
             ? text
-            : throw new FormatException($"'{node?.ToJsonString() ?? "nil"}' is no text");
+            : throw new FormatException($"'{node?.ToJsonString() ?? "nil"}' is not a string");
 }

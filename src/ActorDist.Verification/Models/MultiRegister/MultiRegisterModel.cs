@@ -47,6 +47,6 @@ public sealed class MultiRegisterModel : ISequentialModel<RegisterValues, Transa
 
     /// <inheritdoc/>
     public string DescribeOperation(in Operation operation) => operation.Outcome == OperationOutcome.Ok
-        ? $"transaction ({operation.Output}) was done"
+        ? $"transaction ({operation.Output}) committed"
         : $"transaction ({operation.Input}) without a reply";
 }

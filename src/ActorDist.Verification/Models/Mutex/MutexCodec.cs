@@ -14,7 +14,7 @@ public sealed class MutexCodec : IOperationCodec<MutexInput, bool>
         {
             "acquire" => MutexInput.Acquire,
             "release" => MutexInput.Release,
-            _ => throw new FormatException($"'{invocation.Function}' is none of acquire, release"),
+            _ => throw new FormatException($"unknown function '{invocation.Function}'. Expected acquire or release"),
         };
     }
 

@@ -29,5 +29,5 @@ public sealed class MutexModel : ISequentialModel<bool, MutexInput, bool>
     /// <inheritdoc/>
     public string DescribeOperation(in Operation operation) =>
         (operation.Input == MutexInput.Acquire ? "acquire" : "release")
-        + (operation.Outcome == OperationOutcome.Ok ? " was done" : " without a reply");
+        + (operation.Outcome == OperationOutcome.Ok ? " succeeded" : " without a reply");
 }

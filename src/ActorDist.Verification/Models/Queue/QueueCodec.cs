@@ -14,7 +14,7 @@ public sealed class QueueCodec : IOperationCodec<QueueInput, long?>
         {
             "enqueue" => QueueInput.Enqueue(EventValues.Integer(invocation.Value)),
             "dequeue" => QueueInput.Dequeue(),
-            _ => throw new FormatException($"'{invocation.Function}' is none of enqueue, dequeue"),
+            _ => throw new FormatException($"unknown function '{invocation.Function}'. Expected enqueue or dequeue"),
         };
     }
 

@@ -58,13 +58,13 @@ public sealed class QueueModel(QueueOrder order) : ISequentialModel<QueueState, 
 
     /// <inheritdoc/>
     public string DescribeState(in QueueState state) =>
-        state.Values.Count == 0 ? "be empty" : $"hold {state.Values}" + (state.Taken == 0 ? "" : $" less {state.Taken} of them");
+        state.Values.Count == 0 ? "be empty" : $"hold {state.Values}" + (state.Taken == 0 ? "" : $" with {state.Taken} of them dequeued");
 
     /// <inheritdoc/>
     public string DescribeOperation(in Operation operation)
     {
         if (operation.Input.Function == QueueFunction.Enqueue)
-            return $"enqueue {operation.Input.Value}" + (operation.Outcome == OperationOutcome.Ok ? " was done" : " without a reply");
+            return $"enqueue {operation.Input.Value}" + (operation.Outcome == OperationOutcome.Ok ? " succeeded" : " without a reply");
         if (operation.Outcome != OperationOutcome.Ok)
             return "dequeue without a reply";
         return operation.Output is { } value ? $"dequeue returned {value}" : "dequeue found the queue empty";

@@ -17,7 +17,7 @@ public sealed class SetCodec : IOperationCodec<SetInput, ValueSequence>
             "read" => SetInput.Read(),
             "add" or "broadcast" => SetInput.Add(EventValues.Integer(invocation.Value)),
             "remove" => SetInput.Remove(EventValues.Integer(invocation.Value)),
-            _ => throw new FormatException($"'{invocation.Function}' is none of add, broadcast, remove, read"),
+            _ => throw new FormatException($"unknown function '{invocation.Function}'. Expected add, broadcast, remove or read"),
         };
     }
 

@@ -41,8 +41,8 @@ public sealed class SetModel : ISequentialModel<ValueSequence, SetInput, ValueSe
         return operation.Input.Function switch
         {
             SetFunction.Read => isKnown ? $"read returned {operation.Output}" : "read without a reply",
-            SetFunction.Add => $"add {operation.Input.Value}" + (isKnown ? " was done" : " without a reply"),
-            _ => $"remove {operation.Input.Value}" + (isKnown ? " was done" : " without a reply"),
+            SetFunction.Add => $"add {operation.Input.Value}" + (isKnown ? " succeeded" : " without a reply"),
+            _ => $"remove {operation.Input.Value}" + (isKnown ? " succeeded" : " without a reply"),
         };
     }
 }

@@ -36,7 +36,8 @@ public sealed class RegisterCodec : IOperationCodec<RegisterCommand, RegisterRep
         ArgumentNullException.ThrowIfNull(invocation);
         var function = Array.FindIndex(Functions, each => string.Equals(each.Name, invocation.Function, StringComparison.Ordinal));
         if (function < 0)
-            throw new FormatException($"'{invocation.Function}' is none of {string.Join(", ", Functions.Select(each => each.Name))}");
+            throw new FormatException(
+                $"unknown function '{invocation.Function}'. Expected one of {string.Join(", ", Functions.Select(each => each.Name))}");
         var arguments = Map(invocation.Value);
         var command = new RegisterCommand(
             Functions[function].Function,
@@ -63,7 +64,7 @@ public sealed class RegisterCodec : IOperationCodec<RegisterCommand, RegisterRep
         var name = ReadText(reply, "status");
         var status = Array.FindIndex(Statuses, each => string.Equals(each.Name, name, StringComparison.Ordinal));
         if (status < 0)
-            throw new FormatException($"status '{name}' is none of {string.Join(", ", Statuses.Select(each => each.Name))}");
+            throw new FormatException($"unknown status '{name}'. Expected one of {string.Join(", ", Statuses.Select(each => each.Name))}");
         output = new RegisterReply(
             Statuses[status].Status, ReadText(reply, "value"), Integer(reply, "number"), Integer(reply, "version"));
         return OperationOutcome.Ok;

@@ -121,7 +121,7 @@ public sealed class VersionedRegisterModel(VersionRule rule = VersionRule.Consec
                     ? Fits(state, operation, RegisterStatus.NotFound, out next)
                     : Changed(state, operation, value: null, number: null, out next);
             default:
-                throw new ArgumentOutOfRangeException(nameof(operation), command.Function, "Not a function of a register.");
+                throw new ArgumentOutOfRangeException(nameof(operation), command.Function, "Unknown register function.");
         }
     }
 

@@ -26,7 +26,7 @@ public sealed class BankCodec : IOperationCodec<BankInput, IReadOnlyDictionary<s
         if (invocation.Function is "read")
             return BankInput.Read;
         if (invocation.Function is not "transfer")
-            throw new FormatException($"'{invocation.Function}' is none of read, transfer");
+            throw new FormatException($"unknown function '{invocation.Function}'. Expected read or transfer");
         var map = EventValues.Map(invocation.Value);
         return new BankInput(EventValues.Name(map["from"]), EventValues.Name(map["to"]), EventValues.Integer(map["amount"]));
     }

@@ -42,8 +42,8 @@ public sealed class BankJudge(IReadOnlyCollection<string> accounts, long total, 
         var transfers = operations.Count(each => each.Input.Amount is not null && each.Outcome == OperationOutcome.Ok);
         return reads.Length == 0 || transfers == 0
             ? Judgement.Undecided(
-                Property, UnknownReason.NothingTested, $"Undecided: {reads.Length} reads and {transfers} transfers were done.", size)
-            : Judgement.Held(Property, $"The total was {total} in each of {reads.Length} reads beside {transfers} transfers.", size);
+                Property, UnknownReason.NothingTested, $"Undecided: only {reads.Length} reads and {transfers} transfers succeeded.", size)
+            : Judgement.Held(Property, $"The total was {total} in each of {reads.Length} reads, with {transfers} transfers.", size);
     }
 
     private (string Anomaly, string Why)? Fault(IReadOnlyDictionary<string, long?> balances)

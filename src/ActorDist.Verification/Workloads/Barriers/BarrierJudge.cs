@@ -25,17 +25,17 @@ public sealed class BarrierJudge(int parties)
                 return Judgement.Violated(
                     Property,
                     "early-release",
-                    $"Process {pass.Process} got an impossible reply: barrier {pass.Barrier} released it at {pass.Released}, but only {come} of "
-                    + $"{parties} had come by then.",
+                    $"Process {pass.Process} got an impossible reply: barrier {pass.Barrier} released it at {pass.Released}, but only "
+                    + $"{come} of {parties} parties had arrived.",
                     [.. barrier.Where(other => other.Called <= pass.Released).OrderBy(other => other.Called).Select(other => new WitnessOperation(
-                        other.Process, other.Called, other.Released, $"came to {other.Barrier}"))],
+                        other.Process, other.Called, other.Released, $"arrived at {other.Barrier}"))],
                     size);
             }
         }
 
         return released == 0
-            ? Judgement.Undecided(Property, UnknownReason.NothingTested, "Undecided: nobody was released.", size)
-            : Judgement.Held(Property, $"None of {released} clients was released before {parties} had come.", size);
+            ? Judgement.Undecided(Property, UnknownReason.NothingTested, "Undecided: no client was released.", size)
+            : Judgement.Held(Property, $"None of {released} clients was released before {parties} had arrived.", size);
     }
 }
 

@@ -78,6 +78,6 @@ public sealed class CounterBoundsJudge
 
         return reads == 0
             ? Judgement.Undecided(Property, UnknownReason.NothingTested, "Undecided: no read was answered.", size)
-            : Judgement.Held(Property, $"Each of {reads} reads lies between the possible sums.", size);
+            : Judgement.Held(Property, $"All {reads} reads are within the bounds of the possible sums.", size);
     }
 }

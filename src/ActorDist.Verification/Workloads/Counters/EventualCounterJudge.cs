@@ -35,14 +35,15 @@ public sealed class EventualCounterJudge
             return Judgement.Violated(
                 Property,
                 "impossible-sum",
-                $"Process {read.Process} got an impossible reply: {Words.DescribeOperation(read)} (called at {read.Call}, returned at {read.Return}), when all "
-                + $"{adds.Length} adds had ended; they make {sums}.",
+                $"Process {read.Process} got an impossible reply: {Words.DescribeOperation(read)} (called at {read.Call}, returned at "
+                + $"{read.Return}), but all {adds.Length} adds had finished, and their sum is {sums}.",
                 [WitnessOperation.From(read, Words.DescribeOperation(read))],
                 size);
         }
 
         return Array.TrueForAll(reads, each => each.Read.Output is null) || adds.Length == 0
-            ? Judgement.Undecided(Property, UnknownReason.NothingTested, "Undecided: nobody read the counter after adds that had all ended.", size)
+            ? Judgement.Undecided(
+                Property, UnknownReason.NothingTested, "Undecided: the counter was not read after the last add finished.", size)
             : Judgement.Held(Property, $"All {reads.Length} final reads match the sum of {adds.Length} adds: {sums}.", size);
     }
 }

@@ -24,7 +24,7 @@ public sealed class ExactlyOnceJudge
             if (!byId.TryAdd(request.Id, request))
             {
                 return Judgement.Undecided(
-                    Property, UnknownReason.NotJudgeable, $"Undecided: request {request.Id} stands in the history twice.", size);
+                    Property, UnknownReason.NotJudgeable, $"Undecided: request {request.Id} appears twice in the history.", size);
             }
         }
 
@@ -32,7 +32,7 @@ public sealed class ExactlyOnceJudge
         foreach (var effect in done.OrderBy(each => each.First().Time))
         {
             if (!byId.TryGetValue(effect.Key, out var request))
-                return Violated("unexpected", $"Request {effect.Key} took effect although nobody made it", null, effect, size);
+                return Violated("unexpected", $"Request {effect.Key} took effect although no client sent it", null, effect, size);
             if (effect.Count() > 1)
                 return Violated("duplicate", $"Request {effect.Key} of process {request.Process} took effect {effect.Count()} times", request, effect, size);
             if (request.Outcome == OperationOutcome.Failed)

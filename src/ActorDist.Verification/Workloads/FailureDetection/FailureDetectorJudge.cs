@@ -75,7 +75,9 @@ public sealed class FailureDetectorJudge(long detectionBound)
         var judgement = violation ?? (detections.Count == 0
             ? Judgement.Undecided(Property, UnknownReason.NothingTested, "Undecided: no crash could have been detected.", size)
             : Judgement.Held(
-                Property, $"{detections.Count} detections, the slowest after {detections.Max()} ns; {mistakes.Count} mistakes.", size));
+                Property,
+                $"{detections.Count} detections, the slowest after {detections.Max()} ns, and {mistakes.Count} false suspicions.",
+                size));
         return new FailureDetectorResult(
             judgement, detections, mistakes, alive > 0 ? mistakes.Count / (alive / NanosecondsPerSecond) : 0, alive > 0 ? 1 - (wronged / alive) : 1);
 
@@ -92,7 +94,7 @@ public sealed class FailureDetectorJudge(long detectionBound)
     private Judgement Missed(string monitor, string target, long crash, long? detected, HistorySize size) => Judgement.Violated(
         Property,
         "incomplete",
-        $"{monitor} {(detected is { } at ? $"suspected {target} only at {at}" : $"trusted {target} to the end")}, but {target} had crashed at "
+        $"{monitor} {(detected is { } at ? $"suspected {target} only at {at}" : $"never suspected {target}")}, but {target} had crashed at "
         + $"{crash}; the bound is {detectionBound} ns.",
         [new WitnessOperation(-1, crash, crash, $"{target} crashed")],
         size);

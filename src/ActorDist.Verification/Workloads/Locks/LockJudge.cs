@@ -26,7 +26,7 @@ public static class LockJudge
                         Property,
                         "lock-overlap",
                         $"Process {hold.Process} got an impossible reply: lock {hold.Lock} was granted to it at {hold.From}, but process "
-                        + $"{longest.Process} had it from {longest.From} to {Shown(longest.Until)}.",
+                        + $"{longest.Process} held it from {longest.From} to {Shown(longest.Until)}.",
                         [Text(longest), Text(hold)],
                         size);
                 }
@@ -36,8 +36,8 @@ public static class LockJudge
                     return Judgement.Violated(
                         Property,
                         "token-not-rising",
-                        $"Process {hold.Process} got an impossible reply: token {given} of lock {hold.Lock} at {hold.From}, after token {before} "
-                        + "had been given.",
+                        $"Process {hold.Process} got an impossible reply: token {given} of lock {hold.Lock} at {hold.From}, after token "
+                        + $"{before} had been issued.",
                         longest is null ? [Text(hold)] : [Text(longest), Text(hold)],
                         size);
                 }
@@ -50,7 +50,7 @@ public static class LockJudge
 
         var handovers = holds.GroupBy(hold => hold.Lock, StringComparer.Ordinal).Count(each => each.Select(hold => hold.Process).Distinct().Skip(1).Any());
         return handovers == 0
-            ? Judgement.Undecided(Property, UnknownReason.NothingTested, "Undecided: no lock was had by two clients.", size)
+            ? Judgement.Undecided(Property, UnknownReason.NothingTested, "Undecided: no lock was acquired by more than one client.", size)
             : Judgement.Held(Property, $"No two of {holds.Count} holds overlap.", size);
     }
 
@@ -77,8 +77,8 @@ public static class LockJudge
                     return Judgement.Violated(
                         Property,
                         "stale-token",
-                        $"{write.Resource} took a write of process {write.Process} under token {write.Token} at {write.Time}, but it had taken "
-                        + $"token {highest.Token} of process {highest.Process} at {highest.Time}.",
+                        $"{write.Resource} accepted a write from process {write.Process} with token {write.Token} at {write.Time}, but it "
+                        + $"had accepted token {highest.Token} from process {highest.Process} at {highest.Time}.",
                         [Text(highest), Text(write)],
                         size);
                 }
@@ -88,8 +88,9 @@ public static class LockJudge
         }
 
         return writes.Select(write => write.Token).Distinct().Skip(1).Any()
-            ? Judgement.Held(Property, $"No stale token was taken in {writes.Count} writes; {refused} were refused.", size)
-            : Judgement.Undecided(Property, UnknownReason.NothingTested, "Undecided: there were no writes under two tokens.", size);
+            ? Judgement.Held(Property, $"No stale token was accepted in {writes.Count} writes. {refused} were rejected.", size)
+            : Judgement.Undecided(
+                Property, UnknownReason.NothingTested, "Undecided: the writes used fewer than two different tokens.", size);
     }
 
     private static WitnessOperation Text(LockHold hold) => new(
@@ -97,7 +98,7 @@ public static class LockJudge
         $"held {hold.Lock}" + (hold.Token is { } token ? $" under token {token}" : ""));
 
     private static WitnessOperation Text(GuardedWrite write) =>
-        new(write.Process, write.Time, write.Time, $"{write.Resource} took a write under token {write.Token}");
+        new(write.Process, write.Time, write.Time, $"{write.Resource} accepted a write with token {write.Token}");
 
     private static string Shown(long time) => time == long.MaxValue ? "the end" : $"{time}";
 }

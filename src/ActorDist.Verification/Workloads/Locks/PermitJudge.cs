@@ -38,8 +38,12 @@ public sealed class PermitJudge(int limit)
         }
 
         return most < limit || holds.Select(hold => hold.Process).Distinct().Count() < 2
-            ? Judgement.Undecided(Property, UnknownReason.NothingTested, $"Undecided: never were all {limit} permits held, or only by one client.", size)
-            : Judgement.Held(Property, $"Never were more than {limit} permits held, in {holds.Count} holds.", size);
+            ? Judgement.Undecided(
+                Property,
+                UnknownReason.NothingTested,
+                $"Undecided: the limit of {limit} permits was never reached, or only one client held permits.",
+                size)
+            : Judgement.Held(Property, $"At most {limit} permits were held at a time, in {holds.Count} holds.", size);
     }
 }
 

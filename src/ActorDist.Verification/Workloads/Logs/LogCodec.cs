@@ -23,7 +23,7 @@ public sealed class LogCodec : IOperationCodec<LogInput, LogOutput>
                 : throw new FormatException("send needs [[\"send\" key value]]"),
             "poll" => new LogInput(LogFunction.Poll),
             "assign" or "subscribe" or "crash" => new LogInput(LogFunction.Assign),
-            _ => throw new FormatException($"'{invocation.Function}' is none of send, poll, assign"),
+            _ => throw new FormatException($"unknown function '{invocation.Function}'. Expected send, poll or assign"),
         };
     }
 
@@ -77,8 +77,10 @@ public sealed class LogCodec : IOperationCodec<LogInput, LogOutput>
     private static JsonArray Pair(LogEntry entry) => new(entry.Offset, entry.Value);
 
     private static JsonArray Only(JsonNode? value) =>
-        Array(value) is [JsonArray only] ? only : throw new FormatException("an operation on logs has one step");
+        Array(value) is [JsonArray only] ? only : throw new FormatException("a log operation must have exactly one step");
 
     private static LogEntry Entry(string key, JsonNode? pair) =>
-        Array(pair) is [var offset, var value] ? new LogEntry(key, Integer(offset), Integer(value)) : throw new FormatException("a message has [offset value]");
+        Array(pair) is [var offset, var value]
+            ? new LogEntry(key, Integer(offset), Integer(value))
+            : throw new FormatException("a message must be [offset value]");
 }

@@ -28,7 +28,9 @@ public sealed class LogJudge
             if (!sends.TryAdd((send.Input.Key!, send.Input.Value!.Value), send))
             {
                 return Judgement.Undecided(
-                    Property, UnknownReason.NotJudgeable, $"Undecided: {send.Input.Value} was sent twice to \"{send.Input.Key}\", so that who read it read either.", size);
+                    Property, UnknownReason.NotJudgeable,
+                        $"Undecided: {send.Input.Value} was sent twice to \"{send.Input.Key}\", and this checker requires unique "
+                        + "values.", size);
             }
         }
 
@@ -59,13 +61,15 @@ public sealed class LogJudge
             foreach (var entry in operation.Output.Entries)
             {
                 if (!sends.TryGetValue((entry.Key, entry.Value), out var send) || send.Call > operation.Return)
-                    return new Finding("garbage-read", [operation], $"it read {entry}, which nobody had sent");
+                    return new Finding("garbage-read", [operation], $"it read {entry}, which was never sent");
                 if (send.Outcome == OperationOutcome.Failed)
-                    return new Finding("aborted-read", [send, operation], $"it read {entry}, whose sending certainly failed");
+                    return new Finding("aborted-read", [send, operation], $"it read {entry}, whose send certainly failed");
                 if (places.Add(entry, operation) is { } conflict)
                 {
                     return new Finding(
-                        conflict.Entry.Offset == entry.Offset ? "inconsistent-offsets" : "duplicate", [conflict.By, operation], $"it was told of {entry}, and another of {conflict.Entry}");
+                        conflict.Entry.Offset == entry.Offset ? "inconsistent-offsets" : "duplicate",
+                        [conflict.By, operation],
+                        $"it observed {entry}, but another operation observed {conflict.Entry}");
                 }
             }
         }
@@ -90,7 +94,10 @@ public sealed class LogJudge
                     if (isLater && entry.Offset <= last.Offset)
                         return new Finding(isPoll ? "nonmonotonic-poll" : "nonmonotonic-send", [last.By, operation], $"{entry} came after offset {last.Offset}");
                     if (isLater && isPoll && places.Between(entry.Key, last.Offset, entry.Offset) is { } skipped)
-                        return new Finding("poll-skip", [skipped.By, last.By, operation], $"{entry} came right after offset {last.Offset}, and {skipped.Entry} was left out");
+                        return new Finding(
+                            "poll-skip",
+                            [skipped.By, last.By, operation],
+                            $"{entry} came right after offset {last.Offset}, skipping {skipped.Entry}");
                     last = (entry.Offset, operation);
                 }
             }
@@ -108,7 +115,8 @@ public sealed class LogJudge
         {
             var highest = log.MaxBy(each => each.Entry.Offset);
             if (places.UpTo(log.Key, highest.Entry.Offset).Where(each => !seen.Contains(each.Entry)).Select(each => ((LogEntry, Operation)?)each).FirstOrDefault() is (var lost, var by))
-                return new Finding("lost-write", [by, highest.By], $"it read {highest.Entry}, and nobody ever read {lost}, which had been acknowledged");
+                return new Finding(
+                    "lost-write", [by, highest.By], $"it read {highest.Entry}, but no poll ever returned {lost}, which was acknowledged");
         }
 
         return null;
@@ -129,7 +137,7 @@ public sealed class LogJudge
         var entries = string.Join(", ", operation.Output?.Entries.Take(MostShown) ?? []);
         var text = function switch
         {
-            LogFunction.Send => $"send {operation.Input.Value} to \"{operation.Input.Key}\"{(operation.Outcome == OperationOutcome.Ok ? $" was put at {operation.Output!.Entries[0].Offset}" : " without a reply")}",
+            LogFunction.Send => $"send {operation.Input.Value} to \"{operation.Input.Key}\"{(operation.Outcome == OperationOutcome.Ok ? $" returned offset {operation.Output!.Entries[0].Offset}" : " without a reply")}",
             _ => $"poll returned {(entries.Length == 0 ? "nothing" : entries)}{(operation.Output?.Entries.Count > MostShown ? " ..." : "")}",
         };
         return WitnessOperation.From(operation, text);

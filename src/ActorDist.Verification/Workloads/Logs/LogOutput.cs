@@ -18,5 +18,5 @@ public sealed record LogOutput(IReadOnlyList<LogEntry> Entries)
 public readonly record struct LogEntry(string Key, long Offset, long Value)
 {
     /// <inheritdoc/>
-    public override string ToString() => $"{Value} at {Offset} of \"{Key}\"";
+    public override string ToString() => $"{Value} at offset {Offset} of \"{Key}\"";
 }

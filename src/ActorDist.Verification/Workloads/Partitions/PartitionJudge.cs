@@ -23,7 +23,8 @@ public sealed class PartitionJudge(IReadOnlyCollection<string> parts, long longe
         {
             return new PartitionResult(
                 Judgement.Violated(
-                    Property, "unknown-part", $"Process {unknown.Process} owns {unknown.Part}, which is no part of the set.", [Text(unknown)], size),
+                    Property, "unknown-part",
+                        $"Process {unknown.Process} owns {unknown.Part}, which is not in the set.", [Text(unknown)], size),
                 worst);
         }
 
@@ -57,7 +58,7 @@ public sealed class PartitionJudge(IReadOnlyCollection<string> parts, long longe
 
         return new PartitionResult(
             gap ?? (holds.Count == 0
-                ? Judgement.Undecided(Property, UnknownReason.NothingTested, "Undecided: nobody owned anything.", size)
+                ? Judgement.Undecided(Property, UnknownReason.NothingTested, "Undecided: no part ever had an owner.", size)
                 : Judgement.Held(Property, $"{parts.Count} parts never had two owners and were without one for at most {worst} ns.", size)),
             worst);
 

@@ -24,7 +24,7 @@ public sealed class ConvergenceJudge
         foreach (var view in views)
         {
             if (view.Updates.FirstOrDefault(update => !attempted.Contains(update)) is { } unexpected)
-                return Violated("unexpected", $"Replica {view.Replica} delivered update {unexpected}, which nobody made", [view], size);
+                return Violated("unexpected", $"Replica {view.Replica} delivered update {unexpected}, which no client sent", [view], size);
         }
 
         foreach (var same in views.GroupBy(view => string.Join('\n', view.Updates.Order(StringComparer.Ordinal)), StringComparer.Ordinal))
@@ -51,9 +51,10 @@ public sealed class ConvergenceJudge
             ? Judgement.Undecided(
                 Property,
                 UnknownReason.NothingTested,
-                $"Undecided: {ends.Count} replicas and {acknowledged.Count} acknowledged updates show nothing.",
+                $"Undecided: {ends.Count} replicas and {acknowledged.Count} acknowledged updates are too few to check convergence.",
                 size)
-            : Judgement.Held(Property, $"{ends.Count} replicas ended with the same {acknowledged.Count} acknowledged updates or more.", size);
+            : Judgement.Held(
+                Property, $"All {ends.Count} replicas converged and have all {acknowledged.Count} acknowledged updates.", size);
     }
 
     private static Judgement Violated(string anomaly, string sentence, ReplicaView[] views, HistorySize size) => Judgement.Violated(

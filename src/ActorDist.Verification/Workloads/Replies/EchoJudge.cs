@@ -28,8 +28,8 @@ public sealed class EchoJudge
         }
 
         return answered.Length == 0
-            ? Judgement.Undecided(Property, UnknownReason.NothingTested, "Undecided: nothing came back.", size)
-            : Judgement.Held(Property, $"Each of {answered.Length} replies is what was sent.", size);
+            ? Judgement.Undecided(Property, UnknownReason.NothingTested, "Undecided: no request was answered.", size)
+            : Judgement.Held(Property, $"All {answered.Length} replies match their requests.", size);
     }
 
     /// <summary>Maelstrom records the whole <c>echo_ok</c> body as the result.</summary>

@@ -23,14 +23,15 @@ public sealed class UniqueIdJudge
             return Judgement.Violated(
                 Property,
                 "duplicate",
-                $"Process {each.Process} got an impossible reply: {each.Output} (returned at {each.Return}), which process {first.Process} had got before (returned "
-                + $"at {first.Return}).",
+                $"Process {each.Process} got an impossible reply: {each.Output} (returned at {each.Return}), which process {first.Process} "
+                + $"had already received (returned at {first.Return}).",
                 [WitnessOperation.From(first, $"returned {first.Output}"), WitnessOperation.From(each, $"returned {each.Output}")],
                 size);
         }
 
         return given.Count < 2
-            ? Judgement.Undecided(Property, UnknownReason.NothingTested, "Undecided: it takes two replies to be the same.", size)
-            : Judgement.Held(Property, $"No two of {given.Count} replies are the same.", size);
+            ? Judgement.Undecided(
+                Property, UnknownReason.NothingTested, "Undecided: checking uniqueness requires at least two replies.", size)
+            : Judgement.Held(Property, $"All {given.Count} replies are unique.", size);
     }
 }

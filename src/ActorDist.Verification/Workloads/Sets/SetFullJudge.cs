@@ -29,7 +29,8 @@ public sealed class SetFullJudge(bool mustBeImmediate)
         if (operations.Any(each => each.Input.Function == SetFunction.Remove))
         {
             return new SetFullResult(Judgement.Undecided(
-                Property, UnknownReason.NotJudgeable, "Undecided: this judge is for sets that only grow, and there is a remove.", size));
+                Property, UnknownReason.NotJudgeable,
+                    "Undecided: this checker supports only grow-only sets, and the history contains a remove.", size));
         }
 
         var reads = operations
@@ -91,9 +92,11 @@ public sealed class SetFullJudge(bool mustBeImmediate)
         var tested = result.Stable + result.Lost + result.Stale;
         var judgement = worst ?? diverged ?? unconfirmed ?? (tested == 0
             ? Judgement.Undecided(
-                Property, UnknownReason.NothingTested, "Undecided: no read began after an element was known to be there.", size)
+                Property, UnknownReason.NothingTested, "Undecided: no read started after an element was known to be in the set.", size)
             : Judgement.Held(
-                Property, $"All {tested} elements that could be tested are there at the end; {result.Stale} of them were missed on the way.", size));
+                Property,
+                $"All {tested} elements that could be checked are in the final set. Stale reads temporarily missed {result.Stale} of them.",
+                size));
         return result with { Judgement = judgement, Delays = [.. delays.Order()] };
     }
 
@@ -130,8 +133,8 @@ public sealed class SetFullJudge(bool mustBeImmediate)
                 return Judgement.Violated(
                     Property,
                     "unexpected",
-                    $"Process {read.Process} got an impossible reply: its read (called at {read.Call}, returned at {read.Return}) has {value}, "
-                    + "which nobody had added.",
+                    $"Process {read.Process} got an impossible reply: its read (called at {read.Call}, returned at {read.Return}) contains "
+                    + $"{value}, which was never added.",
                     [WitnessOperation.From(read, Words.DescribeOperation(read))],
                     size);
             }
@@ -146,8 +149,8 @@ public sealed class SetFullJudge(bool mustBeImmediate)
         return Judgement.Violated(
             Property,
             isLost ? "lost" : "stale",
-            $"Process {miss.Process} got an impossible reply: its read (called at {miss.Call}, returned at {miss.Return}) misses {element.Key}, "
-            + $"which was known to be there at {known}{(isLost ? $", and no later read{by} has it" : "")}.",
+            $"Process {miss.Process} got an impossible reply: its read (called at {miss.Call}, returned at {miss.Return}) misses "
+            + $"{element.Key}, which was known to be there at {known}{(isLost ? $", and no later read{by} has it" : "")}.",
             [WitnessOperation.From(add, Words.DescribeOperation(add)), WitnessOperation.From(miss, Words.DescribeOperation(miss))],
             size);
     }

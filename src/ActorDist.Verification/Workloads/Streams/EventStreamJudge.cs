@@ -26,9 +26,9 @@ public sealed class EventStreamJudge
             foreach (var told in stream.Told.OfType<ToldEvent>())
             {
                 if (!seen.Add(told.Place))
-                    return Violated("repeated", $"{stream.Watcher} was told {told.Place} twice", [told], size);
+                    return Violated("repeated", $"{stream.Watcher} received {told.Place} twice", [told], size);
                 if (last.TryGetValue(told.Place.Source, out var before) && before.Place.IsAfter(told.Place))
-                    return Violated("out-of-order", $"{stream.Watcher} was told {told.Place} after {before.Place}", [before, told], size);
+                    return Violated("out-of-order", $"{stream.Watcher} received {told.Place} after {before.Place}", [before, told], size);
                 first.TryAdd(told.Place.Source, told.Place);
                 last[told.Place.Source] = told;
             }
@@ -40,14 +40,20 @@ public sealed class EventStreamJudge
                 if (seen.Contains(place) || (first.TryGetValue(place.Source, out var begin) && begin.IsAfter(place)) || said.Any(gap => gap.Covers(place)))
                     continue;
                 ToldEvent[] near = last.TryGetValue(place.Source, out var end) ? [end] : [];
-                return Violated("lost", $"{stream.Watcher} was not told {place}, and of no gap there", near, size);
+                return Violated("lost", $"{stream.Watcher} missed {place}, and no gap was reported", near, size);
             }
         }
 
         return happened.Count == 0 || streams.Count == 0 || streams.Any(stream => stream.Told.Count == 0)
-            ? Judgement.Undecided(Property, UnknownReason.NothingTested, "Undecided: a watcher was told nothing, or nothing is known to have happened.", size)
+            ? Judgement.Undecided(
+                Property,
+                UnknownReason.NothingTested,
+                "Undecided: a watcher received nothing, or no event is known to have happened.",
+                size)
             : Judgement.Held(
-                Property, $"{streams.Count} watchers were told {size.Operations - gaps} events, each once and in order, and of {gaps} gaps.", size);
+                Property,
+                $"{streams.Count} watchers received {size.Operations - gaps} events, each once and in order, with {gaps} reported gaps.",
+                size);
     }
 
     private static Judgement Violated(string anomaly, string sentence, ToldEvent[] told, HistorySize size) => Judgement.Violated(

@@ -25,11 +25,12 @@ public sealed class StateStreamJudge
             foreach (var shown in stream.Shown)
             {
                 if (last is not null && last.State == shown.State)
-                    return Violated("repeated", $"{stream.Watcher} was shown state {shown.State} twice in a row", [last, shown], size);
+                    return Violated("repeated", $"{stream.Watcher} received state {shown.State} twice in a row", [last, shown], size);
                 if (last is not null && !shown.MayBeOlder && shown.State < NewestUntil(last.State))
                 {
                     return Violated(
-                        "went-back", $"{stream.Watcher} was shown state {shown.State} after {last.State}, though {NewestUntil(last.State)} was acknowledged",
+                        "went-back", $"{stream.Watcher} went back to state {shown.State} after {last.State}, although "
+                            + $"{NewestUntil(last.State)} was acknowledged",
                         [last, shown], size);
                 }
 
@@ -37,13 +38,16 @@ public sealed class StateStreamJudge
             }
 
             if (last is not null && sure.Length > 0 && last.State < sure[^1])
-                return Violated("behind", $"{stream.Watcher} was last shown state {last.State}, though {sure[^1]} was acknowledged", [last], size);
+                return Violated(
+                    "behind", $"{stream.Watcher} ended at state {last.State}, although {sure[^1]} was acknowledged", [last], size);
         }
 
         return sure.Length == 0 || streams.Count == 0 || streams.Any(stream => stream.Shown.Count == 0)
-            ? Judgement.Undecided(Property, UnknownReason.NothingTested, "Undecided: a watcher was shown nothing, or nothing was acknowledged.", size)
+            ? Judgement.Undecided(
+                Property, UnknownReason.NothingTested, "Undecided: a watcher received nothing, or no write was acknowledged.", size)
             : Judgement.Held(
-                Property, $"{streams.Count} watchers were shown {size.Operations} states of {sure.Length} acknowledged ones, never led back, and ended with the newest.", size);
+                Property, $"{streams.Count} watchers received {size.Operations} states of {sure.Length} acknowledged ones. None went "
+                    + "backwards, and all ended at the newest state.", size);
 
         // The newest acknowledged state that is no newer than one that was shown.
         long NewestUntil(long state)
@@ -55,7 +59,8 @@ public sealed class StateStreamJudge
     }
 
     private static Judgement Violated(string anomaly, string sentence, ShownState[] shown, HistorySize size) => Judgement.Violated(
-        Property, anomaly, sentence + ".", [.. shown.Select(each => new WitnessOperation(0, each.Time, each.Time, $"shown state {each.State}"))], size);
+        Property, anomaly, sentence + ".", [.. shown.Select(each => new WitnessOperation(
+            0, each.Time, each.Time, $"received state {each.State}"))], size);
 }
 
 /// <summary>What a watcher was shown over all its connections.</summary>

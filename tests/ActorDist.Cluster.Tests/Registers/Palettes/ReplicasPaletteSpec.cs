@@ -9,7 +9,7 @@ namespace ActorDist.Cluster.Tests.Registers.Palettes;
 
 public sealed class ReplicasPaletteSpec : IAsyncLifetime
 {
-    private const string Note = "Ctrl+C ends the watching, not the change: replicas progress shows where it stands";
+    private const string Note = "The change continues if you press Ctrl+C. Check on it with: replicas progress";
     private readonly InMemoryReplicas _replicas = new();
     private CommandLine _pbm = null!;
 
@@ -47,7 +47,7 @@ public sealed class ReplicasPaletteSpec : IAsyncLifetime
     {
         _replicas.View = _replicas.View with { Cluster = "", Configuration = Configuration.None, WaitingFor = "2 of 3 nodes are up" };
         _replicas.Reports = [];
-        await _pbm.AssertAsync("the registers are not founded yet: 2 of 3 nodes are up", "replicas", "show");
+        await _pbm.AssertAsync("the registers are not bootstrapped yet: 2 of 3 nodes are up", "replicas", "show");
     }
 
     [Theory]
@@ -74,7 +74,7 @@ public sealed class ReplicasPaletteSpec : IAsyncLifetime
     {
         _replicas.End("n4 is not a running member");
         await _pbm.AssertFailsAsync("n4 is not a running member", "replicas", "add", "-n", "n4");
-        await _pbm.AssertFailsAsync("a node's name is empty; names are such as n4", "replicas", "add", "-n", "");
+        await _pbm.AssertFailsAsync("a node name is empty. Use names such as n4", "replicas", "add", "-n", "");
     }
 
     [Fact]
@@ -106,7 +106,7 @@ public sealed class ReplicasPaletteSpec : IAsyncLifetime
         Assert.Equal(("copying", 1500), (data.GetProperty("phase").GetString(), data.GetProperty("copies")[0].GetProperty("copied").GetInt64()));
 
         _replicas.View = _replicas.View with { Reconfiguration = copying with { Phase = ReconfigurationPhase.Idle } };
-        Assert.Contains("this node does not drive", (await _pbm.RunAsync("replicas", "progress")).Msg, StringComparison.Ordinal);
+        Assert.Contains("this node is not driving", (await _pbm.RunAsync("replicas", "progress")).Msg, StringComparison.Ordinal);
 
         _replicas.View = _replicas.View with
         {

@@ -13,7 +13,8 @@ internal sealed class TransactionOrders(TransactionRules rules) : ISimulatedExpe
     public string Name => "transaction-orders";
 
     /// <inheritdoc/>
-    public string Claim => "Whoever ends a transaction, late, twice or half, what registers hold is what whole transactions leave, one after the other.";
+    public string Claim =>
+        "Transactions stay atomic and serializable in every interleaving, even if a node finishes one late, twice or only in part.";
 
     /// <inheritdoc/>
     public IReadOnlyDictionary<string, ISimulatedExperiment> Mutants => new Dictionary<string, ISimulatedExperiment>(StringComparer.Ordinal)
@@ -48,7 +49,10 @@ internal sealed class TransactionOrders(TransactionRules rules) : ISimulatedExpe
             counts.Add(($"states of {what}", search.States));
             if (found is null)
                 continue;
-            run.Measured(new RunTable($"{what}: the shortest run that nothing explains", ["", "step"], [.. found.Select((step, number) => (string[])[$"{number + 1}", step])]));
+            run.Measured(new RunTable(
+                $"{what}: the shortest counterexample",
+                ["", "step"],
+                [.. found.Select((step, number) => (string[])[$"{number + 1}", step])]));
             return Finding.Violated($"{what}: after {found.Count - 1} steps {found[^1]}", [.. counts]);
         }
 

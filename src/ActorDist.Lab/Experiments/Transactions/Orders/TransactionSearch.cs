@@ -76,7 +76,7 @@ internal sealed class TransactionSearch(TransactionRules rules, int keys, IReadO
         }
 
         if (HasCrowd && Crowd(world) is { } after)
-            yield return (after, $"so many plain writes of {Register(0)} that it forgets what was before");
+            yield return (after, $"enough plain writes of {Register(0)} to evict its record of earlier operations");
     }
 
     /// <summary>All that anybody may ask a register for a transaction, by what is known of it.</summary>
