@@ -45,6 +45,7 @@ public sealed class MembershipSerializer : ProtobufSerializer
         DiskId = node.DiskId,
         Incarnation = node.Incarnation,
         Stream = node.Stream,
+        TlsStreamPort = node.TlsStreamPort,
         Uid = node.Uid,
         Hello = node.Hello,
         RegisterFormat = node.RegisterFormat,
@@ -57,6 +58,7 @@ public sealed class MembershipSerializer : ProtobufSerializer
         new(node.Name, node.Address, node.Http, node.Http2, node.Pbm, node.DiskId, node.Incarnation)
         {
             Stream = node.Stream,
+            TlsStreamPort = node.TlsStreamPort,
             Uid = node.Uid,
             Hello = node.Hello,
             RegisterFormat = node.RegisterFormat,

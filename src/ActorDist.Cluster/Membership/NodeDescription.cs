@@ -11,8 +11,11 @@ namespace ActorDist.Cluster.Membership;
 public sealed record NodeDescription(string Name, string Address, string Http, string Http2, string Pbm, string DiskId, ulong Incarnation)
     : NodeDirectory.IMessage
 {
-    /// <summary>Where it takes in streams of replicas, as host:port; empty when it takes none.</summary>
+    /// <summary>Its loopback address for replica streams without TLS, as host:port. Empty if it accepts none.</summary>
     public string Stream { get; init; } = "";
+
+    /// <summary>Its port for replica streams with TLS, on the host of <see cref="Address"/>. 0 if it accepts none.</summary>
+    public int TlsStreamPort { get; init; }
 
     /// <summary>Which start of its address it is, as gossip has it.</summary>
     public long Uid { get; init; }

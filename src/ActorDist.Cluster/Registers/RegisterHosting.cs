@@ -23,7 +23,6 @@ using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Receipts;
 using ActorDist.Core.Transactions;
 using Akka.Actor;
-using Akka.Event;
 using Akka.Hosting;
 using Google.Protobuf;
 using Microsoft.Extensions.DependencyInjection;
@@ -62,15 +61,17 @@ public static class RegisterHosting
         services.AddSingleton(store);
         services.AddSingleton(options);
         services.AddSingleton(settings);
-        services.AddSingleton<IReplicaChannel>(provider => provider.GetService<IReplicaStreams>() is { } streams
-            ? new StreamReplicaChannel(streams)
-            : new AkkaReplicaChannel(provider.GetRequiredService<ActorSystem>(), provider.GetRequiredService<NodeDirectory>()));
+        services.AddSingleton<IReplicaChannel>(provider =>
+        {
+            var akka = new AkkaReplicaChannel(provider.GetRequiredService<ActorSystem>(), provider.GetRequiredService<NodeDirectory>());
+            return provider.GetService<IReplicaStreams>() is { } streams ? new StreamReplicaChannel(streams, akka) : akka;
+        });
         services.AddSingleton<ChosenFeed>();
         services.AddSingleton<ReceiptOffers>();
         services.AddSingleton<RightOfWay>();
         services.AddSingleton<ReplicaEngine>();
-        if (settings.StreamEndPoint is { } stream)
-            services.AddReplicaStreams().AddSingleton(provider => Listen(stream, provider));
+        if ((settings.StreamEndPoint ?? settings.TlsStreamEndPoint) is not null)
+            services.AddReplicaStreams().AddSingleton(provider => Listen(options, provider));
         services.AddSingleton<HandOverBoard>();
         services.AddSingleton<ReplicaAdministration>();
         services.AddSingleton<IReplicas>(provider => provider.GetRequiredService<ReplicaAdministration>());
@@ -85,8 +86,11 @@ public static class RegisterHosting
         return services;
     }
 
-    /// <summary>Where the node takes in streams of other replicas; null when frames travel over Akka.Remote.</summary>
-    public static IPEndPoint? ReplicaStreamEndPoint(this IServiceProvider services) => services.GetService<StreamListener>()?.EndPoint;
+    /// <summary>The loopback address for replica streams without TLS, or null if the node accepts none.</summary>
+    public static IPEndPoint? ReplicaStreamEndPoint(this IServiceProvider services) => services.GetService<StreamListeners>()?.Plain?.EndPoint;
+
+    /// <summary>The port for replica streams with TLS, or 0 if the node accepts none.</summary>
+    public static int ReplicaTlsStreamPort(this IServiceProvider services) => services.GetService<StreamListeners>()?.Tls?.EndPoint.Port ?? 0;
 
     /// <summary>Whether the node's disk belongs to a cluster whose replicas it knows. Such a node founds no other one.</summary>
     public static bool BelongsToCluster(this IServiceProvider services) => services.GetRequiredService<AcceptorStore>().Meta.Configuration.Epoch > 0;
@@ -150,11 +154,12 @@ public static class RegisterHosting
         });
 
     /// <summary>Takes in the streams of all capabilities: those of others travel in frames of the registers, with nothing else in them.</summary>
-    private static StreamListener Listen(IPEndPoint endPoint, IServiceProvider services)
+    private static StreamListeners Listen(EngineOptions options, IServiceProvider services)
     {
         var (engine, passenger) = (services.GetRequiredService<ReplicaEngine>(), services.GetService<IStreamPassenger>());
-        var flows = services.GetService<NodeFaults>() is { } faults ? new StreamFlows(faults, services.GetRequiredService<NodeDirectory>()) : null;
-        return new StreamListener(endPoint, Take, Logging.GetLogger(services.GetRequiredService<ActorSystem>(), typeof(StreamListener)));
+        var (system, directory) = (services.GetRequiredService<ActorSystem>(), services.GetRequiredService<NodeDirectory>());
+        var flows = services.GetService<NodeFaults>() is { } faults ? new StreamFlows(faults, directory) : null;
+        return new StreamListeners(options.Settings.StreamEndPoint, options.Settings.TlsStreamEndPoint, options.Self, system, directory, Take);
 
         void Take(IReadOnlyList<ReadOnlyMemory<byte>> arrived)
         {

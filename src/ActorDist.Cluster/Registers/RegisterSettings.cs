@@ -13,7 +13,7 @@ namespace ActorDist.Cluster.Registers;
 /// <param name="MaxWaiting">Operations that wait for one register's round before more are refused.</param>
 /// <param name="PreparedBytes">Bytes of state kept for registers whose next ballot is already promised.</param>
 /// <param name="CollectAfter">How long a deleted register's tombstone stays at least; zero keeps it for ever.</param>
-/// <param name="StreamEndPoint">Where streams of other replicas are taken in; null sends frames over Akka.Remote.</param>
+/// <param name="StreamEndPoint">The loopback address for replica streams without TLS, or null for none.</param>
 public sealed record RegisterSettings(
     int FoundingReplicas,
     TimeSpan OperationTimeout,
@@ -36,6 +36,9 @@ public sealed record RegisterSettings(
     /// <summary>Whether each replica is the preferred proposer of some plain registers; else one is that of all.</summary>
     public bool SpreadsProposers { get; init; }
 
+    /// <summary>The address for replica streams with TLS, or null for none.</summary>
+    internal IPEndPoint? TlsStreamEndPoint { get; init; }
+
     /// <summary>No operation lives longer, so a tombstone may go after twice this.</summary>
     private static readonly TimeSpan LongestTimeout = TimeSpan.FromMinutes(1);
 
@@ -57,6 +60,7 @@ public sealed record RegisterSettings(
     /// <exception cref="ConfigurationException">A value is not what its setting takes; the message names both.</exception>
     public static RegisterSettings From(Config root)
     {
+        var (plain, tls) = StreamsFrom(root);
         var settings = new RegisterSettings(
             AtLeast(root, "actordist.node.replicas", 1),
             root.Time("actordist.registers.operation-timeout"),
@@ -65,8 +69,9 @@ public sealed record RegisterSettings(
             AtLeast(root, "actordist.registers.max-waiting", 1),
             root.Size("actordist.registers.prepared-bytes"),
             root.Time("actordist.registers.collect-after"),
-            StreamFrom(root))
+            plain)
         {
+            TlsStreamEndPoint = tls,
             Idempotency = ReceiptSettings.From(root),
             RecentBytes = root.Size("actordist.registers.recent-bytes"),
             SpreadsProposers = root.Switch("actordist.registers.spread-proposers"),
@@ -89,28 +94,31 @@ public sealed record RegisterSettings(
         return settings.CollectAfter == TimeSpan.Zero || settings.CollectAfter >= 2 * settings.OperationTimeout
             ? settings
             : throw new ConfigurationException(
-                "actordist.registers.collect-after must be 0 or at least twice operation-timeout, the longest life of a late copy; "
+                "actordist.registers.collect-after must be 0 or at least twice operation-timeout; "
                 + $"it is {settings.CollectAfter.TotalSeconds:0.###} s.");
     }
 
-    private static IPEndPoint? StreamFrom(Config root)
+    private static (IPEndPoint? Plain, IPEndPoint? Tls) StreamsFrom(Config root)
     {
         var channel = root.GetString("actordist.registers.channel");
         if (channel is not ("auto" or "akka" or "stream"))
             throw new ConfigurationException($"actordist.registers.channel must be auto, akka or stream; it is '{channel}'.");
         var host = root.GetString("akka.remote.dot-netty.tcp.hostname");
-        if (channel is "akka" || !IPAddress.TryParse(host, out var address) || !IPAddress.IsLoopback(address))
+        var hasTls = root.Switch("akka.remote.dot-netty.tcp.enable-ssl") || !string.IsNullOrEmpty(root.GetString("actordist.tls.certificate"));
+        if (channel is "akka" || !IPAddress.TryParse(host, out var address) || !(hasTls || IPAddress.IsLoopback(address)))
         {
             return channel is not "stream"
-                ? null
+                ? default
                 : throw new ConfigurationException(
-                    $"actordist.registers.channel = stream has no TLS and is for loopback only; the node's host is {host}. Use akka.");
+                    $"actordist.registers.channel = stream requires TLS or a loopback address, but the node's host is {host}. "
+                    + "Set actordist.tls.certificate, or use akka.");
         }
 
         var port = root.Whole("actordist.registers.stream-port");
-        return port is >= IPEndPoint.MinPort and <= IPEndPoint.MaxPort
-            ? new IPEndPoint(address, port)
-            : throw new ConfigurationException($"actordist.registers.stream-port must be from 0 to {IPEndPoint.MaxPort}; it is {port}.");
+        if (port is < IPEndPoint.MinPort or > IPEndPoint.MaxPort)
+            throw new ConfigurationException($"actordist.registers.stream-port must be from 0 to {IPEndPoint.MaxPort}; it is {port}.");
+        var endPoint = new IPEndPoint(address, port);
+        return (IPAddress.IsLoopback(address) ? endPoint : null, hasTls ? endPoint : null);
     }
 
     private static int AtLeast(Config root, string setting, int least)

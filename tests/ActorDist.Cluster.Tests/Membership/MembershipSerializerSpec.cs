@@ -18,6 +18,7 @@ public sealed class MembershipSerializerSpec(ITestOutputHelper output) : TestKit
         new NodeDescription("n1", One.Address, "127.0.0.1:8081", "127.0.0.1:9081", "127.0.0.1:9110", "disk", 3)
         {
             Stream = "127.0.0.1:5000",
+            TlsStreamPort = 4055,
             Uid = One.Uid,
             Hello = "127.0.0.1:5001",
         },

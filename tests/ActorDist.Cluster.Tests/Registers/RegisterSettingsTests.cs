@@ -32,6 +32,18 @@ public sealed class RegisterSettingsTests
     public void StreamsWithoutTls_StayOnLoopback(string host, string channel, bool streams) =>
         Assert.Equal(streams, Read("akka.remote.dot-netty.tcp.hostname", host, "actordist.registers.channel", channel).StreamEndPoint is not null);
 
+    [Theory]
+    [InlineData("0.0.0.0", "auto", "0.0.0.0:0")]
+    [InlineData("::", "stream", "[::]:0")]
+    [InlineData("10.1.2.3", "akka", null)]
+    public void StreamsBetweenMachines_UseOnlyTls(string host, string channel, string? expected)
+    {
+        var settings = Read(
+            "akka.remote.dot-netty.tcp.hostname", host, "actordist.registers.channel", channel, "actordist.tls.certificate", "node.pem");
+        Assert.Equal(expected, settings.TlsStreamEndPoint?.ToString());
+        Assert.Null(settings.StreamEndPoint);
+    }
+
     [Fact]
     public void Proposers_AreSpreadOnlyWhereThatIsAskedFor()
     {
@@ -44,7 +56,7 @@ public sealed class RegisterSettingsTests
     {
         var refused = Assert.Throws<ConfigurationException>(
             () => Read("akka.remote.dot-netty.tcp.hostname", "10.1.2.3", "actordist.registers.channel", "stream"));
-        Assert.Contains("the node's host is 10.1.2.3. Use akka.", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("the node's host is 10.1.2.3. Set actordist.tls.certificate, or use akka.", refused.Message, StringComparison.Ordinal);
     }
 
     [Theory]

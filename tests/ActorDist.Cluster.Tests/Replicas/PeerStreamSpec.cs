@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using ActorDist.Cluster.Registers.Schema;
@@ -12,12 +13,13 @@ public sealed class PeerStreamSpec : IDisposable
 {
     private static readonly byte[] Megabyte = [.. Enumerable.Range(0, 1_000_000).Select(i => (byte)(i % 251))];
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
+    private readonly ConcurrentQueue<string?> _reports = new();
     private readonly PeerStream _peer;
 
     public PeerStreamSpec()
     {
         _listener.Start();
-        _peer = new PeerStream((IPEndPoint)_listener.LocalEndpoint) { ConnectTimeout = Eventually.Patience };
+        _peer = new PeerStream(token => StreamSockets.ConnectAsync(_listener.LocalEndpoint, token), Eventually.Patience, _reports.Enqueue);
     }
 
     public void Dispose()
@@ -29,6 +31,7 @@ public sealed class PeerStreamSpec : IDisposable
     [Fact]
     public async Task The_first_frame_and_what_the_socket_has_no_room_for_arrive_though_nothing_follows()
     {
+        await Eventually.HoldsAsync(() => _peer.IsConnected);
         Send(1);
         using var connection = await AcceptAsync();
         Assert.Equal(1, await ReadAsync(connection));
@@ -43,7 +46,8 @@ public sealed class PeerStreamSpec : IDisposable
     [Fact]
     public async Task Past_the_limit_whole_frames_are_lost_and_later_ones_arrive()
     {
-        const int Many = 200, Later = 1000, Kept = PeerStream.MaxWaiting / FrameLength.Max;
+        const int Many = 200, Later = 1000, Kept = FrameWriter.MaxWaiting / FrameLength.Max;
+        await Eventually.HoldsAsync(() => _peer.IsConnected);
         for (var number = 1; number <= Many; number++)
             Send(number);
         using var connection = await AcceptAsync();
@@ -62,15 +66,13 @@ public sealed class PeerStreamSpec : IDisposable
     [Fact]
     public async Task After_a_connection_has_ended_within_a_frame_the_next_begins_with_a_whole_one()
     {
+        await Eventually.HoldsAsync(() => _peer.IsConnected);
         for (var number = 1; number <= 25; number++)
             Send(number);
         (await AcceptAsync()).Dispose();
 
-        await Eventually.HoldsAsync(() =>
-        {
-            Send(26);
-            return _listener.Pending();
-        });
+        await Eventually.HoldsAsync(() => _reports.ToArray() is [null, not null, null]);
+        Send(26);
 
         using var next = await AcceptAsync();
         Assert.Equal(26, await ReadAsync(next));

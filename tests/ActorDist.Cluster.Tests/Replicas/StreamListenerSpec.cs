@@ -16,11 +16,11 @@ public sealed class StreamListenerSpec
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public void Frames_arrive_whole_and_in_order()
+    public async Task Frames_arrive_whole_and_in_order()
     {
         using var received = new BlockingCollection<Frame>();
         using var listener = Listen(received);
-        using var peer = new PeerStream(listener.EndPoint) { ConnectTimeout = Eventually.Patience };
+        using var peer = new FrameWriter(await StreamSockets.ConnectAsync(listener.EndPoint, Cancel));
 
         for (var i = 1; i <= Frames; i++)
             peer.Send(FrameOf(i, i * 500));
@@ -49,15 +49,14 @@ public sealed class StreamListenerSpec
         patience.CancelAfter(TimeSpan.FromSeconds(20));
         Assert.Equal(0, await bad.ReceiveAsync(new byte[1], patience.Token));
 
-        using var good = new PeerStream(listener.EndPoint);
-        var deadline = Environment.TickCount64 + 20_000;
-        while (received.Count == 0 && Environment.TickCount64 < deadline)
-            good.Send(FrameOf(7, 1));
-        Assert.Equal(7, received.Take(Cancel).Epoch);
+        using var good = new FrameWriter(await StreamSockets.ConnectAsync(listener.EndPoint, Cancel));
+        good.Send(FrameOf(7, 1));
+        Assert.Equal(7, received.Take(patience.Token).Epoch);
     }
 
     private static StreamListener Listen(BlockingCollection<Frame> received) => new(
         new IPEndPoint(IPAddress.Loopback, 0),
+        connection => connection,
         frames =>
         {
             foreach (var bytes in frames)

@@ -14,6 +14,13 @@ internal sealed class FaultyStreams(IReplicaStreams streams, NodeFaults faults, 
     private readonly Lock _writing = new();
 
     /// <inheritdoc/>
+    public bool IsConnected(ReplicaId to)
+    {
+        lock (_writing)
+            return streams.IsConnected(to);
+    }
+
+    /// <inheritdoc/>
     public void Send(ReplicaId to, IMessage frame)
     {
         if (SenderOf(to) is { } sender)
@@ -27,7 +34,8 @@ internal sealed class FaultyStreams(IReplicaStreams streams, NodeFaults faults, 
     {
         foreach (var sender in _senders.Values)
             sender.Dispose();
-        streams.Dispose();
+        lock (_writing)
+            streams.Dispose();
     }
 
     private LinkSender<IMessage>? SenderOf(ReplicaId to)

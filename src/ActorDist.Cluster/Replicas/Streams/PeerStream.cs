@@ -1,119 +1,63 @@
-using System.Buffers;
-using System.Net;
-using System.Net.Sockets;
 using Google.Protobuf;
 
 namespace ActorDist.Cluster.Replicas.Streams;
 
-/// <summary>
-/// The stream to one other node. What the socket does not take at once waits, and leaves as soon as it can. Past a limit, and where there is no
-/// connection to be had, frames are lost, which the replicas' protocol allows for.
-/// </summary>
-internal sealed class PeerStream(IPEndPoint endPoint) : IDisposable
+/// <summary>The outgoing stream to one node. It connects in the background and reconnects until it is disposed.</summary>
+internal sealed class PeerStream : IDisposable
 {
-    /// <summary>Bytes of memory for what waits.</summary>
-    public const int MaxWaiting = 32 * FrameLength.Max;
+    private const int FirstRetryMs = 100;
+    private const int LongestRetryMs = 2000;
 
-    private const long RetryAfter = 200;
+    private readonly CancellationTokenSource _closing = new();
+    private volatile FrameWriter? _writer;
 
-    private readonly Lock _gate = new();
-
-    /// <summary>In arrays of the pool. For as long as there are any, <see cref="DrainAsync"/> runs and nobody else writes.</summary>
-    private readonly Queue<ArraySegment<byte>> _waiting = new();
-
-    private long _waitingBytes;
-    private Socket? _socket;
-    private long _retryAt;
-
-    /// <summary>Where the node listens.</summary>
-    public IPEndPoint EndPoint => endPoint;
-
-    /// <summary>How long frames wait for a connection that is neither made nor refused.</summary>
-    public TimeSpan ConnectTimeout { get; init; } = TimeSpan.FromSeconds(1);
-
-    public void Send(IMessage frame)
+    /// <param name="connect">Opens a connection that is ready for frames.</param>
+    /// <param name="connectTimeout">The limit for one attempt, including the TLS handshake.</param>
+    /// <param name="report">Receives null for each new connection, and the error after each failure.</param>
+    public PeerStream(Func<CancellationToken, Task<Stream>> connect, TimeSpan connectTimeout, Action<string?> report)
     {
-        lock (_gate)
-        {
-            if (_waitingBytes > MaxWaiting || _socket is null && Environment.TickCount64 < _retryAt)
-                return;
-            var bytes = Encode(frame);
-            // An error sends nothing, and is met again by what drains.
-            if (_socket is not null && _waiting.Count == 0)
-                bytes = bytes[_socket.Send(bytes.AsSpan(), SocketFlags.None, out _)..];
-            if (bytes.Count == 0)
-            {
-                ArrayPool<byte>.Shared.Return(bytes.Array!);
-                return;
-            }
-
-            _waiting.Enqueue(bytes);
-            _waitingBytes += bytes.Array!.Length;
-            if (_waiting.Count == 1)
-                _ = DrainAsync(bytes);
-        }
+        var closing = _closing.Token;
+        _ = Task.Run(() => RunAsync(connect, connectTimeout, report, closing), closing);
     }
+
+    public bool IsConnected => _writer is not null;
+
+    /// <summary>Sends a frame, or drops it if there is no connection.</summary>
+    public void Send(IMessage frame) => _writer?.Send(frame);
 
     /// <inheritdoc/>
     public void Dispose()
     {
-        lock (_gate)
-        {
-            _socket?.Dispose();
-            (_socket, _retryAt) = (null, long.MaxValue);
-        }
+        _closing.Cancel();
+        _closing.Dispose();
     }
 
-    private static ArraySegment<byte> Encode(IMessage frame)
+    private async Task RunAsync(
+        Func<CancellationToken, Task<Stream>> connect, TimeSpan connectTimeout, Action<string?> report, CancellationToken closing)
     {
-        var size = frame.CalculateSize();
-        var bytes = new ArraySegment<byte>(ArrayPool<byte>.Shared.Rent(FrameLength.Size + size), 0, FrameLength.Size + size);
-        FrameLength.Write(bytes, size);
-        frame.WriteTo(bytes.AsSpan(FrameLength.Size));
-        return bytes;
-    }
-
-    /// <summary>Begins within the gate.</summary>
-    private async Task DrainAsync(ArraySegment<byte> bytes)
-    {
-        try
+        for (var retryMs = FirstRetryMs; !closing.IsCancellationRequested; retryMs = Math.Min(2 * retryMs, LongestRetryMs))
         {
-            var socket = _socket ?? await ConnectAsync().ConfigureAwait(false);
-            do
-                bytes = bytes[await socket.SendAsync(bytes.AsMemory(), CancellationToken.None).ConfigureAwait(false)..];
-            while (bytes.Count > 0 || TryNext(out bytes));
-        }
-        catch (Exception e) when (e is SocketException or OperationCanceledException or ObjectDisposedException)
-        {
-            // Not there yet, or no more: tried again with a later frame.
-            lock (_gate)
+            var error = "the peer closed the connection";
+            try
             {
-                _socket?.Dispose();
-                (_socket, _waitingBytes) = (null, 0);
-                _waiting.Clear();
+                using var attempt = CancellationTokenSource.CreateLinkedTokenSource(closing);
+                attempt.CancelAfter(connectTimeout);
+                var stream = await connect(attempt.Token);
+                using var writer = new FrameWriter(stream);
+                (_writer, retryMs) = (writer, FirstRetryMs);
+                report(null);
+                // The peer sends nothing, so this read ends with the connection.
+                _ = await stream.ReadAsync(new byte[1], closing);
             }
-        }
-    }
+            catch (Exception e)
+            {
+                // No error may end the loop: the node would stay on Akka.Remote without a warning.
+                error = e is OperationCanceledException ? $"no answer within {connectTimeout.TotalSeconds:0} s" : e.Message.TrimEnd('.');
+            }
 
-    private async Task<Socket> ConnectAsync()
-    {
-        _retryAt = Environment.TickCount64 + RetryAfter;
-        var socket = _socket = new Socket(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-        using var timeout = new CancellationTokenSource(ConnectTimeout);
-        await socket.ConnectAsync(endPoint, timeout.Token).ConfigureAwait(false);
-        socket.Blocking = false;
-        return socket;
-    }
-
-    /// <summary>The first of those that wait has left.</summary>
-    private bool TryNext(out ArraySegment<byte> next)
-    {
-        lock (_gate)
-        {
-            var sent = _waiting.Dequeue().Array!;
-            _waitingBytes -= sent.Length;
-            ArrayPool<byte>.Shared.Return(sent);
-            return _waiting.TryPeek(out next);
+            _writer = null;
+            report(error);
+            await Task.Delay(retryMs, closing).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 }

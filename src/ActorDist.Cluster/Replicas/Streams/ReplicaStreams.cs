@@ -1,56 +1,86 @@
 using System.Net;
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Tls;
 using ActorDist.Core.Consensus;
+using Akka.Actor;
 using Google.Protobuf;
 
 namespace ActorDist.Cluster.Replicas.Streams;
 
 /// <summary>
-/// Frames over TCP connections of their own, one from each node to each other, each frame after its length. They are written within the
-/// engine's turns and read by one thread a connection, so a frame passes no queue of actors. Without TLS: for loopback.
+/// One store's TCP connections to the other replicas, opened on first use. The engine writes frames directly and a dedicated thread reads
+/// them, so they pass through no mailbox. Not thread-safe.
 /// </summary>
-/// <param name="directory">Tells where which disk listens.</param>
-internal sealed class ReplicaStreams(NodeDirectory directory) : IReplicaStreams
+internal sealed class ReplicaStreams(NodeDirectory directory, TlsSetup? tls, ReplicaStreamStatus status) : IReplicaStreams
 {
-    private readonly Dictionary<ReplicaId, PeerStream> _peers = [];
+    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(3);
+
+    /// <summary>The value is null if the peer offers no stream that this node can use.</summary>
+    private readonly Dictionary<ReplicaId, Peer?> _peers = [];
+
+    private Dictionary<ReplicaId, NodeDescription> _nodes = [];
     private long _version = -1;
+    private bool _isDisposed;
 
     /// <inheritdoc/>
-    public void Send(ReplicaId to, IMessage frame)
+    public bool IsConnected(ReplicaId to)
     {
-        if (_version != directory.Version)
-            Resolve();
-        if (_peers.TryGetValue(to, out var peer))
-            peer.Send(frame);
+        if (_version != directory.Version && !_isDisposed)
+        {
+            _version = directory.Version;
+            Update(ReplicaNodes.ByDisk(directory.Nodes));
+        }
+
+        if (!_peers.TryGetValue(to, out var peer) && _nodes.TryGetValue(to, out var node))
+            _peers[to] = peer = Open(to, node);
+        return peer is { Stream.IsConnected: true };
     }
+
+    /// <inheritdoc/>
+    public void Send(ReplicaId to, IMessage frame) => _peers.GetValueOrDefault(to)?.Stream.Send(frame);
 
     /// <inheritdoc/>
     public void Dispose()
     {
-        foreach (var peer in _peers.Values)
-            peer.Dispose();
+        _isDisposed = true;
+        Update([]);
     }
 
-    /// <summary>Keeps the streams to nodes that are where they were, and ends the others.</summary>
-    private void Resolve()
+    /// <summary>Closes the streams to nodes that have left or restarted.</summary>
+    private void Update(Dictionary<ReplicaId, NodeDescription> nodes)
     {
-        _version = directory.Version;
-        Dictionary<ReplicaId, IPEndPoint> known = [];
-        foreach (var (id, node) in ReplicaNodes.ByDisk(directory.Nodes))
+        foreach (var (id, node) in _nodes)
         {
-            if (IPEndPoint.TryParse(node.Stream, out var stream))
-                known.Add(id, stream);
+            if (nodes.GetValueOrDefault(id) != node && _peers.Remove(id, out var peer) && peer is not null)
+            {
+                status.Remove(peer.Status);
+                peer.Stream.Dispose();
+            }
         }
 
-        foreach (var (id, peer) in _peers.ToArray())
-        {
-            if (known.TryGetValue(id, out var endPoint) && endPoint.Equals(peer.EndPoint))
-                continue;
-            peer.Dispose();
-            _peers.Remove(id);
-        }
-
-        foreach (var (id, endPoint) in known)
-            _peers.TryAdd(id, new PeerStream(endPoint));
+        _nodes = nodes;
     }
+
+    private Peer? Open(ReplicaId id, NodeDescription node)
+    {
+        if (tls is null)
+            return IPEndPoint.TryParse(node.Stream, out var plain) ? Start(node.Stream, token => StreamSockets.ConnectAsync(plain, token)) : null;
+        var (host, port) = (Address.Parse(node.Address).Host!, node.TlsStreamPort);
+        return port > 0
+            ? Start($"{host}:{port}", token => StreamTls.ConnectAsync(tls, new DnsEndPoint(host.Trim('[', ']'), port), id, token))
+            : null;
+
+        Peer Start(string address, Func<CancellationToken, Task<Stream>> connect)
+        {
+            var entry = status.Add(node, address);
+            // An idle store does not call Update, and must not keep dialing a former member.
+            var stream = new PeerStream(
+                token => directory.Nodes.Contains(node) ? connect(token) : throw new IOException("the node has left the cluster"),
+                ConnectTimeout,
+                error => status.Report(entry, error));
+            return new Peer(stream, entry);
+        }
+    }
+
+    private sealed record Peer(PeerStream Stream, ReplicaStreamStatus.Entry Status);
 }
