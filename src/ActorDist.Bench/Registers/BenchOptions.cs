@@ -17,6 +17,9 @@ internal sealed record BenchOptions(
     string Profile,
     IReadOnlyList<string> Settings)
 {
+    /// <summary>How the members are connected.</summary>
+    public BenchNetwork Network { get; init; } = BenchNetwork.Production;
+
     /// <summary>The node's program; null for that of this build.</summary>
     public string? Program { get; init; }
 

@@ -60,7 +60,12 @@ internal static class BenchRegistersCommand
         Description = "The program of another version of the node, which runs in etcd's place. bench.sh compare builds it.",
     };
 
-    private static readonly Option<string?> Only = new("--only") { Description = "Only the workloads of this name." };
+    private static readonly Option<string[]> Only = new("--only") { Description = "Run only the workloads with this name. Repeatable." };
+
+    private static readonly Option<bool> NoTls = new("--no-tls") { Description = "Run both systems without TLS, and ActorDist without a token." };
+
+    private static readonly Option<int?> RoundTrip = Optional(
+        "--round-trip", "Add this round-trip time between the members of both systems, in milliseconds.", 1, 200);
 
     private static readonly Option<bool> Json = new("--json") { Description = "One JSON object instead of tables." };
 
@@ -76,12 +81,17 @@ internal static class BenchRegistersCommand
             + "protocol. Exit code 0: every operation was done, 1: could not run or increments were lost or doubled, 3: operations failed "
             + "or are unknown, 4: slower than the version beside it. Example: bench.sh registers --rounds 3")
         {
-            Seconds, Rounds, WarmUp, Kill, Rate, Down, Keys, System, Leader, Profile, Set, Program, Beside, Only, Json,
+            Seconds, Rounds, WarmUp, Kill, Rate, Down, Keys, System, Leader, Profile, Set, Program, Beside, Only, NoTls, RoundTrip, Json,
         };
         command.Validators.Add(result =>
         {
             if (result.GetValue(Down) && (result.GetValue(Kill) || result.GetValue(Leader)))
                 result.AddError("--down goes with neither --kill nor --leader, which need all three members.");
+            if (result.GetResult(RoundTrip) is not null
+                && (result.GetValue(NoTls) || (result.GetValue(Beside) ?? result.GetValue(Program)) is not null))
+            {
+                result.AddError("--round-trip cannot be combined with --no-tls, --beside or --program: streams without TLS bypass the delay.");
+            }
         });
         return command.WithAction(RunAsync);
     }
@@ -102,11 +112,12 @@ internal static class BenchRegistersCommand
             parsed.GetRequiredValue(Profile),
             parsed.GetRequiredValue(Set))
         {
+            Network = new BenchNetwork(!parsed.GetValue(NoTls), TimeSpan.FromMilliseconds(parsed.GetValue(RoundTrip) ?? 0)),
             Program = parsed.GetValue(Program),
             Beside = parsed.GetValue(Beside),
             IsOneDown = parsed.GetValue(Down),
-            Workloads = parsed.GetValue(Only) is { } only
-                ? [.. BenchWorkload.All.Where(workload => string.Equals(workload.Name, only, StringComparison.Ordinal))]
+            Workloads = parsed.GetValue(Only) is [_, ..] only
+                ? [.. BenchWorkload.All.Where(workload => only.Contains(workload.Name, StringComparer.Ordinal))]
                 : BenchWorkload.All,
         };
         var (kill, keys) = (parsed.GetValue(Kill), parsed.GetValue(Keys));
@@ -135,7 +146,7 @@ internal static class BenchRegistersCommand
             return;
         }
 
-        Console.WriteLine($"{report.Machine}; driver and members share it");
+        Console.WriteLine($"{report.Machine}; shared by clients and members; {report.Options.Network}");
         if (report.Comparison is { } comparison)
             ComparisonTable.Print(comparison);
         if (report.Kills is { } kills)

@@ -1,3 +1,5 @@
+using ActorDist.Testbed.Processes;
+
 namespace ActorDist.Bench.Registers;
 
 /// <summary>How the driver connects to a member of either system: alike, and with nothing that only costs time.</summary>
@@ -8,6 +10,7 @@ internal static class DoorConnection
     /// <summary>One connection to one member.</summary>
     public static SocketsHttpHandler Handler() => new()
     {
+        SslOptions = LabCredentials.ClientOptions(),
         UseProxy = false,
         UseCookies = false,
         AllowAutoRedirect = false,

@@ -14,7 +14,7 @@ internal interface ISystemMember
     /// <summary>Where it keeps its data.</summary>
     string DataFolder { get; }
 
-    /// <summary>Where it listens for clients: HTTP/2 without TLS.</summary>
+    /// <summary>Where it listens for clients, over HTTP/2.</summary>
     Uri Address { get; }
 
     /// <summary>How clients reach its registers.</summary>

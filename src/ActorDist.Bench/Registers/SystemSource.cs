@@ -43,8 +43,8 @@ internal sealed class SystemSource(BenchOptions options, BenchTimeline timeline)
 
     private ISystemUnderTest Whole(string name, string[] settings) => name switch
     {
-        SystemNames.Etcd => new EtcdSystem(_etcd!, options.LeaderOnly),
-        SystemNames.Other => new NodeSystem(options.Profile, [.. settings, .. options.Settings], options.Beside),
-        _ => new NodeSystem(options.Profile, [.. settings, .. options.Settings], options.Program),
+        SystemNames.Etcd => new EtcdSystem(_etcd!, options.LeaderOnly, options.Network),
+        SystemNames.Other => new NodeSystem(options.Profile, [.. settings, .. options.Settings], options.Beside) { Network = options.Network },
+        _ => new NodeSystem(options.Profile, [.. settings, .. options.Settings], options.Program) { Network = options.Network },
     };
 }

@@ -46,7 +46,9 @@ internal sealed class TakeoverRun(TakeoverOptions options, BenchTimeline timelin
         try
         {
             await control.StartAllAsync(
-                ClusterSpec.Of(options.Nodes, options.Profile, freePorts: true, [$"actordist.requests.shards={Shards}", .. system.Settings]), progress, cancellation);
+                ClusterSpec.Of(options.Nodes, options.Profile, freePorts: true, [$"actordist.requests.shards={Shards}", .. system.Settings]).WithTls(),
+                progress,
+                cancellation);
             var requests = Workload.Of(1, Requests);
             await new RequestFlow([.. home.Nodes.Select(node => node.Client)], Stopwatch.StartNew())
                 .SendAsync(requests.ToAsyncEnumerable(), cancellation);

@@ -38,8 +38,8 @@ internal sealed class UpkeepRun(int items, int bytes, TimeSpan rest, BenchTimeli
     private async Task<List<UpkeepStep>> MeasureAsync(NodeSystem system, IProgress<string> progress, CancellationToken cancellation)
     {
         var (all, away, others) = (system.Members, system.Members[^1], system.Members.SkipLast(1).ToArray());
-        using var http = new HttpClient { BaseAddress = system.HttpOf(all[0]), Timeout = Timeout };
-        using var reports = new StoreReports(http.BaseAddress);
+        using var http = LabCredentials.Client(system.HttpOf(all[0]), Timeout);
+        using var reports = new StoreReports(system.HttpOf(all[0]));
         using var clients = new ItemClients(others);
         var objects = new Population(items, ItemOperations.PutObject(bytes));
         List<UpkeepStep> steps = [];

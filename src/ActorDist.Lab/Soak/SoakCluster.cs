@@ -51,10 +51,11 @@ internal sealed class SoakCluster(SoakOptions options, IProgress<string> progres
     {
         if (_nobodyLeaves == nobodyLeaves)
             return;
-        string[] settings = [Exchange, HeartbeatPause, .. options.Settings];
+        string[] settings = [Exchange, HeartbeatPause, "actordist.faults.enabled=on", .. options.Settings];
         var spec = nobodyLeaves
             ? ExperimentCluster.WhereNobodyLeaves(options.Nodes, settings)
             : ClusterSpec.Of(options.Nodes, "lab", freePorts: true, settings);
+        spec = spec.WithTls() with { Profile = options.Profile };
         await EndAsync();
         await new ClusterControl(_home).StartAllAsync(
             _nobodyLeaves is null ? await PlaceAsync(spec, cancellation) : _home.Spec with { Settings = spec.Settings }, progress, cancellation);

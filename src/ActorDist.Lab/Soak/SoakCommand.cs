@@ -25,38 +25,45 @@ internal static class SoakCommand
     /// <summary>The command.</summary>
     public static Command Create()
     {
-        var minutes = BoundedOption.Number("--minutes", "New rounds begin until this is over.", 10, 1, 7 * 24 * 60);
-        var rounds = BoundedOption.Optional("--rounds", "And not more rounds than these.", 1, 1_000_000);
-        var faultSeconds = BoundedOption.Number("--fault-seconds", "For how long each round makes faults.", 40, 4, 600);
+        var minutes = BoundedOption.Number("--minutes", "Start new rounds for this many minutes.", 10, 1, 7 * 24 * 60);
+        var rounds = BoundedOption.Optional("--rounds", "Stop after this many rounds.", 1, 1_000_000);
+        var faultSeconds = BoundedOption.Number("--fault-seconds", "How long each round injects faults.", 40, 4, 600);
         var seed = BoundedOption.Number(
-            "--seed", "Seed of the first round: its workloads, its faults and what clients do; each gives the next.", 1, 0, int.MaxValue - 1);
-        var nodes = BoundedOption.Number("--nodes", "How many nodes.", 5, 3, 9);
-        var workloads = Of("--workload", "Only these workloads; may be repeated.", SoakWorkloads.Names, all: true);
+            "--seed", "The seed of the first round. It selects workloads, faults, operations and the next seed.", 1, 0, int.MaxValue - 1);
+        var nodes = BoundedOption.Number("--nodes", "The number of nodes.", 5, 3, 9);
+        var workloads = Of("--workload", "Run only these workloads. Repeatable.", SoakWorkloads.Names, all: true);
         var nemeses = Of("--nemesis", $"Use only these nemeses, and require each to take effect. Repeatable. Default: all that work here (lab.sh nemeses).", KnownNemeses.Names, all: false);
         var world = new Option<string>("--world")
         {
-            Description = $"{Worlds.Processes}: links are broken by the nodes' fault switch. {Worlds.Namespaces}: each node has its own network namespace, and "
-                + "links are cut by iptables; as root, where ip and iptables are installed.",
+            Description = $"{Worlds.Processes}: the nodes inject network faults themselves. {Worlds.Namespaces}: each node has its own network namespace, and "
+                + "iptables partitions them. This requires root, ip and iptables.",
             DefaultValueFactory = _ => Worlds.Processes,
         };
         world.AcceptOnlyFromAmong(Worlds.Processes, Worlds.Namespaces);
+        var profile = new Option<string>("--profile")
+        {
+            Description = "The nodes' timeouts. With production, fewer faults last long enough to remove a member.",
+            DefaultValueFactory = _ => SoakOptions.DefaultProfile,
+        };
+        profile.AcceptOnlyFromAmong(SoakOptions.DefaultProfile, "production");
         var settings = new Option<string[]>("--set")
         {
-            Description = "A setting of every node over the lab's profile, path=value; may be repeated.",
+            Description = "Override a setting on every node, as path=value. Repeatable.",
             DefaultValueFactory = _ => [],
         };
         var report = new Option<DirectoryInfo?>("--report")
         {
-            Description = "Where the last round is kept (default: actordist-runs/soak-TIME in the folder for temporary files).",
+            Description = "The folder for the last round's report. Default: actordist-runs/soak-TIME in the temporary folder.",
         };
-        var keep = new Option<bool>("--keep") { Description = "Leave the nodes' logs and data for a look, whatever the verdict." };
-        var json = new Option<bool>("--json") { Description = "Nothing but the report on standard output, as one JSON object; the rest goes to standard error." };
+        var keep = new Option<bool>("--keep") { Description = "Keep the nodes' logs and data even if the soak passes." };
+        var json = new Option<bool>("--json") { Description = "Print only the JSON summary to stdout. Progress goes to stderr." };
         return new Command(
             "soak",
-            "Work of all kinds and faults of all kinds by chance, round after round on one cluster, until the time is over or something is violated. "
+            "Run random workloads and faults on one cluster. It stops when the time is up or a check fails. "
+            + "The nodes use TLS, a token and replica streams, as in production. "
             + "Exit code 0: every round held, 1: one was violated, 3: one is unknown. Example: lab.sh soak --minutes 60 --seed 7")
         {
-            minutes, rounds, faultSeconds, seed, nodes, workloads, nemeses, world, settings, report, keep, json,
+            minutes, rounds, faultSeconds, seed, nodes, workloads, nemeses, world, profile, settings, report, keep, json,
         }.WithAction((parsed, cancellation) => RunAsync(
             new SoakOptions(
                 TimeSpan.FromMinutes(parsed.GetValue(minutes)),
@@ -67,7 +74,10 @@ internal static class SoakCommand
                 parsed.GetRequiredValue(workloads),
                 parsed.GetRequiredValue(nemeses),
                 parsed.GetRequiredValue(world),
-                parsed.GetRequiredValue(settings)),
+                parsed.GetRequiredValue(settings))
+            {
+                Profile = parsed.GetRequiredValue(profile),
+            },
             parsed.GetValue(report)?.FullName,
             parsed.GetValue(keep),
             parsed.GetValue(json),

@@ -23,6 +23,12 @@ internal sealed record SoakOptions(
     string World,
     IReadOnlyList<string> Settings)
 {
+    /// <summary>Its timeouts are short enough for the faults of a round to remove members.</summary>
+    public const string DefaultProfile = "lab";
+
+    /// <summary>The profile that sets the nodes' timeouts.</summary>
+    public string Profile { get; init; } = DefaultProfile;
+
     /// <summary>The nemeses that the user named. Each must take effect in some round.</summary>
     public IReadOnlyList<string> RequiredNemeses { get; init; } = [];
 }

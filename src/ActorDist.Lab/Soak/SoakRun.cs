@@ -63,6 +63,7 @@ internal sealed class SoakRun(SoakOptions options, string folder, SoakProgress p
         .. options.Workloads.Count < Workloads.SoakWorkloads.Names.Count ? options.Workloads.Select(name => $"--workload {name}") : [],
         .. options.Nemeses.Count < KnownNemeses.All.Count ? options.Nemeses.Select(name => $"--nemesis {name}") : [],
         .. string.Equals(options.World, Worlds.Processes, StringComparison.Ordinal) ? [] : (string[])[$"--world {options.World}"],
+        .. options.Profile is SoakOptions.DefaultProfile ? [] : (string[])[$"--profile {options.Profile}"],
         .. options.Settings.Select(setting => $"--set {setting}"),
     ]);
 

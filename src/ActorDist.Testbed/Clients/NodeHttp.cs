@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorDist.Client;
+using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
 
 namespace ActorDist.Testbed.Clients;
@@ -12,6 +13,7 @@ internal static class NodeHttp
     /// <summary>What requests go through that need no connection of their own.</summary>
     public static readonly SingleRequests Shared = new(new SocketsHttpHandler
     {
+        SslOptions = LabCredentials.ClientOptions(),
         ConnectTimeout = TimeSpan.FromSeconds(2),
         // A connection that has been idle may have been to the last start of a node that was killed since.
         PooledConnectionIdleTimeout = TimeSpan.FromSeconds(1),
@@ -46,7 +48,7 @@ internal static class NodeHttp
                 request.Headers.TryAddWithoutValidation(name, value);
         }
 
-        return await Shared.SendAsync(request, patience, cancellation);
+        return await Shared.SendAsync(LabCredentials.Authorize(request), patience, cancellation);
     }
 
     /// <summary>Opens a stream.</summary>
@@ -59,7 +61,7 @@ internal static class NodeHttp
         using var request = new HttpRequestMessage(HttpMethod.Get, at);
         if (seen.Length > 0)
             request.Headers.Add("Last-Event-ID", seen);
-        var (stream, reply) = await Shared.OpenAsync(request, Timeout.InfiniteTimeSpan, cancellation);
+        var (stream, reply) = await Shared.OpenAsync(LabCredentials.Authorize(request), Timeout.InfiniteTimeSpan, cancellation);
         return stream ?? throw Refusal(reply!, at);
     }
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Text.Json;
 using ActorDist.Client;
+using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Testbed.Clients;
 
@@ -74,6 +75,6 @@ internal sealed class RecipeHttpClient(Uri node, TimeSpan? patience = null, Sing
     private async Task<Reply> SendAsync(HttpMethod method, string route, HttpContent? body, CancellationToken cancellation)
     {
         using var request = new HttpRequestMessage(method, new Uri(node, $"v1/recipes/{route}")) { Content = body };
-        return await (http ?? NodeHttp.Shared).SendAsync(request, patience ?? Longest, cancellation);
+        return await (http ?? NodeHttp.Shared).SendAsync(LabCredentials.Authorize(request), patience ?? Longest, cancellation);
     }
 }

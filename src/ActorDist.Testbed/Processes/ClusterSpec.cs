@@ -34,8 +34,14 @@ internal sealed record ClusterSpec(
     public IEnumerable<NodeSpec> Seeds() => Nodes.Take(SeedCount);
 
     /// <summary>The same cluster with one more node.</summary>
-    public ClusterSpec With(string name) =>
-        this with { Nodes = [.. Nodes.Append(Place(NodeSpec.NumberOf(name), FreePorts)).OrderBy(n => n.Number)] };
+    public ClusterSpec With(string name)
+    {
+        var added = Place(NodeSpec.NumberOf(name), FreePorts) with { Tls = Nodes.Any(node => node.Tls) };
+        return this with { Nodes = [.. Nodes.Append(added).OrderBy(node => node.Number)] };
+    }
+
+    /// <summary>The same cluster secured as in production: mutual TLS between nodes, and HTTPS with a token for clients.</summary>
+    public ClusterSpec WithTls() => this with { Nodes = [.. Nodes.Select(node => node with { Tls = true })] };
 
     /// <summary>The same cluster with settings of one node's own.</summary>
     /// <param name="name">The node.</param>

@@ -85,10 +85,29 @@ internal sealed class NodeProcess : OwnedProcess
             CopyFolder(folder, Path.Combine(to, Path.GetFileName(folder)));
     }
 
+    /// <summary>Writes the node's credentials if it uses TLS, and returns the settings that name them.</summary>
+    private string[] PrepareTls()
+    {
+        if (!Spec.Tls)
+            return [];
+        var files = LabCredentials.Write(Path.GetDirectoryName(DataFolder)!, Name, Spec.Host);
+        return
+        [
+            $"actordist.tls.certificate=\"{files.Certificate}\"",
+            $"actordist.tls.certificate-key=\"{files.Key}\"",
+            $"actordist.tls.authority=\"{files.Authority}\"",
+            // On loopback, HTTP uses TLS only if it has its own certificate setting.
+            $"actordist.http.certificate=\"{files.Certificate}\"",
+            $"actordist.http.certificate-key=\"{files.Key}\"",
+            $"actordist.token-file=\"{files.Tokens}\"",
+        ];
+    }
+
     private IEnumerable<string> Arguments(ClusterSpec cluster, IEnumerable<NodeSpec> seeds) =>
     [
         "--name", Name,
-        "--host", Spec.Host,
+        "--host", Spec.PublicHost ?? Spec.Host,
+        .. Spec.PublicHost is null ? (string[])[] : ["--bind", Spec.Host],
         "--port", Spec.Port.ToString(),
         "--http", Spec.HttpPort.ToString(),
         "--http2", Spec.Http2Port.ToString(),
@@ -102,7 +121,7 @@ internal sealed class NodeProcess : OwnedProcess
         .. Spec.ClockSkew is { } skew ? (string[])["--clock-skew", skew] : [],
         .. seeds.SelectMany(seed => (string[])["--seed", seed.Address]),
         .. cluster.Cloud is { } cloud ? (string[])["--set", $"actordist.autoscale.cloud.url=\"{cloud.Http}\""] : [],
-        .. cluster.Settings.Concat(Spec.Settings).SelectMany(setting => (string[])["--set", setting]),
+        .. PrepareTls().Concat(cluster.Settings).Concat(Spec.Settings).SelectMany(setting => (string[])["--set", setting]),
     ];
 }
 

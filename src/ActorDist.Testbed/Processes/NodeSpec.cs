@@ -7,7 +7,7 @@ namespace ActorDist.Testbed.Processes;
 /// <param name="Name">n1, n2 ...</param>
 /// <param name="Port">Akka remoting.</param>
 /// <param name="HttpPort">HTTP.</param>
-/// <param name="Http2Port">HTTP/2 without TLS.</param>
+/// <param name="Http2Port">HTTP/2.</param>
 /// <param name="PbmPort">The command host.</param>
 internal sealed record NodeSpec(string Name, int Port, int HttpPort, int Http2Port, int PbmPort)
 {
@@ -26,6 +26,12 @@ internal sealed record NodeSpec(string Name, int Port, int HttpPort, int Http2Po
     /// <summary>The address that it listens on.</summary>
     public string Host { get; init; } = Loopback;
 
+    /// <summary>The address that peers connect to, if a proxy is in front of the node.</summary>
+    public string? PublicHost { get; init; }
+
+    /// <summary>Whether it uses TLS and a token from <see cref="LabCredentials"/>.</summary>
+    public bool Tls { get; init; }
+
     /// <summary>The network namespace that it runs in; null: the one of whoever starts it.</summary>
     public string? Namespace { get; init; }
 
@@ -34,19 +40,21 @@ internal sealed record NodeSpec(string Name, int Port, int HttpPort, int Http2Po
 
     /// <summary>The remoting address as HOST:PORT, which others name as a seed.</summary>
     [JsonIgnore]
-    public string Address => $"{Host}:{Port}";
+    public string Address => $"{PublicHost ?? Host}:{Port}";
 
     /// <summary>The base of the node's HTTP routes.</summary>
     [JsonIgnore]
-    public Uri Http => new($"http://{Host}:{HttpPort}/");
+    public Uri Http => new($"{Scheme}://{Host}:{HttpPort}/");
 
-    /// <summary>The base of the same routes over HTTP/2 without TLS.</summary>
+    /// <summary>The base of the same routes over HTTP/2.</summary>
     [JsonIgnore]
-    public Uri Http2 => new($"http://{Host}:{Http2Port}/");
+    public Uri Http2 => new($"{Scheme}://{Host}:{Http2Port}/");
 
     /// <summary>The node's number: 3 for n3.</summary>
     [JsonIgnore]
     public int Number => NumberOf(Name);
+
+    private string Scheme => Tls ? Uri.UriSchemeHttps : Uri.UriSchemeHttp;
 
     /// <summary>The number in a node's name.</summary>
     /// <exception cref="ClusterException">The name is not of the form n1, n2 ... n20.</exception>

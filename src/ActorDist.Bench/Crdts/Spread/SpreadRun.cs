@@ -36,7 +36,7 @@ internal sealed class SpreadRun(int keys, int elements, BenchTimeline timeline)
         {
             violation = await timeline.ShowAsync("spread", async progress =>
             {
-                await control.StartAllAsync(ClusterSpec.Of(Nodes, "production", freePorts: true, []), progress, cancellation);
+                await control.StartAllAsync(ClusterSpec.Of(Nodes, "production", freePorts: true, []).WithTls(), progress, cancellation);
                 return await RunAsync(home, control, progress, cancellation);
             });
             return new SpreadReport(keys, elements, _phases, violation);

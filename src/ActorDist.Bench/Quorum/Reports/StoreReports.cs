@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Quorum.Reports;
 
@@ -11,7 +12,7 @@ internal sealed class StoreReports(Uri node) : IDisposable
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web);
 
     /// <summary>A round of exchanges takes as long as it takes; the node leaves out who is not through after two minutes.</summary>
-    private readonly HttpClient _http = new() { BaseAddress = node, Timeout = TimeSpan.FromMinutes(5) };
+    private readonly HttpClient _http = LabCredentials.Client(node, TimeSpan.FromMinutes(5));
 
     /// <summary>The report of every node that answers.</summary>
     public async Task<IReadOnlyList<ReplicaReport>> AllAsync(CancellationToken cancellation) =>

@@ -55,16 +55,27 @@ internal sealed class EtcdMember(string executable, string folder, EtcdPlace pla
         await KillAsync(CancellationToken.None);
     }
 
+    private static string[] TlsArguments(LabCredentials.Files files) =>
+    [
+        "--cert-file", files.Certificate,
+        "--key-file", files.Key,
+        "--peer-cert-file", files.Certificate,
+        "--peer-key-file", files.Key,
+        "--peer-trusted-ca-file", files.Authority,
+        "--peer-client-cert-auth",
+    ];
+
     private IEnumerable<string> Arguments() =>
     [
         "--name", Name,
         "--data-dir", DataFolder,
         "--listen-client-urls", place.ClientUrl,
         "--advertise-client-urls", place.ClientUrl,
-        "--listen-peer-urls", place.PeerUrl,
+        "--listen-peer-urls", place.ListenPeerUrl,
         "--initial-advertise-peer-urls", place.PeerUrl,
         "--initial-cluster", cluster,
         "--initial-cluster-state", "new",
         "--initial-cluster-token", "actordist-bench",
+        .. place.Tls ? TlsArguments(LabCredentials.Write(folder, Name, NodeSpec.Loopback)) : [],
     ];
 }

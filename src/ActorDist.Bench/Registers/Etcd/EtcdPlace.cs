@@ -6,11 +6,20 @@ namespace ActorDist.Bench.Registers.Etcd;
 /// <param name="Name">Its name.</param>
 /// <param name="ClientPort">For clients.</param>
 /// <param name="PeerPort">For the other members.</param>
-internal sealed record EtcdPlace(string Name, int ClientPort, int PeerPort)
+/// <param name="Tls">Whether both ports use TLS.</param>
+internal sealed record EtcdPlace(string Name, int ClientPort, int PeerPort, bool Tls)
 {
-    /// <summary>For clients.</summary>
-    public string ClientUrl => $"http://{NodeSpec.Loopback}:{ClientPort}";
+    /// <summary>The port of a proxy in front of <see cref="PeerPort"/>, or null for none.</summary>
+    public int? ProxyPort { get; init; }
 
-    /// <summary>For the other members.</summary>
-    public string PeerUrl => $"http://{NodeSpec.Loopback}:{PeerPort}";
+    /// <summary>For clients.</summary>
+    public string ClientUrl => Url(ClientPort);
+
+    /// <summary>The URL that the member binds for its peers.</summary>
+    public string ListenPeerUrl => Url(PeerPort);
+
+    /// <summary>The URL that its peers connect to.</summary>
+    public string PeerUrl => Url(ProxyPort ?? PeerPort);
+
+    private string Url(int port) => $"{(Tls ? Uri.UriSchemeHttps : Uri.UriSchemeHttp)}://{NodeSpec.Loopback}:{port}";
 }

@@ -1,3 +1,4 @@
+using System.Net;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Registers.Etcd;
@@ -8,16 +9,18 @@ internal sealed class EtcdSystem : ISystemUnderTest
     private const int Size = 3;
 
     private readonly string _folder = Directory.CreateTempSubdirectory("actordist-bench-etcd-").FullName;
+    private readonly List<DelayProxy> _proxies = [];
     private readonly bool _leaderOnly;
     private readonly EtcdMember[] _members;
 
     /// <summary>A cluster that is not started yet.</summary>
     /// <param name="executable">The program.</param>
     /// <param name="leaderOnly">Whether clients of a closed loop all go to the member that leads at the start.</param>
-    public EtcdSystem(string executable, bool leaderOnly)
+    /// <param name="network">How the members are connected. The default is <see cref="BenchNetwork.Production"/>.</param>
+    public EtcdSystem(string executable, bool leaderOnly, BenchNetwork? network = null)
     {
         _leaderOnly = leaderOnly;
-        EtcdPlace[] places = [.. Enumerable.Range(1, Size).Select(i => new EtcdPlace($"etcd{i}", FreePorts.Next(), FreePorts.Next()))];
+        EtcdPlace[] places = [.. Enumerable.Range(1, Size).Select(i => Place($"etcd{i}", network ?? BenchNetwork.Production))];
         var cluster = string.Join(',', places.Select(place => $"{place.Name}={place.PeerUrl}"));
         _members = [.. places.Select(place => new EtcdMember(executable, Path.Combine(_folder, place.Name), place, cluster))];
     }
@@ -63,6 +66,17 @@ internal sealed class EtcdSystem : ISystemUnderTest
             await member.DisposeAsync();
         }
 
+        _proxies.ForEach(proxy => proxy.Dispose());
         Directory.Delete(_folder, recursive: true);
+    }
+
+    private EtcdPlace Place(string name, BenchNetwork network)
+    {
+        var place = new EtcdPlace(name, FreePorts.Next(), FreePorts.Next(), network.Tls);
+        if (network.RoundTrip == TimeSpan.Zero)
+            return place;
+        var port = FreePorts.Next();
+        _proxies.Add(new DelayProxy(new IPEndPoint(IPAddress.Loopback, port), place.PeerPort, network.RoundTrip));
+        return place with { ProxyPort = port };
     }
 }

@@ -1,6 +1,7 @@
 using System.Net;
 using ActorDist.Client;
 using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Registers.Nodes;
 
@@ -40,7 +41,7 @@ internal sealed class NodeConnection(Uri node) : IDisposable
         try
         {
             using var sent = request;
-            using var response = await _http.SendAsync(request, cancellation);
+            using var response = await _http.SendAsync(LabCredentials.Authorize(request), cancellation);
             if (isRead && response.StatusCode == HttpStatusCode.NotFound)
                 return DoorReply.Read(null);
             if (!response.IsSuccessStatusCode && response.StatusCode != HttpStatusCode.MultipleChoices)

@@ -1,3 +1,4 @@
+using System.Net;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Registers.Nodes;
@@ -5,6 +6,9 @@ namespace ActorDist.Bench.Registers.Nodes;
 /// <summary>Node processes of ours on fresh data, on free ports.</summary>
 internal sealed class NodeSystem : ISystemUnderTest
 {
+    private const string ProxyHost = "127.0.0.2";
+
+    private readonly List<DelayProxy> _proxies = [];
     private readonly string _profile;
     private readonly IReadOnlyList<string> _settings;
     private readonly string? _program;
@@ -34,6 +38,15 @@ internal sealed class NodeSystem : ISystemUnderTest
     /// <summary>How many nodes, all of them replicas.</summary>
     public int Nodes { get; init; } = Size;
 
+    /// <summary>How the members are connected.</summary>
+    public BenchNetwork Network { get; init; } = BenchNetwork.Production;
+
+    /// <summary>The simulated cloud that runs with the nodes, or null for none.</summary>
+    public CloudSpec? Cloud { get; init; }
+
+    /// <summary>The cluster's processes.</summary>
+    public ClusterHome Home => _home;
+
     /// <inheritdoc/>
     public string Name { get; init; } = SystemNames.Ours;
 
@@ -50,7 +63,7 @@ internal sealed class NodeSystem : ISystemUnderTest
     public async Task StartAsync(IProgress<string> progress, CancellationToken cancellation)
     {
         var spec = ClusterSpec.Of(Nodes, _profile, freePorts: true, _settings);
-        await _control.StartAllAsync(spec with { Nodes = [.. spec.Nodes.Select(node => node with { Program = _program })] }, progress, cancellation);
+        await _control.StartAllAsync(spec with { Cloud = Cloud, Nodes = [.. spec.Nodes.Select(Configure)] }, progress, cancellation);
         _members = [.. _home.Nodes.Select(node => new NodeMember(node, _control))];
         foreach (var member in _members)
         {
@@ -74,6 +87,19 @@ internal sealed class NodeSystem : ISystemUnderTest
         }
 
         await _control.KillAllAsync();
+        _proxies.ForEach(proxy => proxy.Dispose());
         Directory.Delete(_home.Folder, recursive: true);
+    }
+
+    private NodeSpec Configure(NodeSpec node)
+    {
+        node = node with { Program = _program, Tls = Network.Tls };
+        if (Network.RoundTrip == TimeSpan.Zero)
+            return node;
+        // A node announces the stream port that it binds, so its proxies use the same ports on another loopback address.
+        var streamPort = FreePorts.Next();
+        foreach (var port in (int[])[node.Port, streamPort])
+            _proxies.Add(new DelayProxy(new IPEndPoint(IPAddress.Parse(ProxyHost), port), port, Network.RoundTrip));
+        return node with { PublicHost = ProxyHost, Settings = [$"actordist.registers.stream-port={streamPort}"] };
     }
 }

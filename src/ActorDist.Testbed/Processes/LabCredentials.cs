@@ -1,0 +1,89 @@
+using System.Net;
+using System.Net.Security;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+
+namespace ActorDist.Testbed.Processes;
+
+/// <summary>
+/// The certificate authority (CA) and token of the TLS clusters that this process starts. They are created on first use, and the CA's key
+/// stays in memory. Keys are P-256, like those of <c>actordist init</c>.
+/// </summary>
+internal static class LabCredentials
+{
+    private const string Bearer = "Bearer ";
+
+    /// <summary>Certificates are valid this long before and after now, which covers clock faults and the longest soak.</summary>
+    private static readonly TimeSpan Validity = TimeSpan.FromDays(60);
+
+    private static readonly Lazy<X509Certificate2> Authority = new(CreateAuthority);
+    private static readonly Lazy<string> Authorization = new(() => Bearer + RandomNumberGenerator.GetHexString(48, lowercase: true));
+
+    /// <summary>Writes a member's new certificate, its key, the CA's certificate and the token to a private subfolder.</summary>
+    public static Files Write(string memberFolder, string name, string host)
+    {
+        var folder = Directory.CreateDirectory(Path.Combine(memberFolder, "tls")).FullName;
+        if (!OperatingSystem.IsWindows())
+            File.SetUnixFileMode(folder, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest($"CN={name}", key, HashAlgorithmName.SHA256);
+        var names = new SubjectAlternativeNameBuilder();
+        names.AddIpAddress(IPAddress.Parse(host));
+        request.CertificateExtensions.Add(names.Build());
+        var authority = Authority.Value;
+        using var certificate = request.Create(
+            authority, new DateTimeOffset(authority.NotBefore), new DateTimeOffset(authority.NotAfter), RandomNumberGenerator.GetBytes(16));
+        return new Files(
+            Put("node.pem", certificate.ExportCertificatePem()),
+            Put("node.key", key.ExportPkcs8PrivateKeyPem()),
+            Put("authority.pem", authority.ExportCertificatePem()),
+            Put("tokens", Authorization.Value[Bearer.Length..]));
+
+        string Put(string file, string text)
+        {
+            var path = Path.Combine(folder, file);
+            File.WriteAllText(path, text + "\n");
+            return path;
+        }
+    }
+
+    /// <summary>Client options that trust this CA in addition to the system's.</summary>
+    public static SslClientAuthenticationOptions ClientOptions() => new() { RemoteCertificateValidationCallback = IsTrusted };
+
+    /// <summary>Adds the token to an HTTPS request, if this process has issued it to a member.</summary>
+    public static HttpRequestMessage Authorize(HttpRequestMessage request)
+    {
+        if (Authorization.IsValueCreated && request.RequestUri is { Scheme: "https" })
+            request.Headers.TryAddWithoutValidation("Authorization", Authorization.Value);
+        return request;
+    }
+
+    /// <summary>A client of one node, which trusts the CA and sends the token.</summary>
+    public static HttpClient Client(Uri node, TimeSpan timeout) => new(new SocketsHttpHandler { SslOptions = ClientOptions() })
+    {
+        BaseAddress = node,
+        Timeout = timeout,
+        DefaultRequestHeaders = { { "Authorization", Authorization.Value } },
+    };
+
+    private static bool IsTrusted(object sender, X509Certificate? certificate, X509Chain? chain, SslPolicyErrors errors)
+    {
+        if (errors != SslPolicyErrors.RemoteCertificateChainErrors || chain is null || certificate is not X509Certificate2 leaf)
+            return errors == SslPolicyErrors.None;
+        chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
+        chain.ChainPolicy.CustomTrustStore.Add(Authority.Value);
+        return chain.Build(leaf);
+    }
+
+    private static X509Certificate2 CreateAuthority()
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest("CN=ActorDist lab CA", key, HashAlgorithmName.SHA256);
+        request.CertificateExtensions.Add(X509BasicConstraintsExtension.CreateForCertificateAuthority());
+        request.CertificateExtensions.Add(new X509KeyUsageExtension(X509KeyUsageFlags.KeyCertSign, critical: true));
+        return request.CreateSelfSigned(DateTimeOffset.UtcNow - Validity, DateTimeOffset.UtcNow + Validity);
+    }
+
+    /// <summary>The paths of one member's files.</summary>
+    internal sealed record Files(string Certificate, string Key, string Authority, string Tokens);
+}
