@@ -1,32 +1,31 @@
 #!/usr/bin/env bash
-# Benchmarks, each beside what it is compared with, in one run:
-#   bench.sh requests              a scaling request through its shard region, beside a bare Akka entity through the same kind of region
-#   bench.sh clocks                comparing and merging vector clocks of five entries
-#   bench.sh faults                request and reply between two nodes, with the fault switch's table under the links and without it
-#   bench.sh crdt [options]        the text sequence on recorded editing sessions, beside npm's libraries where node is installed
-#   bench.sh crdt updates          counters and sets beside Akka.DistributedData's own
-#   bench.sh crdt spread           ten thousand objects and a set of 100,000 elements reach every node
-#   bench.sh registers [options]   registers of three durable nodes, beside three members of etcd where that is installed
-#   bench.sh registers --kill      the gap in writes when a node is killed
-#   bench.sh registers --down      the same workloads while one member of three is dead
-#   bench.sh registers --keys N    memory and disk while N keys are loaded
-#   bench.sh registers --help      everything else
-#   bench.sh compare OLD [NEW] [options]   the registers of two commits in turns, or of one and the sources as they are; exit code 4: NEW is slower
-#   bench.sh transactions [options]  1, 2 and 5 keys at once, apart and contended, beside Txn of three members of etcd
-#   bench.sh curves [options]      what an operation costs with more registers, objects, groups, locks, elements, counters, nodes and bytes; --svg FILE draws it
-#   bench.sh upkeep [options]      a backup, a hand-off, a new disk and rest of nodes that hold large values, beside writing those
-#   bench.sh start [options]       processor time until a node is ready, and its puts when young beside those when warm
-#   bench.sh takeover [options]    stages of the takeover after SIGKILL: by evidence (hurried and not), by the tuned resolver alone, by Akka's defaults
-#   bench.sh takeover --help       cases, load and other systems
-#   bench.sh recipes [options]     acquire and release of a lock, three durable nodes beside three members of etcd and three servers of ZooKeeper
-#   bench.sh quorum [options]      the quorum store of three durable nodes beside Akka.DistributedData with durable keys; clocks; siblings
-#   bench.sh quorum --hints N      hand-off of N hints to a node that comes back
-#   bench.sh quorum --keys N       memory while N keys are loaded, and a round of anti-entropy over them
-#   bench.sh judge [options]       how long the judges take, on Porcupine's logs (--corpora FOLDER) and on a made history
-#   bench.sh telemetry [options]   scaling requests a second and processor time a request, with telemetry and without, in turns
-#   bench.sh page                  frames a second and memory of the page in Chromium, fed as by 100 nodes with 1,000 shards and 500 events a second
-#   bench.sh backup [N]            N registers and N objects (100,000) are written by clients, saved, and restored to a new cluster
-#   bench.sh autoscale [options]   policies executed a second, groups converging, a group's owner killed, a fleet at rest; one of them: --executes, --converge, --gap, --fleet
+# Runs a benchmark together with its baseline. Commands with [options] accept --help.
+#   bench.sh requests                a scaling request through its shard region, against a bare Akka entity
+#   bench.sh clocks                  comparing and merging vector clocks with five entries
+#   bench.sh faults                  the overhead of fault injection on messages between two nodes
+#   bench.sh crdt [options]          the text CRDT on recorded editing sessions, against npm libraries if Node.js is installed
+#   bench.sh crdt updates            counters and sets, against Akka.DistributedData
+#   bench.sh crdt spread             replication of 10,000 CRDTs and a set of 100,000 elements
+#   bench.sh registers [options]     registers on three durable nodes with TLS, against etcd if it is installed
+#   bench.sh registers --kill        the gap in writes when a node is killed
+#   bench.sh registers --down        throughput with one of three members down
+#   bench.sh registers --keys N      memory and disk use while loading N keys
+#   bench.sh registers --round-trip MS     latency with a delay between members
+#   bench.sh compare OLD [NEW] [options]   registers of two commits; NEW defaults to the working tree. Exit code 4: NEW is slower
+#   bench.sh transactions [options]  transactions on 1, 2 and 5 keys, against etcd's Txn
+#   bench.sh curves [options]        CPU time per operation by item count, node count and value size; --svg FILE writes a chart
+#   bench.sh upkeep [options]        the cost of backup, hand-off, disk replacement and idling with large values
+#   bench.sh start [options]         start-up CPU time, and cold and warm throughput
+#   bench.sh takeover [options]      failover time after SIGKILL, with crash evidence, tuned timeouts and Akka's defaults
+#   bench.sh recipes [options]       acquiring and releasing a lock, against etcd and ZooKeeper
+#   bench.sh quorum [options]        the quorum store, against Akka.DistributedData with durable keys
+#   bench.sh quorum --hints N        hand-off of N hints to a restarted node
+#   bench.sh quorum --keys N         memory use while loading N keys, and one round of anti-entropy
+#   bench.sh judge [options]         the checkers, on a generated history and on Porcupine's logs (--corpora FOLDER)
+#   bench.sh telemetry [options]     the overhead of telemetry on scaling requests
+#   bench.sh page                    the dashboard's frame rate and memory with 100 nodes, 1,000 shards and 500 events/s
+#   bench.sh backup [N]              backup and restore of N registers and N objects (default: 100,000)
+#   bench.sh autoscale [options]     scaling throughput, convergence, failover and idle cost
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 
@@ -59,7 +58,7 @@ case "${1:-}" in
     ;;
   compare)
     if [[ $# -lt 2 || $2 == -* ]]; then
-      echo "bench.sh compare wants a commit, a branch or a tag, such as: bench.sh compare main --rounds 5" >&2
+      echo "bench.sh compare requires a commit, a branch or a tag, such as: bench.sh compare main --rounds 5" >&2
       exit 2
     fi
     work=$(mktemp -d)
@@ -76,7 +75,7 @@ case "${1:-}" in
   backup)
     export ACTORDIST_BACKUP_ENTRIES=${2:-100000}
     if [[ ! $ACTORDIST_BACKUP_ENTRIES =~ ^[1-9][0-9]{3,6}$ ]]; then
-      echo "bench.sh backup wants a number from 1000 to 9999999, in digits alone, such as: bench.sh backup 1000000" >&2
+      echo "bench.sh backup requires a number from 1000 to 9999999, such as: bench.sh backup 1000000" >&2
       exit 2
     fi
     on_processes --filter-method '*BackupSpec.Should_restore_about_as_fast*'

@@ -93,7 +93,7 @@ public sealed class BenchScriptSpec : IDisposable
         var result = await RunAsync("curves --svg", Path.Combine(_home, "nowhere", "curves.svg"));
 
         Assert.Equal(1, result.ExitCode);
-        Assert.Contains("error: --svg wants a file that can be written", result.Error, StringComparison.Ordinal);
+        Assert.Contains("error: --svg requires a writable file", result.Error, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -12,17 +12,17 @@ namespace ActorDist.Bench.Crdts;
 internal static class BenchCrdtCommand
 {
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web);
-    private static readonly Option<bool> Json = new("--json") { Description = "One JSON object instead of a table." };
+    private static readonly Option<bool> Json = new("--json") { Description = "Print JSON instead of a table." };
 
     /// <summary>The commands.</summary>
     public static IEnumerable<Command> Create()
     {
-        var seconds = Number("--seconds", "How long each type is measured.", 5, 1, 600);
-        var rounds = Number("--rounds", "How often, with fresh nodes; medians are shown.", 3, 1, 99);
-        var warmUp = Number("--warm-up", "Seconds of all types after each start.", 24, 0, 600);
+        var seconds = Number("--seconds", "Seconds to measure each type.", 5, 1, 600);
+        var rounds = Number("--rounds", "The number of rounds, each on new nodes. Results are medians.", 3, 1, 99);
+        var warmUp = Number("--warm-up", "Seconds of warm-up after each start.", 24, 0, 600);
         yield return new Command(
             "bench-crdt-updates",
-            "Measure CRDT updates. Runs our counters and sets beside Akka.DistributedData's own, at the same door of three durable nodes, at the levels local and "
+            "Measure CRDT updates. Compares counters and sets with Akka.DistributedData's on three durable nodes, at levels local and "
             + "majority. Exit code 3: an update failed or is unknown. Example: bench.sh crdt updates --rounds 1")
         {
             seconds, rounds, warmUp, Json,
@@ -32,13 +32,13 @@ internal static class BenchCrdtCommand
             parsed.GetValue(Json),
             cancellation));
 
-        var keys = Number("--keys", "How many objects, each with one element.", 10_000, 1, 1_000_000);
-        var elements = Number("--elements", "How many elements one more set has.", 100_000, 1, 10_000_000);
+        var keys = Number("--keys", "The number of CRDTs, each with one element.", 10_000, 1, 1_000_000);
+        var elements = Number("--elements", "The number of elements in the large set.", 100_000, 1, 10_000_000);
         yield return new Command(
             "bench-crdt-spread",
-            "Measure CRDT replication. Writes many objects and one large set at three durable nodes, waits until each shows all of it, wipes a node's disk and waits until it "
-            + "has all of it again; meanwhile it looks for frames that are too large and for heartbeats that came late. Exit code 1: there were "
-            + "some, or something did not arrive. Example: bench.sh crdt spread --keys 1000 --elements 10000")
+            "Measure CRDT replication. Replicates many CRDTs and one large set to three durable nodes, then wipes one node's disk "
+            + "and waits for it to recover. Exit code 1: a frame was too large, a running node became unreachable, "
+            + "or data did not arrive. Example: bench.sh crdt spread --keys 1000 --elements 10000")
         {
             keys, elements, Json,
         }.WithAction((parsed, cancellation) => SpreadAsync(

@@ -13,18 +13,18 @@ internal static class BenchCurvesCommand
     /// <summary>The command.</summary>
     public static Command Create()
     {
-        var upTo = BoundedOption.Number("--up-to", "The most registers, objects, groups, locks and elements.", 100_000, 1000, 1_000_000);
-        var seconds = BoundedOption.Number("--seconds", "How long a window is.", 1, 1, 600);
-        var rounds = BoundedOption.Number("--rounds", "Windows at each size; medians are shown.", 5, 1, 99);
-        var warmUp = BoundedOption.Number("--warm-up", "Seconds of work before a cluster's first window, for every three nodes.", 15, 0, 600);
-        var only = new Option<string[]>("--only") { Description = "Only this curve; may be repeated.", DefaultValueFactory = _ => [] };
+        var upTo = BoundedOption.Number("--up-to", "The largest number of registers, objects, groups, locks and elements.", 100_000, 1000, 1_000_000);
+        var seconds = BoundedOption.Number("--seconds", "Seconds per measurement.", 1, 1, 600);
+        var rounds = BoundedOption.Number("--rounds", "Measurements per size. Results are medians.", 5, 1, 99);
+        var warmUp = BoundedOption.Number("--warm-up", "Seconds of warm-up per three nodes.", 15, 0, 600);
+        var only = new Option<string[]>("--only") { Description = "Measure only this curve. Repeatable.", DefaultValueFactory = _ => [] };
         only.AcceptOnlyFromAmong([.. Curve.All.Select(curve => curve.Name)]);
-        var svg = new Option<string?>("--svg") { Description = "Draws the curves into this file." };
-        var json = new Option<bool>("--json") { Description = "One JSON object instead of a table." };
+        var svg = new Option<string?>("--svg") { Description = "Write a chart of the curves to this SVG file." };
+        var json = new Option<bool>("--json") { Description = "Print JSON instead of a table." };
         return new Command(
             "bench-curves",
-            "Measure CPU time per operation by key count, node count and value size. Uses 64 clients. Exit code 0: every operation was done, "
-            + "3: some were not. Example: bench.sh curves --only registers --up-to 1000000 --svg curves.svg")
+            "Measure CPU time per operation by key count, node count and value size. Uses 64 clients. Exit code 0: success, "
+            + "3: operations failed. Example: bench.sh curves --only registers --up-to 1000000 --svg curves.svg")
         {
             upTo, seconds, rounds, warmUp, only, svg, json,
         }.WithAction(async (parsed, cancellation) =>
@@ -59,14 +59,14 @@ internal static class BenchCurvesCommand
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new ClusterException($"--svg wants a file that can be written: {e.Message}", e);
+            throw new ClusterException($"--svg requires a writable file: {e.Message}", e);
         }
     }
 
     private static void Print(BenchMachine machine, IReadOnlyList<CurvePoint> points)
     {
-        Console.WriteLine($"{machine}; driver and members share it");
-        var table = new MarkdownTable("curve", "size", "ops/s", "p50 ms", "p99 ms", "CPU us/op", "CPU us to make one", "MiB a node");
+        Console.WriteLine($"{machine}; shared by clients and members");
+        var table = new MarkdownTable("curve", "size", "ops/s", "p50 ms", "p99 ms", "CPU us/op", "CPU us per creation", "MiB a node");
         foreach (var (curve, operation, size, use, making, memory) in points)
         {
             table.Add(

@@ -22,7 +22,7 @@ internal static class CurveChart
         return Element(
             "svg",
             [("width", width), ("height", height), ("viewBox", $"0 0 {width} {height}"), ("font-family", "sans-serif"), ("font-size", 11), ("text-anchor", "middle")],
-            Element("title", [], "Processor time of all nodes for one operation"),
+            Element("title", [], "CPU time per operation, summed over all nodes"),
             Element("rect", [("width", width), ("height", height), ("fill", "white")]),
             curves.Select((curve, i) => Element("g", [("transform", $"translate({i % Columns * Width} {i / Columns * Height})")], Panel([.. curve])))) + "\n";
     }

@@ -16,12 +16,12 @@ internal static class BenchJudgeCommand
 
     private static readonly Option<DirectoryInfo?> Corpora = new("--corpora")
     {
-        Description = "A folder with Porcupine's test data, jepsen/etcd_*.log and kv/c*.txt; without it only made histories are judged.",
+        Description = "A folder with Porcupine's test data (jepsen/etcd_*.log, kv/c*.txt). Default: only a generated history.",
     };
 
     private static readonly Option<DirectoryInfo?> Porcupine = new("--porcupine")
     {
-        Description = "A checkout of github.com/anishathalye/porcupine, which is then built and judges the same logs beside.",
+        Description = "A checkout of github.com/anishathalye/porcupine to build and run on the same logs.",
     };
 
     private static readonly Option<string> Go = new("--go")
@@ -30,15 +30,15 @@ internal static class BenchJudgeCommand
         DefaultValueFactory = _ => "go",
     };
 
-    private static readonly Option<int> Operations = Number("--operations", "Operations of the made history.", 100_000, 100, 1_000_000);
-    private static readonly Option<int> Runs = Number("--runs", "Runs, after one that does not count.", 21, 1, 100);
-    private static readonly Option<bool> Json = new("--json") { Description = "One JSON object instead of a table." };
+    private static readonly Option<int> Operations = Number("--operations", "The number of operations in the generated history.", 100_000, 100, 1_000_000);
+    private static readonly Option<int> Runs = Number("--runs", "The number of measured runs, after one warm-up run.", 21, 1, 100);
+    private static readonly Option<bool> Json = new("--json") { Description = "Print JSON instead of a table." };
 
     /// <summary>The command.</summary>
     public static Command Create() => new Command(
         "bench-judge",
-        "Measure the checkers. Checks Porcupine's logs of etcd and of key-value stores by the search, and a made history of one register by the "
-        + "near-linear judge of unique writes. Exit code 3: something ended unknown, Porcupine judged otherwise, or the made history was not held. "
+        "Measure the checkers. Runs the linearizability search on Porcupine's logs, and the unique-writes checker on a generated "
+        + "history. Exit code 3: a verdict was unknown, Porcupine disagreed, or the generated history was rejected. "
         + "Example: bench.sh judge --corpora porcupine/test_data --porcupine porcupine")
     {
         Corpora, Porcupine, Go, Operations, Runs, Json,

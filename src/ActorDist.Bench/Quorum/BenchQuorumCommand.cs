@@ -19,37 +19,37 @@ internal static class BenchQuorumCommand
     private const int MostKeys = 100_000_000;
 
     private const string Setting =
-        "both stores: three nodes of the same program, 64 clients over HTTP/2 without TLS, values of 256 bytes, two of three replicas must "
-        + "answer, a write only from its disk (the node's storage, synced group commits). DistributedData: LWWRegister, WriteMajority and "
+        "both stores: three nodes of the same program, 64 clients over HTTP/2 with TLS, 256-byte values. Two of three replicas must "
+        + "answer, and writes are synced to disk with group commit. DistributedData: LWWRegister, WriteMajority and "
         + "ReadMajority, durable keys.";
 
-    private static readonly Option<int> Seconds = Number("--seconds", "How long each workload is measured.", 5, 1, 600);
-    private static readonly Option<int> Rounds = Number("--rounds", "How often each workload is measured on each store, in turns; medians are shown.", 3, 1, 99);
+    private static readonly Option<int> Seconds = Number("--seconds", "Seconds to measure each workload.", 5, 1, 600);
+    private static readonly Option<int> Rounds = Number("--rounds", "Alternating measurements per workload and store. Results are medians.", 3, 1, 99);
     private static readonly Option<int> WarmUp = Number(
-        "--warm-up", "Seconds of all workloads after each start. On two cores, less measures code still being compiled.", 40, 0, 600);
+        "--warm-up", "Seconds of warm-up after each start. A short warm-up also measures JIT compilation.", 40, 0, 600);
 
     private static readonly Option<int?> Hints = Optional(
-        "--hints", "Instead: have so many hints kept for a dead node, start it, and measure the hand-off.", 1, MostHints);
+        "--hints", "Measure only the hand-off of this many hints to a restarted node.", 1, MostHints);
 
     private static readonly Option<int?> Keys = Optional(
-        "--keys", "Instead: load so many keys, show memory after each 100,000, then measure rounds of anti-entropy over them.", 1, MostKeys);
+        "--keys", "Measure only memory while loading this many keys, and anti-entropy over them.", 1, MostKeys);
 
-    private static readonly Option<bool> Clocks = new("--clocks") { Description = "Instead: compare and merge vector clocks of five entries." };
-    private static readonly Option<bool> Siblings = new("--siblings") { Description = "Instead: resolve siblings." };
+    private static readonly Option<bool> Clocks = new("--clocks") { Description = "Measure only comparing and merging vector clocks with five entries." };
+    private static readonly Option<bool> Siblings = new("--siblings") { Description = "Measure only sibling resolution." };
 
     private static readonly Option<string> Profile = new("--profile")
     {
-        Description = "The settings of every node.",
+        Description = "The nodes' settings profile.",
         DefaultValueFactory = _ => "production",
     };
 
     private static readonly Option<string[]> Set = new("--set")
     {
-        Description = "A setting over the profile, path=value; may be repeated.",
+        Description = "Override a node setting, as path=value. Repeatable.",
         DefaultValueFactory = _ => [],
     };
 
-    private static readonly Option<bool> Json = new("--json") { Description = "One JSON object instead of tables." };
+    private static readonly Option<bool> Json = new("--json") { Description = "Print JSON instead of tables." };
 
     /// <summary>The command.</summary>
     public static Command Create()
@@ -57,9 +57,9 @@ internal static class BenchQuorumCommand
         Profile.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
         return new Command(
             "bench-quorum",
-            "Measure the quorum store. Runs three fresh durable nodes beside Akka.DistributedData's WriteMajority and ReadMajority with durable keys, "
-            + "then vector clocks and the resolution of siblings. Exit code 0: every operation was done, 1: could not run, 3: operations "
-            + "failed, are unknown or left something undone. Examples: bench.sh quorum --rounds 1; bench.sh quorum --hints 100000; "
+            "Measure the quorum store. Compares three durable nodes with Akka.DistributedData's durable majority reads and writes, "
+            + "then measures vector clocks and sibling resolution. Exit code 0: success, 1: could not run, 3: operations "
+            + "failed, had unknown outcomes or were incomplete. Examples: bench.sh quorum --rounds 1; bench.sh quorum --hints 100000; "
             + "bench.sh quorum --keys 1000000 --json")
         {
             Seconds, Rounds, WarmUp, Hints, Keys, Clocks, Siblings, Profile, Set, Json,

@@ -19,9 +19,9 @@ internal static class BenchRecipesCommand
     /// <summary>The command.</summary>
     public static Command Create()
     {
-        var seconds = BoundedOption.Number("--seconds", "How long each number of contenders is measured.", 5, 1, 600);
-        var warmUp = BoundedOption.Number("--warm-up", "How long they work before that.", 40, 1, 600);
-        var rounds = BoundedOption.Number("--rounds", "How often each number of contenders is measured on each system; medians are shown.", 1, 1, 99);
+        var seconds = BoundedOption.Number("--seconds", "Seconds to measure each number of contenders.", 5, 1, 600);
+        var warmUp = BoundedOption.Number("--warm-up", "Seconds of warm-up.", 40, 1, 600);
+        var rounds = BoundedOption.Number("--rounds", "Measurements per system and number of contenders. Results are medians.", 1, 1, 99);
         var system = new Option<string>("--system")
         {
             Description = $"{SystemNames.Ours}, {SystemNames.Etcd}, {ZooKeeperEnsemble.Name} or {All}.",
@@ -30,17 +30,17 @@ internal static class BenchRecipesCommand
         system.AcceptOnlyFromAmong(SystemNames.Ours, SystemNames.Etcd, ZooKeeperEnsemble.Name, All);
         var set = new Option<string[]>("--set")
         {
-            Description = "A setting over the production profile, path=value; may be repeated.",
+            Description = "Override a node setting, as path=value. Repeatable.",
             DefaultValueFactory = _ => [],
         };
-        var contenders = BoundedOption.Optional("--contenders", "So many contenders too, after 1 and 16.", 2, RecipeLimits.MaxContenders);
-        var beside = new Option<FileInfo>("--beside") { Description = "The program of another version of the node, which runs in place of the other systems." }
+        var contenders = BoundedOption.Optional("--contenders", "Also measure this many contenders, after 1 and 16.", 2, RecipeLimits.MaxContenders);
+        var beside = new Option<FileInfo>("--beside") { Description = "Compare with this node executable instead of etcd and ZooKeeper." }
             .AcceptExistingOnly();
-        var json = new Option<bool>("--json") { Description = "One JSON object instead of a table." };
+        var json = new Option<bool>("--json") { Description = "Print JSON instead of a table." };
         return new Command(
             "bench-recipes",
-            "Compare locks with etcd and ZooKeeper. Acquire and release of one lock by 1 and by 16 contenders: three fresh durable nodes over HTTP/2 beside three members of etcd "
-            + "and its lock service over gRPC, in turns, and then three servers of ZooKeeper and Kazoo's recipe. Exit code 3: a cycle was not done. Example: bench.sh recipes --rounds 5")
+            "Compare locks with etcd and ZooKeeper. 1 and 16 contenders acquire and release one lock on three durable members. "
+            + "Only ZooKeeper (with Kazoo) runs without TLS. Exit code 3: a cycle failed. Example: bench.sh recipes --rounds 5")
         {
             seconds, warmUp, rounds, system, set, contenders, beside, json,
         }.WithAction((parsed, cancellation) => RunAsync(
@@ -132,7 +132,7 @@ internal static class BenchRecipesCommand
 
     private static void Print(BenchMachine machine, List<LockRow> rows)
     {
-        Console.WriteLine($"{machine}; driver and members share it");
+        Console.WriteLine($"{machine}; shared by clients and members");
         var table = new MarkdownTable("lock, acquire and release", "system", "cycles/s", "p50 ms", "p99 ms", "times etcd", "times zookeeper");
         foreach (var row in rows.OrderBy(row => row.Contenders))
         {
@@ -141,7 +141,7 @@ internal static class BenchRecipesCommand
                 Cells.Milliseconds(row.P50Ms), Cells.Milliseconds(row.P99Ms),
                 Cells.Ratio(Times(SystemNames.Etcd)), Cells.Ratio(Times(ZooKeeperEnsemble.Name)));
             if (row.FirstError is { } error)
-                Console.WriteLine($"{row.System}: {row.Failed} cycles were not done: {error}");
+                Console.WriteLine($"{row.System}: {row.Failed} cycles failed: {error}");
 
             double? Times(string system) => rows.Find(other => other != row && other.Contenders == row.Contenders && other.CyclesPerSecond > 0
                 && string.Equals(other.System, system, StringComparison.Ordinal)) is { } beside ? row.CyclesPerSecond / beside.CyclesPerSecond : null;

@@ -50,7 +50,7 @@ internal sealed class LockRun(string system, IReadOnlyList<Uri> members, Func<Ur
         if (await door.AcquireAsync(name, cancellation) is { } refused)
             return DoorReply.Failed(refused);
         if (Interlocked.Increment(ref _inside) != 1)
-            throw new ClusterException($"two held the lock of {system} at a time");
+            throw new ClusterException($"two clients held the {system} lock at the same time");
         Interlocked.Decrement(ref _inside);
         return await door.ReleaseAsync(name, cancellation) is { } error ? DoorReply.Failed(error) : DoorReply.Done;
     }

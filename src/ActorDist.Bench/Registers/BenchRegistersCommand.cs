@@ -14,21 +14,21 @@ internal static class BenchRegistersCommand
 {
     private const int ExitSlower = 4;
 
-    private static readonly Option<int> Seconds = Number("--seconds", "How long each workload is measured.", 5, 1, 600);
-    private static readonly Option<int> Rounds = Number("--rounds", "How often each workload is measured on each system, in turns; medians are shown.", 1, 1, 99);
+    private static readonly Option<int> Seconds = Number("--seconds", "Seconds to measure each workload.", 5, 1, 600);
+    private static readonly Option<int> Rounds = Number("--rounds", "Alternating measurements per workload and system. Results are medians.", 1, 1, 99);
     private static readonly Option<int> WarmUp = Number(
-        "--warm-up", "Seconds of all workloads mixed after each start. On two cores, less measures code still being compiled.", 40, 0, 600);
-    private static readonly Option<int> Rate = Number("--rate", "With --kill: writes a second, all doors together.", 400, 10, 10_000);
+        "--warm-up", "Seconds of warm-up after each start. A short warm-up also measures JIT compilation.", 40, 0, 600);
+    private static readonly Option<int> Rate = Number("--rate", "With --kill: total writes per second.", 400, 10, 10_000);
 
     private static readonly Option<bool> Kill = new("--kill")
     {
-        Description = "Instead: kill each member in turn under steady writes and show the gap in writes.",
+        Description = "Measure only the gap in writes when each member is killed in turn.",
     };
 
-    private static readonly Option<bool> Down = new("--down") { Description = "One member of each system is killed after the start, and stays dead." };
+    private static readonly Option<bool> Down = new("--down") { Description = "Kill one member of each system before measuring." };
 
     private static readonly Option<int?> Keys = Optional(
-        "--keys", "Instead: load so many keys and show memory and disk of every member after each 100,000.", 1, 100_000_000);
+        "--keys", "Measure only memory and disk use while loading this many keys.", 1, 100_000_000);
 
     private static readonly Option<string> System = new("--system")
     {
@@ -38,26 +38,26 @@ internal static class BenchRegistersCommand
 
     private static readonly Option<bool> Leader = new("--leader")
     {
-        Description = "All clients of etcd go to its leader, instead of round its members: spares it the forwarding.",
+        Description = "Send all etcd requests to its leader. By default, clients are spread over all members.",
     };
 
     private static readonly Option<string> Profile = new("--profile")
     {
-        Description = "The settings of every node of ours.",
+        Description = "The nodes' settings profile.",
         DefaultValueFactory = _ => "production",
     };
 
     private static readonly Option<string[]> Set = new("--set")
     {
-        Description = "A setting over the profile, path=value; may be repeated.",
+        Description = "Override a node setting, as path=value. Repeatable.",
         DefaultValueFactory = _ => [],
     };
 
-    private static readonly Option<string?> Program = new("--program") { Description = "The node's program, where it is not that of this build." };
+    private static readonly Option<string?> Program = new("--program") { Description = "The node executable. Default: this build." };
 
     private static readonly Option<string?> Beside = new("--beside")
     {
-        Description = "The program of another version of the node, which runs in etcd's place. bench.sh compare builds it.",
+        Description = "Compare with this node executable instead of etcd. bench.sh compare builds one.",
     };
 
     private static readonly Option<string[]> Only = new("--only") { Description = "Run only the workloads with this name. Repeatable." };
@@ -67,7 +67,7 @@ internal static class BenchRegistersCommand
     private static readonly Option<int?> RoundTrip = Optional(
         "--round-trip", "Add this round-trip time between the members of both systems, in milliseconds.", 1, 200);
 
-    private static readonly Option<bool> Json = new("--json") { Description = "One JSON object instead of tables." };
+    private static readonly Option<bool> Json = new("--json") { Description = "Print JSON instead of tables." };
 
     /// <summary>The command.</summary>
     public static Command Create()
@@ -77,16 +77,16 @@ internal static class BenchRegistersCommand
         Only.AcceptOnlyFromAmong([.. BenchWorkload.All.Select(workload => workload.Name).Distinct(StringComparer.Ordinal)]);
         var command = new Command(
             "bench-registers",
-            "Compare registers with etcd. Registers of three fresh durable nodes beside three members of etcd, in turns, each over its own network "
-            + "protocol. Exit code 0: every operation was done, 1: could not run or increments were lost or doubled, 3: operations failed "
-            + "or are unknown, 4: slower than the version beside it. Example: bench.sh registers --rounds 3")
+            "Compare registers with etcd. Measures three durable members of each in turn, with TLS for clients and between "
+            + "members. Exit code 0: success, 1: could not run, or increments were lost or duplicated, 3: operations failed "
+            + "or had unknown outcomes, 4: slower than --beside. Example: bench.sh registers --rounds 3")
         {
             Seconds, Rounds, WarmUp, Kill, Rate, Down, Keys, System, Leader, Profile, Set, Program, Beside, Only, NoTls, RoundTrip, Json,
         };
         command.Validators.Add(result =>
         {
             if (result.GetValue(Down) && (result.GetValue(Kill) || result.GetValue(Leader)))
-                result.AddError("--down goes with neither --kill nor --leader, which need all three members.");
+                result.AddError("--down cannot be combined with --kill or --leader, which require all three members.");
             if (result.GetResult(RoundTrip) is not null
                 && (result.GetValue(NoTls) || (result.GetValue(Beside) ?? result.GetValue(Program)) is not null))
             {

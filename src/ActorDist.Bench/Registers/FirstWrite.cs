@@ -28,7 +28,7 @@ internal static class FirstWrite
         if (!done)
         {
             throw new ClusterException(
-                $"{member} acknowledged no write within {Timeout.TotalSeconds:0} s; it said last: {last}. Its log: {log}");
+                $"{member} acknowledged no write within {Timeout.TotalSeconds:0} s. Last error: {last}. Log: {log}");
         }
     }
 }

@@ -14,14 +14,14 @@ internal static class BenchStartCommand
     /// <summary>The command.</summary>
     public static Command Create()
     {
-        var rounds = BoundedOption.Number("--rounds", "How many clusters are started; medians are shown.", 5, 1, 99);
-        var seconds = BoundedOption.Number("--seconds", "How long young nodes are measured, and warm ones.", 10, 1, 600);
-        var warmUp = BoundedOption.Number("--warm-up", "Seconds of puts between the two.", 20, 0, 600);
-        var json = new Option<bool>("--json") { Description = "One JSON object instead of a sentence." };
+        var rounds = BoundedOption.Number("--rounds", "The number of clusters to start. Results are medians.", 5, 1, 99);
+        var seconds = BoundedOption.Number("--seconds", "Seconds to measure cold nodes, and again warm nodes.", 10, 1, 600);
+        var warmUp = BoundedOption.Number("--warm-up", "Seconds of warm-up between the two measurements.", 20, 0, 600);
+        var json = new Option<bool>("--json") { Description = "Print JSON instead of text." };
         return new Command(
             "bench-start",
             "Measure start-up CPU time, and cold and warm throughput. Uses 64 clients. "
-            + "Exit code 0: every put was done, 3: some were not. Example: bench.sh start --rounds 3")
+            + "Exit code 0: success, 3: puts failed. Example: bench.sh start --rounds 3")
         {
             rounds, seconds, warmUp, json,
         }.WithAction(async (parsed, cancellation) =>
@@ -38,13 +38,13 @@ internal static class BenchStartCommand
             var median = StartRun.MedianOf(runs);
             Console.WriteLine(parsed.GetValue(json)
                 ? JsonSerializer.Serialize(new { Machine = machine, Start = median }, JsonSerializerOptions.Web)
-                : $"{machine}; driver and members share it{Environment.NewLine}{Sentence(median)}");
+                : $"{machine}; shared by clients and members{Environment.NewLine}{Sentence(median)}");
             return median.Young.IsClean && median.Warm.IsClean ? CommandAction.Done : CommandAction.NotClean;
         });
     }
 
     private static string Sentence(StartRun run) =>
-        $"ready after {Cells.Count(run.ReadyCpuMs)} ms of processor time a node; {Cells.Count(run.Young.OpsPerSecond)} puts/s young, "
+        $"ready after {Cells.Count(run.ReadyCpuMs)} ms of CPU time per node; {Cells.Count(run.Young.OpsPerSecond)} puts/s cold, "
         + $"{Cells.Count(run.Warm.OpsPerSecond)} warm: {Cells.Ratio(run.Young.OpsPerSecond / run.Warm.OpsPerSecond)}"
         + ((run.Young.FirstError ?? run.Warm.FirstError) is { } error ? $"  NOT CLEAN: {error}" : "");
 }

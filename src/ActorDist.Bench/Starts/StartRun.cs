@@ -17,9 +17,9 @@ internal sealed record StartRun(double ReadyCpuMs, Measurement Young, Measuremen
         var ready = MemberCpu.Of(system.Members) / system.Nodes;
         using var clients = new ItemClients(system.Members);
         var registers = new Population(load.Keys, ItemOperations.PutRegister(BenchKeys.ValueBytes));
-        progress.Report("puts of young nodes");
+        progress.Report("measuring cold nodes");
         var young = await clients.MeasureAsync(registers, TimeSpan.Zero, load.Window, cancellation);
-        progress.Report("warming up, then puts of warm nodes");
+        progress.Report("warming up, then measuring warm nodes");
         return new StartRun(ready.TotalMilliseconds, young, await clients.MeasureAsync(registers, load.WarmUp, load.Window, cancellation));
     }
 

@@ -9,14 +9,14 @@ namespace ActorDist.Bench.Takeover;
 /// <summary><c>lab bench-takeover</c>.</summary>
 internal static class BenchTakeoverCommand
 {
-    private static readonly Option<int> Kills = Number("--kills", "Kills of each case.", 20, 1, 1000);
-    private static readonly Option<int> Nodes = Number("--nodes", "Nodes of the cluster; a majority must be left.", 5, 3, NodeSpec.MaxNodes);
-    private static readonly Option<int> Rate = Number("--rate", "Requests asked for each second while nodes die; 0: an idle cluster.", 100, 0, 1000);
-    private static readonly Option<int> Busy = Number("--busy", "Busy loops beside it all.", 0, 0, 64);
+    private static readonly Option<int> Kills = Number("--kills", "The number of kills per case.", 20, 1, 1000);
+    private static readonly Option<int> Nodes = Number("--nodes", "The number of nodes. A majority must survive each case.", 5, 3, NodeSpec.MaxNodes);
+    private static readonly Option<int> Rate = Number("--rate", "Requests per second during the kills. 0 leaves the cluster idle.", 100, 0, 1000);
+    private static readonly Option<int> Busy = Number("--busy", "The number of busy loops that compete for the CPU.", 0, 0, 64);
 
     private static readonly Option<string[]> Case = new("--case")
     {
-        Description = $"What is killed: {string.Join(", ", TakeoverCase.All.Select(what => what.Name))}; may be repeated "
+        Description = $"The failure case: {string.Join(", ", TakeoverCase.All.Select(what => what.Name))}; may be repeated "
             + $"(default: the first {TakeoverCase.Usual}).",
         DefaultValueFactory = _ => [],
     };
@@ -29,11 +29,11 @@ internal static class BenchTakeoverCommand
 
     private static readonly Option<string> Profile = new("--profile")
     {
-        Description = "The settings of every node.",
+        Description = "The nodes' settings profile.",
         DefaultValueFactory = _ => "demo",
     };
 
-    private static readonly Option<bool> Json = new("--json") { Description = "One JSON object instead of a table." };
+    private static readonly Option<bool> Json = new("--json") { Description = "Print JSON instead of a table." };
 
     /// <summary>The command.</summary>
     public static Command Create()
@@ -43,8 +43,8 @@ internal static class BenchTakeoverCommand
         Profile.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
         var command = new Command(
             "bench-takeover",
-            "Measure failover. Kills nodes by SIGKILL again and again and measures each stage until every shard answers: by evidence, with the hurry and without, "
-            + "by the tuned resolver alone and by Akka's defaults, in one run. Exit code 0: every kill was taken over from and nobody living was downed, 3: not so. "
+            "Measure failover. Times each stage from SIGKILL until every shard answers, with crash evidence, tuned timeouts and "
+            + "Akka's defaults. Exit code 0: success, 3: a failover did not finish or a live node was downed. "
             + "Example: bench.sh takeover --kills 5 --case plain --case oldest --system evidence")
         {
             Kills, Nodes, Case, System, Rate, Busy, Profile, Json,
@@ -54,7 +54,7 @@ internal static class BenchTakeoverCommand
             var most = Chosen(result.GetValue(Case)).Select(what => what.Victims + (what.HasPausedMember ? 1 : 0)).DefaultIfEmpty().Max();
             var nodes = result.GetResult(Nodes)?.GetValueOrDefault<int>() ?? 5;
             if (nodes - most <= nodes / 2)
-                result.AddError($"--nodes {nodes}: no majority is left when {most} die or stand still at once.");
+                result.AddError($"--nodes {nodes}: no majority is left when {most} nodes are killed or paused at once. Use more nodes.");
         });
         return command.WithAction(RunAsync);
     }

@@ -26,7 +26,7 @@ internal sealed record TakeoverReport(
     /// <summary>Prints a table on standard output.</summary>
     internal void Print()
     {
-        Console.WriteLine($"{Machine}; {Options.Rate} asks a second, {Options.Busy} busy loops; seconds from SIGKILL, p50 / p95 / max");
+        Console.WriteLine($"{Machine}; {Options.Rate} requests/s, {Options.Busy} busy loops; seconds from SIGKILL, p50 / p95 / max");
         var table = new MarkdownTable("", "kills", "evidence", "downed", "removed at one", "removed at all", "every shard answered", "falsely downed");
         foreach (var row in Stages)
         {

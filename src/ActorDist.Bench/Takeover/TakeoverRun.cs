@@ -62,7 +62,7 @@ internal sealed class TakeoverRun(TakeoverOptions options, BenchTimeline timelin
                     var kill = await KillAsync(system, what, home, control, ids, cancellation);
                     timeline.Say($"{system.Name} {what.Name} {i}: evidence {Seconds(kill.Evidence)}, downed {Seconds(kill.Downed)}, removed "
                         + $"{Seconds(kill.RemovedFirst)} to {Seconds(kill.RemovedAll)}, answered {Seconds(kill.Answered)} s"
-                        + (kill.FalseDownings > 0 ? $" (!) {kill.FalseDownings} living members were downed" : ""));
+                        + (kill.FalseDownings > 0 ? $" (!) {kill.FalseDownings} live members were downed" : ""));
                     kills.Add(kill);
                 }
             }

@@ -17,14 +17,14 @@ internal static class BenchTelemetryCommand
     /// <summary>The command.</summary>
     public static Command Create()
     {
-        var rounds = BoundedOption.Number("--rounds", "How often each of the two is measured, in turns.", 12, 1, 1000);
-        var seconds = BoundedOption.Number("--seconds", "How long, each time.", 3, 1, 600);
-        var warmUp = BoundedOption.Number("--warm-up", "How long each works before that.", 12, 1, 600);
-        var clients = BoundedOption.Number("--clients", "Clients at once.", 16, 1, 1000);
-        var json = new Option<bool>("--json") { Description = "One JSON object instead of a table." };
+        var rounds = BoundedOption.Number("--rounds", "Alternating measurements per cluster.", 12, 1, 1000);
+        var seconds = BoundedOption.Number("--seconds", "Seconds per measurement.", 3, 1, 600);
+        var warmUp = BoundedOption.Number("--warm-up", "Seconds of warm-up per cluster.", 12, 1, 600);
+        var clients = BoundedOption.Number("--clients", "The number of concurrent clients.", 16, 1, 1000);
+        var json = new Option<bool>("--json") { Description = "Print JSON instead of a table." };
         return new Command(
             "bench-telemetry",
-            "Measure the overhead of telemetry. Runs two clusters of three durable nodes at once, one with telemetry, one without, loaded in turns. "
+            "Measure the overhead of telemetry. Alternates between two clusters of three durable nodes, with and without telemetry. "
             + "Exit code 3: a request failed. Example: bench.sh telemetry --rounds 20")
         {
             rounds, seconds, warmUp, clients, json,
@@ -87,11 +87,11 @@ internal static class BenchTelemetryCommand
         }
         else
         {
-            Console.WriteLine($"{machine}; driver and six nodes share it");
-            var table = new MarkdownTable($"scaling requests, {clients} clients", "requests/s", "processor us a request");
+            Console.WriteLine($"{machine}; shared by clients and six nodes");
+            var table = new MarkdownTable($"scaling requests, {clients} clients", "requests/s", "CPU us/request");
             table.Add("telemetry on", Cells.Count(result.On.PerSecond), Cells.Count(result.On.ProcessorMicroseconds));
             table.Add("telemetry off", Cells.Count(result.Off.PerSecond), Cells.Count(result.Off.ProcessorMicroseconds));
-            table.Add("on to off, median of the rounds", Percent(result.ThroughputRatio), Percent(result.ProcessorRatio));
+            table.Add("on / off, median", Percent(result.ThroughputRatio), Percent(result.ProcessorRatio));
             table.Print();
         }
 

@@ -15,23 +15,23 @@ internal static class BenchTransactionsCommand
     /// <summary>The command.</summary>
     public static Command Create()
     {
-        var seconds = BoundedOption.Number("--seconds", "How long each workload is measured.", 5, 1, 600);
-        var warmUp = BoundedOption.Number("--warm-up", "How long all kinds of transactions run before that.", 40, 1, 600);
-        var rounds = BoundedOption.Number("--rounds", "How often each workload is measured on each system, in turns; medians are shown.", 1, 1, 99);
+        var seconds = BoundedOption.Number("--seconds", "Seconds to measure each workload.", 5, 1, 600);
+        var warmUp = BoundedOption.Number("--warm-up", "Seconds of warm-up.", 40, 1, 600);
+        var rounds = BoundedOption.Number("--rounds", "Alternating measurements per workload and system. Results are medians.", 1, 1, 99);
         var system = new Option<string>("--system")
         {
             Description = $"{SystemNames.Ours}, {SystemNames.Etcd} or {SystemNames.Both}.",
             DefaultValueFactory = _ => SystemNames.Both,
         };
         system.AcceptOnlyFromAmong(SystemNames.Ours, SystemNames.Etcd, SystemNames.Both);
-        var set = new Option<string[]>("--set") { Description = "A setting over the production profile, path=value; may be repeated.", DefaultValueFactory = _ => [] };
-        var only = new Option<string?>("--only") { Description = "Only one workload, as the table calls it." };
+        var set = new Option<string[]>("--set") { Description = "Override a node setting, as path=value. Repeatable.", DefaultValueFactory = _ => [] };
+        var only = new Option<string?>("--only") { Description = "Run only this workload, named as in the table." };
         only.AcceptOnlyFromAmong([.. TransactionWorkload.All.Select(workload => workload.Title)]);
-        var json = new Option<bool>("--json") { Description = "One JSON object instead of a table." };
+        var json = new Option<bool>("--json") { Description = "Print JSON instead of a table." };
         return new Command(
             "bench-transactions",
-            "Compare transactions with etcd. Uses 1, 2 and 5 keys, apart and on the same keys: three fresh durable nodes beside three members of etcd and its Txn, in turns. "
-            + "Exit code 0: every one was done, 3: some were not. Example: bench.sh transactions --rounds 3")
+            "Compare transactions with etcd. Uses 1, 2 and 5 keys, with and without contention, on three durable members with TLS. "
+            + "Exit code 0: success, 3: transactions failed. Example: bench.sh transactions --rounds 3")
         {
             seconds, warmUp, rounds, system, set, only, json,
         }.WithAction((parsed, cancellation) => RunAsync(
@@ -73,7 +73,7 @@ internal static class BenchTransactionsCommand
 
     private static void Print(BenchMachine machine, IReadOnlyList<TransactionRow> rows)
     {
-        Console.WriteLine($"{machine}; driver and members share it");
+        Console.WriteLine($"{machine}; shared by clients and members");
         var table = new MarkdownTable("transactions", "ActorDist /s", "p50 ms", "p99 ms", "CPU us", "driver's", "etcd /s", "p50 ms", "p99 ms", "CPU us", "driver's", "ratio");
         foreach (var row in rows)
             table.Add([row.Workload.Title, .. Figures(row.Ours), .. Figures(row.Etcd), Cells.Ratio(row.Ratio)]);

@@ -12,15 +12,15 @@ internal static class BenchUpkeepCommand
     /// <summary>The command.</summary>
     public static Command Create()
     {
-        var items = BoundedOption.Number("--items", "How many registers, and how many objects.", 3000, 1, 1_000_000);
-        var bytes = BoundedOption.Number("--bytes", "The size of each value.", MaxContentBytes, 1, MaxContentBytes);
-        var seconds = BoundedOption.Number("--seconds", "How long the nodes are measured at rest.", 10, 1, 600);
-        var program = new Option<FileInfo>("--program") { Description = "The node's program, where it is not that of this build." }.AcceptExistingOnly();
-        var json = new Option<bool>("--json") { Description = "One JSON object instead of a table." };
+        var items = BoundedOption.Number("--items", "The number of registers, and of quorum store objects.", 3000, 1, 1_000_000);
+        var bytes = BoundedOption.Number("--bytes", "The size of each value in bytes.", MaxContentBytes, 1, MaxContentBytes);
+        var seconds = BoundedOption.Number("--seconds", "Seconds to measure idle nodes.", 10, 1, 600);
+        var program = new Option<FileInfo>("--program") { Description = "The node executable. Default: this build." }.AcceptExistingOnly();
+        var json = new Option<bool>("--json") { Description = "Print JSON instead of a table." };
         return new Command(
             "bench-upkeep",
             "Measure backup, hand-off, disk replacement and idle cost on three nodes. "
-            + "Exit code 0: every step came to its end, 1: one did not. Example: bench.sh upkeep --items 100000 --bytes 256")
+            + "Exit code 0: success, 1: a step did not finish. Example: bench.sh upkeep --items 100000 --bytes 256")
         {
             items, bytes, seconds, program, json,
         }.WithAction(async (parsed, cancellation) =>
@@ -38,7 +38,7 @@ internal static class BenchUpkeepCommand
 
     private static void Print(BenchMachine machine, IReadOnlyList<UpkeepStep> steps)
     {
-        Console.WriteLine($"{machine}; driver and members share it");
+        Console.WriteLine($"{machine}; shared by clients and members");
         var table = new MarkdownTable("step", "s", "CPU s", "MiB a node");
         foreach (var step in steps)
             table.Add(step.Step, $"{step.Seconds:0.0}", $"{step.CpuSeconds:0.0}", Cells.Mebibytes(step.AnonymousBytes));

@@ -81,7 +81,7 @@ internal sealed class UpkeepRun(int items, int bytes, TimeSpan rest, BenchTimeli
         JsonNode? backup = null;
         await UntilAsync("the backup", async token => (string?)(backup = await http.GetFromJsonAsync<JsonNode>(at, token))!["state"] is not "writing", cancellation);
         if ((string?)backup!["state"] is not "written" || (long)backup["registers"]! < items || (long)backup["objects"]! != items)
-            throw new ClusterException($"The backup is not whole: {backup.ToJsonString()}");
+            throw new ClusterException($"The backup is incomplete: {backup.ToJsonString()}");
     }
 
     private static async Task DemandAsync(HttpResponseMessage answer)
@@ -96,6 +96,6 @@ internal sealed class UpkeepRun(int items, int bytes, TimeSpan rest, BenchTimeli
     private static async Task UntilAsync(string what, Func<CancellationToken, Task<bool>> isThrough, CancellationToken cancellation)
     {
         if (!await Polling.UntilAsync(isThrough, Timeout, Interval, cancellation))
-            throw new ClusterException($"After {Timeout.TotalMinutes:0} minutes {what} was not through.");
+            throw new ClusterException($"Timed out after {Timeout.TotalMinutes:0} minutes waiting for {what}.");
     }
 }

@@ -11,7 +11,7 @@ public sealed class BenchTakeoverCommandSpec
     [InlineData("--busy 65", "--busy must be 0 to 64; it is 65.")]
     [InlineData("--case three", "three")]
     [InlineData("--system raft", "raft")]
-    [InlineData("--nodes 3 --case two", "no majority is left when 2 die or stand still at once.")]
+    [InlineData("--nodes 3 --case two", "no majority is left when 2 nodes are killed or paused at once.")]
     [InlineData("--nodes 4 --case plain --case paused", "--nodes 4: no majority is left")]
     public void Should_name_the_argument_that_is_wrong(string arguments, string error) =>
         Assert.Contains(

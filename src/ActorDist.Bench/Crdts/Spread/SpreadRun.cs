@@ -31,7 +31,7 @@ internal sealed class SpreadRun(int keys, int elements, BenchTimeline timeline)
     {
         var home = new ClusterHome(Directory.CreateTempSubdirectory("actordist-bench-").FullName);
         var control = new ClusterControl(home);
-        string? violation = "it did not come to its end";
+        string? violation = "the run did not finish";
         try
         {
             violation = await timeline.ShowAsync("spread", async progress =>
@@ -47,7 +47,7 @@ internal sealed class SpreadRun(int keys, int elements, BenchTimeline timeline)
             if (violation is null)
                 Directory.Delete(home.Folder, recursive: true);
             else
-                timeline.Say($"The nodes' logs and data are left for a look: {home.Folder}");
+                timeline.Say($"The nodes' logs and data are kept in {home.Folder}");
         }
     }
 
@@ -82,8 +82,8 @@ internal sealed class SpreadRun(int keys, int elements, BenchTimeline timeline)
             await watching;
         }
 
-        return _phases.Find(phase => phase.FramesTooLarge > 0) is { } large ? $"{large.FramesTooLarge} messages were larger than a frame while: {large.Name}"
-            : _phases.Find(phase => phase.Unreachable > 0) is { } late ? $"a member that ran was seen unreachable while: {late.Name}"
+        return _phases.Find(phase => phase.FramesTooLarge > 0) is { } large ? $"{large.FramesTooLarge} messages exceeded the frame size in phase '{large.Name}'"
+            : _phases.Find(phase => phase.Unreachable > 0) is { } late ? $"a running member was unreachable in phase '{late.Name}'"
             : null;
 
         async Task PhaseAsync(string name, Func<Task> work)
@@ -126,7 +126,7 @@ internal sealed class SpreadRun(int keys, int elements, BenchTimeline timeline)
                 var (name, element) = what(i);
                 var added = await Polling.UntilAsync(inner => AddAsync(nodes[i % nodes.Count], name, element, inner), Patience, Interval, token);
                 if (!added)
-                    throw new ClusterException($"{name} did not take {element} within {Patience.TotalMinutes:0} minutes");
+                    throw new ClusterException($"{name} did not accept {element} within {Patience.TotalMinutes:0} minutes");
                 if (Interlocked.Increment(ref done) % 1000 == 0)
                     progress.Report($"{done:N0} of {count:N0} written");
             });

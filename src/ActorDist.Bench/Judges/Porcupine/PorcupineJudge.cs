@@ -30,7 +30,7 @@ internal sealed class PorcupineJudge : IDisposable
     public static async Task<PorcupineJudge> BuildAsync(DirectoryInfo checkout, string go, CancellationToken cancellation)
     {
         if (!File.Exists(Path.Combine(checkout.FullName, "go.mod")))
-            throw new ClusterException($"--porcupine {checkout}: there is no go.mod; it takes a checkout of github.com/anishathalye/porcupine.");
+            throw new ClusterException($"--porcupine {checkout}: there is no go.mod. Pass a checkout of github.com/anishathalye/porcupine.");
         var judge = new PorcupineJudge();
         try
         {

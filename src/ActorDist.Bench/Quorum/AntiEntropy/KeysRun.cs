@@ -35,7 +35,7 @@ internal sealed class KeysRun(int keys, string profile, IReadOnlyList<string> se
             await system.StartAsync(progress, cancellation);
             var memory = await LoadAsync(system, progress, cancellation);
             using var reports = new StoreReports(system.HttpOf(system.Members[0]));
-            progress.Report("a round where nothing differs");
+            progress.Report("anti-entropy with no differences");
             var nothing = await RoundAsync(system, reports, differing: 0, build: null, cancellation);
             var changed = await ChangeAsync(system, reports, progress, cancellation);
             memory.Add(Row(system, keys, 0, 0));
@@ -67,7 +67,7 @@ internal sealed class KeysRun(int keys, string profile, IReadOnlyList<string> se
         var (away, others) = (system.Members[^1], system.Members.SkipLast(1).ToArray());
         await away.KillAsync(cancellation);
         int[] changed = [.. Enumerable.Range(0, (keys + OneOf - 1) / OneOf).Select(i => i * OneOf)];
-        progress.Report($"{away.Name} is away; writing {changed.Length:N0} keys anew");
+        progress.Report($"{away.Name} is down; rewriting {changed.Length:N0} keys");
         var contexts = new KnownContexts();
         using (var doors = new DoorRing(others, node => new QuorumDoor(node, Bucket, contexts)))
         {
@@ -86,7 +86,7 @@ internal sealed class KeysRun(int keys, string profile, IReadOnlyList<string> se
         if (!isBuilt)
             throw new ClusterException($"The hash trees of {away.Name} were not built within {BuildTimeout.TotalMinutes:0} minutes.");
         var build = clock.Elapsed.TotalSeconds;
-        progress.Report($"a round where {changed.Length:N0} keys differ");
+        progress.Report($"anti-entropy with {changed.Length:N0} differing keys");
         return await RoundAsync(system, reports, changed.Length, build, cancellation);
     }
 
@@ -105,7 +105,7 @@ internal sealed class KeysRun(int keys, string profile, IReadOnlyList<string> se
             received,
             repairs.Sum(repair => repair.Bytes),
             repairs.Sum(repair => repair.Exchanged.Count) == system.Members.Count * (system.Members.Count - 1) && received >= differing);
-        timeline.Say($"  a round over {keys:N0} keys, {differing:N0} differ: {seconds:0.00} s, {received:N0} objects were news, "
+        timeline.Say($"  a round over {keys:N0} keys, {differing:N0} differ: {seconds:0.00} s, {received:N0} objects repaired, "
             + $"{row.BytesSent:N0} bytes sent{(row.IsComplete ? "" : "; NOT COMPLETE")}");
         return row;
     }

@@ -47,7 +47,7 @@ internal sealed class HandOffRun(int hints, string profile, IReadOnlyList<string
         await away.KillAsync(cancellation);
         var kept = await WriteAsync(others, reports, progress, cancellation);
         MemberMemory[] before = [.. others.Select(MemberMemory.Of)];
-        timeline.Say($"  {kept:N0} hints are kept; {away.Name} starts");
+        timeline.Say($"  {kept:N0} hints are stored; starting {away.Name}");
 
         var clock = Stopwatch.StartNew();
         var back = away.RestartAsync(progress, cancellation);

@@ -14,7 +14,7 @@ internal static class QuorumTables
     /// <summary>Prints all parts that ran.</summary>
     public static void Print(QuorumBenchReport report)
     {
-        Console.WriteLine($"{report.Machine}; driver and nodes share it");
+        Console.WriteLine($"{report.Machine}; shared by clients and nodes");
         if (report.Stores is { } stores)
         {
             Console.WriteLine(report.Setting);

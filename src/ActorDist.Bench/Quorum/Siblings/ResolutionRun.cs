@@ -64,5 +64,5 @@ internal sealed class ResolutionRun(string profile, IReadOnlyList<string> settin
     }
 
     private static DoorReply Done(in DoorReply reply) =>
-        reply.Outcome == OperationOutcome.Ok ? reply : throw new ClusterException($"Not done: {reply.Error}");
+        reply.Outcome == OperationOutcome.Ok ? reply : throw new ClusterException($"The operation did not succeed: {reply.Error}");
 }

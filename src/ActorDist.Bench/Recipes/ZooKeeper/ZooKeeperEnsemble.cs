@@ -37,7 +37,7 @@ internal sealed class ZooKeeperEnsemble : IAsyncDisposable
                 ZooKeeperInstallation.Java,
                 ["-cp", ZooKeeperInstallation.Server, "org.apache.zookeeper.server.quorum.QuorumPeerMain", settings],
                 Path.Combine(folder, "console.log"));
-            _servers.Add(ProcessIdentity.Of(started.Id) ?? throw new ClusterException($"A server of ZooKeeper ended at once; its log is in {folder}."));
+            _servers.Add(ProcessIdentity.Of(started.Id) ?? throw new ClusterException($"A ZooKeeper server exited during start-up. Its log is in {folder}."));
         }
 
         Members = [.. ports.Select(port => new Uri($"tcp://{NodeSpec.Loopback}:{port.Client}"))];
@@ -50,7 +50,7 @@ internal sealed class ZooKeeperEnsemble : IAsyncDisposable
         {
             server.Send(Signal.Kill);
             if (!await server.WaitEndedAsync(KillTimeout, CancellationToken.None))
-                throw new ClusterException($"A server of ZooKeeper is still there {KillTimeout.TotalSeconds:0} s after SIGKILL (pid {server.Pid}).");
+                throw new ClusterException($"A ZooKeeper server is still running {KillTimeout.TotalSeconds:0} s after SIGKILL (pid {server.Pid}).");
         }
 
         Directory.Delete(_folder, recursive: true);

@@ -5,8 +5,8 @@ internal static class ZooKeeperInstallation
 {
     /// <summary>What to do where there is none.</summary>
     public const string HowToInstall =
-        "There is no ZooKeeper with Kazoo here. To compare with it: apt-get install zookeeper python3-kazoo (Debian 12; 3.8). "
-        + "The package of its service, zookeeperd, is not needed.";
+        "ZooKeeper or Kazoo is not installed. To compare with it: apt-get install zookeeper python3-kazoo (Debian 12; 3.8). "
+        + "The zookeeperd package is not needed.";
 
     /// <summary>The server, with the list of what it needs in its manifest.</summary>
     public const string Server = "/usr/share/java/zookeeper.jar";

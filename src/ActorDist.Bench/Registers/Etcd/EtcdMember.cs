@@ -34,7 +34,7 @@ internal sealed class EtcdMember(string executable, string folder, EtcdPlace pla
         if (_process is not { } process || !process.Send(Signal.Kill))
             return;
         if (!await process.WaitEndedAsync(KillTimeout, cancellation))
-            throw new ClusterException($"{Name} is still there {KillTimeout.TotalSeconds:0} s after SIGKILL (pid {process.Pid}).");
+            throw new ClusterException($"{Name} is still running {KillTimeout.TotalSeconds:0} s after SIGKILL (pid {process.Pid}).");
     }
 
     public Task RestartAsync(IProgress<string> progress, CancellationToken cancellation)

@@ -23,7 +23,7 @@ internal sealed class KillRun(BenchOptions options, int perSecond, SystemSource 
         List<KillRow> rows = [];
         foreach (var name in systems.Available())
         {
-            timeline.Say($"{name}: {perSecond} writes a second over {options.Load.Keys:N0} keys");
+            timeline.Say($"{name}: {perSecond} writes/s over {options.Load.Keys:N0} keys");
             rows.AddRange(await systems.WithAsync(name, (system, progress) => KillAllAsync(system, progress, cancellation), cancellation));
         }
 

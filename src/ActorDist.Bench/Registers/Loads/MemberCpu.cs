@@ -22,7 +22,7 @@ internal static class MemberCpu
         }
         catch (Exception e) when (e is ArgumentException or InvalidOperationException)
         {
-            throw new ClusterException($"{name} ended (pid {pid}) while it was measured.", e);
+            throw new ClusterException($"{name} (pid {pid}) exited during the measurement.", e);
         }
     }
 }

@@ -32,7 +32,7 @@ internal static class ComparisonTable
 
         table.Print();
         foreach (var row in rows.Where(row => row.IsSlower))
-            Console.WriteLine($"slower: {row.Workload.Title}, {Cells.Ratio(row.Ratio)} of what it was");
+            Console.WriteLine($"slower: {row.Workload.Title}, {Cells.Ratio(row.Ratio)} of the other version's throughput");
         foreach (var row in rows)
         {
             PrintErrors(SystemNames.Ours, row.Workload, row.Ours);
@@ -54,7 +54,7 @@ internal static class ComparisonTable
         if (measured is { IsClean: false })
         {
             Console.WriteLine($"(!) {system}, {workload.Title}: {measured.Failed} failed, {measured.Unknown} unknown. "
-                + $"The first: {measured.FirstError}");
+                + $"First error: {measured.FirstError}");
         }
     }
 }

@@ -9,8 +9,8 @@ internal static class KillTable
     {
         var table = new MarkdownTable(
             "killed",
-            "no write anywhere ms",
-            "no write at one door ms",
+            "cluster write gap ms",
+            "member write gap ms",
             "longest write ms",
             "before the kill ms",
             "writes after",
@@ -31,7 +31,7 @@ internal static class KillTable
         foreach (var row in rows.Where(row => row.Gap.NotAcknowledged > 0))
         {
             Console.WriteLine($"(!) {row.System}, {row.Member} killed: {row.Gap.NotAcknowledged} of {row.Gap.Writes} writes were not "
-                + $"acknowledged. The first: {row.Gap.FirstError}");
+                + $"acknowledged. First error: {row.Gap.FirstError}");
         }
     }
 }
