@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Runs a benchmark together with its baseline. Commands with [options] accept --help.
+#   bench.sh scaling [options]       scaling requests over HTTP, against etcd and another build; --first-load measures cold nodes
 #   bench.sh requests                a scaling request through its shard region, against a bare Akka entity
 #   bench.sh clocks                  comparing and merging vector clocks with five entries
 #   bench.sh faults                  the overhead of fault injection on messages between two nodes
@@ -48,7 +49,7 @@ case "${1:-}" in
     shift
     exec "$root/scripts/bench-crdt.sh" "$@"
     ;;
-  registers | transactions | curves | upkeep | start | takeover | recipes | quorum | autoscale | judge | telemetry)
+  registers | transactions | curves | upkeep | start | takeover | recipes | quorum | autoscale | scaling | judge | telemetry)
     what=$1
     shift
     "$root/scripts/build-lab.sh"

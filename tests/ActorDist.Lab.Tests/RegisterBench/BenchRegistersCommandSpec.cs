@@ -11,6 +11,8 @@ public sealed class BenchRegistersCommandSpec
     [InlineData("--warm-up -1", "--warm-up must be 0 to 600; it is -1.")]
     [InlineData("--keys 0", "--keys must be 1 to 100000000; it is 0.")]
     [InlineData("--kill --rate 5", "--rate must be 10 to 10000; it is 5.")]
+    [InlineData("--round-trip 0", "--round-trip must be 1 to 200; it is 0.")]
+    [InlineData("--round-trip 2 --no-tls", "bypass the delay")]
     [InlineData("--system consul", "consul")]
     [InlineData("--profile fast", "fast")]
     [InlineData("--sconds 3", "--sconds")]
@@ -20,6 +22,7 @@ public sealed class BenchRegistersCommandSpec
 
     [Theory]
     [InlineData("")]
+    [InlineData("--round-trip 20 --only put")]
     [InlineData("--seconds 3 --rounds 2 --system etcd --leader --json")]
     [InlineData("--kill --rate 1000 --keys 1000000 --set actordist.registers.channel=stream")]
     public void Should_take_what_the_help_says(string arguments) =>
