@@ -5,10 +5,10 @@ using Akka.Event;
 namespace ActorDist.Cluster.Replicas.Streams;
 
 /// <summary>Reports the state of this node's outgoing replica streams in the log and in metrics. Absent if streams are off.</summary>
-public sealed class ReplicaStreamStatus : IDisposable
+internal sealed class ReplicaStreamStatus : IDisposable
 {
     /// <summary>Long enough for the failure detector to notice a dead peer, which is not a problem of the stream.</summary>
-    internal static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
 
     private readonly Meter _meter = new("ActorDist.ReplicaStreams");
     private readonly Lock _gate = new();
@@ -17,7 +17,7 @@ public sealed class ReplicaStreamStatus : IDisposable
     private readonly TimeProvider _time;
     private readonly ILoggingAdapter _log;
 
-    internal ReplicaStreamStatus(Func<NodeDescription, bool> isReachable, TimeProvider time, ILoggingAdapter log)
+    public ReplicaStreamStatus(Func<NodeDescription, bool> isReachable, TimeProvider time, ILoggingAdapter log)
     {
         (_isReachable, _time, _log) = (isReachable, time, log);
         _meter.CreateObservableGauge("actordist.replica_streams.connected", CountConnected, description: "Peers with an open replica stream");
@@ -38,7 +38,7 @@ public sealed class ReplicaStreamStatus : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _meter.Dispose();
 
-    internal Entry Add(NodeDescription node, string address)
+    public Entry Add(NodeDescription node, string address)
     {
         var stream = new Entry(node, address);
         lock (_gate)
@@ -46,14 +46,14 @@ public sealed class ReplicaStreamStatus : IDisposable
         return stream;
     }
 
-    internal void Remove(Entry stream)
+    public void Remove(Entry stream)
     {
         lock (_gate)
             _streams.Remove(stream);
     }
 
     /// <summary>Records a failure, or a new connection if <paramref name="error"/> is null. Logs once per peer and outage.</summary>
-    internal void Report(Entry stream, string? error)
+    public void Report(Entry stream, string? error)
     {
         lock (_gate)
         {

@@ -4,7 +4,7 @@ namespace ActorDist.Cluster.Replicas.Streams;
 /// <param name="Node">The peer's name.</param>
 /// <param name="Address">The peer's stream address, as host:port.</param>
 /// <param name="Error">Why the last attempt failed.</param>
-public sealed record StreamFallback(string Node, string Address, string Error)
+internal sealed record StreamFallback(string Node, string Address, string Error)
 {
     /// <summary>The problem and its remedy, for operators.</summary>
     public string Message =>
