@@ -35,12 +35,15 @@ public sealed class ReplicaStreamsSpec : MachinesTest
 
         // The firewall now drops the packets of open streams. Akka.Remote keeps its connection, so only streams see the new certificate.
         await FirewallAsync("-A");
-        await DoAsync(MachineNetwork.Desk, ["cp foreign/n2/node.key foreign/n2/node.pem actordist-cluster/n2/"]);
+        await DoAsync(MachineNetwork.Desk, [
+            "cat foreign/n2/authority.pem >> actordist-cluster/n2/authority.pem",
+            "cp foreign/n2/node.key foreign/n2/node.pem actordist-cluster/n2/",
+        ]);
         await ReplicatesAsync(connected: 0, fallbacks: 1);
         await FirewallAsync("-D");
-        await LogsAsync(machines[0], "Rejected a replica stream from 10.77.0.2");
+        await LogsAsync(machines[0], "Rejected a replica stream from 10.77.0.2: its certificate");
 
-        await DoAsync(MachineNetwork.Desk, ["actordist init --renew"]);
+        await DoAsync(MachineNetwork.Desk, ["cp actordist-cluster/n1/authority.pem actordist-cluster/n2/", "actordist init --renew"]);
         await ReplicatesAsync(connected: 1, fallbacks: 0);
     }
 
