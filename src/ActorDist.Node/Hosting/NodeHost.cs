@@ -113,6 +113,7 @@ internal static class NodeHost
             {
                 RegisterFormat = RegisterState.NewestFormat,
                 Stream = app.Services.ReplicaStreamEndPoint()?.ToString() ?? "",
+                TlsStreamPort = app.Services.ReplicaTlsStreamPort(),
                 Uid = evidence.Uid,
                 Hello = evidence.Hello is { } hello ? settings.Peers.Reachable(hello).ToString() : "",
                 Scheme = doors[0].Scheme,
