@@ -107,7 +107,7 @@ public sealed class OpenStackSettings
                 ? Versioned(AddressOf("compute_endpoint_override", names, source), ServiceCatalog.Version)
                 : null,
             Region = Text("region_name"),
-            Interface = Text("interface") is { Length: > 0 } face ? face.Replace("URL", "", StringComparison.Ordinal) : "public",
+            Interface = InterfaceOf(Text("interface"), source),
             Microversion = MicroversionOf(Text("compute_default_microversion"), source),
             Authorities = Text("cacert") is { Length: > 0 } file ? AuthoritiesOf(file, source) : null,
         };
@@ -133,6 +133,14 @@ public sealed class OpenStackSettings
             ? address
             : throw new ConfigurationException($"{source}: {key} must be an https address, or http on loopback; it is '{text}'.");
     }
+
+    private static string InterfaceOf(string text, string source) => text.ToLowerInvariant() switch
+    {
+        "" or "public" or "publicurl" => "public",
+        "internal" or "internalurl" => "internal",
+        "admin" or "adminurl" => "admin",
+        _ => throw new ConfigurationException($"{source}: interface must be public, internal or admin; it is '{text}'."),
+    };
 
     private static string MicroversionOf(string text, string source) =>
         text.Length == 0 ? $"2.{LeastMicroversion}"

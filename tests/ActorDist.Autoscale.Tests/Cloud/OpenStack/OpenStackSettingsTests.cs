@@ -149,6 +149,7 @@ public sealed class OpenStackSettingsTests : IDisposable
     [InlineData("regions: [north, {name: south, values: {interface: internal}}]", "region-name = south", "south internal ")]
     [InlineData("interface: admin, compute_interface: internal, compute_region_name: east", "", "east internal ")]
     [InlineData("compute_interface: internal", "interface = admin", " admin ")]
+    [InlineData("interface: Internal", "", " internal ")]
     [InlineData("<<: {region_name: north, interface: admin}, region_name: south", "", "south admin ")]
     [InlineData("region_name: n, compute_endpoint_override: 'https://{region_name}.example'", "", "n public https://n.example/v2.1/")]
     public void The_region_and_endpoint_are_chosen(string keys, string own, string expected)
@@ -161,6 +162,7 @@ public sealed class OpenStackSettingsTests : IDisposable
     [InlineData("cert: client.pem", "'cert' is not supported")]
     [InlineData("trust_id: t", "'trust_id' is not supported")]
     [InlineData("verify: FALSE", "'verify: false'")]
+    [InlineData("interface: internal.", "interface must be public, internal or admin")]
     [InlineData("regions: north", "'regions' must be a list")]
     [InlineData("regions: [north], region_name: south", "Choose one of north")]
     [InlineData("interface: [internal, public]", "'interface' of the cloud shop must be a single value")]
