@@ -91,6 +91,26 @@ public sealed class ConvergerCloudTests
         Assert.Equal("a", Assert.IsType<PlanStep.Delete>(Step(next)).Server.Id);
     }
 
+    [Fact]
+    public void Should_report_a_stuck_server_at_the_end_of_the_round()
+    {
+        var delete = Step(Begin(Start, Server("a", "1") with { Status = ServerStatus.Shutoff }));
+
+        var output = Assert.Single(_converger.OnStepEnded(delete, new CloudAnswer(CloudOutcome.Refused, "forbidden")));
+
+        Assert.Equal("forbidden (delete a: its state is Shutoff)", Assert.Single(Assert.IsType<ConvergerOutput.Settle>(output).Errors));
+    }
+
+    [Theory]
+    [InlineData(false, ConvergerPhase.Idle)]
+    [InlineData(true, ConvergerPhase.Settling)]
+    public void Should_write_to_a_clean_empty_group_only_to_clear_an_error(bool hasErrors, ConvergerPhase expected)
+    {
+        _goal = _goal with { Desired = 0, IsDirty = false, HasErrors = hasErrors };
+        Begin(Start);
+        Assert.Equal(expected, _converger.Phase);
+    }
+
     private static CloudServer Server(string id, string token) => new(id, ServerStatus.Active, token, Start, 1);
 
     private static PlanStep Step(IReadOnlyList<ConvergerOutput> outputs) => Assert.IsType<ConvergerOutput.Execute>(Assert.Single(outputs)).Step;

@@ -120,7 +120,7 @@ internal sealed class CloudsFile(IDictionary environment)
             yaml.Load(reader);
             var documents = yaml.Documents.Select(document => document.RootNode).Where(root => !IsNull(root)).ToArray();
             return documents is [_, var second, ..]
-                ? throw new ConfigurationException($"{file}, line {second.Start.Line}: a second YAML document begins. Merge it into the first.")
+                ? throw new ConfigurationException($"{file}, line {second.Start.Line}: a second YAML document is not supported.")
                 : documents.FirstOrDefault();
         }
         catch (AnchorNotFoundException e)

@@ -68,7 +68,8 @@ internal sealed class KeystoneCredentials
     /// <summary>An ID is unique by itself; a name is one of its domain.</summary>
     private JsonObject InDomain(string kind)
     {
-        string[] keys = [$"{kind}_domain_id", $"{kind}_domain_name", "domain_id", "domain_name", "default_domain_id", "default_domain_name"];
+        string[] keys =
+            [$"{kind}_domain_id", $"{kind}_domain_name", "domain_id", "domain_name", "default_domain_id", "default_domain_name"];
         var domain = Array.Find(keys, key => _names.GetValueOrDefault(key, "").Length > 0) is { } found
             ? new JsonObject { [found.Split('_')[^1]] = _names[found] }
             : new JsonObject { ["id"] = DefaultDomain };

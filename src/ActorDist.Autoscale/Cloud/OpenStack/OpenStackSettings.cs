@@ -96,8 +96,11 @@ public sealed class OpenStackSettings
                 + "Set auth_url, or define the profile in clouds-public.yaml.");
         }
 
-        if (Text("verify").ToLowerInvariant() is "false" or "no" or "off" || Text("insecure").ToLowerInvariant() is "true" or "yes" or "on" or "1")
+        if (Text("verify").ToLowerInvariant() is "false" or "no" or "off"
+            || Text("insecure").ToLowerInvariant() is "true" or "yes" or "on" or "1")
+        {
             throw new ConfigurationException($"{source}: 'verify: false' and 'insecure' are not supported. Set cacert to the cloud's CA.");
+        }
 
         // Old openrc files name the v2.0 API, which Keystone has removed. v3 is beside it.
         var address = new Uri(AddressOf("auth_url", names, source).AbsoluteUri.Replace("/v2.0", "", StringComparison.Ordinal));

@@ -41,7 +41,8 @@ internal sealed class ServerList(ComputeService compute, TimeSpan pageTimeout, T
         }
     }
 
-    private static Project Failed(string error, TimeSpan? retryAfter = null) => new(new CloudListing([], error) { RetryAfter = retryAfter });
+    private static Project Failed(string error, TimeSpan? retryAfter = null) =>
+        new(new CloudListing([], error) { RetryAfter = retryAfter });
 
     private (Task<Project> Reading, bool IsUsable) Join(string group)
     {
@@ -80,7 +81,7 @@ internal sealed class ServerList(ComputeService compute, TimeSpan pageTimeout, T
     }
 
     /// <summary>
-    /// Reads until a page is empty. A short page without a next link need not be the last: Nova removes duplicates after it applies the limit.
+    /// Reads until a page is empty. A short page without a next link need not be the last: Nova removes duplicates after the limit.
     /// </summary>
     /// <returns>Null if the server that served as the marker was purged meanwhile.</returns>
     private async Task<Project?> ReadPagesAsync()

@@ -29,7 +29,7 @@ public sealed class Converger(ConvergerLimits limits)
     private readonly BuildBackoff _builds = new(limits);
     private ConvergenceGoal? _goal;
     private IReadOnlyList<CloudServer> _servers = [];
-    private string? _reported;
+    private string? _reported = "";
     private string _failure = "";
     private long _spentVersion;
     private long _timer;
@@ -237,7 +237,8 @@ public sealed class Converger(ConvergerLimits limits)
         if (plan.IsConverged)
         {
             _builds.Reset();
-            return _goal.IsDirty || IsNews([]) ? Settle([], isConverged: true, TimeSpan.Zero) : Rest();
+            var isOutdated = _goal.IsDirty || _goal.HasErrors || _goal.Servers.Count > _servers.Count;
+            return isOutdated || IsNews([]) ? Settle([], isConverged: true, TimeSpan.Zero) : Rest();
         }
 
         if (!_goal!.IsDirty)
@@ -305,7 +306,8 @@ public sealed class Converger(ConvergerLimits limits)
         }
 
         _failures = 0;
-        return _hasUnrecordedServers ? Settle(Errors(), isConverged: false, pause: null) : BeginRound();
+        var errors = Errors();
+        return _hasUnrecordedServers || (errors.Length > 0 && IsNews(errors)) ? Settle(errors, isConverged: false, pause: null) : BeginRound();
     }
 
     private IReadOnlyList<ConvergerOutput> OnSettled()

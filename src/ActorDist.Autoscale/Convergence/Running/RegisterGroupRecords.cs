@@ -156,7 +156,12 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
 
     private static CloudServer ServerOf(GroupServer server) => new(
         server.Id,
-        server.Phase switch { ServerPhase.Active => ServerStatus.Active, ServerPhase.Pending => ServerStatus.Build, _ => ServerStatus.Error },
+        server.Phase switch
+        {
+            ServerPhase.Active => ServerStatus.Active,
+            ServerPhase.Pending => ServerStatus.Build,
+            _ => ServerStatus.Error,
+        },
         Token: "",
         server.CreatedMs,
         server.LaunchVersion);
