@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using ActorDist.Client;
 
 namespace ActorDist.Testbed.Processes;
 
@@ -57,6 +58,11 @@ internal static class LabCredentials
             request.Headers.TryAddWithoutValidation("Authorization", Authorization.Value);
         return request;
     }
+
+    /// <summary>Adds the CA and the token to the options of a client whose nodes use HTTPS.</summary>
+    public static ClientOptions Secure(ClientOptions options) => options.Nodes is [{ Scheme: "https" }, ..]
+        ? options with { Authority = new X509Certificate2Collection(Authority.Value), Token = Authorization.Value[Bearer.Length..] }
+        : options;
 
     /// <summary>A client of one node, which trusts the CA and sends the token.</summary>
     public static HttpClient Client(Uri node, TimeSpan timeout) => new(new SocketsHttpHandler { SslOptions = ClientOptions() })
