@@ -55,8 +55,8 @@ public sealed record NodeDescription(string Name, string Address, string Http, s
 
     /// <summary>Why two nodes cannot work together; null where they can.</summary>
     public string? Refusal(NodeDescription other) =>
-        other.OldestWire > NewestWire ? $"{other.Name} runs a version of the product that no longer speaks with that of {Name}: upgrade {Name}"
-        : OldestWire > other.NewestWire ? $"{other.Name} runs a version of the product with which that of {Name} no longer speaks: upgrade {other.Name}"
+        other.OldestWire > NewestWire ? $"{other.Name} runs a version that is too new for {Name}: upgrade {Name}"
+        : OldestWire > other.NewestWire ? $"{other.Name} runs a version that is too old for {Name}: upgrade {other.Name}"
         : null;
 
     /// <summary>Its HTTP as a base address.</summary>

@@ -140,9 +140,9 @@ internal static class SoakCommand
             if (nemesis.Lacks(Machine.Own, options.World) is not { } lack)
                 possible.Add(nemesis.Name);
             else if (options.Nemeses.Count == 0)
-                progress.Line($"not made here: {nemesis.Name}: {lack}");
+                progress.Line($"unavailable nemesis: {nemesis.Name}: {lack}");
             else
-                throw new ClusterException($"{nemesis.Name} cannot be made here: {lack}");
+                throw new ClusterException($"{nemesis.Name} cannot be injected on this machine: {lack}");
         }
 
         return possible;

@@ -15,7 +15,8 @@ internal sealed class SoakRun(SoakOptions options, string folder, SoakProgress p
 {
     /// <summary>What a soak shows.</summary>
     public const string Claim =
-        "Whatever works side by side and whatever breaks meanwhile: nothing acknowledged is lost, done twice or seen out of order, and all goes on after the heal.";
+        "Under concurrent workloads and faults, no acknowledged operation is lost, repeated or reordered, and the cluster recovers after "
+        + "the heal.";
 
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private readonly List<SoakRow> _rows = [];
@@ -50,7 +51,7 @@ internal sealed class SoakRun(SoakOptions options, string folder, SoakProgress p
             if (verdict.Verdict == Verdict.Held && !keep)
                 cluster.Delete();
             else
-                await Console.Error.WriteLineAsync($"The nodes' logs and data are left for a look: {cluster.Folder}");
+                await Console.Error.WriteLineAsync($"Node logs and data were kept in {cluster.Folder}");
         }
 
         return verdict;
@@ -94,7 +95,7 @@ internal sealed class SoakRun(SoakOptions options, string folder, SoakProgress p
         }
         catch (ClusterException e) when (_rows.Count > 0)
         {
-            result = new RoundResult(plan, [], [], (0, 0)) { Stuck = $"all nodes were ended, and they did not start again: {e.Message}" };
+            result = new RoundResult(plan, [], [], (0, 0)) { Stuck = $"the nodes did not restart after a full shutdown: {e.Message}" };
         }
 
         var row = SoakRow.Of(_rows.Count + 1, result);
@@ -113,7 +114,7 @@ internal sealed class SoakRun(SoakOptions options, string folder, SoakProgress p
                 $"          {fault.From,5:0.0} to {fault.To,5:0.0} s  {fault.What}: {(fault.NotMade is { } why ? $"not made: {why}" : fault.Evidence.Count == 0 ? "not proven" : string.Join("; ", fault.Evidence))}");
         }
 
-        progress.Line($"          {(row.ProgressMs is { } ms ? $"all were answered again {ms / 1000.0:0.0} s after the heal" : "progress after the heal was not seen")}");
+        progress.Line($"          {(row.ProgressMs is { } ms ? $"all workloads recovered {ms / 1000.0:0.0} s after the heal" : "progress after the heal was not seen")}");
         progress.Verdict($"round {row.Round}", row.Verdict, row.Reason);
         if (row.Verdict == Verdict.Violated)
             progress.Line($"once more: {Again(row.Seed)}");

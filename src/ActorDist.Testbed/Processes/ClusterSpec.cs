@@ -59,7 +59,7 @@ internal sealed record ClusterSpec(
     {
         if (!DurationText.TryParse(skew, out _))
         {
-            throw new ClusterException($"A clock's skew is a duration such as 250ms or -5s; '{skew}' is none.");
+            throw new ClusterException($"The clock skew '{skew}' is not a duration such as 250ms or -5s.");
         }
 
         return Nodes.Any(node => string.Equals(node.Name, name, StringComparison.Ordinal))

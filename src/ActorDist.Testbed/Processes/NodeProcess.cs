@@ -45,7 +45,7 @@ internal sealed class NodeProcess : OwnedProcess
     {
         if (State != NodeState.Ended)
         {
-            throw new ClusterException($"{Name} runs; kill or stop it before its disk is wiped.");
+            throw new ClusterException($"{Name} is running. Kill or stop it before wiping its disk.");
         }
 
         Directory.Delete(DataFolder, recursive: true);
@@ -72,7 +72,7 @@ internal sealed class NodeProcess : OwnedProcess
         }
 
         process.Send(Signal.Terminate);
-        await ExpectAsync(() => !process.IsAlive, "has not left and ended after SIGTERM; see its log, or kill it", timeout, cancellation);
+        await ExpectAsync(() => !process.IsAlive, "did not exit after SIGTERM; see its log, or kill it", timeout, cancellation);
     }
 
     /// <summary>The lock belongs to the process that holds it.</summary>

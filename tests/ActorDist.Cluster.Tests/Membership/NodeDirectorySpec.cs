@@ -54,7 +54,7 @@ public sealed class NodeDirectorySpec : IAsyncLifetime
         keeper.Tell(newer with { Name = "n3", Address = "akka.tcp://directory@127.0.0.1:2" });
         await Eventually.HoldsAsync(() => directory.Nodes.Any(node => node.Name is "n3"));
         Assert.DoesNotContain(directory.Nodes, node => node.Name is "n2");
-        Assert.Equal("n2 runs a version of the product that no longer speaks with that of n1: upgrade n1", self.Refusal(newer with { OldestWire = self.NewestWire + 1 }));
+        Assert.Equal("n2 runs a version that is too new for n1: upgrade n1", self.Refusal(newer with { OldestWire = self.NewestWire + 1 }));
         Assert.EndsWith("upgrade n1", (newer with { OldestWire = self.NewestWire + 1 }).Refusal(self), StringComparison.Ordinal);
     }
 
