@@ -42,7 +42,7 @@ internal sealed class FaultInjector(IReadOnlyList<SimulatedNode> nodes, Operator
         if (await UntilAsync(() => targets.TrueForAll(node => node.Machine.IsRunning)))
         {
             Console.WriteLine($"FAULT {fault}");
-            run.FaultBegan($"{fault}", $"{fault}");
+            run.FaultBegan($"{fault}", $"{fault}", ShapeOf(fault));
             var effect = await ApplyAsync(fault, targets);
             run.FaultsEnded($"{fault}", effect);
             Console.WriteLine($"HEALED {fault}: {effect}");
@@ -58,6 +58,20 @@ internal sealed class FaultInjector(IReadOnlyList<SimulatedNode> nodes, Operator
             await @operator.RepairAsync(RepairTimeout);
             _operatorTurn.Release();
         }
+    }
+
+    private FaultShape ShapeOf(ScheduledFault fault)
+    {
+        var others = nodes.Select(node => node.Name).Except(fault.Nodes, StringComparer.Ordinal);
+        var outgoing = fault.Nodes.SelectMany(_ => others, (from, to) => (From: from, To: to));
+        return fault.Kind switch
+        {
+            ClusterFault.Partition => FaultShape.OfLinks("cut", outgoing.Concat(outgoing.Select(link => (link.To, link.From)))),
+            ClusterFault.OneWayPartition => FaultShape.OfLinks("cut", outgoing),
+            ClusterFault.Delay => FaultShape.OfLinks("slow", outgoing),
+            ClusterFault.Pause => new FaultShape("paused", fault.Nodes),
+            _ => new FaultShape(fault.Kind >= ClusterFault.RemoveReplica ? "operator" : fault.KindName, fault.Nodes),
+        };
     }
 
     private static Task SleepAsync(double seconds) => Task.Delay(TimeSpan.FromSeconds(seconds), CancellationToken.None);

@@ -6,6 +6,7 @@ using ActorDist.Lab.Soak;
 using ActorDist.Lab.Soak.Workloads;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Scheduling;
+using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using Checked = ActorDist.Verification.Judgements.Verdict;
 using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
@@ -20,6 +21,7 @@ internal sealed class Scenario
     private static readonly TimeSpan RecoveryTimeout = Operator.RecoveryTimeout;
     private static readonly TimeSpan BootstrapTimeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan ObserveInterval = TimeSpan.FromSeconds(1);
 
     private readonly RunRecorder _run = new(new DemoTimeline(silent: true));
     private readonly ClusterHome _home = new(Machine.Current.Disk.Root);
@@ -51,8 +53,8 @@ internal sealed class Scenario
     {
         new Machine(CloudSpec.Name).Start(RunCloudAsync);
         var exercise = ExerciseAsync();
-        // A supervisor ends only by throwing.
-        await await Task.WhenAny([exercise, .. _nodes.Select(node => node.SuperviseAsync())]);
+        // Supervisors and observers end only by throwing.
+        await await Task.WhenAny([exercise, .. _nodes.Select(node => node.SuperviseAsync()), .. _nodes.Select(ObserveAsync)]);
         var (problem, traceHash) = (await exercise, Trace.Hash);
 
         _run.Phase(RunRecorder.Judging);
@@ -66,7 +68,10 @@ internal sealed class Scenario
                 "simulate cluster", Claim, "simulated", _plan.Seed, ClusterPlan.ReplayCommand(Path.Combine(_folder, ClusterOutcome.PlanFile)), _began,
                 [.. _nodes.Select(node => node.Name)], _plan.Settings, verdict, reason,
                 results.ToDictionary(each => $"operations of {each.Name}", each => (long)each.Operations.Count, StringComparer.Ordinal),
-                _run.Events, _run.Phases, _run.Faults, Availability: []),
+                _run.Events, _run.Phases, _run.Faults, Availability: [])
+            {
+                Marks = _run.Timeline.After(0),
+            },
             [.. results.Select(each => each.History!)]);
         return new ClusterOutcome(_plan.Seed, verdict, reason)
         {
@@ -83,6 +88,20 @@ internal sealed class Scenario
             CloudSpec.DefaultPort, Path.Combine(Machine.Current.Disk.Root, "cloud.db"), TimeSpan.FromMilliseconds(200), CloudOptions.UsualQuota);
         await using var cloud = await CloudHost.StartAsync(options, TimeProvider.System, CancellationToken.None);
         await cloud.WaitAsync(CancellationToken.None);
+    }
+
+    /// <summary>Records a node's state and its view of the members for the report's player.</summary>
+    private async Task ObserveAsync(SimulatedNode node)
+    {
+        for (var timeline = _run.Timeline; ; await Task.Delay(ObserveInterval, CancellationToken.None))
+        {
+            timeline.Add(new Mark(timeline.Now, MarkKind.Process, node.Name, Text: node.Machine.IsRunning ? "up" : "dead"));
+            var members = new Uri(node.Spec.Http, "cluster/members");
+            if (!node.Machine.IsRunning)
+                continue;
+            if (await NodeHttp.SendAsync(HttpMethod.Get, members, body: null, ObserveInterval, CancellationToken.None) is { IsDone: true } reply)
+                timeline.Sees(node.Name, reply.Read<MembersView>(members), _nodes.Select(each => each.Name));
+        }
     }
 
     /// <summary>Returns what kept the run from reaching its end, or null.</summary>

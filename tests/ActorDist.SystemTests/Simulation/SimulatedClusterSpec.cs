@@ -9,7 +9,7 @@ namespace ActorDist.SystemTests.Simulation;
 public sealed class SimulatedClusterSpec : SimulationTest
 {
     private static readonly ClusterPlan Blackout = new(
-        Seed: 1, Nodes: 3, GrowsFromOne: false, "production", [], ["requests"],
+        Seed: 1, Nodes: 3, GrowsFromOne: false, "production", [], ["registers"],
         [new(ClusterFault.PowerLoss, At: 2, For: 1, ["n1", "n2", "n3"]), new(ClusterFault.Pause, At: 6, For: 0.5, ["n2"])]);
 
     [Fact]
@@ -22,6 +22,26 @@ public sealed class SimulatedClusterSpec : SimulationTest
         Assert.Equal("held", (string?)runs[0]["verdict"]);
         Assert.Matches("^[0-9a-f]{16}$", (string?)runs[0]["traceHash"]);
         Assert.Equal((string?)runs[0]["traceHash"], (string?)runs[1]["traceHash"]);
+    }
+
+    [Fact]
+    public async Task A_sweep_reports_each_seed()
+    {
+        var runs = (await SimulateAsync([], 0, "--seed", "3", "--count", "2"))["runs"]!.AsArray();
+
+        Assert.Equal([(3, "held"), (4, "held")], runs.Select(run => ((int)run!["seed"]!, (string?)run["verdict"])));
+        Assert.NotEqual((string?)runs[0]!["traceHash"], (string?)runs[1]!["traceHash"]);
+    }
+
+    [Fact]
+    [FullTier]
+    public async Task The_patches_that_bring_back_old_bugs_still_apply()
+    {
+        var patches = Directory.GetFiles(Path.Combine(Script.Root, "tests/old-bugs"));
+
+        var result = await Script.RunAsync("/usr/bin/env", Folder.Path, ["git", "-C", Script.Root, "apply", "--check", .. patches]);
+
+        Assert.True(result.ExitCode == 0, result.Error);
     }
 
     [Fact]

@@ -10,8 +10,10 @@ namespace ActorDist.Lab.Simulation.WholeNode;
 /// <param name="Amount">Seconds of delay or of clock error, for the kinds that have one.</param>
 internal sealed record ScheduledFault(ClusterFault Kind, double At, double For, IReadOnlyList<string> Nodes, double Amount = 0)
 {
+    internal string KindName => JsonNamingPolicy.KebabCaseLower.ConvertName($"{Kind}");
+
     public override string ToString() =>
-        $"at {At:0.0} s for {For:0.0} s: {JsonNamingPolicy.KebabCaseLower.ConvertName($"{Kind}")} {string.Join(',', Nodes)}"
+        $"at {At:0.0} s for {For:0.0} s: {KindName} {string.Join(',', Nodes)}"
         + (Amount == 0 ? "" : $" by {Amount:0.###} s");
 }
 
