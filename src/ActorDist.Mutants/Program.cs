@@ -14,7 +14,8 @@ if (args is ["--list"])
 if (args.Length == 0 || Mutant.All.FirstOrDefault(each => string.Equals(each.Name, args[0], StringComparison.Ordinal)) is not { } mutant)
 {
     await Console.Error.WriteLineAsync(
-        $"A node that breaks one rule, for experiments to catch: actordist-mutant NAME, then what actordist takes. Names: {string.Join(", ", Mutant.All.Select(each => each.Name))}");
+        "Runs a deliberately broken node. Usage: actordist-mutant NAME [actordist options]. Names: "
+        + $"{string.Join(", ", Mutant.All.Select(each => each.Name))}");
     return badUsage;
 }
 

@@ -44,7 +44,7 @@ public sealed class RejoiningSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCr
         Start(N1);
         var reasons = "";
         await Eventually.HoldsAsync(
-            async () => (reasons = await ReasonsAsync(N1)).Contains("waits for a majority of its replicas n1, n2, n3, of which n1 is here", StringComparison.Ordinal),
+            async () => (reasons = await ReasonsAsync(N1)).Contains("Waiting for a majority of its replicas n1, n2, n3 (present: n1)", StringComparison.Ordinal),
             () => $"n1 says what it waits for; it says: {reasons}");
         await links.HealAsync(Cancellation);
         await UpAsync();

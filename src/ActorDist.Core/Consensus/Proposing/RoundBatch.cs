@@ -134,7 +134,8 @@ internal sealed class RoundBatch(int remembered)
         ? new Outcome(OutcomeKind.Done, state.Version, default, Reason: null) { State = state }
         : item.Result.Kind switch
         {
-            Evaluation.Settled => Outcome.Unknown(item.Since, "a late copy: its sender has declared the operation over"),
+            Evaluation.Settled => Outcome.Unknown(item.Since,
+                "the sender has already finished this operation, so the late copy was rejected"),
             Evaluation.Forgotten when item.IsOutOfRange => Outcome.Failed("the register changed too often in the meantime; try again") with
             {
                 RetryFrom = state.Version,
@@ -148,7 +149,7 @@ internal sealed class RoundBatch(int remembered)
                 RetryFrom = state.Version,
                 State = state,
             },
-            Evaluation.NoRoom => Outcome.Failed("the register is busy with operations that clients named; try again") with
+            Evaluation.NoRoom => Outcome.Failed("the register has too many recent operations with idempotency keys; try again") with
             {
                 Name = NameVerdict.NoRoom,
                 State = state,

@@ -95,7 +95,7 @@ internal sealed class StreamClients : ISoakWorkload
         if (!_hasEnded)
         {
             yield return Judgement.Undecided(
-                "streams", UnknownReason.NotJudgeable, "Undecided: the watchers were not given the time to come to the end.", new HistorySize(0, 0));
+                "streams", UnknownReason.NotJudgeable, "Undecided: the watchers had no time to catch up.", new HistorySize(0, 0));
             yield break;
         }
 
@@ -203,6 +203,6 @@ internal sealed class StreamClients : ISoakWorkload
             WorkloadPlace.Convergence,
             Interval,
             cancellation);
-        return isWhole ? ends : throw new HttpRequestException($"{ends.Count} nodes said how many events they have, and not all members did");
+        return isWhole ? ends : throw new HttpRequestException($"only {ends.Count} members reported their event counts");
     }
 }

@@ -47,7 +47,8 @@ internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
                 ? Judgement.Violated(
                     Property, "write-skew", $"Process {nobody.Process} found nobody of {nobody.Key} on duty, though each leaves only while the other stays.", [], size)
             : counts.Length == 0 || left == 0
-                ? Judgement.Undecided(Property, UnknownReason.NothingTested, $"Undecided: {counts.Length} counts beside {left} changes.", size)
+                ? Judgement.Undecided(Property, UnknownReason.NothingTested,
+                    $"Undecided: only {counts.Length} reads and {left} changes succeeded.", size)
             : Judgement.Held(Property, $"Somebody was on duty in each of {counts.Length} counts beside {left} changes.", size);
     }
 
