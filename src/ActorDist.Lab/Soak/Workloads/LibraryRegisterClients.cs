@@ -1,5 +1,6 @@
 using System.Text;
 using ActorDist.Client;
+using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Models.VersionedRegister;
 
@@ -20,8 +21,8 @@ internal sealed class LibraryRegisterClients(WorkloadPlace place) : RegisterClie
         Uri[] nodes = [.. Place.Nodes.Select(node => node.Spec.Http)];
         _clients =
         [
-            .. nodes.Select((_, first) => new ClusterClient(
-                new ClientOptions([.. nodes[first..], .. nodes[..first]]) { Timeout = AttemptTimeout, Patience = Place.RetryFor })),
+            .. nodes.Select((_, first) => new ClusterClient(LabCredentials.Secure(
+                new ClientOptions([.. nodes[first..], .. nodes[..first]]) { Timeout = AttemptTimeout, Patience = Place.RetryFor }))),
         ];
         try
         {
