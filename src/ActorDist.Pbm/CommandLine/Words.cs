@@ -5,10 +5,9 @@ namespace ActorDist.Pbm.CommandLine;
 /// <summary>Splits an interactive line as a shell would: blanks separate, single and double quotes keep blanks, a backslash escapes.</summary>
 internal static class Words
 {
-    /// <exception cref="UsageException">A quote is not closed.</exception>
-    public static IReadOnlyList<string> Split(string line) => Read(line, out _, out var quote) is var words && quote == '\0'
-        ? words
-        : throw new UsageException($"a {quote} is not closed");
+    /// <exception cref="UsageException">A quote is not closed, or the line would lose characters that were meant as data.</exception>
+    public static IReadOnlyList<string> Split(string line) =>
+        Read(line, out _, out var error) is var words && error is null ? words : throw new UsageException(error);
 
     /// <summary>The same for a line that is being typed: a quote may be open.</summary>
     public static IReadOnlyList<string> SplitOpen(string line) => Read(line, out _, out _);
@@ -36,17 +35,26 @@ internal static class Words
 
     private static bool IsSpecial(char c) => char.IsWhiteSpace(c) || c is '\\' or '"' or '\'';
 
-    private static List<string> Read(string line, out int start, out char quote)
+    /// <summary>Whether a double quote between these parts of a word looks like the start of a JSON string.</summary>
+    private static bool IsInJson(ReadOnlySpan<char> before, ReadOnlySpan<char> after, bool isQuoted) => isQuoted
+        ? before.TrimEnd() is [.., '{' or '['] && after is [var next, ..] && char.IsLetterOrDigit(next)
+        : before is ['{' or '[', ..] or [.., '{' or '['];
+
+    private static List<string> Read(string line, out int start, out string? error)
     {
         var words = new List<string>();
         var word = new StringBuilder();
-        (var inWord, quote, start) = (false, '\0', line.Length);
+        (var inWord, var quote, var opened, start, error) = (false, '\0', 0, line.Length, null);
         for (var i = 0; i < line.Length; i++)
         {
             var c = line[i];
             if (!inWord && !char.IsWhiteSpace(c))
                 (inWord, start) = (true, i);
-            if (c == '\\' && quote != '\'' && i + 1 < line.Length)
+            if (c == '\\' && quote == '\0' && i + 1 == line.Length)
+                error ??= $"column {i + 1}: the line ends with a backslash. Write each command on one line";
+            if (c == '"' && quote != '\'' && IsInJson(line.AsSpan(start..i), line.AsSpan(i + 1), isQuoted: quote == '"'))
+                error ??= $"column {i + 1}: this double quote would be removed. Enclose JSON in single quotes";
+            if (c == '\\' && i + 1 < line.Length && (quote == '\0' || quote == '"' && line[i + 1] is '"' or '\\' or '$' or '`'))
             {
                 word.Append(line[++i]);
             }
@@ -59,7 +67,7 @@ internal static class Words
             }
             else if (c is '"' or '\'')
             {
-                quote = c;
+                (quote, opened) = (c, i);
             }
             else if (!char.IsWhiteSpace(c))
             {
@@ -73,6 +81,8 @@ internal static class Words
             }
         }
 
+        if (quote != '\0')
+            error ??= $"column {opened + 1}: the quote {quote} is not closed";
         if (inWord)
             words.Add(word.ToString());
         return words;
