@@ -115,15 +115,15 @@ public sealed class HistoryFileTests
     {
         var packed = Packed(Encoding.UTF8.GetBytes(string.Concat(Enumerable.Repeat(Lines, 1_000))));
         foreach (var length in new[] { packed.Length - 1, packed.Length - 8, packed.Length - 20, packed.Length / 2, 12 })
-            Assert.Contains("cut off", Assert.Throws<FormatException>(() => HistoryFile.Read(packed[..length])).Message, StringComparison.Ordinal);
+            Assert.Contains("truncated", Assert.Throws<FormatException>(() => HistoryFile.Read(packed[..length])).Message, StringComparison.Ordinal);
         Assert.Equal(8_000, HistoryFile.Read([.. packed, .. packed]).Count);
     }
 
     [Theory]
-    [InlineData("", "there is no event in it")]
-    [InlineData("[]", "there is no event in it")]
-    [InlineData("History of today\n{\"process\":0}", "there is no event in it; it begins with 'History of today")]
-    [InlineData("```json\n{\"process\":0}\n```", "there is no event in it; it begins with '```json")]
+    [InlineData("", "it contains no events")]
+    [InlineData("[]", "it contains no events")]
+    [InlineData("History of today\n{\"process\":0}", "it contains no events. It starts with 'History of today")]
+    [InlineData("```json\n{\"process\":0}\n```", "it contains no events. It starts with '```json")]
     [InlineData("PK\u0003\u0004", "it is a zip archive: unpack it first, with unzip")]
     [InlineData("[{\"process\":0,\"type\":\"ok\",\"f\":\"read\"},\n\n{\"process\":0}]", "Line 3: 'type' must be a name")]
     [InlineData("[{\"process\":0,\"type\":\"ok\",\"f\":\"read\"},\n{\"process\":0", "Line 2: ")]
@@ -133,7 +133,7 @@ public sealed class HistoryFileTests
 
     [Fact]
     public void An_older_encoding_is_named_with_its_line() => Assert.StartsWith(
-        "line 5 is no UTF-8",
+        "line 5 is not valid UTF-8",
         Assert.Throws<FormatException>(() => HistoryFile.Read([.. Encoding.UTF8.GetBytes(Lines), .. "{\"f\":\"caf"u8, 0xE9, .. "\"}"u8])).Message,
         StringComparison.Ordinal);
 
@@ -157,9 +157,9 @@ public sealed class HistoryFileTests
         var last = Log.LastIndexOf(part, StringComparison.Ordinal);
         var log = string.Concat(Log.AsSpan(0, last), damaged, Log.AsSpan(last + part.Length));
         var once = Assert.Throws<FormatException>(() => HistoryFile.Read(Encoding.UTF8.GetBytes(log))).Message;
-        Assert.StartsWith("1 damaged line, so the rest proves nothing. Line 5: ", once, StringComparison.Ordinal);
+        Assert.StartsWith("1 damaged line, so the history cannot be checked. Line 5: ", once, StringComparison.Ordinal);
         var often = Assert.Throws<FormatException>(() => HistoryFile.Read(Encoding.UTF8.GetBytes(string.Join('\n', Enumerable.Repeat(log, 7))))).Message;
-        Assert.StartsWith("7 damaged lines, so the rest proves nothing. Line 5: ", often, StringComparison.Ordinal);
+        Assert.StartsWith("7 damaged lines, so the history cannot be checked. Line 5: ", often, StringComparison.Ordinal);
         Assert.EndsWith("; and 2 more", often, StringComparison.Ordinal);
     }
 

@@ -66,7 +66,7 @@ public sealed class JsonLinesHistoryTests
     [InlineData("{\"process\":0", "Line 2: ")]
     [InlineData("[1]", "Line 2: an event must be a map")]
     [InlineData("{\"process\":-1,\"type\":\"ok\",\"f\":\"read\"}", "Line 2: 'process' must be an integer of 0 or more, or nemesis")]
-    [InlineData("{\"process\":0,\"type\":\"done\",\"f\":\"read\"}", "Line 2: 'done' is no type of an event")]
+    [InlineData("{\"process\":0,\"type\":\"done\",\"f\":\"read\"}", "Line 2: unknown event type 'done'")]
     [InlineData("{\"process\":0,\"type\":\"ok\"}", "Line 2: 'f' must be a name")]
     public void A_damaged_line_is_named(string line, string expected)
     {

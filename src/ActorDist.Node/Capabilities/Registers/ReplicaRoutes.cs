@@ -110,7 +110,7 @@ public static class ReplicaRoutes
 
         if (names.Any(string.IsNullOrWhiteSpace))
         {
-            throw RefusedRequestException.BadRequest($"{field} must hold names of nodes, such as n4; one is empty.");
+            throw RefusedRequestException.BadRequest($"{field} contains an empty name. Use node names such as n4.");
         }
 
         return names.Distinct(StringComparer.Ordinal).Count() == names.Count

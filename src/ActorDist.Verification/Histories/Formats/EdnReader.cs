@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Numerics;
 using System.Text;
 using System.Text.Json.Nodes;
 
@@ -95,7 +96,7 @@ internal sealed class EdnReader(TextReader source)
             case '#':
                 return ReadTagged();
             case ']' or ')' or '}':
-                throw Error($"'{_text[_at]}' closes nothing");
+                throw Error($"unmatched '{_text[_at]}'");
             default:
                 return ReadToken();
         }
@@ -109,7 +110,16 @@ internal sealed class EdnReader(TextReader source)
         if (Has(0) && _text[_at] == '#')
             return ReadToken();
         ReadToken();
-        return ReadValue();
+        return ReadPrefixed();
+    }
+
+    /// <summary>Reads the value after a tag or a discard mark. A chain of them recurses, so it counts as nesting.</summary>
+    private JsonNode? ReadPrefixed()
+    {
+        Descend();
+        var value = ReadValue();
+        _depth--;
+        return value;
     }
 
     private JsonArray ReadSequence(char close)
@@ -141,6 +151,11 @@ internal sealed class EdnReader(TextReader source)
     private void Enter()
     {
         _at++;
+        Descend();
+    }
+
+    private void Descend()
+    {
         if (++_depth > DeepestNesting)
             throw Error($"nesting is deeper than {DeepestNesting}");
     }
@@ -188,6 +203,10 @@ internal sealed class EdnReader(TextReader source)
                 return '\n';
             case 't':
                 return '\t';
+            case 'b':
+                return '\b';
+            case 'f':
+                return '\f';
             case 'r':
                 return '\r';
             case '"':
@@ -198,7 +217,7 @@ internal sealed class EdnReader(TextReader source)
                 _at += HexDigits;
                 return (char)code;
             default:
-                throw Error($"'\\{_text[_at]}' is no escape in a string");
+                throw Error($"invalid escape sequence '\\{_text[_at]}' in a string");
         }
     }
 
@@ -212,7 +231,7 @@ internal sealed class EdnReader(TextReader source)
             _at++;
         var token = new string(_text, start, _at - start);
         if (token.Length == 0)
-            throw Error(Has(0) ? $"'{_text[_at]}' cannot stand here" : "the text ends inside a value");
+            throw Error(Has(0) ? $"unexpected character '{_text[_at]}'" : "the text ends inside a value");
         if (token[0] == ':')
             return JsonValue.Create(token[1..]);
         if (char.IsAsciiDigit(token[^1]) || token[^1] is 'N' or 'M')
@@ -220,8 +239,10 @@ internal sealed class EdnReader(TextReader source)
             var digits = token.TrimEnd('N', 'M');
             if (long.TryParse(digits, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var integer))
                 return JsonValue.Create(integer);
+            if (BigInteger.TryParse(digits, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var large))
+                return JsonNode.Parse(large.ToString(CultureInfo.InvariantCulture))!.AsValue();
             if (double.TryParse(digits, NumberStyles.Float, CultureInfo.InvariantCulture, out var real))
-                return JsonValue.Create(real);
+                return double.IsFinite(real) ? JsonValue.Create(real) : throw Error($"the number '{token}' is out of range");
         }
 
         return token switch
@@ -249,7 +270,7 @@ internal sealed class EdnReader(TextReader source)
             else if (_text[_at] == '#' && Has(1) && _text[_at + 1] == '_')
             {
                 _at += 2;
-                ReadValue();
+                ReadPrefixed();
             }
             else
             {

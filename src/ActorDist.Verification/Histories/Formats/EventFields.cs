@@ -15,19 +15,6 @@ internal static class EventFields
     {
         if (node is not JsonObject map)
             throw new FormatException("an event must be a map");
-        try
-        {
-            return Read(map, position);
-        }
-        catch (ArgumentException error)
-        {
-            // Json maps find out on their first use.
-            throw new FormatException("the event has a field twice", error);
-        }
-    }
-
-    private static HistoryEvent Read(JsonObject map, long position)
-    {
         var key = map["key"];
 
         // Elle needs neither a function nor a process for a transaction, so its histories may omit them.
@@ -65,7 +52,7 @@ internal static class EventFields
         "ok" => EventType.Ok,
         "fail" => EventType.Fail,
         "info" => EventType.Info,
-        _ => throw new FormatException($"'{name}' is no type of an event; types are invoke, ok, fail, info"),
+        _ => throw new FormatException($"unknown event type '{name}'. Expected invoke, ok, fail or info"),
     };
 
     /// <summary>Writes an event as a JSON object.</summary>

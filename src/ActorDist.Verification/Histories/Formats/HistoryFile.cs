@@ -46,8 +46,8 @@ public static class HistoryFile
         return events.Count > 0
             ? events
             : throw new FormatException(text.AsSpan().Trim() is { IsEmpty: false } some
-                ? $"there is no event in it; it begins with '{some[..Math.Min(Shown, some.Length)]}'"
-                : "there is no event in it");
+                ? $"it contains no events. It starts with '{some[..Math.Min(Shown, some.Length)]}'"
+                : "it contains no events");
     }
 
     /// <summary>In JSON the first name of the first map is in quotes, with a colon behind it.</summary>

@@ -91,10 +91,11 @@ internal static class HistoryText
         foreach (var range in contents.Split((byte)'\n'))
         {
             if (!Utf8.IsValid(contents[range]))
-                throw new FormatException($"line {line} is no UTF-8: the file is damaged, or in an older encoding (iconv -f WINDOWS-1252 -t UTF-8 converts it)");
+                throw new FormatException(
+                    $"line {line} is not valid UTF-8. The file is damaged or has another encoding (try iconv -f WINDOWS-1252 -t UTF-8)");
             line++;
         }
     }
 
-    private static FormatException Damaged(Exception? cause) => new("it is packed with gzip, and damaged or cut off", cause);
+    private static FormatException Damaged(Exception? cause) => new("the gzip data is damaged or truncated", cause);
 }

@@ -29,7 +29,8 @@ public static partial class JepsenLog
             return events;
         var more = damaged.Count > Named ? $"; and {damaged.Count - Named} more" : "";
         throw new FormatException(
-            $"{damaged.Count} damaged line{(damaged.Count == 1 ? "" : "s")}, so the rest proves nothing. {string.Join("; ", damaged.Take(Named))}{more}");
+            $"{damaged.Count} damaged line{(damaged.Count == 1 ? "" : "s")}, so the history cannot be checked. "
+            + $"{string.Join("; ", damaged.Take(Named))}{more}");
     }
 
     private static List<HistoryEvent> Read(TextReader reader, EventCollector events, out List<string> damaged)
@@ -74,7 +75,7 @@ public static partial class JepsenLog
             throw new FormatException("expected process, :type, :function and value");
         var process = HistoryEvent.Nemesis;
         if (!isNemesis && !int.TryParse(fields[0], NumberStyles.None, CultureInfo.InvariantCulture, out process))
-            throw new FormatException($"'{fields[0]}' is no process");
+            throw new FormatException($"'{fields[0]}' is not a process ID");
         var type = EventFields.ReadType(fields[1][1..]);
 
         // What the nemesis did may be written in any way, and no judge asks.
@@ -94,14 +95,14 @@ public static partial class JepsenLog
         }
         catch (FormatException error)
         {
-            throw new FormatException($"'{text}' is no value", error);
+            throw new FormatException($"'{text}' is not a valid value", error);
         }
 
         if (type is EventType.Fail or EventType.Info && text[0] == ':')
             return (null, value);
         var rest = edn.Rest.Trim();
         if (type is EventType.Invoke or EventType.Ok && rest is [not (':' or '[' or '{' or '"'), ..])
-            throw new FormatException($"'{rest}' stands behind the value");
+            throw new FormatException($"unexpected '{rest}' after the value");
         return (value, rest.Length == 0 ? null : JsonValue.Create(rest.TrimStart(':')));
     }
 

@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Text;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 
 namespace ActorDist.Verification.Histories.Formats;
 
@@ -11,8 +10,6 @@ namespace ActorDist.Verification.Histories.Formats;
 /// </summary>
 public static class JsonLinesHistory
 {
-    private static readonly JsonNodeOptions Names = new() { PropertyNameCaseInsensitive = true };
-
     private static readonly JsonDocumentOptions Leniently = new() { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip };
 
     private static readonly JsonReaderOptions Values =
@@ -76,9 +73,9 @@ public static class JsonLinesHistory
                     break;
                 }
 
-                events.Add(EventFields.Read(JsonNode.Parse(value, Names, Leniently), events.Count));
+                events.Add(EventFields.Read(JsonTree.Of(JsonElement.Parse(value, Leniently), isEvent: true), events.Count));
             }
-            catch (Exception error) when (error is FormatException or JsonException)
+            catch (Exception error) when (error is FormatException or JsonException or InvalidOperationException)
             {
                 throw Located(line, error);
             }
@@ -98,7 +95,7 @@ public static class JsonLinesHistory
     private static HistoryEvent? TryReadPlain(ReadOnlySpan<byte> line, int position)
     {
         var json = new Utf8JsonReader(line, Values);
-        return line.StartsWith("{"u8) && json.Read() && PlainJsonEvent.TryRead(ref json, position, Names) is { } plain
+        return line.StartsWith("{"u8) && json.Read() && PlainJsonEvent.TryRead(ref json, position) is { } plain
             && json.BytesConsumed == line.Length ? plain : null;
     }
 
@@ -106,7 +103,7 @@ public static class JsonLinesHistory
     {
         try
         {
-            return JsonNode.Parse(text, Names, Leniently) is JsonObject;
+            return JsonElement.Parse(text, Leniently).ValueKind == JsonValueKind.Object;
         }
         catch (JsonException)
         {
@@ -127,8 +124,8 @@ public static class JsonLinesHistory
                 var start = (int)json.TokenStartIndex;
                 line += bytes[counted..start].Count((byte)'\n');
                 counted = start;
-                var plain = events.IsCompact ? PlainJsonEvent.TryRead(ref json, events.Count, Names) : null;
-                events.Add(plain ?? EventFields.Read(JsonNode.Parse(ref json, Names), events.Count));
+                var plain = events.IsCompact ? PlainJsonEvent.TryRead(ref json, events.Count) : null;
+                events.Add(plain ?? EventFields.Read(JsonTree.Of(JsonElement.ParseValue(ref json), isEvent: true), events.Count));
             }
 
             return events.Events;
@@ -137,7 +134,7 @@ public static class JsonLinesHistory
         {
             throw Located(firstLine + (int)(error.LineNumber ?? 0), error);
         }
-        catch (FormatException error)
+        catch (Exception error) when (error is FormatException or InvalidOperationException)
         {
             throw Located(line, error);
         }

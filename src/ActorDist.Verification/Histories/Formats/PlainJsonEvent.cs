@@ -7,7 +7,7 @@ namespace ActorDist.Verification.Histories.Formats;
 internal static class PlainJsonEvent
 {
     /// <summary>Reads the object at the reader's token. If the result is null, the reader has not moved.</summary>
-    public static HistoryEvent? TryRead(ref Utf8JsonReader reader, long position, JsonNodeOptions options)
+    public static HistoryEvent? TryRead(ref Utf8JsonReader reader, long position)
     {
         if (reader.TokenType != JsonTokenType.StartObject)
             return null;
@@ -22,7 +22,7 @@ internal static class PlainJsonEvent
             json.Read();
             if (name.SequenceEqual("value"u8) && !hasValue)
             {
-                (value, hasValue) = (ReadValue(ref json, options), true);
+                (value, hasValue) = (ReadValue(ref json), true);
                 continue;
             }
 
@@ -59,7 +59,7 @@ internal static class PlainJsonEvent
         return true;
     }
 
-    private static JsonNode? ReadValue(ref Utf8JsonReader json, JsonNodeOptions options)
+    private static JsonNode? ReadValue(ref Utf8JsonReader json)
     {
         switch (json.TokenType)
         {
@@ -72,10 +72,10 @@ internal static class PlainJsonEvent
             case JsonTokenType.StartArray:
                 var list = new JsonArray();
                 while (json.Read() && json.TokenType != JsonTokenType.EndArray)
-                    list.Add(ReadValue(ref json, options));
+                    list.Add(ReadValue(ref json));
                 return list;
             default:
-                return JsonNode.Parse(ref json, options);
+                return JsonTree.Of(JsonElement.ParseValue(ref json));
         }
     }
 }

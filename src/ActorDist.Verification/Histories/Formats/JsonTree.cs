@@ -1,0 +1,32 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+
+namespace ActorDist.Verification.Histories.Formats;
+
+/// <summary>Decodes JSON completely. A parsed <see cref="JsonNode"/> is lazy, and would report damage later, inside a checker.</summary>
+internal static class JsonTree
+{
+    /// <exception cref="FormatException">An object has a duplicate field.</exception>
+    /// <exception cref="InvalidOperationException">A string is not valid Unicode.</exception>
+    public static JsonNode? Of(JsonElement json, bool isEvent = false) => json.ValueKind switch
+    {
+        JsonValueKind.Array => new JsonArray([.. json.EnumerateArray().Select(item => Of(item))]),
+        JsonValueKind.String => JsonValue.Create(json.GetString()),
+        JsonValueKind.Object => Map([.. json.EnumerateObject().Select(field => (field.Name, Of(field.Value)))], isEvent),
+        _ => JsonValue.Create(json),
+    };
+
+    private static JsonObject Map((string Name, JsonNode? Value)[] fields, bool isEvent)
+    {
+        // Inside a value, names that differ only in case are different keys.
+        var ignoresCase = isEvent || fields.DistinctBy(field => field.Name, StringComparer.OrdinalIgnoreCase).Count() == fields.Length;
+        var map = new JsonObject(new JsonNodeOptions { PropertyNameCaseInsensitive = ignoresCase });
+        foreach (var (name, value) in fields)
+        {
+            if (!map.TryAdd(name, value))
+                throw new FormatException($"the event has a field twice: '{name}'");
+        }
+
+        return map;
+    }
+}
