@@ -127,6 +127,6 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
 
     private static NodeAddress? FromEnvironment() =>
         Environment.GetEnvironmentVariable("PBM_ADDRESS") is not { Length: > 0 } text ? null
-        : NodeAddress.TryParse(text, out var address) ? address
+        : NodeAddress.Parse(text) is { } address ? address
         : throw new UsageException($"the environment's PBM_ADDRESS is '{text}'; write host:port");
 }

@@ -1,3 +1,4 @@
+using ActorDist.Pbm.CommandLine;
 using ActorDist.Pbm.Protocol;
 using Xunit;
 
@@ -30,4 +31,14 @@ public sealed class NodeAddressTests
     [InlineData("")]
     [InlineData(null)]
     public void Should_leave_other_words_to_the_command(string? text) => Assert.False(NodeAddress.TryParse(text, out _));
+
+    [Theory]
+    [InlineData("somehost cluster show", "somehost:9110")]
+    [InlineData("somehost --json register get -k a", "somehost:9110")]
+    [InlineData("somehost -f commands", "somehost:9110")]
+    [InlineData("help cluster show", null)]
+    [InlineData("autoscale cloud show", null)]
+    [InlineData("tally log -n visits", null)]
+    public void Should_take_a_short_name_before_a_command_as_the_host(string line, string? address) =>
+        Assert.Equal(address, Invocation.Parse(line.Split(' ')).Address?.ToString());
 }

@@ -8,6 +8,13 @@ namespace ActorDist.Pbm.CommandLine;
 /// </summary>
 internal sealed record Invocation
 {
+    /// <summary>The built-in palettes. They tell a short host name from a command before any node has been asked.</summary>
+    private static readonly string[] Palettes =
+    [
+        "actor", "autoscale", "backup", "cloud", "cluster", "cluster-sharding", "crdt", "events", "fault", "log", "names", "overview",
+        "phi", "quorum", "recipe", "register", "replicas", "system", "txn",
+    ];
+
     public NodeAddress? Address { get; private init; }
 
     /// <summary>The words from the palette's name on.</summary>
@@ -55,10 +62,12 @@ internal sealed record Invocation
                 break;
             if (invocation.Address is null && NodeAddress.TryParse(word, out var address))
                 invocation = invocation with { Address = address };
+            else if (invocation.Address is null && NodeAddress.Parse(word) is { } host && IsBeforeCommand(arguments, i))
+                invocation = invocation with { Address = host };
             else if (word.StartsWith('-'))
                 throw new UsageException($"unknown option '{word}'; `pbm help` lists the options");
             else if (word.Contains(':'))
-                throw new UsageException($"'{word}' is no address; write host:port with a port from 1 to 65535");
+                throw new UsageException($"'{word}' is not an address; write host:port with a port from 1 to 65535");
             else
                 break;
         }
@@ -67,7 +76,7 @@ internal sealed record Invocation
         if (words is ["help", .. var topic])
             (invocation, words) = (invocation with { Help = true }, topic);
         if (invocation.Script is not null && words.Length > 0)
-            throw new UsageException($"-f runs the commands of a file; '{words[0]}' is one too many");
+            throw new UsageException($"-f runs the commands of a file; remove '{words[0]}'");
         return invocation with { Words = words };
     }
 
@@ -77,7 +86,7 @@ internal sealed record Invocation
     {
         var words = CommandLine.Words.Split(line);
         var invocation = Parse(words is ["pbm", ..] ? [.. words.Skip(1)] : words);
-        return invocation.Script is null ? invocation : throw new UsageException("-f belongs to the command line of pbm itself, not into a line that it runs");
+        return invocation.Script is null ? invocation : throw new UsageException("-f cannot be used in a script or at the prompt");
     }
 
     /// <summary>
@@ -120,6 +129,24 @@ internal sealed record Invocation
         }
 
         return null;
+    }
+
+    /// <summary>Whether a word is followed by a complete built-in command, as in <c>pbm node1 cluster show</c>.</summary>
+    private static bool IsBeforeCommand(IReadOnlyList<string> arguments, int index)
+    {
+        if (arguments[index] is "help" or "top" || IsPalette(arguments[index]))
+            return false;
+        var (options, next) = (new Invocation(), index + 1);
+        while (next < arguments.Count && OwnOptions.TryRead(ref options, arguments, ref next))
+            next++;
+        return arguments.Skip(next).ToArray() switch
+        {
+            ["-f", ..] => true,
+            [var palette, [not '-', ..], ..] => IsPalette(palette),
+            _ => false,
+        };
+
+        static bool IsPalette(string word) => Palettes.Contains(word, StringComparer.Ordinal);
     }
 
     private static PbmFrames.Command? Command(IReadOnlyList<PbmFrames.Palette> palettes, List<string> words) => words.Count < 2

@@ -4,6 +4,7 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using ActorDist.Cluster.Tls;
 
 namespace ActorDist.Pbm.Protocol;
 
@@ -22,7 +23,7 @@ internal static class PrivateStream
         var plain = new NetworkStream(socket, ownsSocket: true);
         if (socket.RemoteEndPoint is IPEndPoint { Address: var node } && IPAddress.IsLoopback(node))
             return plain;
-        var problem = "";
+        var (problem, anchors) = ("", Anchors());
         var tls = new SslStream(plain);
         try
         {
@@ -30,11 +31,11 @@ internal static class PrivateStream
                 new SslClientAuthenticationOptions
                 {
                     TargetHost = address.Host,
-                    CertificateChainPolicy = Policy(),
-                    RemoteCertificateValidationCallback = (_, certificate, _, errors) =>
+                    CertificateChainPolicy = new() { RevocationMode = X509RevocationMode.NoCheck, DisableCertificateDownloads = true },
+                    RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
                     {
-                        problem = Explain(errors, certificate);
-                        return errors == SslPolicyErrors.None;
+                        problem = Problem(anchors, certificate, chain, errors);
+                        return problem.Length == 0;
                     },
                 },
                 cancel);
@@ -43,20 +44,19 @@ internal static class PrivateStream
         catch (Exception e) when (e is AuthenticationException or IOException)
         {
             await tls.DisposeAsync();
-            throw new CannotConnectException($"no TLS with {address}: {(problem.Length > 0 ? problem : e.Message)}");
+            throw new CannotConnectException($"TLS handshake with {address} failed: {(problem.Length > 0 ? problem : e.Message)}");
         }
     }
 
-    private static X509ChainPolicy Policy()
+    private static X509Certificate2Collection Anchors()
     {
-        var policy = new X509ChainPolicy { RevocationMode = X509RevocationMode.NoCheck, DisableCertificateDownloads = true };
+        var anchors = new X509Certificate2Collection();
         if (Environment.GetEnvironmentVariable(AuthorityVariable) is not { Length: > 0 } path)
-            return policy;
+            return anchors;
         try
         {
-            policy.CustomTrustStore.ImportFromPemFile(path);
-            policy.TrustMode = X509ChainTrustMode.CustomRootTrust;
-            return policy;
+            anchors.ImportFromPemFile(path);
+            return anchors.Count > 0 ? anchors : throw new CryptographicException("it contains no PEM certificate");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or CryptographicException)
         {
@@ -64,14 +64,14 @@ internal static class PrivateStream
         }
     }
 
-    private static string Explain(SslPolicyErrors errors, X509Certificate? certificate) => errors switch
+    private static string Problem(X509Certificate2Collection anchors, X509Certificate? shown, X509Chain? chain, SslPolicyErrors errors)
     {
-        SslPolicyErrors.None => "",
-        _ when errors.HasFlag(SslPolicyErrors.RemoteCertificateChainErrors) =>
-            $"its certificate '{certificate?.Subject}' has expired, or comes from an authority that this machine does not know; "
-            + $"{AuthorityVariable}=FILE names the cluster's own (authority.pem of actordist init)",
-        _ when errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch) =>
-            $"its certificate '{certificate?.Subject}' is for another name; use the one that the node has",
-        _ => "it shows no certificate",
-    };
+        if (shown is not X509Certificate2 certificate)
+            return "the node presented no certificate";
+        if (TrustAnchors.Refusal(anchors, certificate, TrustAnchors.SentWith(chain)) is { } cause)
+            return $"its certificate '{certificate.Subject}' was rejected: {cause}. Set {AuthorityVariable} to the cluster's authority.pem";
+        return errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch)
+            ? $"its certificate '{certificate.Subject}' is for another name. Use that name, or run actordist init --renew --san NAME"
+            : "";
+    }
 }
