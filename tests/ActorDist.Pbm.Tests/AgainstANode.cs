@@ -90,7 +90,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
         {
             var (code, _, errors) = await Pbm(arguments);
             Assert.Equal(1, code);
-            Assert.Contains("n1 is reachable: let it leave", errors, StringComparison.Ordinal);
+            Assert.Contains("n1 is reachable. Use leave", errors, StringComparison.Ordinal);
             Assert.Contains("--force", errors, StringComparison.Ordinal);
         }
     }
@@ -160,7 +160,7 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
         using var file = new ScratchFile("5\n"u8.ToArray());
         var (code, _, errors) = await Pbm("log", "peek", $"-n@{file.Path}");
         Assert.Equal(1, code);
-        Assert.Contains(@"not '5\n': byte 2 of 2 is 0x0A (a line feed), which is no digit", errors, StringComparison.Ordinal);
+        Assert.Contains(@"not '5\n': byte 2 of 2 is 0x0A (a line feed), which is not a digit", errors, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -66,7 +66,7 @@ internal static class RegisterRows
         if (inspections.Count > 0)
             return new CommandResponse(string.Join('\n', rows), data: data);
         return new ErroredCommandResponse(
-            view.WaitingFor is { } waiting ? $"the replica set has not bootstrapped yet: {waiting}" : "no replica answered", data: data);
+            view.WaitingFor is { } waiting ? $"the registers are not bootstrapped yet: {waiting}" : "no replica answered", data: data);
     }
 
     private static string Row(RegisterInspection inspection)

@@ -57,9 +57,9 @@ public sealed class RegisterPaletteSpec : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("5\n", "byte 2 of 2 is 0x0A (a line feed), which is no digit")]
-    [InlineData("-5\r\n", "byte 3 of 4 is 0x0D (a carriage return), which is no digit")]
-    [InlineData("\ufeff5", "byte 1 of 4 is 0xEF, which is no digit")]
+    [InlineData("5\n", "byte 2 of 2 is 0x0A (a line feed), which is not a digit")]
+    [InlineData("-5\r\n", "byte 3 of 4 is 0x0D (a carriage return), which is not a digit")]
+    [InlineData("\ufeff5", "byte 1 of 4 is 0xEF, which is not a digit")]
     [InlineData("5x", null)]
     [InlineData("99999999999999999999", null)]
     public void What_nobody_sees_in_a_number_is_named(string value, string? fault) =>
@@ -158,6 +158,6 @@ public sealed class RegisterPaletteSpec : IAsyncLifetime
         _replicas.Inspections = [];
         await _pbm.AssertFailsAsync("no replica answered", "register", "stat", "-k", "a");
         _replicas.View = _replicas.View with { WaitingFor = "2 of 3 nodes are up" };
-        await _pbm.AssertFailsAsync("the replica set has not bootstrapped yet: 2 of 3 nodes are up", "register", "stat", "-k", "a");
+        await _pbm.AssertFailsAsync("the registers are not bootstrapped yet: 2 of 3 nodes are up", "register", "stat", "-k", "a");
     }
 }
