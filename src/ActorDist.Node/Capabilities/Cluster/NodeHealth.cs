@@ -3,6 +3,7 @@ using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Cluster.Replicas.Streams;
 using ActorDist.Cluster.Storage;
 using ActorDist.Node.Capabilities;
 using Akka.Actor;
@@ -69,6 +70,8 @@ internal sealed class NodeHealth(IServiceProvider services, NodeFoundation node,
 
     private IEnumerable<HealthFinding> Replication()
     {
+        foreach (var fallback in services.GetService<ReplicaStreamStatus>()?.Fallbacks ?? [])
+            yield return new("streams", HealthStatus.Warning, fallback.Message);
         if (services.GetRequiredService<IReplicas>().View.Reconfiguration.WaitsFor is { } reason)
         {
             yield return new(
