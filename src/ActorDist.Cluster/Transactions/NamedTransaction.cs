@@ -29,7 +29,8 @@ internal sealed class NamedTransaction(TransactionRequest request, string name)
         ulong[] spellings = [Fingerprint, FingerprintWith(unusedDelta: 0), FingerprintWith(unusedDelta: 1)];
         return Array.Exists(spellings, each => KeyedRequest.IsSame(result.Request, each) || result.Request == OfRejected(each))
             ? TransactionAnswerEncoding.DecodeAnswer(result.Answer)
-            : TransactionAnswer.Failed("the name was used for another transaction; nothing was done", TransactionRefusal.NameReused);
+            : TransactionAnswer.Failed(
+                "the idempotency key was used for another transaction; nothing was done", TransactionRefusal.NameReused);
     }
 
     public byte[] Record(TransactionAnswer answer, long period) => new TransactionResult(

@@ -55,7 +55,7 @@ internal sealed class TopScreen
     internal Table Draw(JsonElement look, string witness)
     {
         var time = look.GetProperty("time").GetDateTimeOffset();
-        var table = new Table().Border(TableBorder.Rounded).Title(Markup.Escape($"{time:HH:mm:ss}Z, as {witness} gathers it; Ctrl+C ends"));
+        var table = new Table().Border(TableBorder.Rounded).Title(Markup.Escape($"{time:HH:mm:ss}Z, as seen by {witness}; Ctrl+C exits"));
         foreach (var column in (string[])["node", "status", "shards", "entities", "under way", "req/s", "worst phi", "cannot reach", "memory", "up for"])
             table.AddColumn(column);
         foreach (var node in look.GetProperty("nodes").EnumerateArray())

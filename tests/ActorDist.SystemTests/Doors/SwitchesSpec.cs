@@ -169,7 +169,8 @@ public sealed partial class SwitchesSpec(RealCluster cluster) : SystemSpec(clust
                 words.AddRange(isFlag ? [name] : [name, Nonsense]);
             else if (Baseline.TryGetValue($"{what} {name}", out var value))
                 words.AddRange([name, value]);
-            TestContext.Current.TestOutputHelper?.WriteLine($"{Cluster.Clock.ElapsedMilliseconds} ms: {what} {(isGiven ? "with" : "without")} {name}");
+            TestContext.Current.TestOutputHelper?.WriteLine(
+                $"{Cluster.Clock.ElapsedMilliseconds} ms: {what} {(isGiven ? "with" : "without")} {name}");
             var (text, isUsage) = isGiven && module is "recipe" && name is "--wait"
                 ? await UnblockedAsync(words, key)
                 : await pbm.RunAsync(words, command.GetProperty("streaming").GetBoolean(), Cancellation);

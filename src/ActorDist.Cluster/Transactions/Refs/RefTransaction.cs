@@ -170,5 +170,5 @@ internal sealed class RefTransaction(ITransactions transactions, Isolation isola
     private static TransactionOperation Put(string name, ReadOnlyMemory<byte> content) => new(TransactionOperationKind.Put, name, content);
 
     /// <summary>Ends a body that is to run again. Whatever it makes of this, the run counts for nothing.</summary>
-    private sealed class RunAgainException(string why) : Exception($"The transaction runs again: {why}. Let this exception pass.");
+    private sealed class RunAgainException(string why) : Exception($"The transaction will be retried: {why}. Do not catch this exception.");
 }

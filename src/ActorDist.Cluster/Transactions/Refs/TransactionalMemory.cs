@@ -120,5 +120,6 @@ public static class TransactionalMemory
 
     private static T Result<T>(TransactionAnswer answer, string name) => answer.Memo is { } memo
         ? JsonSerializer.Deserialize<T>(memo.Span)!
-        : throw new TransactException(OutcomeKind.Failed, name, $"the name '{name}' was used for another transaction; nothing was done");
+        : throw new TransactException(OutcomeKind.Failed, name,
+            $"the idempotency key '{name}' was used for another transaction; nothing was done");
 }
