@@ -35,9 +35,9 @@ public sealed class FormatTests
     [Theory]
     [InlineData("[{:process 0 :type :ok :f :read", "Line 1: the text ends before '}'.")]
     [InlineData("\n{:process 0 :type}", "Line 2: the map has no value for 'type'.")]
-    [InlineData("\n\n]", "Line 3: ']' closes nothing.")]
+    [InlineData("\n\n]", "Line 3: unmatched ']'.")]
     [InlineData("\"abc", "Line 1: the text ends inside a string.")]
-    [InlineData("{:a \"\\q\"}", "Line 1: '\\q' is no escape in a string.")]
+    [InlineData("{:a \"\\q\"}", "Line 1: invalid escape sequence '\\q' in a string.")]
     [InlineData("{:a 1 :a 2}", "Line 1: the map has 'a' twice.")]
     [InlineData("[42]", "Event 0: an event must be a map.")]
     public void Damaged_edn_is_named(string text, string expected) =>
@@ -64,7 +64,7 @@ public sealed class FormatTests
 
     [Theory]
     [InlineData("INFO  jepsen.util - 0\t:invoke\t:read", "Line 1: expected process, :type, :function and value")]
-    [InlineData("INFO  jepsen.util - x\t:invoke\t:read\tnil", "Line 1: 'x' is no process")]
+    [InlineData("INFO  jepsen.util - x\t:invoke\t:read\tnil", "Line 1: 'x' is not a process ID")]
     public void A_damaged_log_line_is_named(string text, string expected) =>
         Assert.Equal(expected, Assert.Throws<FormatException>(() => JepsenLog.Read(new StringReader(text))).Message);
 
