@@ -11,7 +11,7 @@ public sealed record Nemesis(string Name, Func<TestedCluster, Random, Task<Begun
     public static Nemesis Partition { get; } = OfLinks("partition", (names, random) =>
     {
         var (few, many) = Halves(names, random);
-        return (new FaultShape.Partition(few, many), $"{string.Join(", ", few)} and {string.Join(", ", many)} are partitioned");
+        return (new FaultShape.Partition(few, many), $"partition {string.Join(", ", few)} / {string.Join(", ", many)}");
     });
 
     /// <summary>What a minority sends is lost; it hears the others.</summary>

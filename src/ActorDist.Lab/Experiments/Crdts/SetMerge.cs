@@ -50,7 +50,7 @@ internal sealed class SetMerge : IClusterExperiment
             await cluster.HealAsync(cancellation);
 
             cluster.Run.Phase($"flaky-{round}");
-            await cluster.BreakAsync(new LinkFault.Partition([alone], [right]), $"{alone} and {right} are partitioned", cancellation);
+            await cluster.BreakAsync(new LinkFault.Partition([alone], [right]), $"partition {alone} / {right}", cancellation);
             if (await OtherAsync([alone], name, "1,2,3") is { } notMerged)
                 return Finding.Violated(notMerged);
             await cluster.HealAsync(cancellation);

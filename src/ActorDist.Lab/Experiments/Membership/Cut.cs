@@ -53,7 +53,7 @@ internal sealed class Cut(int first, bool oneWay = false) : SplitExperiment
         if (!oneWay)
         {
             await cluster.BreakAsync(
-                new LinkFault.Partition(left, right), $"{Names.Of(left)} and {Names.Of(right)} are partitioned", cancellation);
+                new LinkFault.Partition(left, right), $"partition {Names.Of(left)} / {Names.Of(right)}", cancellation);
             return null;
         }
 

@@ -39,7 +39,7 @@ internal sealed class DoubleExecution : IClusterExperiment
         var (requests, naive) = (Workload.Of(cluster.Seed, Requests), new NaiveOwners(cluster.Run));
         cluster.Run.Phase("partition");
         await cluster.BreakAsync(
-            new LinkFault.Partition(Three, Two), $"{Names.Of(Three)} and {Names.Of(Two)} are partitioned", cancellation);
+            new LinkFault.Partition(Three, Two), $"partition {Names.Of(Three)} / {Names.Of(Two)}", cancellation);
         await UntilSuspectsAsync(cluster, Left, Two, cancellation);
         await UntilSuspectsAsync(cluster, Right, Three, cancellation);
         var views = await Task.WhenAll(new[] { Left, Right }.Select(node => cluster.Node(node).Client.MembersAsync(cancellation)));

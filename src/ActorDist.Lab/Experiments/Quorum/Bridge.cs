@@ -46,7 +46,7 @@ internal sealed class Bridge : IClusterExperiment
 
         await cluster.BreakAsync(
             new LinkFault.Partition([Left, "n2"], ["n4", Right]),
-            "n1, n2 and n4, n5 are partitioned, and n3 reaches all of them",
+            "partition n1, n2 / n4, n5, and n3 reaches all of them",
             cancellation);
         await cluster.UntilReachesAsync(Left, ["n2", "n3"], cancellation);
         await cluster.UntilReachesAsync(Right, ["n3", "n4"], cancellation);

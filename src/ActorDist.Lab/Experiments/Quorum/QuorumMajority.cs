@@ -42,7 +42,7 @@ internal sealed class QuorumMajority : IClusterExperiment
         }
 
         await cluster.BreakAsync(
-            new LinkFault.Partition(Majority, Minority), $"{Names.Of(Majority)} and {Names.Of(Minority)} are partitioned", cancellation);
+            new LinkFault.Partition(Majority, Minority), $"partition {Names.Of(Majority)} / {Names.Of(Minority)}", cancellation);
         await cluster.UntilReachesAsync("n1", ["n2", "n3"], cancellation);
         await cluster.UntilReachesAsync("n4", ["n5"], cancellation);
 

@@ -46,7 +46,7 @@ internal static class TwoSides
             // Until the nodes believe it, nothing is said of who is available.
             cluster.Run.Phase("cutting");
             await cluster.BreakAsync(
-                new LinkFault.Partition(Three, Two), $"{Names.Of(Three)} and {Names.Of(Two)} are partitioned", cancellation);
+                new LinkFault.Partition(Three, Two), $"partition {Names.Of(Three)} / {Names.Of(Two)}", cancellation);
             await cluster.UntilReachesAsync("n1", ["n2", "n3"], cancellation);
             await cluster.UntilReachesAsync("n4", ["n5"], cancellation);
             cluster.Run.Phase(Partition);

@@ -11,7 +11,7 @@ internal static class LinkShapes
     {
         var (minority, majority) = Sides(nodes, random);
         return new BrokenLinks(
-            [new LinkFault.Partition(majority, minority)], $"{Names.Of(majority)} and {Names.Of(minority)} are partitioned");
+            [new LinkFault.Partition(majority, minority)], $"partition {Names.Of(majority)} / {Names.Of(minority)}");
     }
 
     /// <summary>The others do not hear a minority, which hears them.</summary>
@@ -36,7 +36,7 @@ internal static class LinkShapes
         var drawn = Shuffled(nodes, random);
         var (left, right) = (drawn[1..((drawn.Length / 2) + 1)], drawn[((drawn.Length / 2) + 1)..]);
         return new BrokenLinks(
-            [new LinkFault.Partition(left, right)], $"{Names.Of(left)} and {Names.Of(right)} are connected only through {drawn[0]}");
+            [new LinkFault.Partition(left, right)], $"partition {Names.Of(left)} / {Names.Of(right)}, bridged by {drawn[0]}");
     }
 
     /// <summary>Each node hears as many neighbours on either side as make a majority with itself, and no two the same: of five, one.</summary>
