@@ -86,14 +86,14 @@ internal sealed class FreePlay(ClusterHome home, ILinks links, OperationFeed fee
         return finding;
     }
 
-    /// <summary>Sends requests, the same again and again: each is answered as the first time.</summary>
+    /// <summary>Repeats the same requests for the whole talk, so that the scaling groups do not keep growing.</summary>
     private static async Task ScaleAsync(ExperimentCluster cluster, CancellationToken stop)
     {
         var flow = new RequestFlow([.. cluster.Nodes.Select(node => node.Client)], Stopwatch.StartNew());
         try
         {
             while (true)
-                await flow.SendAsync(RequestFlow.PacedAsync(Workload.Of(cluster.Seed, Requests), RequestGap, Task.Delay(Timeout.Infinite, stop), stop), stop);
+                await flow.SendAsync(RequestFlow.PacedAsync(Workload.Of(seed: 0, Requests), RequestGap, Task.Delay(Timeout.Infinite, stop), stop), stop);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {

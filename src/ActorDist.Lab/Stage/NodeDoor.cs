@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using ActorDist.Testbed.Processes;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
 using Yarp.ReverseProxy.Forwarder;
 
 namespace ActorDist.Lab.Stage;
@@ -26,37 +27,40 @@ internal sealed class NodeDoor(IHttpForwarder forwarder, Director director) : ID
     {
         var scene = director.Scene;
         return scene.Home.Running.Count > 0
-            ? SendAsync(http, scene, scene.Home.Running[0], http.Request.Path)
+            ? SendAsync(http, scene, scene.Home.Running[0], Target(http))
             : StageJson.RefuseAsync(http, StatusCodes.Status503ServiceUnavailable, "No node is running. Start a tour step to restart them.");
     }
 
-    /// <summary>Passes a request on to one node.</summary>
-    public Task ToAsync(HttpContext http, string name, PathString path)
+    /// <summary>Passes /stage/nodes/NAME/http/PATH on to that node as /PATH.</summary>
+    public Task ToAsync(HttpContext http, string name)
     {
         var scene = director.Scene;
         return scene.Home.Nodes.FirstOrDefault(node => string.Equals(node.Name, name, StringComparison.Ordinal)) is { } node
-            ? SendAsync(http, scene, node, path)
+            ? SendAsync(http, scene, node, "/" + Target(http).Split('/', 6).ElementAtOrDefault(5))
             : StageJson.RefuseAsync(http, StatusCodes.Status404NotFound, $"There is no node '{name}' on the stage.");
     }
 
     /// <inheritdoc/>
     public void Dispose() => _client.Dispose();
 
-    private async Task SendAsync(HttpContext http, Scene scene, NodeProcess node, PathString path)
+    /// <summary>The path and query as they were sent. The decoded path cannot tell a slash in a key from the text %2F.</summary>
+    private static string Target(HttpContext http) => http.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
+
+    private async Task SendAsync(HttpContext http, Scene scene, NodeProcess node, string path)
     {
         using var until = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, scene.Over);
         await forwarder.SendAsync(http, node.Spec.Http.ToString(), _client, ForwarderRequestConfig.Empty, new ToPath(path), until.Token);
     }
 
     /// <summary>The node sees the address that the browser does, so its own guards hold.</summary>
-    private sealed class ToPath(PathString path) : HttpTransformer
+    private sealed class ToPath(string path) : HttpTransformer
     {
         public override async ValueTask TransformRequestAsync(
             HttpContext httpContext, HttpRequestMessage proxyRequest, string destinationPrefix, CancellationToken cancellationToken)
         {
             await base.TransformRequestAsync(httpContext, proxyRequest, destinationPrefix, cancellationToken);
             proxyRequest.Headers.Host = httpContext.Request.Host.Value;
-            proxyRequest.RequestUri = RequestUtilities.MakeDestinationAddress(destinationPrefix, path, httpContext.Request.QueryString);
+            proxyRequest.RequestUri = new Uri($"{destinationPrefix.TrimEnd('/')}/{path.TrimStart('/')}");
         }
     }
 }

@@ -93,18 +93,10 @@ internal static class StageHost
             http.Response.Headers.ContentSecurityPolicy = PlayerPage.Policy;
             return http.Response.SendFileAsync(file, http.RequestAborted);
         });
-        app.Map("/stage/nodes/{name}/http/{**path}", http => nodes.ToAsync(http, (string)http.Request.RouteValues["name"]!, PathBehind(http)));
+        app.Map("/stage/nodes/{name}/http/{**path}", http => nodes.ToAsync(http, (string)http.Request.RouteValues["name"]!));
         app.MapGet("/cluster/overview", async http => await StageJson.WriteAsync(
             http, await WholeOverview.OfAsync(director.Scene, http.Request.QueryString.ToString(), http.RequestAborted)));
         app.MapFallback("{**path}", nodes.ToAnyAsync);
-    }
-
-    /// <summary>What stands behind /http, as it was sent: a key may have an escaped slash.</summary>
-    private static PathString PathBehind(HttpContext http)
-    {
-        const string Before = "/http/";
-        var path = http.Request.Path.Value!;
-        return path[(path.IndexOf(Before, StringComparison.Ordinal) + Before.Length - 1)..];
     }
 
     private static async Task DoAsync(HttpContext http, Func<Task> act)

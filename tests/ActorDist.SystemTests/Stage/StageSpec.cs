@@ -141,6 +141,7 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
             (await client.PutAsync($"v1/registers/shelf%2F{i:00}", new StringContent($"<b>{i}</b>"), Cancellation)).EnsureSuccessStatusCode();
         (await client.PostAsJsonAsync("v1/crdts/aw-set/shelf", new { act = "add", element = "jam" }, Cancellation)).EnsureSuccessStatusCode();
 
+        Assert.Equal("<b>7</b>", await client.GetStringAsync("stage/nodes/n2/http/v1/registers/shelf%2F07", Cancellation));
         await page.FillAsync("#register-name", "shelf");
         await page.Locator("#keys li:first-child:has-text('shelf/00')").WaitForAsync();
         await page.GetByText("Next page").ClickAsync();
