@@ -49,10 +49,11 @@ internal sealed record Playback(IReadOnlyList<string> Nodes, IReadOnlyList<Mark>
         });
     }
 
-    /// <summary>The counterexample with the fewest operations, if the history has any.</summary>
+    /// <summary>The shortest counterexample, if any. A lone read is the last choice, because it does not show the write that it missed.</summary>
     public static IEnumerable<Counterexample> ShortestViolation(JudgedHistory history) => history.Verdicts
         .Where(each => each.Value is { Verdict: Verdict.Violated, Witness.Count: > 0 })
-        .OrderBy(each => each.Value.Witness.Count)
+        .OrderBy(each => each.Value.Witness.Count == 1)
+        .ThenBy(each => each.Value.Witness.Count)
         .Take(1)
         .Select(each => new Counterexample(history.Store, each.Key, ReportPage.InSeconds(each.Value.Sentence), [
             .. each.Value.Witness.Select(operation => new Mark(

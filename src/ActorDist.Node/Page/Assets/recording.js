@@ -65,7 +65,9 @@ export class Recording {
   /** The true state of a node, or what an observer believes about it. @param {string} node @param {number} time @param {string} observer */
   state(node, time, observer = '') {
     if (observer && observer !== node) return this.latest('sees', time, observer, node)?.text ?? 'unknown';
-    return this.effect(node, time) ?? this.latest('process', time, node)?.text ?? 'up';
+    // A fault that was recorded without its targets may have hit any node.
+    const unsampled = this.faultsAt(time).some(fault => !fault.shape) ? 'unknown' : 'up';
+    return this.effect(node, time) ?? this.latest('process', time, node)?.text ?? unsampled;
   }
 
   /** The position of a time in the run, from 0 to 1. @param {number} time */
