@@ -1,7 +1,8 @@
-# Three nodes with a disk each. They find each other by the name of the headless service; to have the API of Kubernetes asked instead, apply
-# discovery-by-api.yaml too.
+# Three nodes with a disk each. They find each other through the headless service. To use the Kubernetes API instead, see
+# discovery-by-api.yaml. Replace "default" below with your namespace.
 #
 #   actordist init --folder cluster --data /var/lib/actordist \
+#     --san actordist-http --san actordist-http.default.svc --san actordist-http.default.svc.cluster.local \
 #     --node actordist-0=actordist-0.actordist --node actordist-1=actordist-1.actordist --node actordist-2=actordist-2.actordist
 #   for i in 0 1 2; do kubectl create secret generic actordist-$i --from-file=cluster/actordist-$i; done
 #   kubectl apply -f actordist.yaml
@@ -11,13 +12,14 @@ metadata:
   name: actordist
   labels: {app: actordist}
 spec:
-  # Each pod has a name of its own, also before it is ready: it must be found to become so.
+  # Pods must find each other before they can become ready.
   clusterIP: None
   publishNotReadyAddresses: true
   selector: {app: actordist}
   ports:
     - {name: remoting, port: 4053}
     - {name: hello, port: 4054}
+    - {name: streams, port: 4055}
 ---
 apiVersion: v1
 kind: Service
@@ -48,7 +50,7 @@ metadata:
 spec:
   serviceName: actordist
   replicas: 3
-  # The cluster is founded when all are there, so none may wait for another.
+  # The cluster bootstraps only when all pods run.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {app: actordist}
@@ -72,11 +74,14 @@ spec:
                   matchLabels: {app: actordist}
       containers:
         - name: node
-          image: actordist
+          # Load the image from deploy/Dockerfile into the cluster, or replace this with its name in your registry.
+          image: actordist:local
+          imagePullPolicy: IfNotPresent
           command: ["sh", "-c", "exec actordist --config /etc/actordist/$HOSTNAME/node.conf --discovery dns:actordist"]
           ports:
             - {name: remoting, containerPort: 4053}
             - {name: hello, containerPort: 4054}
+            - {name: streams, containerPort: 4055}
             - {name: https, containerPort: 8081}
             - {name: h2, containerPort: 9081}
             - {name: pbm, containerPort: 9110}

@@ -1,6 +1,6 @@
-# Lets the pods ask the API of Kubernetes where the others are, which knows it before names do. In actordist.yaml, the pods then need
+# Lets pods find their peers through the Kubernetes API, which updates sooner than DNS. In actordist.yaml, add
 #   serviceAccountName: actordist
-# in their spec, and --discovery kubernetes:actordist in the place of dns:actordist.
+# to the pod spec, and replace dns:actordist with kubernetes:actordist.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

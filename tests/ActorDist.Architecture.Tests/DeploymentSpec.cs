@@ -41,6 +41,17 @@ public sealed class DeploymentSpec
     }
 
     [Fact]
+    public void Pods_run_the_documented_image_with_certificates_for_the_client_service()
+    {
+        var image = Assert.Single(Resources.Value.OfType<V1StatefulSet>()).Spec.Template.Spec.Containers[0].Image;
+        // Kubernetes always pulls an untagged image from a registry.
+        Assert.Contains(':', image);
+        Assert.Contains($"-t {image} ", File.ReadAllText(Path.Combine(Deploy, "Dockerfile")), StringComparison.Ordinal);
+        var service = Assert.Single(Resources.Value.OfType<V1Service>(), each => each.Spec.ClusterIP is null).Metadata.Name;
+        Assert.Contains($"--san {service} ", File.ReadAllText(Path.Combine(Deploy, "kubernetes/actordist.yaml")), StringComparison.Ordinal);
+    }
+
+    [Fact]
     [FullTier]
     public async Task The_service_of_systemd_is_in_order_and_can_do_little_harm()
     {

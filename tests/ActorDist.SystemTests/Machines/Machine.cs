@@ -20,6 +20,9 @@ internal sealed class Machine(string folder, string name, MachineNetwork network
     /// <param name="more">Options beside its settings file.</param>
     public void Start(params string[] more) => Launch(Executable, ["--config", Settings, "--profile", "lab", .. more], [], network.On(Name));
 
+    /// <summary>Starts an installed node through a command that ends by executing it.</summary>
+    public void StartWith(string[] command) => Launch("/usr/bin/env", command, []);
+
     /// <summary>Has it leave the cluster and end.</summary>
     public async Task StopAsync(CancellationToken cancellation)
     {

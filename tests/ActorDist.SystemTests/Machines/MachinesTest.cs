@@ -23,7 +23,10 @@ public abstract class MachinesTest : IAsyncLifetime
 
     private protected string Authority => Path.Combine(_home, "actordist-cluster", "authority");
 
-    private protected string Token => File.ReadAllText(Path.Combine(Authority, "tokens")).Trim();
+    private protected string Token => File.ReadLines(Path.Combine(Authority, "tokens")).First();
+
+    /// <summary>The working directory of the desk.</summary>
+    private protected string Home => _home;
 
     /// <inheritdoc/>
     public async ValueTask InitializeAsync()
@@ -88,12 +91,17 @@ public abstract class MachinesTest : IAsyncLifetime
             () => $"{name} sees {count} members: {last}");
     }
 
-    /// <summary>The lines of each block of docs/production.md that is in a language: sh has commands.</summary>
-    protected static IReadOnlyList<string[]> Manual(string language = "sh")
+    /// <summary>The lines of each code block under a heading of docs/production.md, without comments.</summary>
+    protected static IReadOnlyList<string[]> Manual(string heading, string language = "sh")
     {
-        var text = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "../../../../docs/production.md"));
-        return [.. text.Split($"```{language}\n").Skip(1).Select(block => block[..block.IndexOf("```", StringComparison.Ordinal)].Split('\n', StringSplitOptions.RemoveEmptyEntries))];
+        var text = File.ReadAllText(Path.Combine(Script.Root, "docs/production.md")).Split($"\n## {heading}\n")[1].Split("\n## ")[0];
+        var blocks = text.Split($"```{language}\n").Skip(1).Select(block => block.Split("```")[0]);
+        return [.. blocks.Select(block => block.Split('\n').Where(line => line is [not '#', ..]).ToArray())];
     }
+
+    /// <summary>Waits until a machine has logged a text.</summary>
+    private protected static Task LoggedAsync(Machine machine, string text) => Eventually.HoldsAsync(
+        () => machine.LogTail(10_000).Any(line => line.Contains(text, StringComparison.Ordinal)), $"{machine.Name} logs '{text}'");
 
     /// <summary>Runs commands of the manual on a machine, whose folder is where the test has it and not in /etc.</summary>
     protected Task<string> DoAsync(string name, string[] commands) => Network.RunAsync(name, Cancel, "/bin/bash", "-ec", $$"""

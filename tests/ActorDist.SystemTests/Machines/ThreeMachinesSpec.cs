@@ -15,24 +15,25 @@ public sealed class ThreeMachinesSpec : MachinesTest
     [Fact]
     public async Task Should_do_on_three_machines_what_the_demo_does_on_one()
     {
-        var manual = Manual();
-        await DoAsync(MachineNetwork.Desk, manual[0]);
+        var verify = Manual("Verify the cluster")[0];
+        await DoAsync(MachineNetwork.Desk, ["actordist init --node n1=node1.example --node n2=node2.example --node n3=node3.example"]);
         Prepare(MachineNetwork.Names);
-        var (check, start) = (manual[1][0], manual[1][1]);
+        const string check = "actordist check --config /etc/actordist/node.conf";
         foreach (var machine in Machines)
-            Assert.Contains("Open TCP 4053 and 4054", await DoAsync(machine.Name, [check]), StringComparison.Ordinal);
-        Assert.Equal("actordist --config /etc/actordist/node.conf", start);
+            Assert.Contains("Open TCP 4053, 4054 and 4055", await DoAsync(machine.Name, [check]), StringComparison.Ordinal);
 
         // The one that founds the cluster comes last.
         foreach (var machine in Machines.AsEnumerable().Reverse())
             machine.Start();
         await ReadyAsync(Machines);
-        Assert.Contains("Count: 3 nodes", await DoAsync(MachineNetwork.Desk, manual[2]), StringComparison.Ordinal);
+        Assert.Contains("Count: 3 nodes", await DoAsync(MachineNetwork.Desk, verify), StringComparison.Ordinal);
         await CountAsync(5);
         await using var balancer = await BalanceAsync();
         // Certificates are renewed under the running nodes.
         await DoAsync(MachineNetwork.Desk, ["actordist init --renew"]);
 
+        foreach (var peer in Machines.Take(2))
+            await LoggedAsync(peer, "Crash detection for n3 uses");
         var counting = new Counting(this);
         await Machines[2].KillAsync(Cancel);
         await MembersAsync("n1", 2);
@@ -65,10 +66,14 @@ public sealed class ThreeMachinesSpec : MachinesTest
         }
 
         await ChangeTokenAsync();
-        await BurnAsync(Machines[2], manual[2], manual[^1]);
+        await BurnAsync(Machines[2], verify, [.. Manual("Add a node")[0], .. Manual("Replace a machine")[0]]);
         await counting.StopAsync();
         if (balancer is not null)
-            Assert.Equal(_asked, int.Parse(await Network.RunAsync(MachineNetwork.Desk, Cancel, "curl", "-fsS", "--max-time", "5", "http://127.0.0.1:8080/v1/registers/hits")));
+        {
+            var curl = $"curl -fsS --max-time 5 -H 'Authorization: Bearer {Token}' http://127.0.0.1:8080/v1/registers/hits";
+            Assert.Equal(_asked, int.Parse(await DoAsync(MachineNetwork.Desk, [curl])));
+        }
+
         Assert.Equal(_asked, int.Parse(await CurlAsync("n2", "/v1/registers/hits")));
     }
 
@@ -79,7 +84,7 @@ public sealed class ThreeMachinesSpec : MachinesTest
             return null;
         var folder = Path.GetDirectoryName(Authority)!;
         var settings = Path.Combine(folder, "haproxy.cfg");
-        await File.WriteAllLinesAsync(settings, Manual("haproxy")[0].Select(line => line.Replace("/etc/haproxy", Authority, StringComparison.Ordinal)), Cancel);
+        await File.WriteAllLinesAsync(settings, Manual("Behind a proxy", "haproxy")[0].Select(line => line.Replace("/etc/haproxy", Authority, StringComparison.Ordinal)), Cancel);
         var balancer = new Balancer(Path.Combine(folder, "balancer"), Network);
         balancer.Start(settings);
         return new Stopping(balancer);
@@ -94,7 +99,8 @@ public sealed class ThreeMachinesSpec : MachinesTest
             await File.AppendAllLinesAsync(file, [next], Cancel);
         await TakenByAsync(next, Machines.Count);
         var old = Token;
-        await File.WriteAllLinesAsync(Path.Combine(Authority, "tokens"), [next], Cancel);
+        // In one step, because the counting client reads this file.
+        AtomicFile.WriteAllText(Path.Combine(Authority, "tokens"), next);
         foreach (var file in files)
             await File.WriteAllLinesAsync(file, [next], Cancel);
         await TakenByAsync(old, 0);

@@ -1,0 +1,42 @@
+#!/usr/bin/env bash
+# Builds actordist-RUNTIME.tar.gz: the node, pbm, the .NET runtime and an installer. A server then needs no .NET. Prints the archive's path.
+#   build-archive.sh [FOLDER]       the output folder (default: the current one)
+#   build-archive.sh --runtime RID  for another platform, such as linux-arm64 (default: this machine's)
+#   build-archive.sh --quick        skips precompilation, so the programs start more slowly
+set -euo pipefail
+output=$PWD runtime='' precompile=true
+while [[ $# -gt 0 ]]; do
+  case $1 in
+    --runtime)
+      runtime=${2:?--runtime requires a value such as linux-arm64}
+      shift
+      ;;
+    --quick) precompile=false ;;
+    -*)
+      sed -n '2,/^set /{s/^# \{0,1\}//p}' "${BASH_SOURCE[0]}"
+      [[ $1 == --help ]] && exit 0 || exit 2
+      ;;
+    *) output=$(realpath -m "$1") ;;
+  esac
+  shift
+done
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+runtime=${runtime:-$(dotnet msbuild src/ActorDist.Pbm -getProperty:NETCoreSdkPortableRuntimeIdentifier)}
+version=$(dotnet msbuild src/ActorDist.Pbm -t:VersionFromGit -getProperty:Version)
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+root=$work/actordist
+
+for project in Pbm Node; do
+  echo "Publishing ActorDist.$project $version for $runtime" >&2
+  dotnet publish "src/ActorDist.$project" -c Release -r "$runtime" --self-contained -o "$root/bin" -v quiet -nologo \
+    -p:ArtifactsPath="$PWD/artifacts/archive" -p:CustomAfterMicrosoftCommonProps="$PWD/build/Archive.props" \
+    -p:PublishReadyToRun="$precompile" >&2
+done
+cp deploy/install.sh deploy/actordist.service LICENSE "$root"
+# The checksum tells builds with the same version apart, so that an upgrade always installs something.
+checksum=$(find "$root/bin" -type f -print0 | sort -z | xargs -0 cat | sha256sum | cut -c1-8)
+echo "$version-$checksum" >"$root/VERSION"
+mkdir -p "$output"
+tar -C "$work" --owner=0 --group=0 --mode=a+rX,go-w -c actordist | gzip --fast >"$output/actordist-$runtime.tar.gz"
+echo "$output/actordist-$runtime.tar.gz"
