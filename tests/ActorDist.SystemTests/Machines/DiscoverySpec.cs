@@ -17,9 +17,9 @@ public sealed class DiscoverySpec : MachinesTest
         Assert.Contains($"dns:{Name} has 10.77.0.1, 10.77.0.2, 10.77.0.3", await DoAsync("n3", [$"actordist check --config /etc/actordist/node.conf --discovery dns:{Name}"]), StringComparison.Ordinal);
 
         Start(machines[2]);
-        await SaysAsync("n3", "2 of 3 nodes that are listed do not answer");
+        await SaysAsync("n3", "2 of 3 discovered nodes do not answer");
         Start(machines[1]);
-        await SaysAsync("n2", "1 of 3 nodes that are listed do not answer");
+        await SaysAsync("n2", "1 of 3 discovered nodes do not answer");
         Start(machines[0]);
         await ReadyAsync(machines);
         await MembersAsync("n2", 3);
@@ -39,7 +39,7 @@ public sealed class DiscoverySpec : MachinesTest
         Directory.Delete(machines[0].DataFolder, recursive: true);
         await Network.RejectAsync("n1", Cancel);
         Start(machines[0]);
-        await SaysAsync("n1", "2 of 3 nodes that are listed do not answer");
+        await SaysAsync("n1", "2 of 3 discovered nodes do not answer");
         await Network.HealAsync(Cancel);
         await MembersAsync("n2", 3);
         await MembersAsync("n1", 3);
