@@ -118,7 +118,7 @@ internal sealed class TlsAssociation : AssociationHandle
         rest.Slice(0, PrefixBytes).CopyTo(prefix);
         var length = BinaryPrimitives.ReadInt32LittleEndian(prefix);
         if (length < 0 || length > _largestFrame)
-            throw new InvalidDataException($"it sent a frame of {(uint)length} bytes; the most are {_largestFrame} (maximum-frame-size)");
+            throw new InvalidDataException($"it sent a frame of {(uint)length} bytes, but the limit is {_largestFrame} (maximum-frame-size)");
         if (rest.Length < PrefixBytes + length)
             return false;
         frame = UnsafeByteOperations.UnsafeWrap(rest.Slice(PrefixBytes, length).ToArray());

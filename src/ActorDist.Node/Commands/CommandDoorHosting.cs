@@ -48,7 +48,7 @@ public static class CommandDoorHosting
         }
         catch (Exception e) when (e is OperationCanceledException or IOException)
         {
-            connection.Abort(new ConnectionAbortedException("the client said nothing"));
+            connection.Abort(new ConnectionAbortedException("the client sent nothing"));
         }
     }
 }

@@ -104,7 +104,7 @@ public static class NodeProcess
     {
         if (NodeStorage.ShortageOf(data, options) is not { } shortage)
             return;
-        await Console.Error.WriteLineAsync($"actordist waits until there is room: {shortage}.");
+        await Console.Error.WriteLineAsync($"actordist is waiting for free disk space: {shortage}.");
         using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1));
         while (NodeStorage.ShortageOf(data, options) is not null)
             await timer.WaitForNextTickAsync(cancellation);

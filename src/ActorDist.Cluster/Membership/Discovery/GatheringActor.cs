@@ -88,7 +88,7 @@ internal sealed class GatheringActor : ReceiveActor, IWithTimers
         // are in none, which DiscoveryRegistration's long seed-node-timeout makes the only way.
         if (_joins && seeds.Length > 0)
             _cluster.JoinSeedNodes(seeds);
-        Say(!_joins ? $"{seeds.Length} others are there" : step.Waits ?? "all others say that they are in none");
+        Say(!_joins ? $"{seeds.Length} other nodes were discovered" : step.Waits ?? "no other node is in a cluster");
     }
 
     private void Say(string waits)
