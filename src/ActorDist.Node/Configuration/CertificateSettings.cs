@@ -9,6 +9,7 @@ namespace ActorDist.Node.Configuration;
 internal static class CertificateSettings
 {
     private const string AkkaTls = "akka.remote.dot-netty.tcp.ssl.";
+    private const string MutualTls = AkkaTls + "require-mutual-authentication";
 
     /// <summary>What peers are shown, and which are let in; null for plain TCP.</summary>
     /// <exception cref="SettingException">There is no certificate, or none that can be used.</exception>
@@ -31,7 +32,8 @@ internal static class CertificateSettings
         return new TlsSetup(Open(files))
         {
             ChecksNames = config.Switch(AkkaTls + "validate-certificate-hostname"),
-            AsksClients = config.Switch(AkkaTls + "require-mutual-authentication"),
+            // These settings lack Akka's defaults, and a missing switch reads as off.
+            AsksClients = !config.HasPath(MutualTls) || config.Switch(MutualTls),
             TakesAnybody = config.Switch(AkkaTls + "suppress-validation"),
         };
     }

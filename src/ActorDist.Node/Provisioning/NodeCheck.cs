@@ -109,6 +109,10 @@ internal sealed class NodeCheck(NodeSettings settings)
         {
             yield return Finding.Doubt("authority", "any process can join: akka.remote.dot-netty.tcp.ssl.suppress-validation is on");
         }
+        else if (!tls.AsksClients)
+        {
+            yield return Finding.Doubt("authority", "any process can join: require-mutual-authentication is off");
+        }
         else if (tls.Certificate.Authority.Count == 0)
         {
             yield return Finding.Doubt("authority", "any publicly trusted certificate can join. Set actordist.tls.authority");

@@ -108,6 +108,14 @@ public sealed class InitSpec : IDisposable
     }
 
     [Fact]
+    public async Task Should_require_a_valid_certificate_from_peers()
+    {
+        await InitAsync("--node", "n1=127.0.0.1");
+        var tls = Read("n1").Peers.Tls!;
+        Assert.Equal((true, false), (tls.AsksClients, tls.TakesAnybody));
+    }
+
+    [Fact]
     public async Task Should_keep_extra_names_through_additions_and_renewals()
     {
         await InitAsync("--node", "n1=127.0.0.1", "--san", "actordist-http");
