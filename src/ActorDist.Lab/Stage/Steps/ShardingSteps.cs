@@ -66,10 +66,7 @@ internal static class ShardingSteps
                 node => reports[node].SelectMany(report => report.Shards).Where(each => each.Type is ShardType).Select(each => each.Shard).ToArray(),
                 StringComparer.Ordinal);
             foreach (var (node, hosted) in shards)
-            {
                 timeline.Add(new Mark(timeline.Now, MarkKind.Shards, node, Text: string.Join(' ', hosted.Order(StringComparer.Ordinal))));
-                timeline.Bar("Shards per node", node, hosted.Length);
-            }
         }
     }
 

@@ -20,6 +20,21 @@ export function groupMarks(marks, keyOf) {
   return groups;
 }
 
+/**
+ * Counts shards as the picture draws them. Nodes report at different times, so a shard that two of them list belongs to the later one.
+ * @param {Mark[]} marks
+ */
+function shardBars(marks) {
+  /** @type {Map<string, string[]>} */
+  const hosted = new Map();
+  return marks.filter(mark => mark.kind === 'shards').flatMap(({ at, subject, text }) => {
+    const listed = text.split(' ').filter(Boolean);
+    for (const [node, shards] of hosted) hosted.set(node, shards.filter(shard => !listed.includes(shard)));
+    hosted.set(subject, listed);
+    return [...hosted].map(([target, shards]) => ({ at, kind: 'bar', subject: 'Shards per node', target, text: '', value: shards.length }));
+  });
+}
+
 export class Recording {
   #byKind;
 
@@ -28,7 +43,7 @@ export class Recording {
     const captions = marks.some(mark => mark.kind === 'caption') ? []
       : events.map(event => ({ at: event.seconds, kind: 'caption', subject: `${event.what}: ${event.detail}`, target: '', text: '' }));
     /** @type {Mark[]} */
-    const all = [...marks, ...captions].sort((a, b) => a.at - b.at);
+    const all = [...marks, ...captions, ...shardBars(marks)].sort((a, b) => a.at - b.at);
     this.#byKind = groupMarks(all, mark => mark.kind);
     this.faults = faults.filter(fault => !fault.notMade);
     this.violations = violations;
