@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.IO.Compression;
 using System.Runtime.CompilerServices;
 using ActorDist.Cluster.Crdts;
@@ -63,13 +64,15 @@ internal static class BackupFile
     /// <exception cref="BackupException">It is none, is damaged or ends too early.</exception>
     public static async IAsyncEnumerable<Schema.Entry> ReadAsync(Stream from, [EnumeratorCancellation] CancellationToken cancellation)
     {
+        await using var copy = from.CanSeek ? null : await CopyAsync(from, cancellation);
+        from = copy ?? from;
         await using var unpacked = new GZipStream(from, CompressionMode.Decompress, leaveOpen: true);
         await using var buffered = new BufferedStream(unpacked, 64 * 1024);
-        var isFirst = true;
+        var (isFirst, size) = (true, 0L);
         while (true)
         {
             cancellation.ThrowIfCancellationRequested();
-            var entry = Next(buffered, isFirst);
+            var entry = Next(buffered, isFirst, ref size);
             if (isFirst && entry.Header is not { Version: Version })
             {
                 throw entry.Header is { } header
@@ -78,15 +81,27 @@ internal static class BackupFile
             }
 
             isFirst = false;
+            if (entry.Footer is not null)
+                RequireTrailer(from, size);
             yield return entry;
             if (entry.Footer is not null)
                 yield break;
         }
     }
 
+    /// <summary>GZipStream skips the checksum if the trailer is cut off. A whole trailer ends with the unpacked size.</summary>
+    private static void RequireTrailer(Stream file, long size)
+    {
+        Span<byte> last = stackalloc byte[sizeof(uint)];
+        file.Seek(-last.Length, SeekOrigin.End);
+        file.ReadExactly(last);
+        if (BinaryPrimitives.ReadUInt32LittleEndian(last) != unchecked((uint)size))
+            throw new BackupException("The backup is damaged: it ends too early, or other data follows it. Copy the file again.");
+    }
+
     private static BackupException NoBackup(Exception? cause) => new("The file is not an ActorDist backup, or is damaged.", cause);
 
-    private static Schema.Entry Next(Stream from, bool isFirst)
+    private static Schema.Entry Next(Stream from, bool isFirst, ref long size)
     {
         try
         {
@@ -96,6 +111,7 @@ internal static class BackupFile
                 var part = from.ReadByte();
                 if (part < 0 || shift > 28)
                     throw isFirst ? NoBackup(cause: null) : new BackupException("The backup ends too early: it was cut short, or never finished.");
+                size++;
                 length |= (part & 0x7F) << shift;
                 if ((part & 0x80) == 0)
                     break;
@@ -105,6 +121,7 @@ internal static class BackupFile
                 throw isFirst ? NoBackup(cause: null) : new BackupException("The backup is damaged: an entry has an impossible length.");
             var bytes = new byte[length];
             from.ReadExactly(bytes);
+            size += length;
             var entry = Schema.Entry.Parser.ParseFrom(bytes);
 
             // Reading past the footer makes gzip verify its checksum.
