@@ -20,8 +20,9 @@ public sealed class ClientLockSpec(ThreeNodes cluster) : ClusterTest(cluster)
         await using var held = await client.Locks.AcquireAsync("paused", lease, Cancellation);
         await Cluster.Nodes[0].PauseAsync(Cancellation);
         using var wait = new CancellationTokenSource(lease * 1.25);
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => rival.Locks.AcquireAsync("paused", lease, wait.Token));
+        var rivalError = await Record.ExceptionAsync(() => rival.Locks.AcquireAsync("paused", lease, wait.Token));
         await Cluster.Nodes[0].ResumeAsync(Cancellation);
+        Assert.IsType<OperationCanceledException>(rivalError, exactMatch: false);
         Assert.False(held.Lost.IsCancellationRequested);
     }
 

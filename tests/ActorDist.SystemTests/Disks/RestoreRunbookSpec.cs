@@ -39,6 +39,7 @@ public sealed class RestoreRunbookSpec : IAsyncLifetime
         await DoneAsync("POST", "transactions", Transfer);
         await DoneAsync("PUT", "faults/clock", """{"node":"n1","skew":"24h"}""");
         await DoneAsync("PUT", "quorum/lww/one", "ahead");
+        await DoneAsync("PUT", "quorum/lww/two", "ahead");
         await DoneAsync("PUT", "faults/clock", """{"node":"n1","skew":"0s"}""");
         var early = await SessionAsync();
         await DoneAsync("POST", "recipes/work-queue/jobs/put", """{"value":"job","limit":3}""");
@@ -51,6 +52,7 @@ public sealed class RestoreRunbookSpec : IAsyncLifetime
             lastToken = Math.Max(await UseLockAsync("deploy", late), await UseLockAsync("smoke", late));
 
         await LoseEverythingAsync();
+        await DoneAsync("PUT", "quorum/lww/two", "after the backup");
         var smoke = await SessionAsync();
         await UseLockAsync("smoke", smoke);
         Assert.StartsWith("good", await PbmAsync("check"), StringComparison.Ordinal);
@@ -61,6 +63,7 @@ public sealed class RestoreRunbookSpec : IAsyncLifetime
         await DoneAsync("POST", "transactions", Transfer);
         Assert.Equal(("-1", "1"), (await ReadAsync("a"), await ReadAsync("z")));
         Assert.Equal(["ahead"], await ValuesAsync("lww/one"));
+        Assert.Equal(["after the backup"], await ValuesAsync("lww/two"));
         await DoneAsync("PUT", "quorum/lww/one", "later");
         Assert.Equal(["later"], await ValuesAsync("lww/one"));
         var session = await SessionAsync();
