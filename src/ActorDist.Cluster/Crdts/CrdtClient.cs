@@ -200,7 +200,8 @@ internal sealed class CrdtClient(ActorSystem system, CrdtCatalogue catalogue, No
         {
             Unanswered => $"timed out updating {name} on this node; the update may have been applied",
             StoreFailure => $"{name} was updated in this node's memory, but could not be written to disk",
-            _ => $"{name} was changed at this node and spreads, but not confirmed by {(level == CrdtLevel.All ? "all" : "a majority")} in time",
+            _ => $"{name} was changed on this node and will replicate, but was not confirmed by "
+                + $"{(level == CrdtLevel.All ? "all" : "a majority")} in time",
         });
 
     private async Task<IReadOnlyList<IReplicatedData>> PartsAsync(

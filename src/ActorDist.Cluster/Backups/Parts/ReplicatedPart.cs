@@ -109,7 +109,7 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings) 
     {
         object? answer = null;
         if (!await _members.AreThereAsync(Patience, cancellation))
-            throw new BackupException($"{KnownMembers.Unknown}. Try again when it has.");
+            throw new BackupException($"{KnownMembers.Unknown}. Try again after it has joined.");
         for (var attempt = 0; attempt < Attempts; attempt++)
         {
             try

@@ -76,7 +76,8 @@ internal sealed class DocumentClient(ICrdts crdts, IRequiredActor<DocumentDirect
         if (session.Length is 0 or > MaxLength || !session.All(unit => char.IsAsciiLetterOrDigit(unit) || unit is '-'))
             throw new CrdtRefusedException(CrdtRefusal.Malformed, $"a session has 1 to {MaxLength} letters, digits and dashes");
         if (writer.Length > MaxLength || writer.Any(unit => char.IsControl(unit) || char.IsSurrogate(unit)))
-            throw new CrdtRefusedException(CrdtRefusal.Malformed, $"a writer's name has at most {MaxLength} characters of the basic plane, none of them a control character");
+            throw new CrdtRefusedException(CrdtRefusal.Malformed,
+                $"a writer's name must have at most {MaxLength} characters, without control characters or characters above U+FFFF");
     }
 
     private static void RequireIndex(int index, string what)

@@ -32,7 +32,8 @@ internal sealed class ReceiptKeeper : ReceiveActor
         {
             _underWay.Remove(moved.Key);
             if (moved.Failure is { } failure)
-                _log.Warning(failure, "Receipts of {Register} were not written; it goes on when the register is changed again", moved.Key);
+                _log.Warning(failure,
+                    "The idempotency records of {Register} were not written. The next change of the register retries them", moved.Key);
         });
     }
 

@@ -10,7 +10,8 @@ public sealed record ReceiptSettings(TimeSpan Remember, long MaxReceipts)
 {
     /// <summary>What help and descriptions of routes say of a name.</summary>
     public const string Promise =
-        "the same one again, at any node, is answered the same and changes nothing, for 24 hours at least (actordist.idempotency.remember)";
+        "a retry with the same key on any node returns the original result and changes nothing, for at least 24 hours "
+        + "(actordist.idempotency.remember)";
 
     /// <summary>The time to remember is counted in so many periods.</summary>
     internal const int Periods = 24;
