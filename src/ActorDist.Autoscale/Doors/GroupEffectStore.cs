@@ -1,22 +1,43 @@
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
+using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
+using Akka.Actor;
 
 namespace ActorDist.Autoscale.Doors;
 
 /// <summary>
-/// Has a request's group follow before its effect is recorded: the request's ID names the change of the group, so a node that takes over in the
-/// middle goes on with the same change of the same group, and the effect says that it was done.
+/// Executes a scaling request once: binds its ID to a group, changes the group, then records the effect. The first write decides how
+/// the group detects repeats: by its request ledger, or by an idempotency key, which older nodes also understand.
 /// </summary>
-/// <param name="effects">Where effects are kept.</param>
+/// <param name="effects">Stores the effects.</param>
 /// <param name="groups">The groups.</param>
 /// <param name="consensus">The replicated state machines.</param>
-/// <param name="settings">How long a group remembers what a request did.</param>
-/// <param name="time">For that.</param>
+/// <param name="settings">Says how long idempotency keys are kept.</param>
+/// <param name="time">The clock.</param>
 public sealed class GroupEffectStore(
     RegisterEffectStore effects, ScalingGroups groups, IConsensus consensus, RegisterSettings settings, TimeProvider time) : IEffectStore
 {
+    private readonly RequestRegisters _registers = new(consensus);
+    private readonly ClaimedRequests _claimed = new(effects, groups, consensus, time);
+
+    /// <summary>Creates a store that batches requests while all nodes of the cluster support that.</summary>
+    public GroupEffectStore(
+        RegisterEffectStore effects,
+        ScalingGroups groups,
+        IConsensus consensus,
+        RegisterSettings settings,
+        TimeProvider time,
+        ActorSystem system,
+        NodeDirectory directory,
+        IReplicas replicas)
+        : this(effects, groups, consensus, settings, time) => MayBatch = new UpgradeGate(system, directory, replicas).IsOpen;
+
+    internal Func<bool> MayBatch { get; init; } = () => false;
+
+    private long NowMs => time.GetUtcNow().ToUnixTimeMilliseconds();
+
     /// <inheritdoc />
     public Task<EffectRead> ReadAsync(string requestId) => effects.ReadAsync(requestId);
 
@@ -24,73 +45,89 @@ public sealed class GroupEffectStore(
     public Task<EffectPage> ListAsync(string after, int limit) => effects.ListAsync(after, limit);
 
     /// <inheritdoc />
-    public async Task<EffectWrite> WriteAsync(ScalingEffect effect) => (await ScaleAsync(effect)).Write;
+    public async Task<EffectWrite> WriteAsync(ScalingEffect effect) => (await ExecuteAsync(effect, needsAnswer: false)).Write;
 
-    /// <summary>The same, with what the group answered; null where it was not asked.</summary>
-    public async Task<(EffectWrite Write, GroupAnswer? Answer)> ScaleAsync(ScalingEffect effect)
+    /// <summary>Like <see cref="WriteAsync"/>, but not batched. Also returns the group's answer, or null if there is none.</summary>
+    public Task<(EffectWrite Write, GroupAnswer? Answer)> ScaleAsync(ScalingEffect effect) => ExecuteAsync(effect, needsAnswer: true);
+
+    private async Task<(EffectWrite Write, GroupAnswer? Answer)> ExecuteAsync(ScalingEffect effect, bool needsAnswer)
     {
         try
         {
-            var (target, failure) = await TargetAsync(effect);
-            if (target is null)
-                return (failure!, null);
-            if (target.Effect != effect)
-                return (EffectWrite.ConflictWith(target.Effect), null);
-            var answer = await groups.DecideAsync(target.Group, effect.RequestId, stamp => new GroupCommand.Scale(stamp, effect.Change));
-            return (Refusal(answer, target) ?? Recorded(await effects.WriteAsync(effect)), answer);
+            // Only an idempotency record keeps the group's answer for a retry.
+            var (ended, content) = await BindAsync(effect, isBatched: !needsAnswer && MayBatch());
+            if (ended is not null && !(needsAnswer && ended.Status == EffectWriteStatus.Written))
+                return (ended, null);
+            if (content.IsEmpty)
+                return (ended!, await CurrentAnswerAsync(await groups.FindAsync(effect.GroupId)));
+            var claim = RequestClaim.Decode(effect.RequestId, content.Span);
+            var target = claim?.Target ?? RequestTarget.Decode(effect.RequestId, content.Span);
+            if (ended is null && target.Effect != effect)
+                return (new EffectWrite(EffectWriteStatus.Refused, target.Effect.ConflictMessage), null);
+            if (claim is null && NowMs - target.AtMs < settings.Idempotency.Remember.TotalMilliseconds / 2)
+                return await ExecuteKeyedAsync(target);
+            var write = ended ?? (claim is null ? Forgotten(target) : await _claimed.ResumeAsync(claim));
+            return (write, needsAnswer && write.Status == EffectWriteStatus.Written ? await CurrentAnswerAsync(target.Group) : null);
         }
-        catch (QuorumUnavailableException e)
+        catch (Exception e) when (e is QuorumUnavailableException or FormatException or AmbiguousNameException)
         {
-            return (new EffectWrite(EffectWriteStatus.Failed, e.Message), null);
-        }
-        catch (Exception e) when (e is FormatException or AmbiguousNameException)
-        {
-            return (new EffectWrite(EffectWriteStatus.Refused, e.Message), null);
+            // This attempt or an earlier one may have changed the group.
+            return (new EffectWrite(EffectWriteStatus.Unknown, e.Message), null);
         }
     }
 
-    private static EffectWrite? Refusal(GroupAnswer answer, RequestTarget target) => answer switch
+    /// <summary>Binds the ID to a group unless it is bound or executed already. A batched request also runs to its end.</summary>
+    private async Task<RequestBinding> BindAsync(ScalingEffect effect, bool isBatched)
     {
-        { IsInProgress: true } => new EffectWrite(EffectWriteStatus.Unknown, answer.Error),
-        { Reply.Outcome: GroupOutcome.Done or GroupOutcome.NoChange } => null,
-        { Reply: { } reply } => new EffectWrite(
-            EffectWriteStatus.Refused, $"Group {target.Group} refused it: {reply.Outcome}. Nothing was done; use a new ID for the next try."),
-        _ => new EffectWrite(answer.Kind == OutcomeKind.Failed ? EffectWriteStatus.Failed : EffectWriteStatus.Unknown, answer.Error),
-    };
+        var id = effect.RequestId;
+        if (isBatched && await groups.Names.TryFindAsync(effect.GroupId) is { } known)
+            return await _claimed.StartAsync(effect, known, settings.OperationTimeout);
 
-    /// <summary>The group has changed: what is not recorded yet is recorded when the request comes again.</summary>
-    private static EffectWrite Recorded(EffectWrite write) =>
-        write.Status == EffectWriteStatus.Failed ? write with { Status = EffectWriteStatus.Unknown } : write;
-
-    /// <summary>The target that stands, or why none is known.</summary>
-    private async Task<(RequestTarget? Target, EffectWrite? Failure)> TargetAsync(ScalingEffect effect)
-    {
-        var key = RequestTargetStateMachine.KeyOf(effect.RequestId);
-        var standing = (await consensus.ExecuteAsync(key, RequestTargetStateMachine.Get(), new OperationOptions(ReadMode.Linearizable))).Outcome;
-        var now = time.GetUtcNow().ToUnixTimeMilliseconds();
-
-        // An earlier attempt may have scaled the group and stopped before it recorded the effect.
-        if (standing.Kind != OutcomeKind.Done)
-            return (null, new EffectWrite(EffectWriteStatus.Unknown, standing.Reason));
-        if (standing.Reply.IsEmpty)
+        // A retry must not create a group, or fail on a name that has become ambiguous.
+        var existing = await RequestBinding.OfAsync(effect, _registers.ReadEffectAsync(id), _registers.ReadTargetAsync(id));
+        if (existing.Result is not null || !existing.Target.IsEmpty)
+            return existing;
+        GroupAnswer found;
+        try
         {
-            var found = await groups.Names.FindOrCreateAsync(effect.GroupId);
-            if (found.Kind != OutcomeKind.Done)
-                return (null, new EffectWrite(EffectWriteStatus.Failed, found.Error));
-            var target = new RequestTarget(effect, found.Group, now);
-            standing = (await consensus.ExecuteAsync(key, RequestTargetStateMachine.Settle(target), new OperationOptions(ProposeHere: true))).Outcome;
+            found = await groups.Names.FindOrCreateAsync(effect.GroupId);
+        }
+        catch (Exception e) when (e is QuorumUnavailableException or FormatException or AmbiguousNameException)
+        {
+            var status = e is QuorumUnavailableException ? EffectWriteStatus.Failed : EffectWriteStatus.Refused;
+            return new RequestBinding(new EffectWrite(status, e.Message));
         }
 
-        if (standing.Kind != OutcomeKind.Done)
-            return (null, new EffectWrite(EffectWriteStatus.Failed, standing.Reason ?? "its group could not be settled"));
-        var settled = RequestTarget.Decode(effect.RequestId, standing.Reply.Span);
-
-        // Nobody was told that it was executed, and whether its group did it is forgotten soon.
-        return now - settled.AtMs < settings.Idempotency.Remember.TotalMilliseconds / 2
-            ? (settled, null)
-            : (null, new EffectWrite(
-                EffectWriteStatus.Refused,
-                $"It was begun at {DateTimeOffset.FromUnixTimeMilliseconds(settled.AtMs):u} and never ended; the history of group {settled.Group} says "
-                + "whether it took effect. Use a new ID."));
+        if (found.Kind != OutcomeKind.Done)
+            return new RequestBinding(new EffectWrite(EffectWriteStatus.Failed, found.Error));
+        var target = new RequestTarget(effect, found.Group, NowMs);
+        return isBatched
+            ? await _claimed.StartAsync(effect, found.Group, settings.OperationTimeout)
+            : new RequestBinding(Result: null, await _registers.WriteTargetAsync(id, RequestTargetStateMachine.Settle(target)));
     }
+
+    private async Task<(EffectWrite, GroupAnswer?)> ExecuteKeyedAsync(RequestTarget target)
+    {
+        var effect = target.Effect;
+        var answer = await groups.DecideAsync(target.Group, effect.RequestId, stamp => new GroupCommand.Scale(stamp, effect.Change));
+        if (answer.Reply is not { } reply)
+            return (new EffectWrite(answer.Kind == OutcomeKind.Failed ? EffectWriteStatus.Failed : EffectWriteStatus.Unknown, answer.Error), answer);
+        if (reply.Outcome is not (GroupOutcome.Done or GroupOutcome.NoChange))
+            return (EffectWrite.RejectedBy(target.Group, reply.Outcome), answer);
+        var write = await effects.WriteAsync(effect);
+        return (write.Status == EffectWriteStatus.Failed ? write with { Status = EffectWriteStatus.Unknown } : write, answer);
+    }
+
+    /// <summary>Stands in for the answer to an executed request if the original was not kept.</summary>
+    private async Task<GroupAnswer> CurrentAnswerAsync(string? group)
+    {
+        var state = group is null ? null : await groups.ReadAsync(group);
+        var reply = new GroupReply(GroupOutcome.Done, state?.Desired ?? 0, state?.DirtyVersion ?? 0, Guid.Empty) { IsReplay = true };
+        return new GroupAnswer(group ?? "", OutcomeKind.Done, reply, "");
+    }
+
+    private static EffectWrite Forgotten(RequestTarget target) => new(
+        EffectWriteStatus.Refused,
+        $"The request began at {DateTimeOffset.FromUnixTimeMilliseconds(target.AtMs):u} and is too old to resume. "
+        + $"Check the history of group {target.Group} to see whether it took effect, then use a new ID.");
 }

@@ -3,28 +3,26 @@ using ActorDist.Autoscale.Tenants;
 
 namespace ActorDist.Autoscale.Doors;
 
-/// <summary>
-/// Finds the group that somebody names. A name stands in its group alone, so all groups of the tenant are read. Where those are many, what was read
-/// serves the next callers too, while the tenant has the same groups and the one that is found is still called so. What this node knows only says where to
-/// look: a group may have been renamed or deleted through another one just now.
-/// </summary>
+/// <summary>Finds a group by name or ID. If the index has no single hit that the group confirms, it reads all candidates.</summary>
 internal sealed class GroupFinder(GroupReads reads, TimeProvider time)
 {
     private const int ReadsAtOnce = 32;
-    private const int Page = 1000;
-    private const int MaxIndexes = 100;
 
-    /// <summary>For so long it may go unnoticed that a second group has got the same name.</summary>
-    private static readonly TimeSpan IndexLasts = TimeSpan.FromSeconds(1);
+    private readonly GroupIndex _index = new(reads, time);
 
-    private readonly Lock _gate = new();
-    private readonly Dictionary<string, NameIndex> _indexes = new(StringComparer.Ordinal);
+    /// <summary>Looks only in the index, so the cost does not depend on the number of groups. Null if a search is needed.</summary>
+    public async Task<string?> TryFindAsync(string group)
+    {
+        var (tenant, called) = Split(group);
+        return tenant is not null && !TenantStateMachine.IsValid(tenant) ? null
+            : !Guid.TryParse(called, out var id) ? await ConfirmAsync(await _index.FindAsync(tenant, called), called)
+            : tenant is null ? null : $"{tenant}/{id}";
+    }
 
     /// <inheritdoc cref="ScalingGroups.FindAsync"/>
     public async Task<string?> FindAsync(string group)
     {
-        var slash = group.IndexOf('/', StringComparison.Ordinal);
-        var (tenant, called) = (slash > 0 ? group[..slash] : null, group[(slash + 1)..]);
+        var (tenant, called) = Split(group);
         var isId = Guid.TryParse(called, out var id);
         if (tenant is not null)
             return isId ? $"{tenant}/{id}" : await FindAsync(tenant, called);
@@ -38,35 +36,22 @@ internal sealed class GroupFinder(GroupReads reads, TimeProvider time)
         return await SearchAsync(all.Where(one => one.EndsWith(ending, StringComparison.Ordinal)), called) ?? await SearchAsync(all, called);
     }
 
-    private static string[] GroupsOf(string tenant, ReadOnlyMemory<byte> listing) => [.. TenantState.Decode(listing).Groups.Select(group => $"{tenant}/{group.Id}")];
+    private static (string? Tenant, string Called) Split(string group)
+    {
+        var slash = group.IndexOf('/', StringComparison.Ordinal);
+        return (slash > 0 ? group[..slash] : null, group[(slash + 1)..]);
+    }
 
     private async Task<string?> FindAsync(string tenant, string called)
     {
-        var listing = await reads.ReadTenantAsync(tenant);
-        return IndexOf(tenant, listing) is { } index && (await index.Groups)[called].ToArray() is [var only] && await ReadAsync(only.Group) == only
-            ? only.Group
-            : await SearchAsync(GroupsOf(tenant, listing), called);
+        var (version, listing) = await reads.ReadTenantAsync(tenant);
+        var groups = TenantState.Decode(listing).Groups;
+        return (groups.Count > ReadsAtOnce ? await ConfirmAsync(await _index.FindAsync(tenant, called, version), called) : null)
+            ?? await SearchAsync(groups.Select(group => $"{tenant}/{group.Id}"), called);
     }
 
-    /// <summary>Null for a tenant whose groups are all read at once.</summary>
-    private NameIndex? IndexOf(string tenant, ReadOnlyMemory<byte> listing)
-    {
-        lock (_gate)
-        {
-            if (_indexes.GetValueOrDefault(tenant) is { Groups.IsFaulted: false } known
-                && time.GetElapsedTime(known.Since) < IndexLasts && known.Listing.Span.SequenceEqual(listing.Span))
-            {
-                return known;
-            }
-
-            if (GroupsOf(tenant, listing) is not { Length: > ReadsAtOnce } groups)
-                return null;
-            if (_indexes.Count >= MaxIndexes)
-                _indexes.Clear();
-            return _indexes[tenant] = new NameIndex(
-                listing, time.GetTimestamp(), Task.Run(async () => (await AllAsync(groups, PeekAsync)).ToLookup(one => one.Name, StringComparer.Ordinal)));
-        }
-    }
+    private async Task<string?> ConfirmAsync(string[] hits, string name) =>
+        hits is [var only] && await ReadAsync(only) == new NamedGroup(only, name) ? only : null;
 
     private async Task<string?> SearchAsync(IEnumerable<string> groups, string called)
     {
@@ -92,18 +77,10 @@ internal sealed class GroupFinder(GroupReads reads, TimeProvider time)
 
     private async Task<NamedGroup?> ReadAsync(string group) => Named(group, await reads.ReadAsync(group));
 
-    private async Task<List<string>> ListAllAsync()
-    {
-        List<string> groups = [];
-        while (await reads.ListAsync(groups is [.., var last] ? last : "", Page) is { Length: > 0 } page)
-            groups.AddRange(page);
-        return groups;
-    }
+    private Task<List<string>> ListAllAsync() => reads.ListAllAsync(ScalingGroupStateMachine.KindName);
 
     private sealed record NamedGroup(string Group, string Name)
     {
         public Guid Id => Guid.Parse(Group.AsSpan(Group.IndexOf('/', StringComparison.Ordinal) + 1));
     }
-
-    private sealed record NameIndex(ReadOnlyMemory<byte> Listing, long Since, Task<ILookup<string, NamedGroup>> Groups);
 }

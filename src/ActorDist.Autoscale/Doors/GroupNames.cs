@@ -13,7 +13,7 @@ public sealed class GroupNames(ScalingGroups groups, TimeProvider time)
     /// <summary>Whose groups are made for requests that name a group which does not exist.</summary>
     public const string UsualTenant = "default";
 
-    private const int MaxKnown = 10_000;
+    private const int MaxKnown = 20_000;
     private static readonly TimeSpan KnownFor = TimeSpan.FromSeconds(5);
     private readonly ConcurrentDictionary<string, (string Group, long Since)> _known = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<(string Tenant, string Name), Lazy<Task<GroupAnswer>>> _making = new();
@@ -23,8 +23,8 @@ public sealed class GroupNames(ScalingGroups groups, TimeProvider time)
     /// <inheritdoc cref="ScalingGroups.FindAsync"/>
     public async Task<GroupAnswer> FindOrCreateAsync(string called)
     {
-        if (_known.TryGetValue(called, out var known) && time.GetElapsedTime(known.Since) < KnownFor)
-            return new GroupAnswer(known.Group, OutcomeKind.Done, null, "");
+        if (Known(called) is { } known)
+            return new GroupAnswer(known, OutcomeKind.Done, null, "");
         if (await groups.FindAsync(called) is { } found)
         {
             Know(called, found);
@@ -48,6 +48,20 @@ public sealed class GroupNames(ScalingGroups groups, TimeProvider time)
         }
     }
 
+    /// <inheritdoc cref="GroupFinder.TryFindAsync"/>
+    internal async ValueTask<string?> TryFindAsync(string called)
+    {
+        if (Known(called) is { } known)
+            return known;
+        var found = await groups.Finder.TryFindAsync(called);
+        if (found is not null)
+            Know(called, found);
+        return found;
+    }
+
+    private string? Known(string called) =>
+        _known.TryGetValue(called, out var known) && time.GetElapsedTime(known.Since) < KnownFor ? known.Group : null;
+
     /// <summary>Two nodes that do it at once make one group: its name is the key. One that was used for a group that is gone has a new key.</summary>
     private async Task<GroupAnswer> CreateAsync(string tenant, string name)
     {
@@ -63,7 +77,7 @@ public sealed class GroupNames(ScalingGroups groups, TimeProvider time)
 
     private void Know(string called, string group)
     {
-        if (_known.Count >= MaxKnown)
+        if (!_known.ContainsKey(called) && _known.Count >= MaxKnown)
             _known.Clear();
         _known[called] = (group, time.GetTimestamp());
     }

@@ -8,6 +8,7 @@ namespace ActorDist.Autoscale.Doors;
 /// <summary>Reads the registers of groups, <c>TENANT/ID</c>, and of tenants.</summary>
 internal sealed class GroupReads(IConsensus consensus)
 {
+    private const int Page = 1000;
     private static readonly byte[] Get = GroupCommandEncoding.Encode(new GroupCommand.Get());
 
     /// <summary>A group as a quorum knows it; null where there is none.</summary>
@@ -23,19 +24,28 @@ internal sealed class GroupReads(IConsensus consensus)
     public async Task<GroupState?> PeekAsync(string group) =>
         await AskAsync(group, ReadMode.Stale) is { Kind: OutcomeKind.Done, Reply: { IsEmpty: false } known } ? GroupStateEncoding.Decode(known) : await ReadAsync(group);
 
-    /// <summary>The binary form of a <see cref="TenantState"/> as a quorum knows it.</summary>
-    public async Task<ReadOnlyMemory<byte>> ReadTenantAsync(string tenant)
+    /// <summary>The version and binary form of a <see cref="TenantState"/> as a quorum knows it.</summary>
+    public async Task<(long Version, ReadOnlyMemory<byte> Listing)> ReadTenantAsync(string tenant)
     {
         var outcome = (await consensus.ExecuteAsync(
             TenantStateMachine.KeyOf(tenant), new TenantCommand.Get().Encode(), new OperationOptions(ReadMode.Linearizable))).Outcome;
         return outcome.Kind is OutcomeKind.Done
-            ? outcome.Reply
+            ? (outcome.Version ?? 0, outcome.Reply)
             : throw new QuorumUnavailableException(outcome.Reason ?? $"the groups of {tenant} could not be listed");
     }
 
     /// <summary>A page of the groups of all tenants.</summary>
     public async Task<string[]> ListAsync(string after, int limit) =>
         [.. (await consensus.ListAsync(ScalingGroupStateMachine.KindName, after, limit)).Select(key => key.Text[(ScalingGroupStateMachine.KindName.Length + 1)..])];
+
+    /// <summary>The names of all registers of a kind.</summary>
+    public async Task<List<string>> ListAllAsync(string kind)
+    {
+        List<string> names = [];
+        while (await consensus.ListAsync(kind, names is [.., var last] ? last : "", Page) is { Count: > 0 } page)
+            names.AddRange(page.Select(key => key.Text[(kind.Length + 1)..]));
+        return names;
+    }
 
     private async Task<Outcome> AskAsync(string group, ReadMode mode) =>
         (await consensus.ExecuteAsync(new RegisterKey(ScalingGroupStateMachine.KindName, group), Get, new OperationOptions(mode))).Outcome;

@@ -21,7 +21,6 @@ namespace ActorDist.Autoscale.Doors;
 public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence, TimeProvider time, NamedEffects? effects)
 {
     private readonly GroupReads _reads = new(consensus);
-    private readonly GroupFinder _finder = new(new GroupReads(consensus), time);
     private readonly ConcurrentDictionary<(string Scope, string Key), byte> _deciding = new();
     private GroupNames? _names;
 
@@ -33,6 +32,10 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
 
     /// <summary>The groups that requests name.</summary>
     public GroupNames Names => LazyInitializer.EnsureInitialized(ref _names, () => new GroupNames(this, time));
+
+    internal GroupFinder Finder { get; } = new(new GroupReads(consensus), time);
+
+    internal IConvergence Convergence => convergence;
 
     /// <summary>Creates a group with as many servers desired as its minimum. The same key again names the group that was created with it.</summary>
     /// <param name="tenant">Whose group.</param>
@@ -107,7 +110,7 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
     /// <exception cref="AmbiguousNameException">Several groups are called so.</exception>
     /// <exception cref="FormatException">The tenant's name is not allowed.</exception>
     /// <exception cref="QuorumUnavailableException">No quorum answered.</exception>
-    public Task<string?> FindAsync(string group) => _finder.FindAsync(group);
+    public Task<string?> FindAsync(string group) => Finder.FindAsync(group);
 
     /// <summary>Whom a change is for. With a key that has come with these names before, those whom they meant then, whatever has become of them.</summary>
     /// <param name="group">A group, as <see cref="FindAsync"/> takes it.</param>
@@ -118,7 +121,7 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
     /// <exception cref="FormatException">The tenant's name is not allowed.</exception>
     /// <exception cref="QuorumUnavailableException">No quorum answered, or there is no room for a new key.</exception>
     public Task<Addressee> AddresseeAsync(string group, string? policy, string? webhook, string? key) =>
-        new AddresseeFinder(_finder, _reads, effects).FindAsync(group, policy, webhook, key);
+        new AddresseeFinder(Finder, _reads, effects).FindAsync(group, policy, webhook, key);
 
     /// <summary>Whether a request comes before a moment that it names. With a key, whether it did when it first came.</summary>
     /// <param name="tenant">Whose request.</param>
@@ -156,7 +159,7 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
     private async Task<GroupAnswer> OnceAsync(string scope, string? key, Func<Task<GroupAnswer>> decide)
     {
         if (key is not null && !_deciding.TryAdd((scope, key), 0))
-            return new GroupAnswer(scope, OutcomeKind.Failed, null, "a request with the same key is being decided") { IsInProgress = true };
+            return new GroupAnswer(scope, OutcomeKind.Unknown, null, "a request with the same key is being decided") { IsInProgress = true };
         try
         {
             return await decide();
@@ -188,7 +191,7 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
                 Stamp = stamp,
                 Secret = RandomNumberGenerator.GetBytes(WebhookCapability.Bytes),
             }, named),
-            _ => new GroupAnswer($"{tenant}/{added.GroupId}", OutcomeKind.Failed, null, $"The tenant's list refused the group: {added.Outcome}.")
+            _ => new GroupAnswer($"{tenant}/{added.GroupId}", OutcomeKind.Failed, null, $"The group could not be added to its tenant: {added.Outcome}.")
             {
                 Listed = added.Outcome,
             },
@@ -254,7 +257,8 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
     private async Task<bool> ForgetAsync(string tenant, Guid groupId) => (await consensus.ExecuteAsync(
         TenantStateMachine.KeyOf(tenant), new TenantCommand.Remove(groupId).Encode(), default)).Outcome.Kind is OutcomeKind.Done;
 
-    private async Task<IReadOnlyList<TenantGroup>> ListedAsync(string tenant) => TenantState.Decode(await _reads.ReadTenantAsync(tenant)).Groups;
+    private async Task<IReadOnlyList<TenantGroup>> ListedAsync(string tenant) =>
+        TenantState.Decode((await _reads.ReadTenantAsync(tenant)).Listing).Groups;
 
     private CommandStamp Stamp(string? key, ReadOnlySpan<byte> body)
     {
@@ -285,6 +289,10 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
             await ForgetAsync(group[..slash], Guid.Parse(group.AsSpan(slash + 1)));
         else
             convergence.Wake(group);
+
+        // The name may have changed. If this write fails, the other nodes notice at the next rebuild of their index.
+        if (command is GroupCommand.Configure && reply.Outcome == GroupOutcome.Done)
+            await consensus.ExecuteAsync(TenantStateMachine.KeyOf(group.Split('/')[0]), new TenantCommand.Touch().Encode(), default);
         return new GroupAnswer(group, OutcomeKind.Done, reply, "")
         {
             RetryAfter = reply.Outcome == GroupOutcome.CooldownNotMet ? await CooldownLeftAsync(group, command) : null,

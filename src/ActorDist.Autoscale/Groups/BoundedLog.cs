@@ -54,6 +54,9 @@ internal sealed class BoundedLog
         }
     }
 
+    /// <summary>Removes the newest entry, which has this length.</summary>
+    public BoundedLog WithoutLast(int length) => new(Count - 1, _entries[..^SpanWriter.SizeOfBytes(length)]);
+
     public void WriteTo(ref SpanWriter writer)
     {
         writer.Unsigned((ulong)Count);

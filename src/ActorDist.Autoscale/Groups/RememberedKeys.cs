@@ -12,6 +12,12 @@ public sealed class RememberedKeys
     /// <summary>Twice what is promised, for clocks that differ.</summary>
     private const long LongestMs = 48 * 3600 * 1000;
 
+    /// <summary>
+    /// The ledger is stored behind a key that never expires and that no request has. Older nodes ignore the bytes behind a key and
+    /// copy them with every change, so the ledger survives a rollback.
+    /// </summary>
+    private static readonly byte[] LedgerPrefix = Encode(new RememberedKey(Guid.AllBitsSet, 0, Guid.Empty, long.MaxValue, default, 0));
+
     private readonly BoundedLog _log;
 
     private RememberedKeys(BoundedLog log, long forgottenMs)
@@ -28,6 +34,9 @@ public sealed class RememberedKeys
 
     /// <summary>The keys, oldest first.</summary>
     public IEnumerable<RememberedKey> Keys => _log.Entries().Select(entry => Decode(entry.Span));
+
+    /// <summary>The group's encoded <see cref="RequestLedger"/>.</summary>
+    internal ReadOnlyMemory<byte> Ledger { get; private init; }
 
     /// <summary>Looks for a key.</summary>
     /// <returns>What it was answered; null where it was not seen, or was forgotten.</returns>
@@ -51,23 +60,30 @@ public sealed class RememberedKeys
     public RememberedKeys Add(in RememberedKey key)
     {
         var log = _log.Add(Encode(key), GroupLimits.MaxKeys, out var dropped);
-        return new RememberedKeys(log, dropped.IsEmpty ? ForgottenMs : Math.Max(ForgottenMs, Decode(dropped).AtMs));
+        return new RememberedKeys(log, dropped.IsEmpty ? ForgottenMs : Math.Max(ForgottenMs, Decode(dropped).AtMs)) { Ledger = Ledger };
     }
 
     /// <summary>Without those that came so long before a time, Unix time in milliseconds, that nobody asks for them any more.</summary>
     internal RememberedKeys Since(long nowMs) =>
-        _log.Entries().Any() && Keys.All(key => key.AtMs < nowMs - LongestMs) ? Empty : this;
+        _log.Entries().Any() && Keys.All(key => key.AtMs < nowMs - LongestMs) ? Empty.WithLedger(Ledger) : this;
+
+    internal RememberedKeys WithLedger(ReadOnlyMemory<byte> ledger) => new(_log, ForgottenMs) { Ledger = ledger };
 
     internal void WriteTo(ref SpanWriter writer)
     {
         writer.Unsigned((ulong)ForgottenMs);
-        _log.WriteTo(ref writer);
+        var log = Ledger.IsEmpty ? _log : _log.Add([.. LedgerPrefix, .. Ledger.Span], GroupLimits.MaxKeys, out _);
+        log.WriteTo(ref writer);
     }
 
     internal static RememberedKeys ReadFrom(ref SpanReader reader, ReadOnlyMemory<byte> buffer)
     {
         var forgotten = reader.NonNegative("forgotten keys");
-        return new RememberedKeys(BoundedLog.ReadFrom(ref reader, buffer, "keys", GroupLimits.MaxKeys), forgotten);
+        var log = BoundedLog.ReadFrom(ref reader, buffer, "keys", GroupLimits.MaxKeys);
+        var last = log.Entries().LastOrDefault();
+        return last.Span.StartsWith(LedgerPrefix)
+            ? new RememberedKeys(log.WithoutLast(last.Length), forgotten) { Ledger = last[LedgerPrefix.Length..] }
+            : new RememberedKeys(log, forgotten);
     }
 
     /// <summary>The key comes first and has a fixed length, so that it is found without decoding.</summary>

@@ -19,11 +19,19 @@ public sealed class ScalingGroupStateMachine : IStateMachine
     public static RegisterKey KeyOf(string tenant, Guid groupId) => new(KindName, $"{tenant}/{groupId}");
 
     /// <inheritdoc/>
-    public bool IsRead(ReadOnlySpan<byte> body) => GroupCommandEncoding.Decode(body.ToArray()) is GroupCommand.Get;
+    public bool IsRead(ReadOnlySpan<byte> body)
+    {
+        if (!ScaleBatch.Is(body))
+            return GroupCommandEncoding.Decode(body.ToArray()) is GroupCommand.Get;
+        _ = ScaleBatch.Decode(body);
+        return false;
+    }
 
     /// <inheritdoc/>
     public Transition Apply(in Snapshot current, ReadOnlyMemory<byte> body)
     {
+        if (ScaleBatch.Is(body.Span))
+            return ScaleBatch.Decode(body.Span).Apply(current);
         var command = GroupCommandEncoding.Decode(body);
         if (command is GroupCommand.Get)
             return Transition.Unchanged(current.Content);

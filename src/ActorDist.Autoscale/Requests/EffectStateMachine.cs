@@ -38,9 +38,9 @@ public sealed class EffectStateMachine : IStateMachine
         var operation = (EffectOperation)reader.Byte("operation");
         switch (operation)
         {
-            case EffectOperation.Get:
+            case EffectOperation.Get or EffectOperation.Prepare:
                 reader.End("command");
-                return true;
+                return operation == EffectOperation.Get;
             case EffectOperation.Record:
                 EffectEncoding.Decode("", body[EffectCommand.HeadBytes..]);
                 return false;
@@ -54,7 +54,7 @@ public sealed class EffectStateMachine : IStateMachine
     {
         if (RequestRemoval.Is(body.Span))
             return RequestRemoval.Apply(current, body.Span);
-        if (current.Exists || IsRead(body.Span))
+        if (current.Exists || body.Span[1] != (byte)EffectOperation.Record)
             return Transition.Unchanged(current.Content);
         var effect = body[EffectCommand.HeadBytes..];
         return Transition.Changed(effect, effect);

@@ -1,3 +1,4 @@
+using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Registers;
 
 namespace ActorDist.Autoscale.Requests;
@@ -62,5 +63,12 @@ public sealed record EffectWrite(EffectWriteStatus Status, string? Error = null,
 
     /// <summary>Another effect stands.</summary>
     public static EffectWrite ConflictWith(ScalingEffect standing) => new(
-        EffectWriteStatus.Conflict, $"group {standing.GroupId}, change {standing.Change:+0;-0} stands under its ID", standing);
+        EffectWriteStatus.Conflict, standing.ConflictMessage, standing);
+
+    /// <summary>The result for an ID that was executed before this attempt.</summary>
+    internal static EffectWrite Replay(ScalingEffect asked, ScalingEffect standing) =>
+        asked == standing ? Written with { Standing = standing } : ConflictWith(standing);
+
+    internal static EffectWrite RejectedBy(string group, GroupOutcome outcome) =>
+        new(EffectWriteStatus.Refused, $"Group {group} refused it: {outcome}. Nothing was done; use a new ID for the next try.");
 }

@@ -20,12 +20,15 @@ public sealed record RequestTarget(ScalingEffect Effect, string Group, long AtMs
     /// <param name="requestId">The request.</param>
     /// <param name="encoded">The bytes.</param>
     /// <exception cref="FormatException">The bytes are not a target of a known format.</exception>
-    public static RequestTarget Decode(string requestId, ReadOnlySpan<byte> encoded)
+    public static RequestTarget Decode(string requestId, ReadOnlySpan<byte> encoded) =>
+        RequestClaim.Decode(requestId, encoded)?.Target ?? DecodeFormat1(requestId, encoded);
+
+    internal static RequestTarget DecodeFormat1(string requestId, ReadOnlySpan<byte> encoded)
     {
         var reader = new SpanReader(encoded);
         var format = reader.Byte("target format");
         if (format != Format)
-            throw new FormatException($"target format {format} is not known; this node reads format {Format}");
+            throw new FormatException($"target format {format} is not known; upgrade this node");
         var at = reader.NonNegative("time");
         var group = Encoding.UTF8.GetString(encoded[reader.Bytes("group", MaxGroupBytes)]);
         return new RequestTarget(EffectEncoding.Decode(requestId, encoded[reader.Position..]), group, at);

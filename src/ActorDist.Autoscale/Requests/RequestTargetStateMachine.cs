@@ -16,6 +16,7 @@ public sealed class RequestTargetStateMachine : IStateMachine
     {
         Get,
         Settle,
+        Update = 3,
     }
 
     /// <inheritdoc/>
@@ -30,12 +31,18 @@ public sealed class RequestTargetStateMachine : IStateMachine
     /// <summary>Makes a target the one that stands, unless one does.</summary>
     public static byte[] Settle(RequestTarget target) => [Format, (byte)Operation.Settle, .. target.Encode()];
 
+    /// <summary>Stores a claim if the register is empty.</summary>
+    internal static byte[] Claim(RequestClaim claim) => [Format, (byte)Operation.Settle, .. claim.Encode()];
+
+    /// <summary>Replaces the claim if <see cref="RequestClaim.MayBecome"/> allows it.</summary>
+    internal static byte[] Update(RequestClaim claim) => [Format, (byte)Operation.Update, .. claim.Encode()];
+
     /// <inheritdoc/>
     public bool IsRead(ReadOnlySpan<byte> body)
     {
         if (RequestRemoval.Is(body))
             return false;
-        if (body.Length < HeadBytes || body[0] != Format || body[1] > (byte)Operation.Settle)
+        if (body is not [Format, (byte)Operation.Get or (byte)Operation.Settle or (byte)Operation.Update, ..])
             throw new FormatException($"the command is not known to kind '{KindName}'");
         if (body[1] == (byte)Operation.Get)
             return true;
@@ -46,6 +53,14 @@ public sealed class RequestTargetStateMachine : IStateMachine
     /// <inheritdoc/>
     public Transition Apply(in Snapshot current, ReadOnlyMemory<byte> body) =>
         RequestRemoval.Is(body.Span) ? RequestRemoval.Apply(current, body.Span)
-        : current.Exists || body.Span[1] == (byte)Operation.Get ? Transition.Unchanged(current.Content)
-        : Transition.Changed(body[HeadBytes..], body[HeadBytes..]);
+        : Writes(current, body.Span) ? Transition.Changed(body[HeadBytes..], body[HeadBytes..])
+        : Transition.Unchanged(current.Content);
+
+    private static bool Writes(in Snapshot current, ReadOnlySpan<byte> body) => (Operation)body[1] switch
+    {
+        Operation.Settle => !current.Exists,
+        Operation.Update => RequestClaim.Decode("", current.Content.Span) is { } claim
+            && RequestClaim.Decode("", body[HeadBytes..]) is { } next && claim.MayBecome(next),
+        _ => false,
+    };
 }

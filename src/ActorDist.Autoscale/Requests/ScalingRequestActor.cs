@@ -1,6 +1,8 @@
 using System.Diagnostics;
+using ActorDist.Autoscale.Doors;
 using ActorDist.Cluster.Events;
 using Akka.Actor;
+using Akka.Cluster.Sharding;
 using Akka.Event;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 
@@ -12,7 +14,6 @@ namespace ActorDist.Autoscale.Requests;
 /// </summary>
 public sealed class ScalingRequestActor : UntypedActor
 {
-    private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly ScalingRequestMachine<IActorRef> _machine;
     private readonly IEffectStore _store;
     private readonly NodeEventLog _events;
@@ -20,16 +21,21 @@ public sealed class ScalingRequestActor : UntypedActor
     private Activity? _span;
     private EventStamp _acceptance;
     private bool _isKnown;
+    private bool _isPassivating;
+    private bool _stopsWhenIdle;
 
     /// <summary>Made by <see cref="Props"/>.</summary>
     public ScalingRequestActor(
         string requestId, string owner, IEffectStore store, ScalingRequestSettings settings, NodeEventLog events)
     {
         _requestId = requestId;
-        _machine = new ScalingRequestMachine<IActorRef>(requestId, owner, settings.MaxWaiting);
+        _machine = new ScalingRequestMachine<IActorRef>(requestId, owner, settings.MaxWaiting) { WritesFirst = store is GroupEffectStore };
         _store = store;
         _events = events;
     }
+
+    /// <summary>Counts this node's entities. Null if their number is not limited.</summary>
+    internal RequestEntities? Entities { get; init; }
 
     /// <summary>The entity's props.</summary>
     /// <param name="requestId">The entity's ID.</param>
@@ -59,21 +65,43 @@ public sealed class ScalingRequestActor : UntypedActor
                 Do(_machine.OnRead(read));
                 break;
             case EffectWrite write:
-                if (write.Status != EffectWriteStatus.Written)
+                if (write.Status is not (EffectWriteStatus.Written or EffectWriteStatus.Conflict))
                 {
-                    _log.Warning("Request {RequestId}: write {Status}: {Error}", _requestId, write.Status, write.Error);
+                    Context.GetLogger().Warning("Request {RequestId}: write {Status}: {Error}", _requestId, write.Status, write.Error);
                 }
 
-                Do(_machine.OnWritten(write), wrote: write is { Status: EffectWriteStatus.Written });
+                Do(_machine.OnWritten(write), wrote: write is { Status: EffectWriteStatus.Written, Standing: null });
+                break;
+            case StopWhenIdle:
+                _stopsWhenIdle = true;
                 break;
             default:
                 Unhandled(message);
                 break;
         }
+
+        if (!_machine.IsIdle)
+            return;
+        if (_stopsWhenIdle)
+        {
+            Context.Stop(Self);
+        }
+        else if (!_isPassivating && !_machine.IsInDoubt && Entities is { AreTooMany: true })
+        {
+            _isPassivating = true;
+            Context.Parent.Tell(new Passivate(new StopWhenIdle()));
+        }
     }
 
     /// <inheritdoc />
-    protected override void PostStop() => _span?.Dispose();
+    protected override void PreStart() => Entities?.Count(1);
+
+    /// <inheritdoc />
+    protected override void PostStop()
+    {
+        Entities?.Count(-1);
+        _span?.Dispose();
+    }
 
     /// <summary>What is recorded of the submission, when its acceptance was: the start of this entity, and later how it ended.</summary>
     private void Begin(Submit submit)
@@ -123,4 +151,6 @@ public sealed class ScalingRequestActor : UntypedActor
             }
         }
     }
+
+    private sealed record StopWhenIdle : INoSerializationVerificationNeeded;
 }

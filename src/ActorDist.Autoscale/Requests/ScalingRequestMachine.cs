@@ -17,9 +17,9 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
     private static readonly Output[] Nothing = [];
 
     private readonly List<(TWaiter Waiter, ScalingRequest? Request)> _waiting = [];
+    private readonly HashSet<ScalingEffect> _doubted = [];
     private State _state = State.Unread;
     private ScalingEffect? _effect;
-    private bool _inDoubt;
 
     private enum State
     {
@@ -51,6 +51,15 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
     /// <summary>The answer to everybody from now on, once the request was executed.</summary>
     public Reply? Settled { get; private set; }
 
+    /// <summary>Whether the store detects repeats itself, so that a submission needs no read.</summary>
+    internal bool WritesFirst { get; init; }
+
+    /// <summary>Whether no caller is waiting.</summary>
+    internal bool IsIdle => _waiting.Count == 0;
+
+    /// <summary>Whether a write may still take effect.</summary>
+    internal bool IsInDoubt => Settled is null && _doubted.Count > 0;
+
     /// <summary>Somebody submits a request with this ID.</summary>
     public IReadOnlyList<Output> Submit(ScalingRequest request, TWaiter waiter)
     {
@@ -63,6 +72,7 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
         {
             State.Executed => [new Output.Answer(waiter, SettledFor(request))],
             State.Absent or State.InDoubt => Execute(request, waiter),
+            State.Unread when WritesFirst => Execute(request, waiter),
             _ => Wait(waiter, request),
         };
     }
@@ -81,7 +91,7 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
     {
         if (read.Error is not null)
         {
-            _state = _inDoubt ? State.InDoubt : State.Unread;
+            _state = IsInDoubt ? State.InDoubt : State.Unread;
             return AnswerAll(_ => Doubtful($"no quorum could be read ({read.Error})"));
         }
 
@@ -92,7 +102,7 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
         else
         {
             // A write in doubt that no majority has seen may still take effect: it stays in doubt.
-            _state = _inDoubt ? State.InDoubt : State.Absent;
+            _state = IsInDoubt ? State.InDoubt : State.Absent;
         }
 
         return Replay();
@@ -107,16 +117,27 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
                 Settle(write.Standing ?? _effect!);
                 return AnswerAll(SettledFor);
             case EffectWriteStatus.Refused:
-                (_state, _inDoubt) = (State.Absent, false);
-                return AnswerAll(request => request is null ? AbsentReply() : Fail(FailureCause.Conflict, write.Error!));
-            case EffectWriteStatus.Failed when !_inDoubt:
-                _state = State.Absent;
-                return AnswerAll(request => request is null ? AbsentReply() : Fail(FailureCause.Unavailable, write.Error!));
+                _doubted.Remove(_effect!);
+                return Reject(FailureCause.Conflict, write.Error!);
+            case EffectWriteStatus.Failed when !IsInDoubt:
+                return Reject(FailureCause.Unavailable, write.Error!);
             default:
-                _inDoubt = true;
+                _doubted.Add(_effect!);
                 _state = State.InDoubt;
                 return AnswerAll(_ => Doubtful(write.Error!));
         }
+    }
+
+    /// <summary>A refusal applies only to the body that was written. A caller with another body may own the ID.</summary>
+    private List<Output> Reject(FailureCause cause, string error)
+    {
+        _state = IsInDoubt ? State.InDoubt : State.Absent;
+        var rejected = _waiting.FindAll(IsRejected);
+        _waiting.RemoveAll(IsRejected);
+        return [.. rejected.Select(one => new Output.Answer(one.Waiter, Fail(cause, error))), .. Replay()];
+
+        bool IsRejected((TWaiter Waiter, ScalingRequest? Request) one) =>
+            one.Request is { } request && (cause == FailureCause.Unavailable || _effect!.IsOf(request));
     }
 
     private void Settle(ScalingEffect effect)
@@ -129,10 +150,7 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
     /// <summary>The answer to a question, or to a submission: executed, where that body was.</summary>
     private Reply SettledFor(ScalingRequest? request) => request is null || _effect!.IsOf(request)
         ? Settled!
-        : Fail(
-            FailureCause.Conflict,
-            $"Request {requestId} belongs to another body: group {_effect.GroupId}, change {_effect.Change:+0;-0}. "
-            + "Use a new ID for a new request.");
+        : Fail(FailureCause.Conflict, _effect.ConflictMessage);
 
     private IReadOnlyList<Output> Execute(ScalingRequest request, TWaiter waiter)
     {

@@ -31,7 +31,7 @@ public static class ScalingRequestRegistration
             // Not WithShardRegion, whose options take no allocation strategy.
             registry.Register<ScalingRequestActor>(ClusterSharding.Get(system).Start(
                 TypeName,
-                requestId => ScalingRequestActor.Props(requestId, owner, store, settings, events),
+                new RequestEntities(owner, store, settings, events).PropsOf,
                 ClusterShardingSettings.Create(system),
                 new ScalingRequestExtractor(settings.Shards),
                 new RecordedAllocation(TypeName, events),

@@ -17,6 +17,7 @@ public abstract record TenantCommand
         Get,
         Add,
         Remove,
+        Touch,
     }
 
     /// <summary>The binary form.</summary>
@@ -34,6 +35,9 @@ public abstract record TenantCommand
                 writer.Byte((byte)Operation.Remove);
                 writer.Id(remove.GroupId);
                 break;
+            case Touch:
+                writer.Byte((byte)Operation.Touch);
+                break;
             default:
                 writer.Byte((byte)Operation.Get);
                 break;
@@ -48,10 +52,11 @@ public abstract record TenantCommand
         var format = reader.Byte("command format");
         if (format != Format)
             throw new FormatException($"command format {format} is not known; this node reads format {Format}");
-        TenantCommand command = reader.OneOf("operation", Operation.Remove) switch
+        TenantCommand command = reader.OneOf("operation", Operation.Touch) switch
         {
             Operation.Add => new Add(reader.Stamp(encoded), reader.Id(encoded, "group")),
             Operation.Remove => new Remove(reader.Id(encoded, "group")),
+            Operation.Touch => new Touch(),
             _ => new Get(),
         };
         reader.End("command");
@@ -66,4 +71,7 @@ public abstract record TenantCommand
 
     /// <summary>Takes out a group that is no more.</summary>
     public sealed record Remove(Guid GroupId) : TenantCommand;
+
+    /// <summary>Raises the version, so that every node rebuilds its index of the group names.</summary>
+    internal sealed record Touch : TenantCommand;
 }

@@ -30,10 +30,13 @@ public sealed class TenantStateMachine : IStateMachine
     {
         if (tenant.Length is 0 or > GroupLimits.MaxTenant)
             throw new FormatException($"a tenant has 1 to {GroupLimits.MaxTenant} characters; this one has {tenant.Length}");
-        return tenant.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '_' or '-')
+        return IsValid(tenant)
             ? tenant
             : throw new FormatException("a tenant has only the characters A-Z a-z 0-9 . _ -");
     }
+
+    internal static bool IsValid(string tenant) =>
+        tenant.Length is > 0 and <= GroupLimits.MaxTenant && tenant.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '_' or '-');
 
     /// <inheritdoc/>
     public bool IsRead(ReadOnlySpan<byte> body) => TenantCommand.Decode(body) is TenantCommand.Get;
@@ -53,6 +56,8 @@ public sealed class TenantStateMachine : IStateMachine
                 return tenant.Remove(remove.GroupId) is { } without
                     ? Transition.Changed(without.Encode(), done)
                     : Transition.Unchanged(done);
+            case TenantCommand.Touch when current.Exists:
+                return Transition.Changed(current.Content, default);
             default:
                 return Transition.Unchanged(current.Content);
         }

@@ -18,6 +18,22 @@ public sealed class ScalingRequestMachineTests
     private readonly Machine _machine = new("r1", "n1", MaxWaiting);
 
     [Fact]
+    public void Should_apply_a_refusal_only_to_the_body_that_was_written()
+    {
+        var machine = new Machine("r1", "n1", MaxWaiting) { WritesFirst = true };
+        Assert.IsType<Output.Write>(Assert.Single(machine.Submit(PlusTwo, 1)));
+        machine.OnWritten(Lost);
+        machine.Submit(PlusThree, 2);
+        machine.Submit(PlusTwo, 3);
+
+        Assert.Collection(
+            machine.OnWritten(new EffectWrite(EffectWriteStatus.Refused, "another body")),
+            output => Assert.Equal(FailureCause.Conflict, Answered([output], 2).Cause),
+            output => Assert.Equal(new Output.Write(ScalingEffect.Of(PlusTwo)), output));
+        Assert.Equal(Outcome.Unknown, Answered(machine.OnWritten(new EffectWrite(EffectWriteStatus.Failed, "no quorum")), 3).Outcome);
+    }
+
+    [Fact]
     public void Should_read_a_quorum_before_it_writes_and_answer_after_the_write()
     {
         Assert.IsType<Output.Read>(Assert.Single(_machine.Submit(PlusTwo, 1)));

@@ -20,7 +20,7 @@ public static class RequestRoutes
     {
         routes.MapPut(Prefix + "{requestId}", RefusedRequestException.Answered<IScalingRequests>(routes.ServiceProvider, SubmitAsync))
             .WithMetadata(new RouteDescription(
-                "requests", "Has a request to scale executed once: the same ID again gets the same answer, for good.")
+                "requests", "Executes a scaling request once. Repeating the ID returns the same result.")
             {
                 Body = typeof(NodeJson.SubmitBody),
                 Answer = typeof(NodeJson.RequestBody),
@@ -28,19 +28,19 @@ public static class RequestRoutes
             });
         routes.MapGet(Prefix + "{requestId}", RefusedRequestException.Answered<IScalingRequests>(routes.ServiceProvider, ShowAsync))
             .WithMetadata(new RouteDescription(
-                "requests", "What became of a request.")
+                "requests", "Returns the outcome of a request.")
             { Answer = typeof(NodeJson.RequestBody), Refusals = [404] });
         routes.MapGet("/v1/requests", ListAsync)
             .WithMetadata(new RouteDescription(
-                "requests", "The requests that were executed, in the order of their IDs.",
-                RouteInput.Query("after", "Behind this ID."),
-                RouteInput.Whole("limit", $"At most so many, 1 to {MaxPage}."))
+                "requests", "Lists executed requests, ordered by ID.",
+                RouteInput.Query("after", "Start after this ID."),
+                RouteInput.Whole("limit", $"The page size, 1 to {MaxPage}."))
             {
                 Answer = typeof(NodeJson.EffectsBody),
             });
         routes.MapGet("/v1/groups", GroupsAsync)
             .WithMetadata(new RouteDescription(
-                "requests", "The sum of the requests of each group.")
+                "requests", "Sums the executed requests of each group.")
             { Answer = typeof(NodeJson.GroupsBody) });
     }
 

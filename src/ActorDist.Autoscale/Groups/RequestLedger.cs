@@ -1,0 +1,151 @@
+using System.Runtime.InteropServices;
+using System.Text;
+using ActorDist.Core.StateMachines.Encoding;
+
+namespace ActorDist.Autoscale.Groups;
+
+/// <summary>
+/// A group's memory of the scaling requests in flight. It changes atomically with the group. An entry is dropped only after the
+/// request's outcome is in the request's own registers. docs/scaling-requests.md has the safety argument.
+/// </summary>
+internal sealed class RequestLedger
+{
+    /// <summary>With the closed entries, this fits in the space that <see cref="GroupLimits"/> leaves in a register.</summary>
+    public const int MaxOpenBytes = 6 * 1024;
+    private const int MaxEntryOverhead = 30;
+
+    /// <summary>Closed entries stay for a while, so that a request which others overtook is still above the watermark.</summary>
+    private const int ClosedKept = 24;
+    private const byte Format = 1;
+
+    private readonly List<Entry> _entries = [];
+
+    /// <summary>The highest sequence of a dropped entry. A request above it that has no entry was never decided.</summary>
+    private long _watermark;
+
+    public IEnumerable<Entry> Open => _entries.Where(entry => !entry.IsClosed);
+
+    /// <summary>The highest sequence that the group has seen.</summary>
+    public long Newest => _entries.Aggregate(_watermark, (newest, entry) => Math.Max(newest, entry.Sequence));
+
+    public static int SizeOf(string requestId) => Encoding.UTF8.GetByteCount(requestId) + MaxEntryOverhead;
+
+    public static RequestLedger Decode(ReadOnlyMemory<byte> encoded)
+    {
+        if (encoded.IsEmpty)
+            return new RequestLedger();
+        var reader = new SpanReader(encoded.Span);
+        if (reader.Byte("ledger format") is not Format and var format)
+            throw new FormatException($"request ledger format {format} is not known; this node reads format {Format}");
+        var ledger = new RequestLedger { _watermark = reader.NonNegative("watermark") };
+        while (reader.Position < encoded.Length)
+        {
+            ledger._entries.Add(new Entry(
+                reader.Fixed64("token"),
+                reader.NonNegative("sequence"),
+                ScaleResult.Read(ref reader),
+                encoded[reader.Bytes("request ID", MaxOpenBytes)]));
+        }
+
+        return ledger;
+    }
+
+    public byte[] Encode() => GroupWire.Encode(this, static (RequestLedger ledger, ref SpanWriter writer) =>
+    {
+        writer.Byte(Format);
+        writer.Unsigned((ulong)ledger._watermark);
+        foreach (var entry in ledger._entries)
+        {
+            writer.Fixed64(entry.Token);
+            writer.Unsigned((ulong)entry.Sequence);
+            entry.Result.Write(ref writer);
+            writer.Bytes(entry.Id.Span);
+        }
+    });
+
+    /// <summary>Applies a request to the group if it certainly was not applied before.</summary>
+    /// <param name="request">The request.</param>
+    /// <param name="version">The register's next version, which identifies a reservation.</param>
+    /// <param name="group">The group.</param>
+    public ScaleResult Decide(ScaleBatch.Request request, long version, ref GroupState group)
+    {
+        var index = IndexOf(request.Token);
+        if (index < 0)
+        {
+            var id = Encoding.UTF8.GetBytes(request.Id);
+            if (Open.Sum(entry => entry.Id.Length + MaxEntryOverhead) + id.Length > MaxOpenBytes)
+                return new ScaleResult(ScaleStatus.Full);
+            index = _entries.Count;
+            _entries.Add(new Entry(request.Token, request.Sequence, new ScaleResult(ScaleStatus.Reserved, Reservation: version), id));
+            if (request.Sequence <= _watermark)
+                return _entries[index].Result;
+        }
+        else if (_entries[index].Result != new ScaleResult(ScaleStatus.Reserved, Reservation: request.Confirms))
+        {
+            return _entries[index].Result;
+        }
+
+        var decision = GroupDecisions.Decide(group, request.Command);
+        group = decision.Group!;
+        _entries[index] = _entries[index] with { Result = new ScaleResult(ScaleStatus.Decided, decision.Outcome) };
+        return _entries[index].Result;
+    }
+
+    /// <summary>Notes that a request's outcome is recorded, so its entry may be dropped.</summary>
+    public void Close(ulong token)
+    {
+        Cancel(token);
+        if (IndexOf(token) is >= 0 and var index)
+            _entries[index] = _entries[index] with { Id = default };
+        if (_entries.Count(entry => entry.IsClosed) <= ClosedKept)
+            return;
+        var oldest = _entries.Where(entry => entry.IsClosed).MinBy(entry => entry.Sequence)!;
+        _watermark = Math.Max(_watermark, oldest.Sequence);
+        _entries.RemoveAt(IndexOf(oldest.Token));
+    }
+
+    /// <summary>Removes a reservation. This is always safe, because the request must then reserve again.</summary>
+    public void Cancel(ulong token)
+    {
+        if (IndexOf(token) is >= 0 and var index && _entries[index].Result.Status == ScaleStatus.Reserved)
+            _entries.RemoveAt(index);
+    }
+
+    private int IndexOf(ulong token) => _entries.FindIndex(entry => entry.Token == token);
+
+    /// <summary>An open entry holds the request ID in UTF-8, so that any node can record its outcome.</summary>
+    public sealed record Entry(ulong Token, long Sequence, ScaleResult Result, ReadOnlyMemory<byte> Id)
+    {
+        public bool IsClosed => Id.IsEmpty;
+    }
+}
+
+/// <summary>A group's answer to one request of a batch.</summary>
+[StructLayout(LayoutKind.Auto)]
+internal readonly record struct ScaleResult(ScaleStatus Status, GroupOutcome Outcome = GroupOutcome.Done, long Reservation = 0)
+{
+    public static ScaleResult Read(ref SpanReader reader) =>
+        new((ScaleStatus)reader.Byte("status"), (GroupOutcome)reader.Byte("outcome"), reader.NonNegative("reservation"));
+
+    public void Write(ref SpanWriter writer)
+    {
+        writer.Byte((byte)Status);
+        writer.Byte((byte)Outcome);
+        writer.Unsigned((ulong)Reservation);
+    }
+}
+
+internal enum ScaleStatus : byte
+{
+    /// <summary>The group has applied or rejected the request, now or earlier.</summary>
+    Decided,
+
+    /// <summary>The group may have dropped the request's entry. Check its registers, then confirm the reservation.</summary>
+    Reserved,
+
+    /// <summary>The ledger has no space. Nothing was done.</summary>
+    Full,
+
+    /// <summary>The group does not exist, so it has no ledger either.</summary>
+    Gone,
+}

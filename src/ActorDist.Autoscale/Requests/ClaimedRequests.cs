@@ -1,0 +1,161 @@
+using System.Collections.Concurrent;
+using System.Text;
+using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.Groups;
+using ActorDist.Cluster.Registers;
+using ActorDist.Core.Consensus;
+
+namespace ActorDist.Autoscale.Requests;
+
+/// <summary>Takes a claimed request through its group's ledger and records the outcome. Several nodes may do so at once.</summary>
+internal sealed class ClaimedRequests(RegisterEffectStore effects, ScalingGroups groups, IConsensus consensus, TimeProvider time)
+{
+    private const int MaxBatchers = 20_000;
+    private const int MaxAttempts = 20;
+    private const long AbandonedAfterMs = 60_000;
+
+    private readonly ConcurrentDictionary<string, GroupBatcher> _batchers = new(StringComparer.Ordinal);
+    private readonly RequestRegisters _registers = new(consensus);
+
+    private long NowMs => time.GetUtcNow().ToUnixTimeMilliseconds();
+
+    /// <summary>Claims an ID and executes its request. If the ID was bound before, returns the binding without a result.</summary>
+    public async Task<RequestBinding> StartAsync(ScalingEffect effect, string group, TimeSpan maxWait)
+    {
+        var (id, batcher, began) = (effect.RequestId, BatcherOf(group), time.GetTimestamp());
+        await batcher.EnterAsync(RequestLedger.SizeOf(id));
+        try
+        {
+            if (time.GetElapsedTime(began) > maxWait)
+                return new RequestBinding(new EffectWrite(EffectWriteStatus.Unknown, Busy(group)));
+            var claim = new RequestClaim(new RequestTarget(effect, group, NowMs), (ulong)Random.Shared.NextInt64(), batcher.NextSequence(NowMs));
+
+            // A new claim does not prove that the request is new: the first release stored effects without targets.
+            var binding = await RequestBinding.OfAsync(
+                effect, _registers.PrepareEffectAsync(id), _registers.WriteTargetAsync(id, RequestTargetStateMachine.Claim(claim)));
+            return binding.Result is null && RequestClaim.Decode(id, binding.Target.Span) == claim
+                ? binding with { Result = await ExecuteAsync(claim) }
+                : binding;
+        }
+        finally
+        {
+            batcher.Leave(RequestLedger.SizeOf(id));
+        }
+    }
+
+    /// <summary>Continues a request that another attempt claimed.</summary>
+    public async Task<EffectWrite> ResumeAsync(RequestClaim claim) => await _registers.UpdateAsync(claim with { IsShared = true }) switch
+    {
+        null => Expired,
+        { Rejection: { } rejection } => EffectWrite.RejectedBy(claim.Target.Group, rejection),
+        var shared => await ExecuteAsync(shared),
+    };
+
+    /// <summary>Executes a request that this attempt has claimed or marked as shared.</summary>
+    private async Task<EffectWrite> ExecuteAsync(RequestClaim claim)
+    {
+        var (group, reservation) = (claim.Target.Group, 0L);
+        var batcher = BatcherOf(group);
+        var notDone = claim.IsShared ? EffectWriteStatus.Unknown : EffectWriteStatus.Failed;
+        for (var attempt = 0; attempt < MaxAttempts; attempt++)
+        {
+            var scale = new GroupCommand.Scale(CommandStamp.Of(NowMs, Guid.CreateVersion7(), claim.Id, []), claim.Target.Effect.Change);
+            var answer = await batcher.SendAsync(new ScaleBatch.Request(claim.Id, claim.Token, claim.Sequence, reservation, scale), attempt > 0);
+            if (answer.Kind != OutcomeKind.Done)
+                return new EffectWrite(answer.Kind == OutcomeKind.Failed ? notDone : EffectWriteStatus.Unknown, answer.Error);
+            switch (answer.Result.Status)
+            {
+                case ScaleStatus.Decided:
+                    return await RecordAsync(claim, answer.Result.Outcome, batcher);
+                case ScaleStatus.Gone:
+                    return await WithoutGroupAsync(claim);
+                case ScaleStatus.Full:
+                    await batcher.CleanUpAsync(() => CleanUpAsync(group, batcher));
+                    break;
+                default:
+                    if (await FindOutcomeAsync(claim) is { } recorded)
+                    {
+                        batcher.Cancel(claim.Token);
+                        return recorded;
+                    }
+
+                    reservation = answer.Result.Reservation;
+                    break;
+            }
+        }
+
+        return new EffectWrite(notDone, Busy(group));
+    }
+
+    private static string Busy(string group) => $"group {group} has too many requests in flight";
+
+    private static EffectWrite Expired => new(EffectWriteStatus.Unknown, "its record expired during this attempt");
+
+    private async Task<EffectWrite> RecordAsync(RequestClaim claim, GroupOutcome outcome, GroupBatcher batcher)
+    {
+        EffectWrite write;
+        if (outcome is GroupOutcome.Done or GroupOutcome.NoChange)
+        {
+            write = await effects.WriteAsync(claim.Target.Effect);
+            if (write.Status is EffectWriteStatus.Failed or EffectWriteStatus.Unknown)
+                return write with { Status = EffectWriteStatus.Unknown };
+        }
+        else
+        {
+            // The group's decision holds for every attempt, so it also applies to a shared claim.
+            await _registers.UpdateAsync(claim with { Rejection = outcome, IsShared = true });
+            write = EffectWrite.RejectedBy(claim.Target.Group, outcome);
+        }
+
+        batcher.Close(claim.Token);
+        return write;
+    }
+
+    private async Task<EffectWrite?> FindOutcomeAsync(RequestClaim claim) => await _registers.ReadEffectAsync(claim.Id) is { } recorded
+        ? EffectWrite.Replay(claim.Target.Effect, recorded)
+        : await _registers.ReadClaimAsync(claim.Id, claim.Token) switch
+        {
+            null => Expired,
+            { Rejection: { } rejection } => EffectWrite.RejectedBy(claim.Target.Group, rejection),
+            _ => null,
+        };
+
+    /// <summary>Without a ledger, a rejection is certain only if no other attempt has reached the group.</summary>
+    private async Task<EffectWrite> WithoutGroupAsync(RequestClaim claim)
+    {
+        if (!claim.IsShared)
+            await _registers.UpdateAsync(claim with { Rejection = GroupOutcome.NoSuchGroup });
+        return await FindOutcomeAsync(claim) ?? new EffectWrite(
+            EffectWriteStatus.Unknown, $"an earlier attempt was interrupted, and group {claim.Target.Group} no longer exists");
+    }
+
+    /// <summary>Frees the entries that crashed or slow owners left open. It never applies a request.</summary>
+    private async Task CleanUpAsync(string group, GroupBatcher batcher)
+    {
+        if (await groups.ReadAsync(group) is not { } state)
+            return;
+        var open = RequestLedger.Decode(state.Keys.Ledger).Open.ToLookup(entry => entry.Result.Status);
+        foreach (var entry in open[ScaleStatus.Reserved])
+        {
+            if (!open.Contains(ScaleStatus.Decided) || entry.Sequence < NowMs - AbandonedAfterMs)
+                batcher.Cancel(entry.Token);
+        }
+
+        await Task.WhenAll(open[ScaleStatus.Decided].Select(async entry =>
+        {
+            if (await _registers.ReadClaimAsync(Encoding.UTF8.GetString(entry.Id.Span), entry.Token) is { } claim)
+                await RecordAsync(claim, entry.Result.Outcome, batcher);
+            else
+                batcher.Close(entry.Token);
+        }));
+    }
+
+    private GroupBatcher BatcherOf(string group)
+    {
+        if (_batchers.TryGetValue(group, out var batcher))
+            return batcher;
+        if (_batchers.Count >= MaxBatchers)
+            _batchers.Clear();
+        return _batchers.GetOrAdd(group, new GroupBatcher(group, consensus, groups.Convergence));
+    }
+}

@@ -1,0 +1,13 @@
+namespace ActorDist.Autoscale.Requests;
+
+/// <summary>The state of a request after an attempt to bind its ID to a group.</summary>
+/// <param name="Result">Null if the request needs further steps.</param>
+/// <param name="Target">The content of its target register.</param>
+internal sealed record RequestBinding(EffectWrite? Result, ReadOnlyMemory<byte> Target = default)
+{
+    public static async Task<RequestBinding> OfAsync(ScalingEffect asked, Task<ScalingEffect?> recorded, Task<ReadOnlyMemory<byte>> target)
+    {
+        await Task.WhenAll(recorded, target);
+        return new RequestBinding(await recorded is { } standing ? EffectWrite.Replay(asked, standing) : null, await target);
+    }
+}

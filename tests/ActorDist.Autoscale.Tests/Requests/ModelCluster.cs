@@ -1,0 +1,189 @@
+using ActorDist.Autoscale.Convergence.Running;
+using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Requests;
+using ActorDist.Autoscale.Tenants;
+using ActorDist.Cluster.Registers;
+using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines;
+using Xunit;
+
+namespace ActorDist.Autoscale.Tests.Requests;
+
+/// <summary>
+/// Runs the real stores and state machines on one thread, over atomic registers. A seed decides how long each operation and reply
+/// takes, and which fail. An operation with an unknown outcome may take effect much later, even twice.
+/// </summary>
+internal sealed class ModelCluster(int seed) : SynchronizationContext
+{
+    private static readonly RegisterSettings Settings = new(1, TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(0.1), 1, 1, 1, TimeSpan.Zero);
+    private static readonly StateMachineSet Machines = new(
+        new ScalingGroupStateMachine(), new TenantStateMachine(), new EffectStateMachine(), new RequestTargetStateMachine());
+
+    private readonly PriorityQueue<Action, (long Time, long Order)> _events = new();
+    private readonly Dictionary<Guid, string> _idOfStamp = [];
+    private Dictionary<RegisterKey, Snapshot> _registers = [];
+    private Dictionary<(RegisterKey, string), Outcome> _keyed = [];
+    private long _now;
+    private long _order;
+
+    public Random Random { get; } = new(seed);
+
+    public double FaultRate { get; set; }
+
+    public int Operations { get; private set; }
+
+    public int IdempotencyRecords => _keyed.Count;
+
+    /// <summary>The ID and change of each request that a group applied, taken from the group's history.</summary>
+    public List<(string Id, int Change)> Applied { get; private set; } = [];
+
+    public List<ScaleStatus> Statuses { get; } = [];
+
+    public override void Post(SendOrPostCallback d, object? state) => After(0, () => d(state));
+
+    public void After(long ms, Action action) => _events.Enqueue(action, (_now + ms, _order++));
+
+    /// <summary>Runs until the last late message has arrived.</summary>
+    public void Run()
+    {
+        var outer = Current;
+        SetSynchronizationContext(this);
+        try
+        {
+            while (_events.TryDequeue(out var action, out var at))
+            {
+                _now = at.Time;
+                action();
+            }
+        }
+        finally
+        {
+            SetSynchronizationContext(outer);
+        }
+    }
+
+    public T Run<T>(Func<Task<T>> work)
+    {
+        Task<T>? task = null;
+        After(0, () => task = work());
+        Run();
+        Assert.True(task!.IsCompleted);
+        return task.GetAwaiter().GetResult();
+    }
+
+    /// <summary>Takes a snapshot, and returns the action that restores it with higher versions.</summary>
+    public Action Backup()
+    {
+        var registers = _registers.ToDictionary(pair => pair.Key, pair => pair.Value with { Version = pair.Value.Version + 1_000_000 });
+        var (keyed, applied) = (_keyed.ToDictionary(), Applied.ToList());
+        return () => (_registers, _keyed, Applied) = (registers, keyed, applied);
+    }
+
+    private int Delay() => Random.NextDouble() < FaultRate ? Random.Next(3000) : Random.Next(1, 5);
+
+    private Outcome Apply(RegisterKey key, ReadOnlyMemory<byte> body, string? name)
+    {
+        if (name is not null && _keyed.TryGetValue((key, name), out var replayed))
+            return replayed;
+        Assert.True(Machines.TryGet(key.Kind, out var machine));
+        var before = _registers.GetValueOrDefault(key);
+        var transition = machine.Apply(before, body);
+        Assert.True(machine.IsRead(body.Span) || transition.Reply.Length <= RegisterState.MaxReplyBytes);
+        if (transition.Kind != TransitionKind.Unchanged)
+            _registers[key] = new Snapshot(before.Version + 1, transition.Kind == TransitionKind.Changed, transition.Content);
+        if (machine is ScalingGroupStateMachine)
+            Observe(before, transition, body, name);
+        var outcome = new Outcome(OutcomeKind.Done, _registers.GetValueOrDefault(key).Version, transition.Reply, null);
+        if (name is not null)
+            _keyed[(key, name)] = outcome;
+        return outcome;
+    }
+
+    private void Observe(Snapshot before, Transition transition, ReadOnlyMemory<byte> body, string? name)
+    {
+        if (ScaleBatch.Is(body.Span))
+        {
+            var batch = ScaleBatch.Decode(body.Span);
+            Array.ForEach(batch.Requests, request => _idOfStamp[request.Command.Stamp.RequestId] = request.Id);
+            Statuses.AddRange(batch.DecodeReply(transition.Reply.Span).Results.Select(result => result.Status));
+        }
+        else if (GroupCommandEncoding.Decode(body) is GroupCommand.Scale scale)
+        {
+            _idOfStamp[scale.Stamp.RequestId] = name!;
+        }
+        else
+        {
+            return;
+        }
+
+        if (transition.Kind != TransitionKind.Changed)
+            return;
+        var group = GroupStateEncoding.Decode(transition.Content);
+        var count = (int)(group.DirtyVersion - GroupStateEncoding.Decode(before.Content).DirtyVersion);
+        Applied.AddRange(group.History.Activities.TakeLast(count).Select(one => (_idOfStamp[one.RequestId], one.To - one.From)));
+    }
+
+    /// <summary>One run of a node's process.</summary>
+    public sealed class Node : TimeProvider, IConsensus, IConvergence
+    {
+        private readonly ModelCluster _cluster;
+
+        public Node(ModelCluster cluster)
+        {
+            _cluster = cluster;
+            Groups = new ScalingGroups(this, this, this);
+            Store = new GroupEffectStore(new RegisterEffectStore(this), Groups, this, Settings, this) { MayBatch = () => Batches };
+        }
+
+        public ScalingGroups Groups { get; }
+
+        public GroupEffectStore Store { get; }
+
+        public bool Batches { get; init; } = true;
+
+        public long SkewMs { get; init; }
+
+        /// <summary>A crashed node gets no replies. The operations that it has sent still arrive.</summary>
+        public bool IsCrashed { get; set; }
+
+        public override long TimestampFrequency => 1000;
+
+        public override long GetTimestamp() => _cluster._now;
+
+        public override DateTimeOffset GetUtcNow() => DateTimeOffset.UnixEpoch.AddYears(50).AddMilliseconds(_cluster._now + SkewMs);
+
+        public Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options)
+        {
+            var (answer, random) = (new TaskCompletionSource<ConsensusAnswer>(), _cluster.Random);
+            _cluster.Operations++;
+            if (random.NextDouble() >= _cluster.FaultRate)
+            {
+                _cluster.After(_cluster.Delay(), () => Reply(_cluster.Apply(key, body, options.IdempotencyKey)));
+                return answer.Task;
+            }
+
+            var copies = random.Next(-1, 3);
+            for (var i = 0; i < copies; i++)
+                _cluster.After(random.Next(2) * random.Next(3000), () => _cluster.Apply(key, body, options.IdempotencyKey));
+            Reply(new Outcome(copies < 0 ? OutcomeKind.Failed : OutcomeKind.Unknown, null, default, "no quorum"));
+            return answer.Task;
+
+            void Reply(Outcome outcome) => _cluster.After(_cluster.Delay(), () =>
+            {
+                if (!IsCrashed)
+                    answer.SetResult(new ConsensusAnswer(outcome, null, null));
+            });
+        }
+
+        public Task<IReadOnlyList<RegisterKey>> ListAsync(string kind, string after, int limit) => Task.FromResult<IReadOnlyList<RegisterKey>>(
+        [
+            .. _cluster._registers.Keys.Where(key => key.Kind.SequenceEqual(kind) && (after.Length == 0 || key > new RegisterKey(kind, after)))
+                .Order().Take(limit),
+        ]);
+
+        public void Wake(string group)
+        {
+        }
+    }
+}

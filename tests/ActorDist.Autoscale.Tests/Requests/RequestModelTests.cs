@@ -1,0 +1,211 @@
+using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Requests;
+using ActorDist.Cluster.Registers;
+using ActorDist.Core.Consensus;
+using Xunit;
+using ModelNode = ActorDist.Autoscale.Tests.Requests.ModelCluster.Node;
+
+namespace ActorDist.Autoscale.Tests.Requests;
+
+/// <summary>Any node takes any request here, as if every request had several owners.</summary>
+public sealed class RequestModelTests
+{
+    private const int Duration = 3000;
+
+    [Fact]
+    public void Should_execute_once_with_old_nodes_crashes_late_messages_and_restores() => Sweep(first: 0, count: 6);
+
+    [Fact]
+    [FullTier]
+    public void Should_execute_once_for_many_seeds() => Sweep(first: 6, count: 100);
+
+    [Theory]
+    [InlineData(10)]
+    [InlineData(480)]
+    public void Should_batch_a_burst_without_idempotency_records(int idBytes)
+    {
+        var cluster = new ModelCluster(1);
+        ModelNode[] nodes = [new(cluster), new(cluster), new(cluster)];
+        var group = Create(cluster, "acme", "web");
+        var (before, count) = (cluster.Operations, 450);
+
+        var writes = cluster.Run(() => Task.WhenAll(Enumerable.Range(0, count)
+            .Select(i => nodes[i % 3].Store.WriteAsync(new ScalingEffect($"{i}".PadRight(idBytes, 'x'), group, 1)))));
+
+        Assert.Equal([EffectWrite.Written], writes.Distinct());
+        Assert.Equal(count, cluster.Applied.Count);
+        Assert.Equal(0, cluster.IdempotencyRecords);
+        Assert.InRange(cluster.Operations - before, 3 * count, 4 * count);
+    }
+
+    [Theory]
+    [InlineData("acme/")]
+    [InlineData("")]
+    public void Should_need_four_operations_and_one_for_a_name_among_many_groups(string tenant)
+    {
+        var cluster = new ModelCluster(1);
+        var node = new ModelNode(cluster);
+        for (var i = 0; i < 100; i++)
+            Create(cluster, "acme", $"web-{i}");
+        Cost("first", "web-0");
+
+        Assert.Equal(5, Cost("second", "web-77"));
+        Assert.Equal(4, Cost("third", "web-77"));
+
+        int Cost(string id, string name)
+        {
+            var before = cluster.Operations;
+            Assert.Equal(EffectWrite.Written, cluster.Run(() => node.Store.WriteAsync(new ScalingEffect(id, tenant + name, 1))));
+            return cluster.Operations - before;
+        }
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Should_not_repeat_a_request_that_was_stored_without_a_target(bool batches)
+    {
+        var cluster = new ModelCluster(1);
+        var node = new ModelNode(cluster) { Batches = batches };
+        var effect = new ScalingEffect("old", Create(cluster, "acme", "web"), 1);
+        cluster.Run(() => new RegisterEffectStore(node).WriteAsync(effect));
+
+        Assert.Equal(EffectWriteStatus.Conflict, cluster.Run(() => node.Store.WriteAsync(effect with { Change = 2 })).Status);
+        Assert.Equal(EffectWriteStatus.Written, cluster.Run(() => node.Store.WriteAsync(effect)).Status);
+        Assert.True(cluster.Run(() => node.Store.ScaleAsync(effect)).Answer!.Reply!.IsReplay);
+        Assert.Empty(cluster.Applied);
+    }
+
+    [Fact]
+    public void Should_not_report_a_rejected_request_as_the_effect_of_its_id()
+    {
+        var cluster = new ModelCluster(1);
+        var (store, effect) = (new ModelNode(cluster).Store, new ScalingEffect("order", $"acme/{Guid.NewGuid()}", 1));
+
+        foreach (var change in (int[])[1, 2, 1])
+            Assert.Equal(EffectWriteStatus.Refused, cluster.Run(() => store.WriteAsync(effect with { Change = change })).Status);
+    }
+
+    private static void Sweep(int first, int count) =>
+        Assert.Equal(Enum.GetValues<ScaleStatus>(), Enumerable.Range(first, count).SelectMany(RunSeed).Distinct().Order());
+
+    private static List<ScaleStatus> RunSeed(int seed)
+    {
+        var cluster = new ModelCluster(seed);
+        var (random, admin) = (cluster.Random, new ModelNode(cluster));
+        var (web, doomed) = (Create(cluster, "acme", "web"), Create(cluster, "acme", "doomed"));
+        ModelNode[] nodes = [.. Enumerable.Range(0, 7).Select(_ => Start())];
+        List<(ScalingEffect Effect, Task<EffectWrite?> Write)> attempts = [];
+        cluster.FaultRate = 0.01 + (0.08 * random.NextDouble());
+        for (var i = 0; i < 150; i++)
+        {
+            // Long IDs fill the ledger.
+            var effect = new ScalingEffect($"r{i}-".PadRight(seed % 2 * 480, 'x'), i % 5 == 0 ? doomed : web, 1);
+            var at = random.Next(Duration);
+            for (var copies = random.Next(1, 4); copies > 0; copies--, at += random.Next(2) == 0 ? random.Next(8) : random.Next(Duration))
+                cluster.After(at, () => Submit(random.Next(10) > 0 ? effect : effect with { GroupId = "web", Change = 2 }));
+        }
+
+        for (var i = 0; i < 20; i++)
+            cluster.After(random.Next(Duration), () => Crash(random.Next(nodes.Length)));
+        cluster.After(Duration / 3, () => _ = admin.Groups.DecideAsync(web, null, stamp => new GroupCommand.Pause(stamp)));
+        cluster.After((Duration / 3) + 200, () => _ = admin.Groups.DecideAsync(web, null, stamp => new GroupCommand.Resume(stamp)));
+        cluster.After(Duration / 2, () => _ = DeleteAsync(admin, doomed));
+        Action? restore = null;
+        cluster.After(random.Next(Duration), () => restore = cluster.Backup());
+        cluster.Run();
+
+        cluster.FaultRate = 0;
+        List<(ScalingEffect, EffectWrite?)> answers = [.. attempts.Select(one => (one.Effect, one.Write.IsCompleted ? one.Write.Result : null))];
+        Check(seed, cluster, answers);
+        ResendAll();
+        restore!();
+        answers.Clear();
+        ResendAll();
+        return cluster.Statuses;
+
+        ModelNode Start() => new(cluster) { Batches = random.Next(8) > 0, SkewMs = seed % 3 * random.Next(-1000, 1000) };
+
+        void Crash(int index)
+        {
+            nodes[index].IsCrashed = true;
+            nodes[index] = Start();
+        }
+
+        void Submit(ScalingEffect effect) => attempts.Add((effect, SubmitAsync(nodes[random.Next(nodes.Length)], effect, random.Next(12))));
+
+        void ResendAll()
+        {
+            var store = Start().Store;
+            foreach (var effect in attempts.Select(one => one.Effect).Distinct())
+            {
+                var write = cluster.Run(() => store.WriteAsync(effect));
+                var isOpen = write.Status is EffectWriteStatus.Failed or EffectWriteStatus.Unknown;
+                Assert.True(!isOpen || string.Equals(effect.GroupId, doomed, StringComparison.Ordinal), $"seed {seed}: {write.Error}");
+                answers.Add((effect, write));
+            }
+
+            Check(seed, cluster, answers);
+        }
+    }
+
+    private static void Check(int seed, ModelCluster cluster, List<(ScalingEffect Effect, EffectWrite? Write)> answers)
+    {
+        var applied = cluster.Applied.ToLookup(one => one.Id, one => one.Change, StringComparer.Ordinal);
+        foreach (var request in answers.GroupBy(one => one.Effect, one => one.Write))
+        {
+            var (changes, name) = (applied[request.Key.RequestId].ToList(), $"seed {seed}: {request.Key.RequestId.TrimEnd('x')}");
+            var isApplied = changes.Contains(request.Key.Change);
+            Assert.True(changes.Count <= 1, $"{name} was applied twice");
+            Assert.False(isApplied && request.All(write => write?.Status == EffectWriteStatus.Failed), $"{name} failed, but was applied");
+            foreach (var write in request.OfType<EffectWrite>())
+            {
+                var isTrue = write.Status switch
+                {
+                    EffectWriteStatus.Written => isApplied,
+                    EffectWriteStatus.Refused => !isApplied,
+                    EffectWriteStatus.Conflict => !isApplied && changes.Contains(write.Standing!.Change),
+                    _ => true,
+                };
+                Assert.True(isTrue, $"{name} was answered {write.Status}; applied: {isApplied}");
+            }
+        }
+    }
+
+    private static async Task<EffectWrite?> SubmitAsync(ModelNode node, ScalingEffect effect, int path) => path switch
+    {
+        0 => (await node.Store.ScaleAsync(effect)).Write,
+        1 => await ReleasedAsync(node, effect),
+        2 => (await node.Store.ReadAsync(effect.RequestId)).Effect == effect ? EffectWrite.Written : await ReleasedAsync(node, effect),
+        _ => await node.Store.WriteAsync(effect),
+    };
+
+    /// <summary>The steps of be13fe2 after its read of the effect, which its pbm command skips. Null unless it executes the request.</summary>
+    private static async Task<EffectWrite?> ReleasedAsync(ModelNode node, ScalingEffect effect)
+    {
+        try
+        {
+            var target = new RequestTarget(effect, (await node.Groups.FindAsync(effect.GroupId))!, node.GetUtcNow().ToUnixTimeMilliseconds());
+            var key = RequestTargetStateMachine.KeyOf(effect.RequestId);
+            var settled = (await node.ExecuteAsync(key, RequestTargetStateMachine.Settle(target), default)).Outcome;
+            if (settled.Kind != OutcomeKind.Done || (target = RequestTarget.DecodeFormat1(effect.RequestId, settled.Reply.Span)).Effect != effect)
+                return null;
+            var answer = await node.Groups.DecideAsync(target.Group, effect.RequestId, stamp => new GroupCommand.Scale(stamp, effect.Change));
+            var write = answer.Reply?.Outcome == GroupOutcome.Done ? await new RegisterEffectStore(node).WriteAsync(effect) : null;
+            return write == EffectWrite.Written ? write : null;
+        }
+        catch (Exception e) when (e is QuorumUnavailableException or FormatException)
+        {
+            return null;
+        }
+    }
+
+    private static async Task DeleteAsync(ModelNode node, string group)
+    {
+        if ((await node.Groups.DecideAsync(group, null, stamp => new GroupCommand.Delete(stamp, Force: true))).Reply is { } deleting)
+            await node.Groups.DecideAsync(group, null, stamp => new GroupCommand.ClearDirty(stamp, 0, deleting.DirtyVersion));
+    }
+
+    private static string Create(ModelCluster cluster, string tenant, string name) => cluster.Run(() => new ModelNode(cluster).Groups.CreateAsync(
+        tenant, key: null, new GroupConfiguration(name, 0, 0, 1000, DeletionOrder.OldestFirst, []), "{}"u8.ToArray(), [])).Group;
+}
