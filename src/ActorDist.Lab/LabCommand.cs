@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using ActorDist.Bench.Autoscale;
+using ActorDist.Bench.Autoscale.Scaling;
 using ActorDist.Bench.Crdts;
 using ActorDist.Bench.Curves;
 using ActorDist.Bench.Judges;
@@ -49,6 +50,7 @@ public static class LabCommand
                 BenchRecipesCommand.Create(),
                 BenchQuorumCommand.Create(),
                 BenchAutoscaleCommand.Create(),
+                BenchScalingCommand.Create(),
                 BenchTransactionsCommand.Create(),
                 BenchCurvesCommand.Create(),
                 BenchStartCommand.Create(),

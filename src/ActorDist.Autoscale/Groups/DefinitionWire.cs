@@ -67,7 +67,7 @@ internal static class DefinitionWire
             if (at == 0 == (cron.Length == 0))
                 throw new FormatException("a schedule has either a time or a cron expression");
             if (cron.Length > 0 && !ScheduleClock.IsCron(cron))
-                throw new FormatException($"cron: '{cron}' has not five fields");
+                throw new FormatException($"cron: '{cron}' must have five fields");
             schedule = new PolicySchedule(at == 0 ? null : at, cron.Length == 0 ? null : cron);
         }
 

@@ -31,7 +31,7 @@ public sealed class AsynchronousEffectStore(IEffectStore replicas, TimeSpan lag,
         if (_waiting.Count >= MaxWaiting)
         {
             return Task.FromResult(new EffectWrite(
-                EffectWriteStatus.Failed, $"{MaxWaiting} effects wait for the replicas, which is the limit; submit it again."));
+                EffectWriteStatus.Failed, $"The limit of {MaxWaiting} effects waiting for replication is reached; submit it again."));
         }
 
         if (_waiting.TryAdd(effect.RequestId, effect))

@@ -31,8 +31,10 @@ internal sealed class ClaimedRequests(RegisterEffectStore effects, ScalingGroups
             var claim = new RequestClaim(new RequestTarget(effect, group, NowMs), (ulong)Random.Shared.NextInt64(), batcher.NextSequence(NowMs));
 
             // A new claim does not prove that the request is new: the first release stored effects without targets.
-            var binding = await RequestBinding.OfAsync(
+            var claiming = RequestBinding.OfAsync(
                 effect, _registers.PrepareEffectAsync(id), _registers.WriteTargetAsync(id, RequestTargetStateMachine.Claim(claim)));
+            batcher.Expect(claiming);
+            var binding = await claiming;
             return binding.Result is null && RequestClaim.Decode(id, binding.Target.Span) == claim
                 ? binding with { Result = await ExecuteAsync(claim) }
                 : binding;

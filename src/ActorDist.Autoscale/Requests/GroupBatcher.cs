@@ -22,6 +22,7 @@ internal sealed class GroupBatcher(string group, IConsensus consensus, IConverge
     private readonly Queue<(int Bytes, TaskCompletionSource Admitted)> _outside = [];
     private int _admittedBytes;
     private Lazy<Task>? _cleanup;
+    private Task _newestClaim = Task.CompletedTask;
     private bool _isSending;
     private long _newest;
 
@@ -50,6 +51,9 @@ internal sealed class GroupBatcher(string group, IConsensus consensus, IConverge
             }
         }
     }
+
+    /// <summary>Has the next batch wait for a request that is being claimed, which takes less time than another batch.</summary>
+    public void Expect(Task claim) => Volatile.Write(ref _newestClaim, claim);
 
     /// <summary>Sends a request with a later batch. A repeated one goes first, because it may hold a reservation.</summary>
     public Task<Answer> SendAsync(ScaleBatch.Request request, bool isRepeat)
@@ -98,8 +102,12 @@ internal sealed class GroupBatcher(string group, IConsensus consensus, IConverge
 
     private async Task SendAllAsync()
     {
-        while (TakeBatch() is var (batch, answers))
+        while (true)
         {
+            await Task.WhenAny(Volatile.Read(ref _newestClaim));
+            await Task.Yield();
+            if (TakeBatch() is not var (batch, answers))
+                return;
             try
             {
                 var outcome = (await consensus.ExecuteAsync(_key, batch.Encode(), default)).Outcome;

@@ -9,7 +9,7 @@ namespace ActorDist.Autoscale.Requests;
 /// </summary>
 internal sealed class UpgradeGate(ActorSystem system, NodeDirectory directory, IReplicas replicas)
 {
-    private const int Wire = 5;
+    private const int Wire = NodeDescription.WireOfRequestBatches;
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(system);
 
     public bool IsOpen() =>

@@ -12,27 +12,31 @@ internal static class BenchAutoscaleCommand
 {
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web);
 
-    private static readonly Option<bool> Executes = new("--executes") { Description = "Only executions of policies." };
-    private static readonly Option<bool> Converge = new("--converge") { Description = "Only the convergence of many groups." };
-    private static readonly Option<bool> Gap = new("--gap") { Description = "Only kills of a group's owner." };
-    private static readonly Option<bool> Fleet = new("--fleet") { Description = "Only many groups that have their servers, and single requests among them." };
-    private static readonly Option<int> ExecuteGroups = Number("--execute-groups", "Groups that policies are executed of.", 100, 1, 1000);
-    private static readonly Option<int> Clients = Number("--clients", "Clients that execute at once.", 64, 1, 1024);
-    private static readonly Option<int> Seconds = Number("--seconds", "How long executions are measured.", 10, 1, 600);
-    private static readonly Option<int> WarmUp = Number("--warm-up", "How long they go on before that.", 30, 0, 600);
-    private static readonly Option<int> Groups = Number("--groups", "Groups that converge, or of the fleet.", 1000, 1, 100_000);
-    private static readonly Option<int> Servers = Number("--servers", "Servers of each of them.", 20, 1, 1000);
-    private static readonly Option<int> Rest = Number("--rest", "Seconds for which the fleet is left alone, and then asked.", 30, 1, 600);
-    private static readonly Option<int> Kills = Number("--kills", "Kills of a group's owner.", 10, 1, 1000);
+    private static readonly Option<bool> Executes = new("--executes") { Description = "Measure only policy executions." };
+    private static readonly Option<bool> Converge = new("--converge") { Description = "Measure only the convergence of many groups." };
+    private static readonly Option<bool> Gap = new("--gap") { Description = "Measure only the failover of a group's owner." };
+    private static readonly Option<bool> Fleet = new("--fleet") { Description =
+        "Measure only a fleet of converged groups, idle and with single requests." };
+    private static readonly Option<int> ExecuteGroups = Number("--execute-groups",
+        "Number of groups whose policies are executed.", 100, 1, 1000);
+    private static readonly Option<int> Clients = Number("--clients", "Number of concurrent clients.", 64, 1, 1024);
+    private static readonly Option<int> Seconds = Number("--seconds", "Seconds of measurement.", 10, 1, 600);
+    private static readonly Option<int> WarmUp = Number("--warm-up", "Seconds of warm-up.", 30, 0, 600);
+    private static readonly Option<int> Groups = Number("--groups", "Number of groups for --converge and --fleet.", 1000, 1, 100_000);
+    private static readonly Option<int> Servers = Number("--servers", "Servers per group.", 20, 1, 1000);
+    private static readonly Option<int> Rest = Number("--rest",
+        "Seconds for the fleet's idle phase and for its request phase.", 30, 1, 600);
+    private static readonly Option<int> Kills = Number("--kills", "Number of times to kill a group's owner.", 10, 1, 1000);
     private static readonly Option<bool> Json = new("--json") { Description = "One JSON object instead of tables." };
 
     private static readonly Option<string[]> Set = new("--set")
     {
-        Description = "A setting over the profile, path=value; may be repeated.",
+        Description = "Override a setting, as path=value. May be repeated.",
         DefaultValueFactory = _ => [],
     };
 
-    private static readonly Option<string> Profile = new("--profile") { Description = "The settings of every node.", DefaultValueFactory = _ => "demo" };
+    private static readonly Option<string> Profile = new("--profile") { Description =
+        "The settings profile for all nodes.", DefaultValueFactory = _ => "demo" };
 
     /// <summary>The command.</summary>
     public static Command Create()
@@ -40,9 +44,9 @@ internal static class BenchAutoscaleCommand
         Profile.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
         return new Command(
             "bench-autoscale",
-            "Measure the autoscaler. On three fresh durable nodes: executions of policies a second over HTTP/2, each durable before its 202; many groups "
-            + "that converge at a cloud whose servers are built at once; how long a group has no owner after a SIGKILL of its owner; what a fleet of groups "
-            + "costs that need nothing. Exit code 3: something was not done. Example: bench.sh autoscale --gap --kills 5")
+            "Benchmark the autoscaler on three new nodes: durable policy executions per second, convergence of many groups, failover of a "
+            + "group's owner, and the cost of idle groups. Exit code 3: some operations did not succeed. Example: bench.sh autoscale "
+            + "--gap --kills 5")
         {
             Executes, Converge, Gap, Fleet, ExecuteGroups, Clients, Seconds, WarmUp, Groups, Servers, Rest, Kills, Profile, Set, Json,
         }.WithAction(RunAsync);
@@ -120,7 +124,8 @@ internal static class BenchAutoscaleCommand
         if (converge is not null)
         {
             var table = new MarkdownTable(
-                "groups converged", "last server created s", "every group says so s", "calls of the cloud", "MiB of the fullest node", "most", "cloud");
+                "groups converged", "last server created s",
+                    "all groups converged s", "cloud calls", "max MiB per node", "most", "cloud");
             table.Add(
                 $"{converge.Groups:N0} groups to {converge.Servers:N0} servers", $"{converge.CreatedSeconds:0.0}", $"{converge.ConvergedSeconds:0.0}",
                 Cells.Count(converge.Calls), Cells.Count(converge.NodeMebibytesBefore), Cells.Count(converge.NodeMebibytesMost),
@@ -145,7 +150,8 @@ internal static class BenchAutoscaleCommand
 
         if (fleet is not null)
         {
-            var table = new MarkdownTable("fleet", "cores at rest", "calls of the cloud/s", "MiB of the fullest node", "a new server p50 s", "max s", "after a kill s");
+            var table = new MarkdownTable("fleet", "cores at rest", "cloud calls/s",
+                "max MiB per node", "a new server p50 s", "max s", "after a kill s");
             table.Add(
                 $"{fleet.Groups:N0} groups", $"{fleet.Cores:0.00}", Cells.Count(fleet.CallsPerSecond), Cells.Count(fleet.NodeMebibytes),
                 $"{fleet.P50Seconds:0.000}", $"{fleet.MaxSeconds:0.00}", $"{fleet.AfterKillSeconds:0.00}");

@@ -36,7 +36,7 @@ internal static class ConvergeRun
         await executing;
         if (created is not { } last)
             throw new ClusterException($"The cloud did not have {groups * servers:N0} servers after {patience.TotalMinutes:0} minutes.");
-        progress.Report("waiting until every group says so");
+        progress.Report("waiting until every group reports convergence");
         await AutoscaleCluster.ForEachAsync(handles.Index(), async (next, token) =>
         {
             var (i, group) = next;

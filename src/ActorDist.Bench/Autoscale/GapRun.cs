@@ -66,7 +66,8 @@ internal static class GapRun
             Patience,
             Interval,
             cancellation);
-        return acknowledged ? DateTimeOffset.UtcNow : throw new ClusterException($"Nobody acknowledged a request to {group.Name} after the kill.");
+        return acknowledged ? DateTimeOffset.UtcNow : throw new ClusterException(
+            $"No node acknowledged a request to {group.Name} after the kill.");
     }
 }
 

@@ -1,0 +1,48 @@
+using System.Globalization;
+using System.Text;
+using ActorDist.Bench.Registers;
+using ActorDist.Bench.Registers.Nodes;
+using ActorDist.Testbed.Clients;
+
+namespace ActorDist.Bench.Autoscale.Scaling;
+
+/// <summary>Sends <c>PUT /v1/requests/ID</c> over HTTP/2 to all nodes. Requests refer to groups by name.</summary>
+internal sealed class NodeScalingRun(NodeSystem nodes, ScalingLoad load, IProgress<string> progress)
+    : ScalingRun(nodes, load, progress), IDisposable
+{
+    private const int GroupsPerTenant = 1000;
+    private const int MaxServers = 1000;
+    private const string OperationsMetric = "actordist_register_operation_duration_seconds_count";
+
+    private readonly NodeConnection[] _connections = [.. nodes.Members.Select(member => new NodeConnection(member.Address))];
+    private readonly Uri _http = nodes.HttpOf(nodes.Members[0]);
+    private readonly GroupHandle[] _groups = new GroupHandle[load.Groups];
+
+    public void Dispose() => Array.ForEach(_connections, connection => connection.Dispose());
+
+    protected override async ValueTask CreateAsync(int group, CancellationToken cancellation) =>
+        _groups[group] = await ClientOf(group).CreateAsync($"group-{group}", MaxServers, [], $"create-{group}", cancellation);
+
+    protected override Task<DoorReply> ScaleAsync(int client, string id, int group, int change, CancellationToken cancellation)
+    {
+        var node = _connections[client % _connections.Length];
+        var body = string.Create(
+            CultureInfo.InvariantCulture, $$"""{"groupId":"{{_groups[group].Tenant}}/{{_groups[group].Name}}","change":{{change}}}""");
+        var request = node.Request(HttpMethod.Put, $"v1/requests/{id}", new StringContent(body, Encoding.UTF8, "application/json"));
+        return node.ChangeAsync(request, seen: null, cancellation);
+    }
+
+    protected override async Task<int> SizeAsync(int group, CancellationToken cancellation) =>
+        (await ClientOf(group).StateAsync(_groups[group], cancellation)).DesiredCapacity;
+
+    protected override async Task<double?> OperationsAsync(CancellationToken cancellation)
+    {
+        var pages = await Task.WhenAll(_connections.Select(node => node.ReadAsync(node.Request(HttpMethod.Get, "metrics"), null, cancellation)));
+        return pages.Any(page => page.Value is null) ? null : pages
+            .SelectMany(page => Encoding.UTF8.GetString(page.Value!.Value.Span).Split('\n'))
+            .Where(line => line.StartsWith(OperationsMetric, StringComparison.Ordinal))
+            .Sum(line => double.Parse(line[(line.LastIndexOf('}') + 2)..].Split(' ')[0], CultureInfo.InvariantCulture));
+    }
+
+    private GroupClient ClientOf(int group) => new(_http, $"bench-{group % (((_groups.Length - 1) / GroupsPerTenant) + 1)}");
+}
