@@ -15,6 +15,8 @@ internal sealed class UpgradeLoad(Stopwatch clock)
 {
     private const string Name = "upgrade";
     private const int Workers = 4;
+    private const int ResendEvery = 10;
+    private const int MaxGroupSize = 1000;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(40);
     private static readonly TimeSpan TryTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan GiveUpAfter = TimeSpan.FromSeconds(60);
@@ -81,6 +83,16 @@ internal sealed class UpgradeLoad(Stopwatch clock)
             .Select(element => $"{node.Name}: element {element} of the set"));
         var executed = (await node.Client.EffectsAsync(cancellation, $"{Name}-")).Select(effect => effect.RequestId);
         missing.AddRange(numbers["request"].Select(number => $"{Name}-{number}").Except(executed, StringComparer.Ordinal).Select(id => $"{node.Name}: request {id}"));
+        foreach (var number in numbers["request"].Where(number => number % ResendEvery == node.Spec.Number))
+        {
+            if (await TryAsync(node, "request", number) is { } failure)
+                missing.Add($"{node.Name}: the result of request {number}: {failure}");
+        }
+
+        var state = JsonNode.Parse(await TextAsync(node, $"v1.0/default/groups/{Name}/state", cancellation));
+        var (size, expected) = ((int?)state?["group"]?["desiredCapacity"], Math.Min(numbers["request"].Count(), MaxGroupSize));
+        if (size != expected)
+            missing.Add($"{node.Name}: the group has size {size} instead of {expected}");
         return missing;
     }
 
