@@ -110,8 +110,9 @@ public sealed class GroupEffectStore(
     {
         var effect = target.Effect;
         var answer = await groups.DecideAsync(target.Group, effect.RequestId, stamp => new GroupCommand.Scale(stamp, effect.Change));
+        var notDone = answer.Kind == OutcomeKind.Failed ? EffectWriteStatus.Failed : EffectWriteStatus.Unknown;
         if (answer.Reply is not { } reply)
-            return (new EffectWrite(answer.Kind == OutcomeKind.Failed ? EffectWriteStatus.Failed : EffectWriteStatus.Unknown, answer.Error), answer);
+            return (new EffectWrite(notDone, answer.Error), answer);
         if (reply.Outcome is not (GroupOutcome.Done or GroupOutcome.NoChange))
             return (EffectWrite.RejectedBy(target.Group, reply.Outcome), answer);
         var write = await effects.WriteAsync(effect);

@@ -30,7 +30,7 @@ internal sealed class GroupIndex(GroupReads reads, TimeProvider time)
         lock (_gate)
             tenants = _tenantNames = IsFresh(_tenantNames) ? _tenantNames! : Cache(() => reads.ListAllAsync(TenantStateMachine.KindName));
         foreach (var some in (await tenants.Load.Value).Chunk(ReadsAtOnce))
-            found = [.. found, .. (await Task.WhenAll(some.Select(one => FindAsync(one, name, minVersion: 0)))).SelectMany(groups => groups)];
+            found = [.. found, .. (await Task.WhenAll(some.Select(one => FindAsync(one, name, minVersion: 0)))).SelectMany(hits => hits)];
         return found;
     }
 

@@ -159,7 +159,7 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
     private async Task<GroupAnswer> OnceAsync(string scope, string? key, Func<Task<GroupAnswer>> decide)
     {
         if (key is not null && !_deciding.TryAdd((scope, key), 0))
-            return new GroupAnswer(scope, OutcomeKind.Unknown, null, "a request with the same key is being decided") { IsInProgress = true };
+            return new GroupAnswer(scope, OutcomeKind.Unknown, null, "a request with the same key is running") { IsInProgress = true };
         try
         {
             return await decide();
@@ -191,7 +191,8 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
                 Stamp = stamp,
                 Secret = RandomNumberGenerator.GetBytes(WebhookCapability.Bytes),
             }, named),
-            _ => new GroupAnswer($"{tenant}/{added.GroupId}", OutcomeKind.Failed, null, $"The group could not be added to its tenant: {added.Outcome}.")
+            _ => new GroupAnswer(
+                $"{tenant}/{added.GroupId}", OutcomeKind.Failed, null, $"The group could not be added to its tenant: {added.Outcome}.")
             {
                 Listed = added.Outcome,
             },

@@ -86,7 +86,8 @@ internal sealed record ScaleBatch(ScaleBatch.Request[] Requests, ulong[] Closed,
     private Transition AnswerAll(ScaleStatus status) =>
         Transition.Unchanged(EncodeReply(0, [.. Requests.Select(_ => new ScaleResult(status))]));
 
-    private static byte[] EncodeReply(long newest, ScaleResult[] results) => GroupWire.Encode(results, (ScaleResult[] all, ref SpanWriter writer) =>
+    private static byte[] EncodeReply(
+        long newest, ScaleResult[] results) => GroupWire.Encode(results, (ScaleResult[] all, ref SpanWriter writer) =>
     {
         writer.Unsigned((ulong)newest);
         foreach (var result in all)

@@ -28,7 +28,8 @@ internal sealed class ClaimedRequests(RegisterEffectStore effects, ScalingGroups
         {
             if (time.GetElapsedTime(began) > maxWait)
                 return new RequestBinding(new EffectWrite(EffectWriteStatus.Unknown, Busy(group)));
-            var claim = new RequestClaim(new RequestTarget(effect, group, NowMs), (ulong)Random.Shared.NextInt64(), batcher.NextSequence(NowMs));
+            var claim = new RequestClaim(
+                new RequestTarget(effect, group, NowMs), (ulong)Random.Shared.NextInt64(), batcher.NextSequence(NowMs));
 
             // A new claim does not prove that the request is new: the first release stored effects without targets.
             var claiming = RequestBinding.OfAsync(
@@ -62,7 +63,8 @@ internal sealed class ClaimedRequests(RegisterEffectStore effects, ScalingGroups
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
             var scale = new GroupCommand.Scale(CommandStamp.Of(NowMs, Guid.CreateVersion7(), claim.Id, []), claim.Target.Effect.Change);
-            var answer = await batcher.SendAsync(new ScaleBatch.Request(claim.Id, claim.Token, claim.Sequence, reservation, scale), attempt > 0);
+            var answer = await batcher.SendAsync(
+                new ScaleBatch.Request(claim.Id, claim.Token, claim.Sequence, reservation, scale), attempt > 0);
             if (answer.Kind != OutcomeKind.Done)
                 return new EffectWrite(answer.Kind == OutcomeKind.Failed ? notDone : EffectWriteStatus.Unknown, answer.Error);
             switch (answer.Result.Status)

@@ -11,7 +11,7 @@ public sealed record ScalingEffect(string RequestId, string GroupId, int Change)
 {
     /// <summary>The error for another request with this ID.</summary>
     internal string ConflictMessage =>
-        $"Request {RequestId} was already submitted with another body: group {GroupId}, change {Change:+0;-0}. Use a new ID for a new request.";
+        $"Request {RequestId} already has another body: group {GroupId}, change {Change:+0;-0}. Use a new ID for a new request.";
 
     /// <summary>The effect of a request.</summary>
     public static ScalingEffect Of(ScalingRequest request) => new(request.RequestId, request.GroupId, request.Change);

@@ -176,9 +176,11 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
             });
         }
 
-        public Task<IReadOnlyList<RegisterKey>> ListAsync(string kind, string after, int limit) => Task.FromResult<IReadOnlyList<RegisterKey>>(
+        public Task<IReadOnlyList<RegisterKey>> ListAsync(
+            string kind, string after, int limit) => Task.FromResult<IReadOnlyList<RegisterKey>>(
         [
-            .. _cluster._registers.Keys.Where(key => key.Kind.SequenceEqual(kind) && (after.Length == 0 || key > new RegisterKey(kind, after)))
+            .. _cluster._registers.Keys
+                .Where(key => key.Kind.SequenceEqual(kind) && (after.Length == 0 || key > new RegisterKey(kind, after)))
                 .Order().Take(limit),
         ]);
 

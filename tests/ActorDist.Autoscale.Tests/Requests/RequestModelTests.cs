@@ -116,7 +116,8 @@ public sealed class RequestModelTests
         cluster.Run();
 
         cluster.FaultRate = 0;
-        List<(ScalingEffect, EffectWrite?)> answers = [.. attempts.Select(one => (one.Effect, one.Write.IsCompleted ? one.Write.Result : null))];
+        List<(ScalingEffect, EffectWrite?)> answers =
+            [.. attempts.Select(one => (one.Effect, one.Write.IsCompleted ? one.Write.Result : null))];
         Check(seed, cluster, answers);
         ResendAll();
         restore!();
@@ -180,17 +181,22 @@ public sealed class RequestModelTests
         _ => await node.Store.WriteAsync(effect),
     };
 
-    /// <summary>The steps of be13fe2 after its read of the effect, which its pbm command skips. Null unless it executes the request.</summary>
+    /// <summary>The steps of be13fe2 after its read of the effect, which its pbm command skips. Null unless executed.</summary>
     private static async Task<EffectWrite?> ReleasedAsync(ModelNode node, ScalingEffect effect)
     {
         try
         {
-            var target = new RequestTarget(effect, (await node.Groups.FindAsync(effect.GroupId))!, node.GetUtcNow().ToUnixTimeMilliseconds());
+            var group = await node.Groups.FindAsync(effect.GroupId);
+            var target = new RequestTarget(effect, group!, node.GetUtcNow().ToUnixTimeMilliseconds());
             var key = RequestTargetStateMachine.KeyOf(effect.RequestId);
             var settled = (await node.ExecuteAsync(key, RequestTargetStateMachine.Settle(target), default)).Outcome;
-            if (settled.Kind != OutcomeKind.Done || (target = RequestTarget.DecodeFormat1(effect.RequestId, settled.Reply.Span)).Effect != effect)
+            if (settled.Kind != OutcomeKind.Done)
                 return null;
-            var answer = await node.Groups.DecideAsync(target.Group, effect.RequestId, stamp => new GroupCommand.Scale(stamp, effect.Change));
+            target = RequestTarget.DecodeFormat1(effect.RequestId, settled.Reply.Span);
+            if (target.Effect != effect)
+                return null;
+            var answer = await node.Groups.DecideAsync(
+                target.Group, effect.RequestId, stamp => new GroupCommand.Scale(stamp, effect.Change));
             var write = answer.Reply?.Outcome == GroupOutcome.Done ? await new RegisterEffectStore(node).WriteAsync(effect) : null;
             return write == EffectWrite.Written ? write : null;
         }
@@ -206,6 +212,7 @@ public sealed class RequestModelTests
             await node.Groups.DecideAsync(group, null, stamp => new GroupCommand.ClearDirty(stamp, 0, deleting.DirtyVersion));
     }
 
-    private static string Create(ModelCluster cluster, string tenant, string name) => cluster.Run(() => new ModelNode(cluster).Groups.CreateAsync(
+    private static string Create(
+        ModelCluster cluster, string tenant, string name) => cluster.Run(() => new ModelNode(cluster).Groups.CreateAsync(
         tenant, key: null, new GroupConfiguration(name, 0, 0, 1000, DeletionOrder.OldestFirst, []), "{}"u8.ToArray(), [])).Group;
 }

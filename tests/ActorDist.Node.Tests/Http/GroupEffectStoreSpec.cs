@@ -62,7 +62,10 @@ public sealed class GroupEffectStoreSpec
     public async Task WhoeverGoesOnInTheMiddle_ScalesTheSameGroup_AndNoMore()
     {
         var group = await CreateAsync("acme", "web");
-        _registers.Fails = key => key.Kind.SequenceEqual(EffectStateMachine.KindName) ? new Outcome(OutcomeKind.Failed, null, default, "no quorum") : null;
+        var operations = 0;
+        _registers.Fails = key => key.Kind.SequenceEqual(EffectStateMachine.KindName) && ++operations > 1
+            ? new Outcome(OutcomeKind.Failed, null, default, "no quorum")
+            : null;
         Assert.Equal(EffectWriteStatus.Unknown, await WriteAsync("order-1", "web", 2));
         _registers.Fails = _ => null;
 

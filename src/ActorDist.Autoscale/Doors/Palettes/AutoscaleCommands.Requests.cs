@@ -98,7 +98,8 @@ internal sealed partial class AutoscaleCommands
         };
         return reply.Outcome is Outcome.Executed
             ? new CommandResponse(text, data: data)
-            : new ErroredCommandResponse(reply.Outcome is Outcome.Absent ? $"{reply.RequestId} | absent | no request with this ID was executed" : text, data: data)
+            : new ErroredCommandResponse(
+                reply.Outcome is Outcome.Absent ? $"{reply.RequestId} | absent | no request with this ID was executed" : text, data: data)
             {
                 Fault = reply.Outcome switch
                 {

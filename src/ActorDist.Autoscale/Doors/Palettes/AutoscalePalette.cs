@@ -32,8 +32,10 @@ public sealed class AutoscalePalette(
             .WithDescription("creates a group: autoscale create -t acme -n web --min 2 --max 10")
             .WithArgument(Tenant)
             .WithArgument(b => b.WithName("name").WithDescription("the name of the group").WithSwitch("-n").WithSwitch("-N").WithSwitch("--name").IsMandatory(true).WithDefaultValue("web"))
-            .WithArgument(b => b.WithName("min").WithDescription("the minimum number of servers").WithSwitch("--min").WithDefaultValues("0"))
-            .WithArgument(b => b.WithName("max").WithDescription("the maximum number of servers").WithSwitch("--max").WithDefaultValues("1000"))
+            .WithArgument(b => b.WithName("min")
+                .WithDescription("the minimum number of servers").WithSwitch("--min").WithDefaultValues("0"))
+            .WithArgument(b => b.WithName("max")
+                .WithDescription("the maximum number of servers").WithSwitch("--max").WithDefaultValues("1000"))
             .WithArgument(b => b.WithName("cooldown").WithDescription("seconds between executed policies").WithSwitch("--cooldown").WithDefaultValues("0"))
             .WithArgument(Key).Build(),
         new CommandDefinitionBuilder().WithName("groups").WithDescription("lists a tenant's groups: autoscale groups -t default --long")
@@ -43,7 +45,8 @@ public sealed class AutoscalePalette(
         new CommandDefinitionBuilder().WithName("policy")
             .WithDescription("adds a policy: autoscale policy -g acme/web -n down -c -2, or --cron '0 3 * * *' with it")
             .WithArgument(Group)
-            .WithArgument(b => b.WithName("name").WithDescription("the name of the policy").WithSwitch("-n").WithSwitch("-N").WithSwitch("--name").IsMandatory(true).WithDefaultValue("up"))
+            .WithArgument(b => b.WithName("name").WithDescription("the name of the policy")
+                .WithSwitch("-n").WithSwitch("-N").WithSwitch("--name").IsMandatory(true).WithDefaultValue("up"))
             .WithArgument(b => b.WithName("change").WithDescription("servers to add, or to remove if negative")
                 .WithSwitch("-c").WithSwitch("-C").WithSwitch("--change").IsMandatory(true).WithDefaultValues("1", "-1"))
             .WithArgument(b => b.WithName("cron").WithDescription("a schedule in UTC, as five cron fields").WithSwitch("--cron"))
@@ -55,13 +58,15 @@ public sealed class AutoscalePalette(
         new CommandDefinitionBuilder().WithName("submit")
             .WithDescription("scales a group within its limits; repeating the ID does not scale it again")
             .WithArgument(Id)
-            .WithArgument(b => b.WithName("group").WithDescription("TENANT/ID, TENANT/NAME or NAME; an unknown name creates a group, by default in the tenant 'default'")
+            .WithArgument(b => b.WithName("group")
+                .WithDescription("TENANT/ID, TENANT/NAME or NAME; an unknown name creates a group, by default in the tenant 'default'")
                 .WithSwitch("-g").WithSwitch("-G").WithSwitch("--group").IsMandatory(true).WithDefaultValue("acme/web"))
             .WithArgument(b => b.WithName("change").WithDescription("servers to add, or to remove if negative")
                 .WithSwitch("-c").WithSwitch("-C").WithSwitch("--change").IsMandatory(true).WithDefaultValues("1", "-1"))
             .Build(),
         new CommandDefinitionBuilder().WithName("request").WithDescription("shows the outcome of a request").WithArgument(Id).Build(),
-        new CommandDefinitionBuilder().WithName("owner").WithDescription("shows the shard of a request ID and the node that owns it").WithArgument(Id).Build(),
+        new CommandDefinitionBuilder().WithName("owner")
+            .WithDescription("shows the shard of a request ID and the node that owns it").WithArgument(Id).Build(),
         new CommandDefinitionBuilder().WithName("load").WithDescription("submits many requests and counts their outcomes")
             .WithArgument(b => b.WithName("count").WithDescription($"requests, 1 to {RequestLoad.MaxCount}")
                 .WithSwitch("-n").WithSwitch("-N").WithDefaultValues("1000", "100"))
@@ -71,12 +76,17 @@ public sealed class AutoscalePalette(
                 .WithSwitch("-p").WithSwitch("-P"))
             .IsStreaming().Build(),
         new CommandDefinitionBuilder().WithName("converge").WithDescription("reconciles the group with the cloud now").WithArgument(Group).Build(),
-        new CommandDefinitionBuilder().WithName("pause").WithDescription("stops scaling and convergence until the group is resumed").WithArgument(Group).Build(),
+        new CommandDefinitionBuilder().WithName("pause")
+            .WithDescription("stops scaling and convergence until the group is resumed").WithArgument(Group).Build(),
         new CommandDefinitionBuilder().WithName("resume").WithDescription("resumes a paused group").WithArgument(Group).Build(),
-        new CommandDefinitionBuilder().WithName("state").WithDescription("shows a group's desired size, active servers and errors").WithArgument(Group).Build(),
-        new CommandDefinitionBuilder().WithName("servers").WithDescription("lists a group's servers, as last reported").WithArgument(Group).Build(),
-        new CommandDefinitionBuilder().WithName("history").WithDescription("lists a group's recent events and the requests that caused them").WithArgument(Group).Build(),
-        new CommandDefinitionBuilder().WithName("explain").WithDescription("shows the next convergence steps without running them").WithArgument(Group).Build(),
+        new CommandDefinitionBuilder().WithName("state")
+            .WithDescription("shows a group's desired size, active servers and errors").WithArgument(Group).Build(),
+        new CommandDefinitionBuilder().WithName("servers")
+            .WithDescription("lists a group's servers, as last reported").WithArgument(Group).Build(),
+        new CommandDefinitionBuilder().WithName("history")
+            .WithDescription("lists a group's recent events and the requests that caused them").WithArgument(Group).Build(),
+        new CommandDefinitionBuilder().WithName("explain")
+            .WithDescription("shows the next convergence steps without running them").WithArgument(Group).Build(),
         new CommandDefinitionBuilder().WithName("delete").WithDescription("deletes a group; requires --force if it has servers")
             .WithArgument(Group)
             .WithArgument(b => b.WithName("force").WithDescription("also delete its servers").WithSwitch("--force").IsFlag()).Build(),

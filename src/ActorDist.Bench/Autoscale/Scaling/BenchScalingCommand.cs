@@ -59,7 +59,8 @@ internal static class BenchScalingCommand
         return rows.All(row => row.Median.IsClean) ? CommandAction.Done : CommandAction.NotClean;
     }
 
-    private static async Task<Row[]> MeasureWarmAsync(ParseResult parsed, string[] names, BenchTimeline timeline, CancellationToken cancellation)
+    private static async Task<Row[]> MeasureWarmAsync(
+        ParseResult parsed, string[] names, BenchTimeline timeline, CancellationToken cancellation)
     {
         var times = new LoadOptions(0, TimeSpan.FromSeconds(parsed.GetValue(WarmUp)), TimeSpan.FromSeconds(parsed.GetValue(Seconds)));
         var load = new ScalingLoad(parsed.GetValue(Clients), parsed.GetValue(Groups), parsed.GetValue(Stored), times.WarmUp, times.Window);
@@ -115,7 +116,8 @@ internal static class BenchScalingCommand
         };
         await nodes.StartAsync(progress, cancellation);
         var (pbm, node, before) = (parsed.GetRequiredValue(FirstLoad).FullName, nodes.Home.Nodes[0].Spec, MemberCpu.Of(nodes.Members));
-        var output = await Tool.RunAsync(cancellation, pbm, "--json", $"{node.Host}:{node.PbmPort}", "autoscale", "load", "-n", $"{Requests}");
+        var output = await Tool.RunAsync(
+            cancellation, pbm, "--json", $"{node.Host}:{node.PbmPort}", "autoscale", "load", "-n", $"{Requests}");
         var cpu = (MemberCpu.Of(nodes.Members) - before).TotalMicroseconds / Requests;
         var summary = JsonSerializer.Deserialize<LoadSummary>(output.Trim().Split('\n')[^1], JsonSerializerOptions.Web)!;
         return new Measurement(summary.PerSecond, summary.P50Ms, summary.P99Ms, cpu, 0, summary.Failed, summary.Unknown, null);
@@ -129,7 +131,8 @@ internal static class BenchScalingCommand
     {
         Console.WriteLine(machine);
         var table = new MarkdownTable(
-            "system", "requests/s", "ours / this", "p50 ms", "p99 ms", "server CPU us", "operations per request", "private MiB", "not done");
+            "system", "requests/s", "ours / this", "p50 ms", "p99 ms", "server CPU us",
+                "operations per request", "private MiB", "not done");
         foreach (var (system, median, operations, bytes) in rows)
         {
             table.Add(

@@ -37,7 +37,8 @@ internal sealed class NodeScalingRun(NodeSystem nodes, ScalingLoad load, IProgre
 
     protected override async Task<double?> OperationsAsync(CancellationToken cancellation)
     {
-        var pages = await Task.WhenAll(_connections.Select(node => node.ReadAsync(node.Request(HttpMethod.Get, "metrics"), null, cancellation)));
+        var pages = await Task.WhenAll(
+            _connections.Select(node => node.ReadAsync(node.Request(HttpMethod.Get, "metrics"), null, cancellation)));
         return pages.Any(page => page.Value is null) ? null : pages
             .SelectMany(page => Encoding.UTF8.GetString(page.Value!.Value.Span).Split('\n'))
             .Where(line => line.StartsWith(OperationsMetric, StringComparison.Ordinal))
