@@ -115,7 +115,8 @@ public sealed class StreamTlsSpec : IDisposable
         Assert.True(end is null or IOException or ObjectDisposedException, $"The connection stayed open: {end}");
     }
 
-    private TlsSetup Setup(CertificateFiles files) => new(NodeCertificate.Open(files, _time)) { ChecksNames = true };
+    /// <summary>Streams require a client certificate even if Akka.Remote does not.</summary>
+    private TlsSetup Setup(CertificateFiles files) => new(NodeCertificate.Open(files, _time)) { ChecksNames = true, AsksClients = false };
 
     private Task<Stream> ConnectAsync(StreamListener listener, TlsSetup client, ReplicaId? expected = null) =>
         StreamTls.ConnectAsync(client, new DnsEndPoint("127.0.0.1", listener.EndPoint.Port), expected ?? Server, _timeout.Token);

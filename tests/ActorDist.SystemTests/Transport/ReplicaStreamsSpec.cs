@@ -8,7 +8,7 @@ namespace ActorDist.SystemTests.Transport;
 [FullTier]
 public sealed class ReplicaStreamsSpec : MachinesTest
 {
-    private const string Init = "actordist init --node n1=node1.example --node n2=node2.example";
+    private const string Init = "init --node n1=node1.example --node n2=node2.example";
 
     private static readonly string[] NoDowning =
     [
@@ -20,7 +20,7 @@ public sealed class ReplicaStreamsSpec : MachinesTest
     [Fact]
     public async Task Should_fall_back_while_the_port_is_blocked_or_a_certificate_is_foreign()
     {
-        await DoAsync(MachineNetwork.Desk, [Init, $"{Init} --folder foreign"]);
+        await DoAsync(MachineNetwork.Desk, [$"actordist {Init}", $"actordist {Init} --folder foreign"]);
         var machines = Prepare("n1", "n2");
         await FirewallAsync("-A");
         foreach (var machine in machines)
@@ -51,10 +51,11 @@ public sealed class ReplicaStreamsSpec : MachinesTest
     [Fact]
     public async Task Should_use_remoting_with_a_peer_that_has_no_streams()
     {
-        await DoAsync(MachineNetwork.Desk, [Init]);
+        var old = Environment.GetEnvironmentVariable("ACTORDIST_OLD_NODE");
+        await DoAsync(MachineNetwork.Desk, [$"'{old ?? Machine.Executable}' {Init}"]);
         var machines = Prepare("n1", "n2");
         machines[0].Start(NoDowning);
-        if (Environment.GetEnvironmentVariable("ACTORDIST_OLD_NODE") is { Length: > 0 } old)
+        if (old is not null)
             new OldNode(machines[1]).Start(old, Network);
         else
             machines[1].Start([.. NoDowning, "--set", "actordist.registers.channel=akka"]);

@@ -61,10 +61,10 @@ internal static class StreamTls
             stream.AuthenticateAsServer(new SslServerAuthenticationOptions
             {
                 ServerCertificateContext = tls.Certificate.Context,
-                ClientCertificateRequired = tls.AsksClients,
+                ClientCertificateRequired = true,
                 AllowTlsResume = false,
                 RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
-                    !tls.AsksClients || (refusal = tls.Refusal(certificate, chain, errors, checksNames: false)) is null,
+                    (refusal = tls.Refusal(certificate, chain, errors, checksNames: false)) is null,
             });
             stream.Write(Greeting(self));
             return stream;
