@@ -2,11 +2,13 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Security;
 using System.Security.Authentication;
+using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers.Schema;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Cluster.Replicas.Streams;
 using ActorDist.Cluster.Tests.Tls;
 using ActorDist.Cluster.Tls;
+using Akka.Actor;
 using Akka.Event;
 using Xunit;
 using ReplicaId = ActorDist.Core.Consensus.ReplicaId;
@@ -78,6 +80,21 @@ public sealed class StreamTlsSpec : IDisposable
         }
 
         using var writer = new FrameWriter(usesTls ? tls : tcp);
+        writer.Send(new Frame { Epoch = 1 });
+
+        await AssertClosedAsync(tcp);
+        Assert.Empty(_received);
+    }
+
+    [Fact]
+    public async Task The_plain_loopback_port_rejects_clients_if_no_member_needs_it()
+    {
+        using var system = ActorSystem.Create("streams", BootstrapSetup.Create().WithConfig("akka.loglevel = OFF").And(Setup(_cluster.Issue("n1"))));
+        var loopback = new IPEndPoint(IPAddress.Loopback, 0);
+        using var listeners = new StreamListeners(loopback, loopback, Server, system, new NodeDirectory(), Receive);
+        var tcp = await StreamSockets.ConnectAsync(listeners.Plain!.EndPoint, _timeout.Token);
+        using var writer = new FrameWriter(tcp);
+
         writer.Send(new Frame { Epoch = 1 });
 
         await AssertClosedAsync(tcp);
