@@ -152,7 +152,7 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
     {
         lock (_lock)
         {
-            foreach (var fault in Lasting(on))
+            foreach (var fault in Lasting(on).Where(fault => !fault.Evidence.Contains(evidence, StringComparer.Ordinal)))
                 fault.Evidence.Add(evidence);
         }
     }
