@@ -245,6 +245,17 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     }
 
     [Fact]
+    public async Task A_hierarchy_beyond_the_limit_says_that_it_is_truncated()
+    {
+        var actors = Enumerable.Range(0, 20_000).Select(_ => fixture.Door.System.ActorOf(Props.Empty)).ToList();
+        var (code, output, errors) = await Pbm("actor", "hierarchy", "-s", "/user", "-d", "1");
+        actors.ForEach(fixture.Door.System.Stop);
+        Assert.Equal((0, ""), (code, errors));
+        Assert.Equal(20_001, output.Count('\n'));
+        Assert.Contains("truncated at 20000 rows", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Log_peek_shows_what_the_actor_system_logged()
     {
         Akka.Event.Logging.GetLogger(fixture.Door.System, "spec").Info("a line to find");

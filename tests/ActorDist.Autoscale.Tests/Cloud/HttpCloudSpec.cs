@@ -24,9 +24,22 @@ public sealed class HttpCloudSpec
         Assert.Equal(new DateTimeOffset(2026, 12, 18, 0, 58, 5, TimeSpan.Zero).ToUnixTimeMilliseconds(), listing.AtMs);
     }
 
-    private static async Task AnswerAsync(TcpListener cloud, string date)
+    [Fact]
+    public async Task A_listing_with_too_many_pages_is_an_error()
     {
-        const string Body = """{"servers":[]}""";
+        using var cloud = new TcpListener(IPAddress.Loopback, 0);
+        cloud.Start();
+        var answering = Task.WhenAll(Enumerable.Range(0, 8).Select(_ => AnswerAsync(cloud, "Fri, 18 Dec 2026 00:58:05 GMT", """{"servers":[],"next":"more"}""")));
+        using var client = new HttpCloud(new CloudSettings(new Uri($"http://{cloud.LocalEndpoint}/"), Eventually.Patience, MaxConnections: 1), new CloudTraffic());
+
+        var listing = await client.ListAsync("demo/web", TestContext.Current.CancellationToken);
+
+        Assert.Contains("more than 8000 servers", listing.Error, StringComparison.Ordinal);
+        await answering;
+    }
+
+    private static async Task AnswerAsync(TcpListener cloud, string date, string body = """{"servers":[]}""")
+    {
         using var connection = await cloud.AcceptTcpClientAsync(TestContext.Current.CancellationToken);
         await using var stream = connection.GetStream();
         using var request = new StreamReader(stream, leaveOpen: true);
@@ -36,7 +49,7 @@ public sealed class HttpCloudSpec
         }
 
         await stream.WriteAsync(
-            Encoding.ASCII.GetBytes($"HTTP/1.1 200 OK\r\nDate: {date}\r\nContent-Type: application/json\r\nContent-Length: {Body.Length}\r\n\r\n{Body}"),
+            Encoding.ASCII.GetBytes($"HTTP/1.1 200 OK\r\nDate: {date}\r\nConnection: close\r\nContent-Type: application/json\r\nContent-Length: {body.Length}\r\n\r\n{body}"),
             TestContext.Current.CancellationToken);
     }
 }

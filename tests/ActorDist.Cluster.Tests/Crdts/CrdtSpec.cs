@@ -161,6 +161,34 @@ public sealed class CrdtSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes>
         Assert.DoesNotContain("crdt-merged", nodes.EventsOf("n1", name.ToString()), StringComparer.Ordinal);
     }
 
+    [Theory]
+    [InlineData("pncounter")]
+    [InlineData("op-counter")]
+    public async Task A_watch_whose_buffer_overflows_skips_to_the_newest_value(string type)
+    {
+        const int Changes = 20;
+        var name = NewName(type);
+        await DoneAsync("n1", name, Inc(1), CrdtLevel.Local);
+        using var bound = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
+        bound.CancelAfter(Eventually.Patience);
+        await using var slow = nodes["n1"].WatchAsync(name, bound.Token).GetAsyncEnumerator(bound.Token);
+        await using var fast = nodes["n1"].WatchAsync(name, bound.Token).GetAsyncEnumerator(bound.Token);
+        await ReadUntilAsync(slow, 1);
+        for (var value = 2; value <= Changes + 1; value++)
+        {
+            await DoneAsync("n1", name, Inc(1), CrdtLevel.Local);
+            await ReadUntilAsync(fast, value);
+        }
+
+        Assert.InRange(await ReadUntilAsync(slow, Changes + 1), 1, Changes - 1);
+
+        static async Task<int> ReadUntilAsync(IAsyncEnumerator<CrdtView> watch, int value)
+        {
+            Assert.True(await watch.MoveNextAsync());
+            return string.Equals($"{watch.Current.Value}", $"{value}", StringComparison.Ordinal) ? 1 : 1 + await ReadUntilAsync(watch, value);
+        }
+    }
+
     [Fact]
     public async Task A_watch_shows_each_change_with_who_made_it_and_ends_with_the_deletion()
     {

@@ -47,6 +47,23 @@ public sealed class RegisterWatchSpec
     }
 
     [Fact]
+    public async Task A_full_subscription_table_still_serves_its_keys_and_others_poll()
+    {
+        await using var nodes = await RegisterNodes.StartAsync(2, Cancel);
+        RegisterKey[] keys = [.. Enumerable.Range(0, 10_000).Select(number => new RegisterKey($"register/{number}"))];
+        var keepers = nodes.Running.Select(node => node.Part<ActorSystem>().ActorSelection($"/user/{WatchKeeper.Name}")).ToList();
+        keepers.ForEach(keeper => keeper.Tell(new WatchProtocol.Subscribe(keys), ActorRefs.NoSender));
+
+        var told = Task.WhenAny(keepers.Select(keeper => keeper.Ask<WatchProtocol.Changed>(new WatchProtocol.Subscribe([Key, keys[0]]), Patience, Cancel)));
+        await Eventually.HoldsAsync(async () => (await nodes["n1"].Registers.IncrementAsync("0")).IsOk && told.IsCompleted);
+        Assert.Equal(keys[0], (await await told).Key);
+
+        var polled = Task.WhenAll(nodes.Running.Select(node => NextAsync(node, 0, _ => true)));
+        await nodes["n1"].Registers.IncrementAsync("hits");
+        Assert.All(await polled, state => Assert.Equal(1, state?.Version));
+    }
+
+    [Fact]
     public async Task An_older_node_that_names_no_replica_is_sent_a_message()
     {
         await using var nodes = await RegisterNodes.StartAsync(1, Cancel);

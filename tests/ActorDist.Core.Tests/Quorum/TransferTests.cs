@@ -134,7 +134,7 @@ public sealed class TransferTests
         cluster.Exchange(1, 2);
 
         var both = cluster.Get(1);
-        Assert.Equal(["a", "b"], QuorumCluster.Texts(both).Order(StringComparer.Ordinal));
+        Assert.Equal(["a", "b"], QuorumCluster.Texts(both).Order(StringComparer.Ordinal), StringComparer.Ordinal);
         cluster.Put(2, "c", both.Context);
         Assert.Equal(["c"], QuorumCluster.Texts(cluster.Get(1)));
     }

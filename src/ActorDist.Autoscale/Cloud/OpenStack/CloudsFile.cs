@@ -125,8 +125,9 @@ internal sealed class CloudsFile(IDictionary environment)
         }
         catch (AnchorNotFoundException e)
         {
-            // The library's message would quote an unquoted password that starts with a star.
+#pragma warning disable MA0054 // The library's message would quote an unquoted password that starts with a star.
             throw new ConfigurationException($"{file}, line {e.End.Line}: unknown YAML alias. Quote a value that starts with '*'.");
+#pragma warning restore MA0054
         }
         catch (YamlException e)
         {

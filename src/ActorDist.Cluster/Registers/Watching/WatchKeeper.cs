@@ -137,7 +137,7 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
             if (!_subscribed.TryGetValue(key, out var subscribers))
             {
                 if (_subscribed.Count >= MaxSubscribed)
-                    return;
+                    continue;
                 _subscribed.Add(key, subscribers = []);
             }
 

@@ -65,7 +65,7 @@ internal sealed class NodeHealth(IServiceProvider services, NodeFoundation node,
         }
 
         HealthFinding Expiry(string name, X509Certificate2 certificate) =>
-            NodeChecks.Certificate(name, certificate.NotBefore, certificate.NotAfter, time.GetUtcNow());
+            NodeChecks.Certificate(name, new DateTimeOffset(certificate.NotBefore), new DateTimeOffset(certificate.NotAfter), time.GetUtcNow());
     }
 
     private IEnumerable<HealthFinding> Replication()

@@ -80,6 +80,24 @@ public sealed partial class OpenStackCloudSpec : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_listing_with_too_many_pages_is_an_error()
+    {
+        _openStack.AfterPage = () =>
+        {
+            // Another server always follows the marker.
+            _openStack.Add("web-1-1-0", Of(Group, "1-1-0"));
+            _openStack.Servers.Add(_openStack.Servers[0]);
+            _openStack.Servers.RemoveAt(0);
+        };
+        _openStack.AfterPage();
+
+        var listing = await _cloud.ListAsync(Group, Cancel);
+
+        Assert.Contains("more than 50 pages", listing.Error, StringComparison.Ordinal);
+        Assert.Empty(listing.Servers);
+    }
+
+    [Fact]
     public async Task Pages_of_a_thousand_are_read_to_the_end_though_a_marker_goes_and_others_have_servers_of_the_same_name()
     {
         for (var number = 0; number < 2 * LoopbackOpenStack.MaxLimit + 1; number++)

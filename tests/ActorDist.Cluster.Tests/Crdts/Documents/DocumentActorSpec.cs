@@ -54,6 +54,21 @@ public sealed class DocumentActorSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes
     }
 
     [Fact]
+    public async Task Every_edit_of_a_burst_beyond_the_queue_limit_gets_an_answer()
+    {
+        using var ada = await OpenAsync("n1", New(), "ada");
+        await ada.TextBecomesAsync("");
+        var edits = Enumerable.Range(0, 1000).Select(_ => ada.EditAsync(0, 0, "a")).ToList();
+
+        await Task.WhenAny(Task.WhenAll(edits));
+
+        Assert.All(edits.Where(edit => edit.IsFaulted), edit => Assert.Contains("64 queued edits", edit.Exception!.Message, StringComparison.Ordinal));
+        Assert.Single(await Task.WhenAll(edits.Where(edit => !edit.IsFaulted)), outcome => outcome.Kind == DocumentOutcomeKind.Accepted);
+        await ada.TextBecomesAsync("a");
+        Assert.Equal(DocumentOutcomeKind.Accepted, (await ada.EditAsync(0, 0, "b")).Kind);
+    }
+
+    [Fact]
     public async Task Should_refuse_an_edit_of_a_text_that_has_changed_at_the_replicator()
     {
         var name = New();
