@@ -28,7 +28,7 @@ public sealed class EarlyMinority(TimeSpan after, TimeSpan longestGap)
     public TimeSpan? Since => _since;
 
     /// <summary>Looks; true where this member must end now.</summary>
-    /// <param name="members">All members that are Up or Leaving, in the order of their addresses, each with whether it is heard; this one is.</param>
+    /// <param name="members">The members that count towards a majority, in the order of their addresses, each with whether it is heard; this one is.</param>
     /// <param name="now">The time on a clock that does not go backwards.</param>
     public bool Look(IReadOnlyList<Hearing> members, TimeSpan now) => HasLasted(members, now, after);
 

@@ -55,17 +55,15 @@ internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
             return;
         }
 
-        // As keep-majority has it: who is Joining or Exiting does not count.
         Akka.Cluster.Member[] members =
         [
-            .. _cluster.State.Members.Where(member => member.Status is MemberStatus.Up or MemberStatus.Leaving)
-                .OrderBy(member => member.Address, Akka.Cluster.Member.AddressOrdering),
+            .. _cluster.State.Members.Where(Counts).OrderBy(member => member.Address, Akka.Cluster.Member.AddressOrdering),
         ];
         var isMember = members.Any(IsSelf);
         if (!isMember && _cluster.SelfMember.Status is not (MemberStatus.Joining or MemberStatus.WeaklyUp))
             return;
         Hearing[] hearings = [.. members.Select(member =>
-            new Hearing(EvidenceActor.KeyOf(member.UniqueAddress), IsSelf(member) || _cluster.FailureDetector.IsAvailable(member.Address)))];
+            new Hearing(EvidenceActor.KeyOf(member.UniqueAddress), IsHeard(member)))];
         var now = Stopwatch.GetElapsedTime(_startedAt);
         if (!(isMember ? _rule.Look(hearings, now) : _rule.LookWhileJoining(hearings, now)))
             return;
@@ -76,6 +74,15 @@ internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
             hearings.Length);
         _cluster.Down(_cluster.SelfAddress);
     }
+
+    /// <summary>
+    /// Joining and Exiting members do not count, as in keep-majority. A silent Down member counts until it is removed, which requires the
+    /// others to have seen the decision. Otherwise an isolated node could down its peers one by one and stay a majority at each step.
+    /// </summary>
+    private bool Counts(Akka.Cluster.Member member) =>
+        member.Status is MemberStatus.Up or MemberStatus.Leaving || (member.Status == MemberStatus.Down && !IsHeard(member));
+
+    private bool IsHeard(Akka.Cluster.Member member) => IsSelf(member) || _cluster.FailureDetector.IsAvailable(member.Address);
 
     private bool IsSelf(Akka.Cluster.Member member) => member.UniqueAddress.Equals(_cluster.SelfUniqueAddress);
 
