@@ -13,6 +13,8 @@ missing=()
 for tool in chromium curl faketime haproxy ip:iproute2 iptables npm shellcheck strace; do
   PATH=$PATH:/usr/sbin command -v "${tool%:*}" >/dev/null || missing+=("${tool#*:}")
 done
+# The browser tests measure text, so they need the font that Chromium recommends.
+compgen -G '/usr/share/fonts/*/liberation*' >/dev/null || compgen -G '/usr/share/fonts/liberation*' >/dev/null || missing+=(fonts-liberation)
 if [[ ${#missing[@]} -gt 0 ]]; then
   if [[ $(id -u) -ne 0 ]] || ! command -v apt-get >/dev/null; then
     echo "Installing packages requires root and apt-get. Install these and run the command again: ${missing[*]}" >&2
