@@ -1,7 +1,6 @@
 using ActorDist.SystemTests.Doors;
 using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
-using Xunit;
 
 namespace ActorDist.SystemTests.Faults;
 
