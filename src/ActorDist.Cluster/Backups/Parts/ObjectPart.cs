@@ -25,6 +25,7 @@ internal sealed class ObjectPart(
     private const int Attempts = 5;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan StallTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan PageTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>A timestamp this far past the end of its backup is taken for ordinary skew between nodes.</summary>
     private static readonly TimeSpan OrdinarySkew = TimeSpan.FromSeconds(5);
@@ -201,13 +202,13 @@ internal sealed class ObjectPart(
     /// <summary>The source's next page, with its large object. Null if a reply was lost.</summary>
     private async Task<Objects?> ReadPageAsync(Source source)
     {
-        var objects = await _survey.AskAsync<Objects>(source.Node, new ListObjects(source.HintFor, source.After, AcceptsLarge: true));
+        var objects = await _survey.AskAsync<Objects>(source.Node, new ListObjects(source.HintFor, source.After, AcceptsLarge: true), PageTimeout);
         if (objects?.Large is not { } large)
             return objects;
         var encoded = new byte[large.Length];
         for (var offset = 0; offset < encoded.Length;)
         {
-            if (await _survey.AskAsync<Slice>(source.Node, new ReadSlice(large.Id, offset)) is not { Bytes.IsEmpty: false } slice)
+            if (await _survey.AskAsync<Slice>(source.Node, new ReadSlice(large.Id, offset), PageTimeout) is not { Bytes.IsEmpty: false } slice)
                 return null;
             slice.Bytes.CopyTo(encoded.AsMemory(offset));
             offset += slice.Bytes.Length;

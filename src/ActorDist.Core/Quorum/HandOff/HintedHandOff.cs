@@ -45,7 +45,7 @@ internal sealed class HintedHandOff(
                 Reassign(target);
             else if (!_underWay.TryGetValue(target, out var batch))
                 SendNext(target);
-            else if (port.IsReachable(target) && now - batch.SentAt >= options.HandOffEvery)
+            else if (port.IsReachable(target) && now - batch.SentAt >= ResendAfter(batch))
                 Resend(target, batch);
         }
     }
@@ -102,6 +102,9 @@ internal sealed class HintedHandOff(
 
         Send(target, new HandOff(port.NextNumber(), [.. page.Select(hint => copies.ForTransfer(hint.Key, hint.Value.Object))]), after);
     }
+
+    /// <summary>One more interval per MiB. Resending faster than the link carries a batch would delay all other messages.</summary>
+    private long ResendAfter(HintBatch batch) => options.HandOffEvery * (1 + (batch.Message.Objects.Sum(each => each.Object.ValueBytes) >> 20));
 
     private void Resend(ReplicaId target, HintBatch batch)
     {
