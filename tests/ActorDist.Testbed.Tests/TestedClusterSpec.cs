@@ -75,7 +75,7 @@ public sealed class TestedClusterSpec
     }
 
     private static void Configure(IServiceCollection services, HostedNode node) => services.AddAkka("echo", akka => akka
-        .AddHocon("akka { loglevel = OFF, stdout-loglevel = OFF, remote.retry-gate-closed-for = 100ms }", HoconAddMode.Prepend)
+        .AddHocon("akka { loglevel = OFF, stdout-loglevel = OFF, remote.retry-gate-closed-for = 100ms, remote.use-passive-connections = off }", HoconAddMode.Prepend)
         .WithRemoting("127.0.0.1", node.Port)
         .AddFaults()
         .WithActors((system, _) => system.ActorOf(Props.Create(() => new Echo()), "echo")));

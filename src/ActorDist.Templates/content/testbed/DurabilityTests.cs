@@ -24,6 +24,8 @@ public sealed partial class DurabilityTests
     internal static Task<TestedCluster> StartAsync(Func<TestedNode, Props> store) =>
         TestedCluster.StartAsync(3, (services, node) => services.AddAkka("app", akka => akka
             .AddHocon("akka.remote.retry-gate-closed-for = 200ms", HoconAddMode.Prepend)
+            // If two nodes dial each other at once, Akka can leave one connection unread. Replies over it would be lost.
+            .AddHocon("akka.remote.use-passive-connections = off", HoconAddMode.Prepend)
             .WithRemoting("127.0.0.1", node.Port)
             .WithClustering(new ClusterOptions { SeedNodes = [TestedNode.AddressOf("app", node.Cluster.First)] })
             .AddFaults()
