@@ -15,8 +15,10 @@ internal static class BenchAutoscaleCommand
     private static readonly Option<bool> Executes = new("--executes") { Description = "Measure only policy executions." };
     private static readonly Option<bool> Converge = new("--converge") { Description = "Measure only the convergence of many groups." };
     private static readonly Option<bool> Gap = new("--gap") { Description = "Measure only the failover of a group's owner." };
-    private static readonly Option<bool> Fleet = new("--fleet") { Description =
-        "Measure only a fleet of converged groups, idle and with single requests." };
+    private static readonly Option<bool> Fleet = new("--fleet")
+    {
+        Description = "Measure only a fleet of converged groups, idle and with single requests."
+    };
     private static readonly Option<int> ExecuteGroups = Number("--execute-groups",
         "Number of groups whose policies are executed.", 100, 1, 1000);
     private static readonly Option<int> Clients = Number("--clients", "Number of concurrent clients.", 64, 1, 1024);
@@ -35,8 +37,11 @@ internal static class BenchAutoscaleCommand
         DefaultValueFactory = _ => [],
     };
 
-    private static readonly Option<string> Profile = new("--profile") { Description =
-        "The settings profile for all nodes.", DefaultValueFactory = _ => "demo" };
+    private static readonly Option<string> Profile = new("--profile")
+    {
+        Description = "The settings profile for all nodes.",
+        DefaultValueFactory = _ => "demo"
+    };
 
     /// <summary>The command.</summary>
     public static Command Create()

@@ -20,10 +20,16 @@ internal static class DemoCommand
         var requests = new Option<int>("--requests") { Description = "Number of scaling requests.", DefaultValueFactory = _ => 1000 };
         requests.Validators.Add(Range(requests, DemoOptions.MinRequests, DemoOptions.MaxRequests, "because nodes keep them in memory"));
         var kill = new Option<string?>("--kill") { Description = "The node to kill (default: one that is not the oldest)." };
-        var seed = new Option<int>("--seed") { Description =
-            "Random seed. The same seed sends the same requests.", DefaultValueFactory = _ => 1 };
-        var profile = new Option<string>("--profile") { Description =
-            "The settings profile for all nodes.", DefaultValueFactory = _ => "demo" };
+        var seed = new Option<int>("--seed")
+        {
+            Description = "Random seed. The same seed sends the same requests.",
+            DefaultValueFactory = _ => 1
+        };
+        var profile = new Option<string>("--profile")
+        {
+            Description = "The settings profile for all nodes.",
+            DefaultValueFactory = _ => "demo"
+        };
         profile.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
         var groups = new Option<int>("--groups")
         {

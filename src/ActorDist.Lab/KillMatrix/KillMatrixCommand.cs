@@ -31,11 +31,17 @@ internal static class KillMatrixCommand
         var simulated = new Option<bool>("--simulated") { Description = "Run only the simulated mutants, which take seconds." };
         var control = new Option<bool>("--control") { Description = "Also run each experiment on correct nodes, on which its claim must hold." };
         var json = new Option<bool>("--json") { Description = "Print the matrix as one JSON object on the last line." };
-        var mutant = new Option<string[]>("--mutant") { Description =
-            "Run only this mutant. May be repeated.", DefaultValueFactory = _ => [] };
+        var mutant = new Option<string[]>("--mutant")
+        {
+            Description = "Run only this mutant. May be repeated.",
+            DefaultValueFactory = _ => []
+        };
         mutant.AcceptOnlyFromAmong([.. Mutants.Select(each => each.Name)]);
-        var experiment = new Option<string[]>("--experiment") { Description =
-            "Run only this experiment. May be repeated.", DefaultValueFactory = _ => [] };
+        var experiment = new Option<string[]>("--experiment")
+        {
+            Description = "Run only this experiment. May be repeated.",
+            DefaultValueFactory = _ => []
+        };
         experiment.AcceptOnlyFromAmong([.. Mutants.SelectMany(each => each.Catchers).Distinct(StringComparer.Ordinal)]);
         var command = new Command(
             "killmatrix",

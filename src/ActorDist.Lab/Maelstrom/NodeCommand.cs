@@ -69,9 +69,11 @@ internal static class NodeCommand
     private static readonly Option<bool> LogStderr = new("--log-stderr") { Description = "Show the nodes' standard error." };
     private static readonly Option<bool> LogNetSend = new("--log-net-send") { Description = "Show every message when it is sent." };
     private static readonly Option<bool> LogNetReceive = new("--log-net-recv") { Description = "Show every message when it arrives." };
-    private static readonly Option<DirectoryInfo?> Report = new("--report") { Description =
-        "Directory for the history, the nodes' standard error and report.html (default: actordist-runs/node-WORKLOAD-TIME in the "
-        + "temporary directory)." };
+    private static readonly Option<DirectoryInfo?> Report = new("--report")
+    {
+        Description = "Directory for the history, the nodes' standard error and report.html (default: actordist-runs/node-WORKLOAD-TIME in the "
+        + "temporary directory)."
+    };
     private static readonly Option<bool> Json = new("--json") { Description = "Print only the result, as one JSON object." };
 
     /// <summary>The command.</summary>

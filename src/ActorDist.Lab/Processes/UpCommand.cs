@@ -10,10 +10,15 @@ internal static class UpCommand
 {
     public static Command Create()
     {
-        var nodes = new Argument<int>("nodes") { Description =
-            $"Number of nodes, 1 to {NodeSpec.MaxNodes}. They are named n1, n2 and so on." };
-        var profile = new Option<string>("--profile") { Description =
-            "The settings profile for all nodes.", DefaultValueFactory = _ => "demo" };
+        var nodes = new Argument<int>("nodes")
+        {
+            Description = $"Number of nodes, 1 to {NodeSpec.MaxNodes}. They are named n1, n2 and so on."
+        };
+        var profile = new Option<string>("--profile")
+        {
+            Description = "The settings profile for all nodes.",
+            DefaultValueFactory = _ => "demo"
+        };
         profile.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
         var freePorts = new Option<bool>("--free-ports")
         {

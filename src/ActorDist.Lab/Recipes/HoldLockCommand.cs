@@ -20,8 +20,11 @@ internal static class HoldLockCommand
     public static Command Create()
     {
         var node = new Option<string>("--node") { Description = "The node's HTTP address, such as http://127.0.0.1:8081/.", Required = true };
-        var name = new Option<string>("--name") { Description =
-            "The name of the lock and of the resource that it protects.", Required = true };
+        var name = new Option<string>("--name")
+        {
+            Description = "The name of the lock and of the resource that it protects.",
+            Required = true
+        };
         var lease = new Option<int>("--lease-ms") { Description = "The session's lease.", DefaultValueFactory = _ => 2000 };
         return new Command(
             "hold-lock",

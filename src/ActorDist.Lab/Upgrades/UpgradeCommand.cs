@@ -17,8 +17,10 @@ internal static class UpgradeCommand
         var to = new Option<FileInfo>("--to") { Description = "Path to the actordist executable to upgrade to.", Required = true };
         from.AcceptExistingOnly();
         to.AcceptExistingOnly();
-        var oneWay = new Option<bool>("--one-way") { Description =
-            "Skip the rollback, for an older version that cannot read the newer one's data." };
+        var oneWay = new Option<bool>("--one-way")
+        {
+            Description = "Skip the rollback, for an older version that cannot read the newer one's data."
+        };
         var keep = new Option<bool>("--keep") { Description = "Keep the nodes' logs and data." };
         var json = new Option<bool>("--json") { Description = "Print only the report, as JSON." };
         return new Command(

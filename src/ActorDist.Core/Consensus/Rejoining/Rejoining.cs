@@ -86,8 +86,10 @@ public sealed class Rejoining
         if (others.Where(other => other.IsMember).OrderByDescending(other => other.HasMajority).ThenBy(other => other.Standing.Self.Id).FirstOrDefault() is { } inside)
             return step with { Join = inside.Standing.Self.Id };
         return isFollowed && (here.Count == configuration.Members.Length || now - _followedSince >= Settle) ? step with { Begin = true }
-            : leader is null ? step with { Waits =
-                $"a majority of its replicas {Names(configuration.Members)} (present: {(here.Count == 0 ? "none" : Names(here))})" }
+            : leader is null ? step with
+            {
+                Waits = $"a majority of its replicas {Names(configuration.Members)} (present: {(here.Count == 0 ? "none" : Names(here))})"
+            }
             : step with { Waits = $"the other nodes to agree that {leader.Value.Name} re-forms the cluster" };
     }
 }
