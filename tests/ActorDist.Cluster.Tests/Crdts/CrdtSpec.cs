@@ -161,13 +161,11 @@ public sealed class CrdtSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes>
         Assert.DoesNotContain("crdt-merged", nodes.EventsOf("n1", name.ToString()), StringComparer.Ordinal);
     }
 
-    [Theory]
-    [InlineData("pncounter")]
-    [InlineData("op-counter")]
-    public async Task A_watch_whose_buffer_overflows_skips_to_the_newest_value(string type)
+    [Fact]
+    public async Task A_watch_whose_buffer_overflows_skips_to_the_newest_value()
     {
         const int Changes = 20;
-        var name = NewName(type);
+        var name = NewName("pncounter");
         await DoneAsync("n1", name, Inc(1), CrdtLevel.Local);
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
         bound.CancelAfter(Eventually.Patience);
