@@ -30,7 +30,8 @@ public sealed class SoakScriptSpec : IDisposable
             + "--set actordist.requests.write-consistency=local",
             again);
         var page = await File.ReadAllTextAsync(summary.GetProperty("report").GetString()!, TestContext.Current.CancellationToken);
-        Assert.Contains("<p class=\"verdict violated\">violated: requests: ", page, StringComparison.Ordinal);
+        Assert.Contains("<p class=\"verdict violated\">violated</p>", page, StringComparison.Ordinal);
+        Assert.Contains("<p class=\"conclusion\">requests: ", page, StringComparison.Ordinal);
         Assert.Contains("killed by SIGKILL", page, StringComparison.Ordinal);
         Assert.True(File.Exists(Path.Combine(report, "round", "history-requests.jsonl")));
     }
