@@ -41,6 +41,9 @@ public sealed class TestedCluster : IAsyncDisposable
     /// </summary>
     internal static TestedCluster? Current => InUse.Value;
 
+    /// <summary>Set by the simulator, which runs each hosted node on a simulated machine.</summary>
+    internal static Func<TestedCluster, string, string, Action<IServiceCollection, HostedNode>, HostedNode>? SimulatedNodes { get; set; }
+
     internal FaultLog Faults { get; } = new();
 
     /// <summary>The nemeses that were requested, and whether each has run.</summary>
@@ -59,7 +62,10 @@ public sealed class TestedCluster : IAsyncDisposable
         ArgumentNullException.ThrowIfNull(configure);
         var names = new TestedNames();
         return Use(new TestedCluster()).StartNodesAsync(
-            count, (cluster, name, folder) => new HostedNode(cluster, name, folder, names, configure), cancellation);
+            count,
+            (cluster, name, folder) =>
+                SimulatedNodes?.Invoke(cluster, name, folder, configure) ?? new HostedNode(cluster, name, folder, names, configure),
+            cancellation);
     }
 
     /// <summary>Starts nodes as processes of their own.</summary>

@@ -13,7 +13,7 @@ namespace ActorDist.Testbed;
 /// can only be ended by their own shutdown code, so killing a node that has any makes the verdict unknown. Code that is already running,
 /// and callbacks such as RegisterOnTermination, still complete. Use <see cref="ProcessNode"/> to test durability in those cases.
 /// </remarks>
-public sealed class HostedNode : TestedNode
+public class HostedNode : TestedNode
 {
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(60);
 
@@ -31,7 +31,7 @@ public sealed class HostedNode : TestedNode
 
     /// <summary>Its services.</summary>
     /// <exception cref="InvalidOperationException">It was killed.</exception>
-    public IServiceProvider Services => _host?.Services ?? throw new InvalidOperationException($"{Name} was killed. Start it again first.");
+    public virtual IServiceProvider Services => _host?.Services ?? throw new InvalidOperationException($"{Name} was killed. Start it again first.");
 
     /// <summary>Its actor system.</summary>
     /// <exception cref="InvalidOperationException">It was killed.</exception>

@@ -26,7 +26,7 @@ public abstract class TestedNode
     public int HttpPort { get; }
 
     /// <summary>A folder for what must last: it is there after a kill, and gone with the cluster.</summary>
-    public string Folder { get; }
+    public string Folder { get; private protected set; }
 
     /// <summary>Where the actor system listens, as <c>akka.tcp://shop@127.0.0.1:4053</c>; null until it first has.</summary>
     public string? Address { get; internal set; }
