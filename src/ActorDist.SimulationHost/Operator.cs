@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorDist.Client;
+using ActorDist.Simulation;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 
