@@ -88,7 +88,7 @@ case "${1:-}" in
     on_processes --explicit only --filter-class '*PageFigures'
     ;;
   *)
-    sed -n '2,/^set /{s/^# \{0,1\}//p}' "${BASH_SOURCE[0]}" >&2
+    sed -n '2,/^set /{s/^# \{0,1\}//p;}' "${BASH_SOURCE[0]}" >&2
     exit 2
     ;;
 esac

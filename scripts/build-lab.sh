@@ -4,6 +4,7 @@
 #   build-lab.sh --demo             only the node and the lab
 #   build-lab.sh --check PROJECT    a project or the solution, with locked packages and analyzers, as test.sh does
 set -euo pipefail
+# Arrays that may be empty are expanded as ${a[@]+"${a[@]}"}, because bash 3.2 treats them as unset.
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 programs=(Node/release/actordist Lab/release/lab.dll)
@@ -19,7 +20,7 @@ case ${1:-} in
     [[ $target != ActorDist.sln ]] || stamps=(lab demo)
     ;;
   *)
-    sed -n '2,/^set /{s/^# \{0,1\}//p}' scripts/build-lab.sh
+    sed -n '2,/^set /{s/^# \{0,1\}//p;}' scripts/build-lab.sh
     [[ $1 == --help ]] && exit 0 || exit 2
     ;;
 esac
@@ -53,14 +54,16 @@ progress() { printf '%5d s  %s\n' "$SECONDS" "$*" >&2; }
 
 # Reports each project once, and shows that a long step is still running.
 follow() {
-  local line
+  local line began
   while true; do
+    began=$SECONDS
     if IFS= read -r -t 10 line; then
       if [[ $line =~ ^\ +([A-Za-z.]+)\ -\>\  ]] && ! grep -qxF -- "$line" "$log"; then
         progress "built ${BASH_REMATCH[1]}"
       fi
       echo "$line" >>"$log"
-    elif [[ $? -gt 128 ]]; then
+    elif ((SECONDS - began >= 9)); then
+      # The bash 3.2 of macOS returns the same status for a timeout as for the end of the input.
       progress "still $1"
     else
       return 0
@@ -82,10 +85,10 @@ run() {
 compiler=actordist-$$-build
 build() {
   dotnet build "$1" -c Release --no-restore -v minimal -nologo -tl:off -nodeReuse:false -p:Precompile=true \
-    -p:UseSharedCompilation=true -p:SharedCompilationId="$compiler" "${options[@]}"
+    -p:UseSharedCompilation=true -p:SharedCompilationId="$compiler" ${options[@]+"${options[@]}"}
 }
 # Without pgrep, the compiler exits by itself after ten idle minutes.
-trap 'pgrep -f -- "-pipename:$compiler" 2>/dev/null | xargs -r kill 2>/dev/null || true' EXIT
+trap 'pgrep -f -- "-pipename:$compiler" 2>/dev/null | xargs kill 2>/dev/null || true' EXIT
 
 # Libraries copy no packages, so they can be built while the packages are compiled to machine code.
 build_libraries() {
@@ -105,6 +108,6 @@ run restoring dotnet restore "${restore[@]}" -v quiet -nodeReuse:false
 progress "compiling"
 scripts/precompile.sh --is-done || run compiling build_libraries 3>&2
 run compiling build "$target"
-for stamp in "${stamps[@]}"; do
+for stamp in ${stamps[@]+"${stamps[@]}"}; do
   touch -r artifacts/build.started "artifacts/build-$stamp.stamp"
 done

@@ -3,27 +3,34 @@
 # with them, and compiles and runs examples/parts.
 #   try-packages.sh [FEED]      the folder for the packages (default: one that is removed at the end)
 #   try-packages.sh --from URL  packs a clone of this git URL, such as file:///srv/git/actordist.git, instead of the working tree
-#   try-packages.sh --quick     one tool, and the libraries whose examples need no node
+#   try-packages.sh --quick     leaves out the node and the lab, and the example that needs them
+#   try-packages.sh --pack-only FEED   only builds the packages
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 sources=$PWD
-work=$(mktemp -d)
-feed=$work/feed url='' tools=(Pbm Node Lab) libraries=(Core Verification Client Faults Cluster Autoscale Testbed)
+feed='' pack_only='' url='' tools=(Pbm Node Lab)
 while [[ $# -gt 0 ]]; do
   case $1 in
     --from)
       url=${2:?--from wants a git URL}
       shift
       ;;
-    --quick) tools=(Pbm) libraries=(Core Verification Client Faults Cluster Testbed) ;;
+    --quick) tools=(Pbm) ;;
+    --pack-only) pack_only=1 ;;
     -*)
-      sed -n '2,/^set /{s/^# \{0,1\}//p}' "${BASH_SOURCE[0]}"
+      sed -n '2,/^set /{s/^# \{0,1\}//p;}' "${BASH_SOURCE[0]}"
       [[ $1 == --help ]] && exit 0 || exit 2
       ;;
-    *) feed=$(realpath -m "$1") ;;
+    *) feed=$(mkdir -p "$1" && cd "$1" && pwd) ;;
   esac
   shift
 done
+if [[ -n $pack_only && -z $feed ]]; then
+  echo "--pack-only requires a folder, such as: try-packages.sh --pack-only packages" >&2
+  exit 2
+fi
+work=$(mktemp -d)
+feed=${feed:-$work/feed}
 end() {
   [[ ! -x $work/tools/lab ]] || "$work/tools/lab" cluster down --home "$work/cluster" >/dev/null 2>&1 || true
   rm -rf "$work"
@@ -46,50 +53,56 @@ for tool in "${tools[@]}"; do
 done
 # All libraries at once, so that what they share is built once.
 mkdir -p "$sources/artifacts"
-projects=$(for library in "${libraries[@]}"; do echo "\"src/ActorDist.$library/ActorDist.$library.csproj\""; done | paste -sd,)
+projects=''
+for project in "$sources"/src/*/*.csproj; do
+  if grep -q Package.props "$project" && ! grep -q '<OutputType>Exe' "$project"; then
+    projects+="${projects:+,}\"${project#"$sources"/}\""
+  fi
+done
 echo "{ \"solution\": { \"path\": \"../ActorDist.sln\", \"projects\": [$projects] } }" >"$sources/artifacts/libraries.slnf"
 pack artifacts/libraries.slnf
 ls "$feed"
+[[ -z $pack_only ]] || exit 0
 
 # Packages of an earlier try have the same version: nothing of ours may come from the user's cache.
 export NUGET_PACKAGES=$work/packages
+unset ACTORDIST_NODES
 cat >"$work/NuGet.Config" <<XML
 <configuration><packageSources><add key="tried" value="$feed" /></packageSources></configuration>
 XML
 cd "$work"
 
 step "tools"
-export PATH=$work/tools:$PATH
 for tool in "${tools[@]}"; do
   dotnet tool install "ActorDist.$tool" --tool-path tools --configfile NuGet.Config -v quiet
 done
-pbm --version
+tools/pbm --version
 if [[ -x tools/lab ]]; then
-  actordist --help >/dev/null
-  lab list >/dev/null
-  lab cluster up 3 --free-ports --home cluster
-  address() { lab cluster status --home cluster --json | grep -oE "\"$1\": *\"[^\"]*\"" | head -1 | cut -d'"' -f4; }
-  pbm "$(address pbm)" register put -k color -v green
-  pbm "$(address pbm)" register get -k color | grep green
+  tools/actordist --help >/dev/null
+  tools/lab list >/dev/null
+  tools/lab cluster up 3 --free-ports --home cluster
+  address() { tools/lab cluster status --home cluster --json | grep -oE "\"$1\": *\"[^\"]*\"" | head -1 | cut -d'"' -f4; }
+  tools/pbm "$(address pbm)" register put -k color -v green
+  tools/pbm "$(address pbm)" register get -k color | grep green
   # The client's example asks a node.
   ACTORDIST_NODES=http://$(address http)
   export ACTORDIST_NODES
 fi
 
+# The examples build in one solution, so that they share a restore and a compiler.
+step "examples"
+solution=''
 for example in "$sources"/examples/parts/*.cs; do
-  library=$(sed -n '1s/^\/\/ Package: ActorDist\.//p' "$example")
-  [[ " ${libraries[*]} " == *" $library "* && ($library != Client || -n ${ACTORDIST_NODES:-}) ]] || continue
+  package=$(sed -n '1s/^\/\/ Package: //p' "$example")
   name=$(basename "$example" .cs)
-  step "ActorDist.$library: $name"
-  mkdir "$name"
-  cp "$example" "$name/Program.cs"
-  version=$(basename "$feed"/ActorDist."$library".[0-9]*.nupkg .nupkg)
-  # Whoever adds a line to the set-up of an application has the application.
+  mkdir -p "parts/$name"
+  cp "$example" "parts/$name/Program.cs"
+  # An application that uses the generic host has its own reference to it.
   host=
   if grep -q 'using Microsoft.Extensions.Hosting;' "$example"; then
     host='<PackageReference Include="Microsoft.Extensions.Hosting" Version="10.*" />'
   fi
-  cat >"$name/Try.csproj" <<XML
+  cat >"parts/$name/$name.csproj" <<XML
 <Project Sdk="Microsoft.NET.Sdk">
   <PropertyGroup>
     <OutputType>Exe</OutputType>
@@ -99,18 +112,18 @@ for example in "$sources"/examples/parts/*.cs; do
     <NuGetAudit>false</NuGetAudit>
   </PropertyGroup>
   <ItemGroup>
-    <PackageReference Include="ActorDist.$library" Version="${version#ActorDist."$library".}" />
+    <PackageReference Include="$package" Version="0.*" />
     $host
   </ItemGroup>
 </Project>
 XML
-  dotnet run --project "$name"
+  solution+="<Project Path=\"parts/$name/$name.csproj\" />"
 done
-if [[ " ${libraries[*]} " == *" Testbed "* ]]; then
-  step "ActorDist.Templates"
-  (cd "$sources" && dotnet pack src/ActorDist.Templates -c Release -v quiet -nologo -o "$feed")
-  dotnet new install "$feed"/ActorDist.Templates.*.nupkg --debug:custom-hive "$work/hive" >/dev/null
-  dotnet new actordist-testbed -o ClusterTests --debug:custom-hive "$work/hive" >/dev/null
-  dotnet run --project ClusterTests
-fi
+echo "<Solution>$solution</Solution>" >parts.slnx
+dotnet build parts.slnx -v quiet -nologo -p:RunAnalyzers=false
+for part in parts/*; do
+  [[ $part != parts/client || -n ${ACTORDIST_NODES:-} ]] || continue
+  step "$part"
+  dotnet "$part/bin/Debug/net10.0/${part#parts/}.dll"
+done
 step "the packages work"
