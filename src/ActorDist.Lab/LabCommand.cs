@@ -27,6 +27,7 @@ using ActorDist.Lab.Simulation;
 using ActorDist.Lab.Soak;
 using ActorDist.Lab.Stage;
 using ActorDist.Lab.Upgrades;
+using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab;
 
@@ -65,6 +66,16 @@ public static class LabCommand
             root.Add(command);
         root.Options.OfType<HelpOption>().Single().Action = new LabHelp(groups);
         LongChoices.MoveToDescriptions(root);
+        AdaptHints(root, Installation.Current);
         return root;
+    }
+
+    /// <summary>Makes the examples in the help name commands that the user has.</summary>
+    internal static void AdaptHints(Symbol symbol, Installation installation)
+    {
+        if (symbol.Description is { } description)
+            symbol.Description = installation.Hint(description);
+        foreach (var child in (symbol as Command)?.Children ?? [])
+            AdaptHints(child, installation);
     }
 }

@@ -8,20 +8,22 @@ namespace ActorDist.Testbed;
 /// <summary>
 /// Several nodes of your application, whose links and lives a test has in its hands. Its set-up needs one line: <c>.AddFaults()</c> beside <c>.WithRemoting</c>.
 /// </summary>
-public sealed class TestedCluster : IAsyncDisposable
+public sealed partial class TestedCluster : IAsyncDisposable
 {
     private static readonly AsyncLocal<TestedCluster?> InUse = new();
 
     private readonly Lock _lock = new();
     private readonly Dictionary<Link, LinkRule> _rules = [];
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-testbed-").FullName;
+    private readonly Func<TestedCluster, string, string, TestedNode> _create;
     private IReadOnlyList<TestedNode> _nodes = [];
     private TestLine? _line;
     private bool _isDisposed;
 
-    private TestedCluster()
-    {
-    }
+    private TestedCluster(Func<TestedCluster, string, string, TestedNode> create) => _create = create;
+
+    /// <summary>If true, disposing the cluster does not delete each node's <see cref="TestedNode.Folder"/>.</summary>
+    public bool KeepFiles { get; set; }
 
     /// <summary>The nodes: n1, n2 and so on.</summary>
     public IReadOnlyList<TestedNode> Nodes => _nodes;
@@ -61,11 +63,10 @@ public sealed class TestedCluster : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(configure);
         var names = new TestedNames();
-        return Use(new TestedCluster()).StartNodesAsync(
-            count,
-            (cluster, name, folder) =>
-                SimulatedNodes?.Invoke(cluster, name, folder, configure) ?? new HostedNode(cluster, name, folder, names, configure),
-            cancellation);
+        return StartCustomAsync(count, Create, cancellation);
+
+        HostedNode Create(TestedCluster cluster, string name, string folder) =>
+            SimulatedNodes?.Invoke(cluster, name, folder, configure) ?? new HostedNode(cluster, name, folder, names, configure);
     }
 
     /// <summary>Starts nodes as processes of their own.</summary>
@@ -78,8 +79,19 @@ public sealed class TestedCluster : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(program);
         ArgumentNullException.ThrowIfNull(arguments);
-        return Use(new TestedCluster()).StartNodesAsync(
-            count, (cluster, name, folder) => new ProcessNode(cluster, name, folder, cluster._line ??= new TestLine(cluster.LinksOf), program, arguments), cancellation);
+        return StartProcessesAsync(count, new ProcessOptions(program) { Arguments = arguments }, cancellation);
+    }
+
+    /// <summary>Starts nodes as processes, each with its own arguments, environment and copy of the settings files.</summary>
+    /// <exception cref="InvalidOperationException">A node exited or did not start in time. The message has the end of its log.</exception>
+    public static Task<TestedCluster> StartProcessesAsync(int count, ProcessOptions options, CancellationToken cancellation = default)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        return StartCustomAsync(count, Create, cancellation);
+
+        ProcessNode Create(TestedCluster cluster, string name, string folder) => new(
+            cluster, name, folder, cluster._line ??= new TestLine(cluster), options,
+            logs: Path.GetFullPath(Path.Combine(options.LogFolder, Path.GetFileName(cluster._home))));
     }
 
     /// <summary>
@@ -131,8 +143,9 @@ public sealed class TestedCluster : IAsyncDisposable
     public async Task RecoverAsync(CancellationToken cancellation = default)
     {
         await HealAsync();
-        foreach (var node in _nodes)
-            await (node.IsThere ? node.ResumeAsync() : RestartAsync(node, cancellation));
+        foreach (var node in _nodes.Where(node => node.IsThere))
+            await node.ResumeAsync();
+        await StartAllAsync(_nodes.Where(node => !node.IsThere), RestartAsync, cancellation);
     }
 
     /// <summary>Ends a node at once, like a crash. <see cref="HostedNode"/> describes the limits of a kill in process.</summary>
@@ -209,8 +222,14 @@ public sealed class TestedCluster : IAsyncDisposable
             await node.ResumeAsync();
         await Task.WhenAll(_nodes.Select(node => node.KillAsync()));
         _line?.Dispose();
-        Directory.Delete(_home, recursive: true);
+        if (!KeepFiles && Directory.Exists(_home))
+            Directory.Delete(_home, recursive: true);
     }
+
+    /// <summary>Starts nodes of any kind. The factory gets the cluster, a node's name and its folder.</summary>
+    internal static Task<TestedCluster> StartCustomAsync(
+        int count, Func<TestedCluster, string, string, TestedNode> create, CancellationToken cancellation) =>
+        Use(new TestedCluster(create)).StartNodesAsync(count, cancellation);
 
     /// <summary>All links of a node with their rules.</summary>
     internal IReadOnlyList<LinkFault> LinksOf(string node)
@@ -249,14 +268,14 @@ public sealed class TestedCluster : IAsyncDisposable
         Faults.Recovered();
     }
 
-    private async Task<TestedCluster> StartNodesAsync(int count, Func<TestedCluster, string, string, TestedNode> create, CancellationToken cancellation)
+    private async Task<TestedCluster> StartNodesAsync(int count, CancellationToken cancellation)
     {
         try
         {
             ArgumentOutOfRangeException.ThrowIfNegativeOrZero(count);
-            _nodes = [.. Enumerable.Range(1, count).Select(number => create(this, $"n{number}", Path.Combine(_home, $"n{number}")))];
-            foreach (var node in _nodes)
-                await node.StartAsync(cancellation);
+            while (_nodes.Count < count)
+                CreateNode();
+            await StartAllAsync(_nodes, (node, token) => node.StartAsync(token), cancellation);
             return this;
         }
         catch

@@ -48,7 +48,7 @@ public sealed class CloudConsole(CloudSettings settings) : IDisposable
         {
             throw new CloudConsoleException(settings.OpenStack is not null
                 ? "These commands require the simulated cloud, but this node uses OpenStack. Try: openstack server list"
-                : "This node has no cloud: set actordist.autoscale.cloud.url, or start the cluster with ./scripts/cluster.sh up.");
+                : "This node has no cloud: set actordist.autoscale.cloud.url, or run 'lab cluster up' (cluster.sh up in a checkout).");
         }
 
         try
@@ -62,7 +62,8 @@ public sealed class CloudConsole(CloudSettings settings) : IDisposable
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException or JsonException)
         {
-            throw new CloudConsoleException($"The cloud at {settings.Url} does not answer: {e.Message} Check it with: ./scripts/cluster.sh status", e);
+            throw new CloudConsoleException(
+                $"The cloud at {settings.Url} does not answer: {e.Message} Run 'lab cluster status' (cluster.sh status in a checkout).", e);
         }
     }
 }

@@ -35,7 +35,7 @@ internal static class CommandAction
             }
             catch (ClusterException e)
             {
-                await Console.Error.WriteLineAsync($"error: {e.Message}");
+                await Console.Error.WriteLineAsync($"error: {Installation.Current.Hint(e.Message)}");
                 return Failed;
             }
             catch (OperationCanceledException) when (cancellation.IsCancellationRequested)

@@ -8,13 +8,23 @@ namespace ActorDist.Faults;
 internal sealed record LineHello(string Secret, string Node, int Pid);
 
 /// <summary>What the test wants: where nodes listen, and every link whose end is here.</summary>
-internal sealed record LineOrder(long Number, IReadOnlyDictionary<string, string> Names, IReadOnlyList<LineLink> Links);
+internal sealed record LineOrder(long Number, IReadOnlyDictionary<string, string> Names, IReadOnlyList<LineLink> Links)
+{
+    /// <summary>Whether the report must include the node's view of the cluster.</summary>
+    public bool AsksForMembers { get; init; }
+}
 
 /// <summary>What a process says afterwards.</summary>
 /// <param name="Address">Where its actor system listens; null where it is not about that.</param>
 /// <param name="Done">The order that was carried out; null the same.</param>
 /// <param name="Seen">What was seen on its links until now.</param>
-internal sealed record LineReport(string? Address, long? Done, IReadOnlyList<LineSeen> Seen);
+internal sealed record LineReport(string? Address, long? Done, IReadOnlyList<LineSeen> Seen)
+{
+    /// <summary>True if the node listens, but its start-up code is still running.</summary>
+    public bool IsStarting { get; init; }
+
+    public MemberView? Members { get; init; }
+}
 
 /// <summary>A link and its rule.</summary>
 internal sealed record LineLink(string From, string To, bool Cut, string? Delay, string? Jitter, string? Rate, string? Loss)

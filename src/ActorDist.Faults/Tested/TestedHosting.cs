@@ -1,4 +1,3 @@
-using ActorDist.Cluster.Faults.Transport;
 using Akka.Actor;
 using Akka.Hosting;
 
@@ -18,23 +17,25 @@ public static class TestedHosting
             return builder;
         if (identity.IsInTest)
             builder.AddHocon("akka.coordinated-shutdown.run-by-actor-system-terminate = off", HoconAddMode.Prepend);
-        return FaultTransport.Install(builder, new FaultSetup(identity.Faults))
+        return builder.AddHocon(TestedTransport.Hocon, HoconAddMode.Prepend)
+            .AddSetup(identity)
             .AddStartup((system, _) =>
             {
-                RequireFaultTransport((ExtendedActorSystem)system, identity.Name);
-                identity.Listens(((ExtendedActorSystem)system).Provider.DefaultAddress);
+                var address = ((ExtendedActorSystem)system).Provider.DefaultAddress;
+                if (address.Port is null)
+                    throw new InvalidOperationException($"The links of {identity.Name} cannot be broken: .AddFaults() requires .WithRemoting.");
+                RequireOnlyTestedTransports(system, identity.Name);
+                identity.Listens(system, address, hasStarted: true);
             });
     }
 
     /// <summary>Later HOCON can replace the transport or add another. Partitions would then drop nothing, and every test would pass.</summary>
-    private static void RequireFaultTransport(ExtendedActorSystem system, string node)
+    internal static void RequireOnlyTestedTransports(ActorSystem system, string node)
     {
-        if (system.Provider.DefaultAddress.Port is null)
-            throw new InvalidOperationException($"The links of {node} cannot be broken: .AddFaults() requires .WithRemoting.");
         foreach (var transport in system.Settings.Config.GetStringList("akka.remote.enabled-transports"))
         {
             var name = system.Settings.Config.GetString($"{transport}.transport-class");
-            if (Type.GetType(name) != typeof(FaultTransport))
+            if (Type.GetType(name) != typeof(TestedTransport))
             {
                 throw new InvalidOperationException(
                     $"The links of {node} cannot be broken: {transport}.transport-class is '{name}'. "

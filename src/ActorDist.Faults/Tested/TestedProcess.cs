@@ -24,7 +24,8 @@ internal static class TestedProcess
         socket.Connect(IPEndPoint.Parse(address));
         var (reader, writer) = (new StreamReader(socket.GetStream(), Encoding.UTF8), new StreamWriter(socket.GetStream()) { AutoFlush = true, NewLine = "\n" });
         Say(new LineHello(secret, name, Environment.ProcessId));
-        var identity = new TestedIdentity(name, new TestedNames(), (_, listening) => Say(new LineReport(listening, Done: null, [])));
+        var identity = new TestedIdentity(
+            name, new TestedNames(), (listening, hasStarted) => Say(new LineReport(listening, Done: null, []) { IsStarting = !hasStarted }));
         new Thread(Hear) { IsBackground = true, Name = "testbed" }.Start();
         return identity;
 
@@ -44,7 +45,10 @@ internal static class TestedProcess
                     foreach (var (node, listening) in order.Names)
                         identity.Names.Put(node, listening);
                     identity.Faults.Apply([.. order.Links.Select(link => link.ToFault())]);
-                    Say(new LineReport(Address: null, order.Number, [.. identity.Faults.Observe().Select(LineSeen.Of)]));
+                    Say(new LineReport(Address: null, order.Number, [.. identity.Faults.Observe().Select(LineSeen.Of)])
+                    {
+                        Members = order.AsksForMembers && identity.System is { } system ? MemberView.Of(system) : null,
+                    });
                 }
             }
             catch (IOException)

@@ -25,13 +25,16 @@ public sealed class FaultTransport : AkkaTransport
 
     /// <summary>Made by Akka.</summary>
     public FaultTransport(ActorSystem system, Config config)
-    {
-        var setup = system.Settings.Setup.Get<FaultSetup>() is { HasValue: true, Value: var found }
+        : this(system, config, system.Settings.Setup.Get<FaultSetup>() is { HasValue: true, Value: var found }
             ? found
-            : throw new ConfigurationException($"{nameof(FaultTransport)} needs a {nameof(FaultSetup)}: set actordist.faults.enabled = on.");
+            : throw new ConfigurationException($"{nameof(FaultTransport)} needs a {nameof(FaultSetup)}: set actordist.faults.enabled = on."))
+    {
+    }
+
+    internal FaultTransport(ActorSystem system, Config config, FaultSetup setup)
+    {
         _faults = setup.Faults;
-        _tcp = setup.Below?.Invoke(system, config)
-            ?? (AkkaTransport)Activator.CreateInstance(Type.GetType(TcpTransport, throwOnError: true)!, system, config)!;
+        _tcp = setup.Below?.Invoke(system, config) ?? CreateTcp(system, config);
         _connectionTimeout = config.GetTimeSpan("connection-timeout");
         (System, Config, SchemeIdentifier, MaximumPayloadBytes) = (system, config, _tcp.SchemeIdentifier, _tcp.MaximumPayloadBytes);
         _faults.Changed += OnChanged;
@@ -92,6 +95,9 @@ public sealed class FaultTransport : AkkaTransport
 
     /// <inheritdoc/>
     public override Task<bool> ManagementCommand(object message) => _tcp.ManagementCommand(message);
+
+    internal static AkkaTransport CreateTcp(ActorSystem system, Config config) =>
+        (AkkaTransport)Activator.CreateInstance(Type.GetType(TcpTransport, throwOnError: true)!, system, config)!;
 
     private FaultHandle Watch(FaultHandle handle)
     {

@@ -113,13 +113,13 @@ internal static class DemoCommand
         if (home.Alive.Count > 0)
         {
             var first = home.Alive[0].Spec;
-            Console.Error.WriteLine($"""
+            Console.Error.WriteLine(Installation.Current.Hint($"""
                 The cluster is still running. Try:
                   ./scripts/cluster.sh --home {home.Folder} status
                   ./scripts/pbm {NodeSpec.Loopback}:{first.PbmPort} cluster show
                 Stop it with:
                   ./scripts/cluster.sh --home {home.Folder} down
-                """);
+                """));
         }
         else if (Directory.Exists(home.Folder))
         {

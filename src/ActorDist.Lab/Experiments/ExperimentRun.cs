@@ -43,7 +43,8 @@ internal sealed class ExperimentRun(IExperiment experiment, string world, int se
                 experiment.Claim,
                 world,
                 seed,
-                $"./scripts/lab.sh run {experiment.Name} --world {world} --seed {seed}{(Nodes is null ? "" : $" --nodes {Nodes}")}{Options}",
+                Installation.Current.Hint("./scripts/lab.sh run ")
+                + $"{experiment.Name} --world {world} --seed {seed}{(Nodes is null ? "" : $" --nodes {Nodes}")}{Options}",
                 began,
                 trial.Nodes,
                 trial.Settings,

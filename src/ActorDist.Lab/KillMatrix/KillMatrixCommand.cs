@@ -6,6 +6,7 @@ using ActorDist.Bench.Commands;
 using ActorDist.Lab.Demo;
 using ActorDist.Lab.Experiments;
 using ActorDist.Lab.KillMatrix.Replicas;
+using ActorDist.Testbed.Processes;
 using Spectre.Console;
 
 namespace ActorDist.Lab.KillMatrix;
@@ -67,6 +68,13 @@ internal static class KillMatrixCommand
     private static async Task<int> RunAsync(
         IReadOnlyList<(IMutant Mutant, string Catcher)> chosen, bool hasControl, bool json, CancellationToken cancellation)
     {
+        if (!NodeProcess.HasMutants && chosen.Any(each => each.Mutant is NodeMutant))
+        {
+            throw new ClusterException(
+                "The program actordist-mutant was not found. It is not part of the packages. Pass --simulated to check only the "
+                + "simulated mutants, or run the kill matrix in a source checkout after 'dotnet build -c Release'.");
+        }
+
         var console = AnsiConsole.Create(new AnsiConsoleSettings());
         if (!console.Profile.Out.IsTerminal)
             console.Profile.Width = PlainWidth;

@@ -4,6 +4,7 @@ using ActorDist.Bench.Commands;
 using ActorDist.Lab.Maelstrom.Network;
 using ActorDist.Lab.Maelstrom.Nodes;
 using ActorDist.Lab.Maelstrom.Workloads;
+using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Transactions;
 
 namespace ActorDist.Lab.Maelstrom;
@@ -130,7 +131,7 @@ internal static class NodeCommand
             return CommandAction.BadUsage;
         }
 
-        var command = $"./scripts/lab.sh {string.Join(' ', parsed.Tokens)}";
+        var command = Installation.Current.Hint("./scripts/lab.sh ") + string.Join(' ', parsed.Tokens);
         return await new NodeTestSession(Options(parsed), parsed.GetValue(TestCount), parsed.GetValue(Report)?.FullName, parsed.GetValue(Json), command)
             .RunAsync(cancellation);
     }

@@ -35,7 +35,7 @@ internal static class NodeVerbs
                 await process.KillAsync(cancellation);
             }
 
-            Console.WriteLine($"{node} is dead. Bring it back with: cluster.sh start {node}");
+            Console.WriteLine(Installation.Current.Hint($"{node} is dead. Bring it back with: cluster.sh start {node}"));
             if (failover is not null)
                 await failover.ReportAsync(killedAt, cancellation);
             return CommandAction.Done;
@@ -96,7 +96,7 @@ internal static class NodeVerbs
         async (home, name, cancellation) =>
         {
             await home.Process(name).PauseAsync(cancellation);
-            Console.WriteLine($"{name} is paused. Resume it with: cluster.sh resume {name}");
+            Console.WriteLine(Installation.Current.Hint($"{name} is paused. Resume it with: cluster.sh resume {name}"));
         });
 
     public static Command Resume() => Verb(

@@ -85,7 +85,7 @@ internal static class UpCommand
                     + $"To store data on the other nodes too, run: pbm replicas add -n {string.Join(" -n ", others)}");
             }
 
-            Console.WriteLine("Inspect: cluster.sh status   Kill a node: cluster.sh kill n2   Stop: cluster.sh down");
+            Console.WriteLine(Installation.Current.Hint("Inspect: cluster.sh status   Kill a node: cluster.sh kill n2   Stop: cluster.sh down"));
             return CommandAction.Done;
         });
     }

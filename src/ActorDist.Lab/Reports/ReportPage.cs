@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using ActorDist.Lab.Runs;
+using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Reports;
@@ -101,7 +102,7 @@ internal static partial class ReportPage
     };
 
     private static string Command(JudgedHistory history, string judge) =>
-        $"<code>lab.sh judge history-{T(history.Store)}.jsonl --model {T(judge)}</code>";
+        Installation.Current.Hint($"<code>lab.sh judge history-{T(history.Store)}.jsonl --model {T(judge)}</code>");
 
     private static void Table(StringBuilder page, string title, string[] heads, IEnumerable<string[]> rows)
     {

@@ -77,7 +77,8 @@ internal sealed class FreePlay(ClusterHome home, ILinks links, OperationFeed fee
         var finding = Judge();
         folder.Write(
             new RunRecord(
-                Name, Claim, Worlds.Processes, _take, "./scripts/demo.sh --stage", DateTimeOffset.UtcNow - TimeSpan.FromMicroseconds(Recorder.Now / 1000), nodes, [],
+                Name, Claim, Worlds.Processes, _take,
+                Installation.Current.Hint("./scripts/demo.sh --stage"), DateTimeOffset.UtcNow - TimeSpan.FromMicroseconds(Recorder.Now / 1000), nodes, [],
                 finding.Verdict, finding.Reason, finding.Counts, Recorder.Events, Recorder.Phases, Recorder.Faults, Recorder.Availability)
             {
                 Marks = Recorder.Timeline.After(0),

@@ -17,7 +17,8 @@ internal static class StepRun
         var isLive = step.Model is null;
         folder.Write(
             new RunRecord(
-                step.Name, step.Claim, isLive ? Worlds.Processes : Worlds.Simulated, seed, "./scripts/demo.sh --stage", began,
+                step.Name, step.Claim, isLive ? Worlds.Processes : Worlds.Simulated, seed,
+                Installation.Current.Hint("./scripts/demo.sh --stage"), began,
                 isLive ? [.. home.Nodes.Select(node => node.Name)] : [], isLive ? home.Spec.Settings : [],
                 finding.Verdict, finding.Reason, finding.Counts, run.Events, run.Phases, run.Faults, run.Availability)
             {

@@ -34,7 +34,7 @@ internal sealed record ClusterPlan(IReadOnlyList<PlannedNode> Nodes, IReadOnlyLi
         {
             throw new SettingException(
                 $"--node: {string.Join(" and ", shared.Select(node => node.Name))} are both at {shared.Key}. Each needs its own machine. "
-                + "To try several on one machine, run scripts/cluster.sh up 3.");
+                + "To try several on one machine, run 'lab cluster up 3' (scripts/cluster.sh up 3 in a checkout).");
         }
 
         // Three are enough to find a cluster by, whichever of them is down.

@@ -22,6 +22,7 @@ public class HostedNode : TestedNode
     private TestedIdentity? _identity;
     private IHost? _host;
     private ActorSystem? _system;
+    private bool _isStopping;
     private Task _stopped = Task.CompletedTask;
     private LineSeen[] _seenBefore = [];
     private string[] _shutdownCode = [];
@@ -35,7 +36,7 @@ public class HostedNode : TestedNode
 
     /// <summary>Its actor system.</summary>
     /// <exception cref="InvalidOperationException">It was killed.</exception>
-    public ActorSystem System => Services.GetRequiredService<ActorSystem>();
+    public virtual ActorSystem System => Services.GetRequiredService<ActorSystem>();
 
     /// <inheritdoc/>
     public override bool IsThere => _host is not null && _system is { WhenTerminated.IsCompleted: false };
@@ -49,24 +50,33 @@ public class HostedNode : TestedNode
 
     internal override async Task StartAsync(CancellationToken cancellation)
     {
-        var identity = new TestedIdentity(Name, _names, (_, address) => Address = address) { IsInTest = true };
+        var identity = new TestedIdentity(Name, _names, (address, _) => Address = address) { IsInTest = true };
         identity.Faults.Apply(Cluster.LinksOf(Name));
         (TestedIdentity.Current, _identity) = (identity, identity);
+        TestedIdentity.Starting[Port] = identity;
+        _isStopping = false;
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { ApplicationName = Name });
-        _configure(builder.Services, this);
-        var host = builder.Build();
+        IHost? host = null;
         try
         {
-            await host.StartAsync(cancellation);
-            _system = host.Services.GetService<ActorSystem>() ?? throw new InvalidOperationException($"{Name} has no actor system: its set-up needs services.AddAkka.");
-            if (Address is null)
-                throw new InvalidOperationException(
-                    $"Cannot inject link faults on {Name}. Call .AddFaults() after .WithRemoting in its set-up.");
+            _configure(builder.Services, this);
+            host = builder.Build();
+            // Start-up code that waits for other nodes may block its thread and ignore the token.
+            await Task.Run(() => host.StartAsync(cancellation), cancellation).WaitAsync(cancellation);
+            _system = host.Services.GetService<ActorSystem>() ?? throw new InvalidOperationException(
+                $"{Name} has no actor system. Call services.AddAkka, or register an ActorSystem as a singleton.");
+            if (identity.System is null)
+                throw new InvalidOperationException($"Cannot inject link faults on {Name}. {SetupAdvice} and listen on node.Port.");
         }
         catch
         {
-            host.Dispose();
+            (identity.System as ExtendedActorSystem)?.Guardian.Stop();
+            host?.Dispose();
             throw;
+        }
+        finally
+        {
+            TestedIdentity.Starting.TryRemove(Port, out _);
         }
 
         var services = host.Services.GetServices<IHostedService>().ToArray();
@@ -99,6 +109,17 @@ public class HostedNode : TestedNode
         await _stopped.WaitAsync(StopTimeout);
     }
 
+    internal override async Task StopAsync(CancellationToken cancellation)
+    {
+        _isStopping = true;
+        await _host!.StopAsync(cancellation).WaitAsync(StopTimeout, cancellation);
+
+        // The host does not stop an actor system that was created without Akka.Hosting.
+        await CoordinatedShutdown.Get(_system).Run(CoordinatedShutdown.ClrExitReason.Instance).WaitAsync(StopTimeout, cancellation);
+    }
+
+    internal override Task<MemberView?> MembersAsync() => Task.FromResult(MemberView.Of(System));
+
     internal override Task PauseAsync() => throw new NotSupportedException(
         $"{Name} runs inside the test process and cannot be paused. Start the cluster with StartProcessesAsync.");
 
@@ -115,6 +136,8 @@ public class HostedNode : TestedNode
     private async Task StopWithSystemAsync(ActorSystem system, IHostedService[] services)
     {
         await system.WhenTerminated;
+        if (_isStopping)
+            return;
         Cluster.OnStopped(this);
         using var timeout = new CancellationTokenSource(StopTimeout);
         foreach (var service in Enumerable.Reverse(services).Where(each => each is not AkkaHostedService))

@@ -11,17 +11,21 @@ public sealed class ProcessNode : TestedNode
     private const int LinesShown = 20;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
+    /// <summary>A child of the process may keep its output open after it has exited.</summary>
+    private static readonly TimeSpan OutputTimeout = TimeSpan.FromSeconds(5);
+
     private readonly TestLine _line;
-    private readonly string _program;
-    private readonly Func<ProcessNode, IEnumerable<string>> _arguments;
+    private readonly ProcessOptions _options;
     private Process? _process;
+    private ProcessIdentity? _identity;
+    private Task _logged = Task.CompletedTask;
     private bool _isPaused;
 
-    internal ProcessNode(TestedCluster cluster, string name, string folder, TestLine line, string program, Func<ProcessNode, IEnumerable<string>> arguments)
-        : base(cluster, name, folder) => (_line, _program, _arguments) = (line, program, arguments);
+    internal ProcessNode(TestedCluster cluster, string name, string folder, TestLine line, ProcessOptions options, string logs)
+        : base(cluster, name, folder) => (_line, _options, LogFile) = (line, options, Path.Combine(logs, $"{name}.log"));
 
-    /// <summary>What it prints, through all its starts.</summary>
-    public string LogFile => Path.Combine(Folder, "output.log");
+    /// <summary>The output of all its starts. The file is below <see cref="ProcessOptions.LogFolder"/> and outlives the cluster.</summary>
+    public string LogFile { get; }
 
     /// <inheritdoc/>
     public override bool IsThere => _process is { HasExited: false };
@@ -33,27 +37,23 @@ public sealed class ProcessNode : TestedNode
 
     internal override async Task StartAsync(CancellationToken cancellation)
     {
-        string[] words = [.. Path.GetExtension(_program) is ".dll" ? ["dotnet", _program] : (string[])[_program], .. _arguments(this)];
-        var start = new ProcessStartInfo(words[0], words[1..]) { UseShellExecute = false, RedirectStandardOutput = true, RedirectStandardError = true, WorkingDirectory = Folder };
-        start.Environment[TestedProcess.Variable] = _line.Invite(Name);
-        var listening = _line.ListeningAsync(Name);
-        var process = _process = Process.Start(start)!;
-        _isPaused = false;
-        var log = TextWriter.Synchronized(new StreamWriter(LogFile, append: true) { AutoFlush = true });
-        _ = Task.WhenAll(KeepAsync(process.StandardOutput, log), KeepAsync(process.StandardError, log)).ContinueWith(_ => log.Dispose(), TaskScheduler.Default);
+        var started = _line.StartedAsync(Name);
+        (var process, _logged) = LoggedProcess.Start(Prepare(), LogFile);
+        (_process, _identity, _isPaused) = (process, ProcessIdentity.Of(process.Id), false);
         var ended = process.WaitForExitAsync(CancellationToken.None);
-        if (await Task.WhenAny(listening, ended, Task.Delay(Patience, cancellation)) != listening)
+        // Its start-up code may wait for all the nodes that start after it.
+        var timeout = Patience + (TimeSpan.FromSeconds(10) * (Cluster.Nodes.Count - 1));
+        if (await Task.WhenAny(started, ended, Task.Delay(timeout, cancellation)) != started)
         {
-            cancellation.ThrowIfCancellationRequested();
-            var why = process.HasExited
-                ? $"ended with exit code {process.ExitCode}"
-                : $"did not start listening within {Patience.TotalSeconds:0} s. Call .AddFaults() after .WithRemoting in its set-up";
+            var why = process.HasExited ? $"ended with exit code {process.ExitCode}"
+                : Address is null ? $"did not start listening within {timeout.TotalSeconds:0} s. {SetupAdvice}"
+                : $"did not finish starting within {timeout.TotalSeconds:0} s";
             await KillAsync();
+            cancellation.ThrowIfCancellationRequested();
             throw new InvalidOperationException(
-                $"{Name} {why}. Its last output:\n{string.Join('\n', File.ReadLines(LogFile).TakeLast(LinesShown))}");
+                $"{Name} {why}. Its log is {LogFile} and ends with:\n{string.Join('\n', LoggedProcess.Tail(LogFile, LinesShown))}");
         }
 
-        Address = await listening;
         _ = ended.ContinueWith(_ => Cluster.OnStopped(this), TaskScheduler.Default);
     }
 
@@ -63,22 +63,37 @@ public sealed class ProcessNode : TestedNode
             return;
         process.Kill(entireProcessTree: true);
         await process.WaitForExitAsync();
+        await Task.WhenAny(_logged, Task.Delay(OutputTimeout));
         _line.Forget(Name);
     }
 
+    internal override async Task StopAsync(CancellationToken cancellation)
+    {
+        if (_isPaused)
+            throw new InvalidOperationException($"{Name} is paused and cannot shut down. Resume it first, or kill it.");
+        _identity?.Send(Signal.Terminate);
+        if (!await Polling.UntilAsync(() => !IsThere, Patience, cancellation))
+            throw new TimeoutException($"{Name} did not shut down within {Patience.TotalSeconds:0} s. Its log is {LogFile}.");
+    }
+
+    internal override Task<MemberView?> MembersAsync() => _line.OrderAsync(Name, [], isAwaited: !_isPaused, asksForMembers: true);
+
     internal override async Task PauseAsync()
     {
-        Send(Signal.Stop);
+        _identity?.Send(Signal.Stop);
         _isPaused = true;
-        while (IsThere && ProcStat.Read(_process!.Id) is { State: not 'T' })
-            await Task.Delay(1);
+        if (!await Polling.UntilAsync(() => _identity?.State is null or 'T', Patience, CancellationToken.None))
+            throw new TimeoutException($"{Name} did not pause within {Patience.TotalSeconds:0} s.");
     }
 
     internal override Task ResumeAsync()
     {
-        Send(Signal.Continue);
         if (_isPaused)
+        {
+            _identity?.Send(Signal.Continue);
             Cluster.Faults.Recovered();
+        }
+
         _isPaused = false;
         return Task.CompletedTask;
     }
@@ -86,15 +101,31 @@ public sealed class ProcessNode : TestedNode
     /// <summary>A node that stands still hears of it when it goes on.</summary>
     internal override Task ApplyAsync(IReadOnlyList<LinkFault> links) => IsThere ? _line.OrderAsync(Name, links, isAwaited: !_isPaused) : Task.CompletedTask;
 
-    private static async Task KeepAsync(StreamReader from, TextWriter log)
+    private ProcessStartInfo Prepare()
     {
-        while (await from.ReadLineAsync() is { } line)
-            await log.WriteLineAsync(line);
+        var program = _options.Program;
+        if (File.Exists(program))
+        {
+            program = Path.GetFullPath(program);
+            CopySettings(Path.GetDirectoryName(program)!);
+        }
+
+        string[] words = [.. Path.GetExtension(program) is ".dll" ? ["dotnet", program] : (string[])[program], .. _options.Arguments(this)];
+        var start = new ProcessStartInfo(words[0], words[1..]) { UseShellExecute = false, WorkingDirectory = Folder };
+        _options.Environment?.Invoke(this, start.Environment);
+        start.Environment[TestedProcess.Variable] = _line.Invite(Name);
+        Directory.CreateDirectory(Path.GetDirectoryName(LogFile)!);
+        return start;
     }
 
-    private void Send(Signal signal)
+    private void CopySettings(string source)
     {
-        if (IsThere)
-            Signals.Send(_process!.Id, signal);
+        foreach (var file in _options.Files.SelectMany(pattern => Directory.EnumerateFiles(source, pattern)))
+        {
+            var copy = new FileInfo(Path.Combine(Folder, Path.GetRelativePath(source, file)));
+            copy.Directory!.Create();
+            if (!copy.Exists)
+                File.Copy(file, copy.FullName);
+        }
     }
 }

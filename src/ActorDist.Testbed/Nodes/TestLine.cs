@@ -16,17 +16,16 @@ internal sealed class TestLine : IDisposable
     private readonly TcpListener _door = new(IPAddress.Loopback, 0);
     private readonly string _secret = RandomNumberGenerator.GetHexString(32);
     private readonly ConcurrentDictionary<string, Caller> _callers = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, TaskCompletionSource<string>> _awaited = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, TaskCompletionSource> _awaited = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, string> _addresses = new(StringComparer.Ordinal);
     private readonly ConcurrentQueue<(string Node, Caller Caller)> _allCallers = [];
-    private readonly ConcurrentDictionary<long, TaskCompletionSource> _orders = new();
-    private readonly Func<string, IReadOnlyList<LinkFault>> _linksOf;
+    private readonly ConcurrentDictionary<long, TaskCompletionSource<MemberView?>> _orders = new();
+    private readonly TestedCluster _cluster;
     private long _number;
 
-    /// <param name="linksOf">What the links of a node shall be.</param>
-    public TestLine(Func<string, IReadOnlyList<LinkFault>> linksOf)
+    public TestLine(TestedCluster cluster)
     {
-        _linksOf = linksOf;
+        _cluster = cluster;
         _door.Start();
         _ = AnswerAsync();
     }
@@ -34,9 +33,9 @@ internal sealed class TestLine : IDisposable
     /// <summary>What a process has to know to call.</summary>
     public string Invite(string node) => $"{_door.LocalEndpoint} {_secret} {node}";
 
-    /// <summary>Ends when a node that is about to start listens: its address.</summary>
-    public Task<string> ListeningAsync(string node) =>
-        (_awaited[node] = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+    /// <summary>Completes when a node that is about to start has started.</summary>
+    public Task StartedAsync(string node) =>
+        (_awaited[node] = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
 
     /// <summary>The frame counts that each of a node's processes reported last.</summary>
     public IEnumerable<LineSeen> SeenBy(string node) =>
@@ -53,15 +52,17 @@ internal sealed class TestLine : IDisposable
     /// <param name="node">The node.</param>
     /// <param name="links">Its links.</param>
     /// <param name="isAwaited">Whether it is waited for until they are so.</param>
-    public async Task OrderAsync(string node, IReadOnlyList<LinkFault> links, bool isAwaited)
+    /// <param name="asksForMembers">Whether to return the node's view of the cluster.</param>
+    public async Task<MemberView?> OrderAsync(string node, IReadOnlyList<LinkFault> links, bool isAwaited, bool asksForMembers = false)
     {
         if (!_callers.TryGetValue(node, out var caller))
-            return;
+            return null;
         var number = Interlocked.Increment(ref _number);
-        var done = _orders[number] = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        caller.Say(new LineOrder(number, _addresses, [.. links.Select(LineLink.Of)]));
+        var done = _orders[number] = new TaskCompletionSource<MemberView?>(TaskCreationOptions.RunContinuationsAsynchronously);
+        caller.Say(new LineOrder(number, _addresses, [.. links.Select(LineLink.Of)]) { AsksForMembers = asksForMembers });
         if (isAwaited && await Task.WhenAny(done.Task, caller.Ended, Task.Delay(Patience)) is var first && first != done.Task && first != caller.Ended)
-            throw new TimeoutException($"{node} did not change its links within {Patience.TotalSeconds:0} s.");
+            throw new TimeoutException($"{node} did not answer the testbed within {Patience.TotalSeconds:0} s.");
+        return done.Task.IsCompleted ? await done.Task : null;
     }
 
     /// <inheritdoc/>
@@ -100,17 +101,17 @@ internal sealed class TestLine : IDisposable
                 {
                     caller.Seen = report.Seen;
                     if (_orders.TryRemove(number, out var order))
-                        order.TrySetResult();
+                        order.TrySetResult(report.Members);
                 }
 
                 if (report.Address is { } address)
                 {
-                    _addresses[hello.Node] = address;
+                    _cluster[hello.Node].Address = _addresses[hello.Node] = address;
 
                     // Everybody has to know who is where before a cut can mean anybody.
-                    await Task.WhenAll(_callers.Keys.Select(node => OrderAsync(node, _linksOf(node), isAwaited: false)));
-                    if (_awaited.TryRemove(hello.Node, out var awaited))
-                        awaited.TrySetResult(address);
+                    await Task.WhenAll(_callers.Keys.Select(node => OrderAsync(node, _cluster.LinksOf(node), isAwaited: false)));
+                    if (!report.IsStarting && _awaited.TryRemove(hello.Node, out var awaited))
+                        awaited.TrySetResult();
                 }
             }
         }

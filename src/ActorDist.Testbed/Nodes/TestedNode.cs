@@ -7,6 +7,8 @@ namespace ActorDist.Testbed;
 /// <summary>One node of the application, through all its starts.</summary>
 public abstract class TestedNode
 {
+    private protected const string SetupAdvice = $"Call .AddFaults() after .WithRemoting in its set-up, or set {TestedTransport.Hocon}";
+
     private protected TestedNode(TestedCluster cluster, string name, string folder)
     {
         (Cluster, Name, Folder, Port, HttpPort) = (cluster, name, folder, FreePorts.Next(), FreePorts.Next());
@@ -40,7 +42,7 @@ public abstract class TestedNode
     /// <summary>The frame counts of its links, over all its starts.</summary>
     internal abstract IEnumerable<LineSeen> Seen { get; }
 
-    /// <summary>Whether the test killed it since its last start.</summary>
+    /// <summary>Whether the test killed or stopped it since its last start.</summary>
     internal bool WasKilled { get; set; }
 
     /// <summary>The application's services whose shutdown code a kill cannot skip.</summary>
@@ -60,6 +62,12 @@ public abstract class TestedNode
 
     /// <summary>Ends it at once, without a word to the others.</summary>
     internal abstract Task KillAsync();
+
+    /// <summary>Shuts it down gracefully. <see cref="KillAsync"/> then releases its resources.</summary>
+    internal abstract Task StopAsync(CancellationToken cancellation);
+
+    /// <summary>Its view of the cluster, or null if it cannot answer now.</summary>
+    internal abstract Task<MemberView?> MembersAsync();
 
     internal abstract Task PauseAsync();
 

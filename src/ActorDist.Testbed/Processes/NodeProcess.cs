@@ -20,6 +20,9 @@ internal sealed class NodeProcess : OwnedProcess
         Client = new NodeClient(spec.Http);
     }
 
+    /// <summary>Whether the program with the broken nodes exists. Only a source checkout builds it.</summary>
+    public static bool HasMutants => File.Exists(MutantExecutable);
+
     private string CopyOfDisk => DataFolder + ".copy";
 
     /// <summary>Where it listens.</summary>

@@ -87,23 +87,10 @@ internal abstract class OwnedProcess(string folder, string name)
     }
 
     /// <summary>The last lines that it printed.</summary>
-    public IReadOnlyList<string> LogTail(int lines) =>
-        File.Exists(ConsoleLog) ? [.. File.ReadLines(ConsoleLog).TakeLast(lines)] : [];
+    public IReadOnlyList<string> LogTail(int lines) => LoggedProcess.Tail(ConsoleLog, lines);
 
     /// <summary>The executable of a project: built beside whichever project this code runs in, or installed as a command.</summary>
-    protected static string FindExecutable(string project, string executable)
-    {
-        // artifacts/bin/PROJECT/CONFIGURATION/
-        var own = new DirectoryInfo(Path.TrimEndingDirectorySeparator(AppContext.BaseDirectory));
-        var built = Path.GetFullPath(Path.Combine(own.FullName, "../..", project, own.Name, executable));
-        if (File.Exists(built))
-        {
-            return built;
-        }
-
-        string[] folders = [own.FullName, .. (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator)];
-        return folders.Select(folder => Path.Combine(folder, executable)).FirstOrDefault(File.Exists) ?? built;
-    }
+    protected static string FindExecutable(string project, string executable) => Installation.Current.Find(project, executable);
 
     /// <summary>Starts the process; does not wait for it to do anything.</summary>
     /// <param name="executable">The program.</param>
@@ -118,16 +105,10 @@ internal abstract class OwnedProcess(string folder, string name)
             throw new ClusterException($"{Name} runs already (pid {Identity!.Value.Pid}).");
         }
 
-        if (!OperatingSystem.IsLinux())
-        {
-            throw new ClusterException("Starting processes from here needs Linux: whether a process lives is read from /proc.");
-        }
-
         if (!File.Exists(executable))
         {
             throw new ClusterException(
-                $"{Name} cannot start: {executable} does not exist and is not on PATH. In a source checkout, run 'dotnet build -c Release'. "
-                + "Otherwise run 'dotnet tool install ActorDist.Node'.");
+                $"{Name} cannot start: {executable} does not exist and is not on PATH. {Installation.Current.NodeAdvice}");
         }
 
         foreach (var port in ports)

@@ -8,12 +8,12 @@ namespace ActorDist.Testbed.Processes;
 /// start time tells the two apart, so that a stranger is never signalled.
 /// </summary>
 /// <param name="Pid">The process id.</param>
-/// <param name="StartTicks">Start time in clock ticks since boot.</param>
+/// <param name="StartTicks">The start time, in a unit that the <see cref="ProcessTable"/> chooses.</param>
 [StructLayout(LayoutKind.Auto)]
 internal readonly record struct ProcessIdentity(int Pid, long StartTicks)
 {
     /// <summary>The identity of the process that has this pid now, or null where none has.</summary>
-    public static ProcessIdentity? Of(int pid) => ProcStat.Read(pid) is { } stat ? new ProcessIdentity(pid, stat.StartTicks) : null;
+    public static ProcessIdentity? Of(int pid) => ProcessTable.Current.Find(pid);
 
     /// <summary>What the process does now: one letter of <see cref="ProcStat.State"/>, or null where it ended.</summary>
     public char? State => ProcessTable.Current.StateOf(this);
@@ -22,26 +22,7 @@ internal readonly record struct ProcessIdentity(int Pid, long StartTicks)
     public bool IsAlive => State is not null;
 
     /// <summary>Memory that the process has in RAM, in MiB; null where it ended.</summary>
-    public double? ResidentMebibytes
-    {
-        get
-        {
-            if (!IsAlive)
-            {
-                return null;
-            }
-
-            try
-            {
-                var line = File.ReadLines($"/proc/{Pid}/status").FirstOrDefault(l => l.StartsWith("VmRSS:", StringComparison.Ordinal));
-                return line is null ? null : long.Parse(line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[1]) / 1024.0;
-            }
-            catch (IOException)
-            {
-                return null;
-            }
-        }
-    }
+    public double? ResidentMebibytes => IsAlive ? PortableProcessTable.Read(Pid, process => process.WorkingSet64 / 1024.0 / 1024.0) : null;
 
     /// <summary>Sends a signal; does nothing and returns false where the process ended.</summary>
     public bool Send(Signal signal) => IsAlive && ProcessTable.Current.Send(this, signal);

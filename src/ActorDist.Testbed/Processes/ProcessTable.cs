@@ -1,17 +1,23 @@
 namespace ActorDist.Testbed.Processes;
 
-/// <summary>Starts, inspects and signals Linux processes.</summary>
-internal class ProcessTable
+/// <summary>Starts, inspects and signals processes. All platform differences are behind this class.</summary>
+internal abstract class ProcessTable
 {
+    /// <summary>If this variable is 1, Linux uses the portable table too. All commands for one cluster must use the same table.</summary>
+    public const string PortableVariable = "ACTORDIST_PORTABLE_PROCESSES";
+
     /// <summary>The simulator replaces it, so that a test of node processes also runs in virtual time.</summary>
-    public static ProcessTable Current { get; set; } = new();
+    public static ProcessTable Current { get; set; } =
+        OperatingSystem.IsLinux() && Environment.GetEnvironmentVariable(PortableVariable) is not "1"
+            ? new LinuxProcessTable()
+            : new PortableProcessTable();
 
     /// <summary>Starts a program that outlives this process.</summary>
     /// <returns>Its identity, or null if it is gone already, and a function that reads its exit code after it has ended.</returns>
     public virtual (ProcessIdentity? Identity, Func<int> ExitCode) Start(string executable, string[] arguments, string outputFile)
     {
         var process = DetachedProcess.Start(executable, arguments, outputFile);
-        return (ProcessIdentity.Of(process.Id), ExitCode);
+        return (Find(process.Id), ExitCode);
 
         int ExitCode()
         {
@@ -21,10 +27,12 @@ internal class ProcessTable
         }
     }
 
+    /// <inheritdoc cref="ProcessIdentity.Of"/>
+    public virtual ProcessIdentity? Find(int pid) => throw new NotSupportedException($"{GetType().Name} has no process IDs.");
+
     /// <inheritdoc cref="ProcessIdentity.State"/>
-    public virtual char? StateOf(ProcessIdentity process) =>
-        ProcStat.Read(process.Pid) is { HasEnded: false } stat && stat.StartTicks == process.StartTicks ? stat.State : null;
+    public abstract char? StateOf(ProcessIdentity process);
 
     /// <inheritdoc cref="ProcessIdentity.Send"/>
-    public virtual bool Send(ProcessIdentity process, Signal signal) => Signals.Send(process.Pid, signal);
+    public abstract bool Send(ProcessIdentity process, Signal signal);
 }

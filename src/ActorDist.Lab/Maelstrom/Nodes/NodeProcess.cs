@@ -14,6 +14,7 @@ namespace ActorDist.Lab.Maelstrom.Nodes;
 internal sealed class NodeProcess : INodeProcess
 {
     private const string SessionTool = "/usr/bin/setsid";
+    private static readonly bool HasGroups = ProcessTable.Current is LinuxProcessTable && File.Exists(SessionTool);
     private static readonly TimeSpan SignalTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan LastWords = TimeSpan.FromSeconds(1);
 
@@ -41,7 +42,7 @@ internal sealed class NodeProcess : INodeProcess
     /// <param name="readErrors">Reads its standard error to the end.</param>
     public static NodeProcess Start(string program, IReadOnlyList<string> arguments, Action<string> read, Func<LineReader, Task> readErrors)
     {
-        string[] words = [.. File.Exists(SessionTool) ? [SessionTool] : Array.Empty<string>(), program, .. arguments];
+        string[] words = [.. HasGroups ? [SessionTool] : Array.Empty<string>(), program, .. arguments];
         var start = new ProcessStartInfo(words[0], words[1..])
         {
             UseShellExecute = false,
@@ -64,7 +65,10 @@ internal sealed class NodeProcess : INodeProcess
     /// <summary>SIGKILL to it and all that it started; waits until it is gone.</summary>
     public async Task KillAsync()
     {
-        Send(Signal.Kill);
+        if (HasGroups)
+            Send(Signal.Kill);
+        else
+            _process.Kill(entireProcessTree: true);
         await Ended.WaitAsync(SignalTimeout);
     }
 
@@ -82,8 +86,8 @@ internal sealed class NodeProcess : INodeProcess
     private void Send(Signal signal)
     {
         // It is no group yet in its first moment.
-        if (_identity is { IsAlive: true } own && !(File.Exists(SessionTool) && Signals.Send(-own.Pid, signal)))
-            Signals.Send(own.Pid, signal);
+        if (_identity is { IsAlive: true } own && !(HasGroups && LinuxProcessTable.SendToGroup(own, signal)))
+            own.Send(signal);
     }
 
     private static async Task ReadAsync(LineReader output, Action<string> read)

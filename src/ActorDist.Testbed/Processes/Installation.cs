@@ -1,0 +1,49 @@
+using System.Text.RegularExpressions;
+
+namespace ActorDist.Testbed.Processes;
+
+/// <summary>Finds the other programs and names commands, in a source checkout or among installed .NET tools.</summary>
+/// <param name="folder">The folder of the running program. In a checkout, that is artifacts/bin/PROJECT/CONFIGURATION.</param>
+internal sealed partial class Installation(string folder)
+{
+    private readonly DirectoryInfo _own = new(Path.TrimEndingDirectorySeparator(folder));
+    private readonly bool _hasScripts = !OperatingSystem.IsWindows() && File.Exists(Path.Combine(folder, "../../../../scripts/lab.sh"));
+
+    public static Installation Current { get; } = new(AppContext.BaseDirectory);
+
+    /// <summary>Replaces the scripts that a text names with the equivalent commands, if the user does not have the scripts.</summary>
+    public string Hint(string text) => _hasScripts ? text : Script().Replace(text, match => match.Groups["name"].Value switch
+    {
+        "pbm " => "pbm ",
+        "lab.sh " => "lab ",
+        "cluster.sh " => "lab cluster ",
+        "demo.sh --stage" => "lab stage",
+        "demo.sh " => "lab demo ",
+        "bench.sh crdt " => "lab bench-crdt-",
+        _ => "lab bench-",
+    });
+
+    /// <summary>The path of a project's executable. If there is none, the path at which a build would put it.</summary>
+    public string Find(string project, string executable)
+    {
+        var file = OperatingSystem.IsWindows() ? executable + ".exe" : executable;
+        var built = Path.GetFullPath(Path.Combine(_own.FullName, "../..", project, _own.Name));
+        string?[] folders = [built, _own.FullName, ToolPath(_own), .. Environment.GetEnvironmentVariable("PATH")?.Split(Path.PathSeparator) ?? []];
+        return folders.OfType<string>().Select(each => Path.Combine(each, file)).FirstOrDefault(File.Exists) ?? Path.Combine(built, file);
+    }
+
+    /// <summary>How to get the node's executable.</summary>
+    public string NodeAdvice => _hasScripts
+        ? "Build it with: dotnet build -c Release"
+        : $"Install it with: dotnet tool install ActorDist.Node {(ToolPath(_own) is { } tools ? $"--tool-path \"{tools}\"" : "--global")}";
+
+    /// <summary><c>dotnet tool install</c> unpacks a tool below TOOL-PATH/.store, and puts its command in TOOL-PATH.</summary>
+    private static string? ToolPath(DirectoryInfo? below) =>
+        below is null ? null : below.Name is ".store" ? below.Parent?.FullName : ToolPath(below.Parent);
+
+    [GeneratedRegex(
+        @"(?<![\w/.-])(?:\./scripts/)?(?<name>demo\.sh --stage|bench\.sh crdt |(?:lab|cluster|demo|bench)\.sh (?!compare)|pbm )",
+        RegexOptions.None,
+        matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Script();
+}

@@ -1,0 +1,42 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+using System.Runtime.Versioning;
+using Microsoft.Win32.SafeHandles;
+
+namespace ActorDist.Testbed.Processes;
+
+/// <summary>The Windows equivalents of SIGSTOP, SIGCONT and SIGTERM.</summary>
+[SupportedOSPlatform("windows")]
+internal static class WindowsProcesses
+{
+    private const int CtrlBreak = 1;
+
+    public static bool IsSuspended(Process process) => process.Threads.Count > 0 && process.Threads.Cast<ProcessThread>().All(
+        thread => thread.ThreadState == System.Diagnostics.ThreadState.Wait && thread.WaitReason == ThreadWaitReason.Suspended);
+
+    public static bool Send(Process process, Signal signal)
+    {
+        // The .NET host shuts down on Ctrl+Break. It reaches only a process group on the sender's console.
+        if (signal == Signal.Terminate)
+            return GenerateConsoleCtrlEvent(CtrlBreak, process.Id);
+
+        // Windows counts suspensions, so a second one would require a second resume.
+        if (signal == Signal.Stop && IsSuspended(process))
+            return true;
+        var status = signal == Signal.Stop ? NtSuspendProcess(process.SafeHandle) : NtResumeProcess(process.SafeHandle);
+        return status >= 0 ? true : throw new Win32Exception($"NTSTATUS 0x{status:X8}");
+    }
+
+    [DllImport("kernel32.dll")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
+    private static extern bool GenerateConsoleCtrlEvent(int controlEvent, int processGroup);
+
+    [DllImport("ntdll.dll")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
+    private static extern int NtSuspendProcess(SafeProcessHandle process);
+
+    [DllImport("ntdll.dll")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
+    private static extern int NtResumeProcess(SafeProcessHandle process);
+}

@@ -1,0 +1,40 @@
+using System.CommandLine;
+using ActorDist.Testbed.Processes;
+using Xunit;
+
+namespace ActorDist.Lab.Tests.Processes;
+
+public sealed class InstallationSpec : IDisposable
+{
+    private readonly TemporaryDirectory _tools = new();
+
+    private Installation Installed => new(_tools[".store/actordist.lab/0.1.0/actordist.lab.any/0.1.0/tools/net10.0/any/"]);
+
+    public void Dispose() => _tools.Dispose();
+
+    [Fact]
+    public void Should_find_the_node_in_a_tool_path_that_is_not_on_PATH()
+    {
+        File.WriteAllText(_tools["actordist"], "");
+        Assert.Equal(_tools["actordist"], Installed.Find("ActorDist.Node", "actordist"));
+    }
+
+    [Theory]
+    [InlineData("Run: cluster.sh start n2", "Run: lab cluster start n2")]
+    [InlineData("./scripts/lab.sh run cap; ./scripts/pbm help", "lab run cap; pbm help")]
+    [InlineData("demo.sh --stage; demo.sh --nodes 5", "lab stage; lab demo --nodes 5")]
+    [InlineData("bench.sh crdt spread; bench.sh quorum", "lab bench-crdt-spread; lab bench-quorum")]
+    [InlineData("./lab.sh or my-demo.sh is missing", "./lab.sh or my-demo.sh is missing")]
+    public void Should_name_scripts_only_in_a_checkout(string inCheckout, string installed) =>
+        Assert.Equal((inCheckout, installed), (Installation.Current.Hint(inCheckout), Installed.Hint(inCheckout)));
+
+    [Fact]
+    public void Should_show_examples_without_scripts_in_the_installed_help()
+    {
+        var lab = LabCommand.Create();
+        LabCommand.AdaptHints(lab, Installed);
+        Assert.All(Below(lab), command => Assert.DoesNotMatch(@"(lab|cluster|demo|bench)\.sh", command.Description ?? ""));
+
+        static IEnumerable<Command> Below(Command command) => command.Subcommands.SelectMany(Below).Append(command);
+    }
+}

@@ -1,0 +1,53 @@
+using ActorDist.Testbed.Processes;
+using Xunit;
+
+namespace ActorDist.SystemTests;
+
+/// <summary>The lab in the layout of <c>dotnet tool install --tool-path</c>, with the process control of macOS.</summary>
+[FullTier]
+public sealed class InstalledLabSpec : IDisposable
+{
+    private readonly TemporaryDirectory _tools = new();
+    private readonly string _lab;
+
+    public InstalledLabSpec()
+    {
+        var store = Directory.CreateDirectory(_tools[".store/actordist.lab/0.1.0/actordist.lab.any/0.1.0/tools/net10.0/any"]).FullName;
+        var built = Path.Combine(Script.Root, "artifacts/bin/ActorDist.Lab/release");
+        foreach (var file in Directory.GetFiles(built))
+            File.Copy(file, Path.Combine(store, Path.GetFileName(file)));
+        Directory.CreateSymbolicLink(Path.Combine(store, "runtimes"), Path.Combine(built, "runtimes"));
+        File.CreateSymbolicLink(_tools["actordist"], Machines.Machine.Executable);
+        _lab = Path.Combine(store, "lab");
+    }
+
+    public void Dispose() => _tools.Dispose();
+
+    [Fact]
+    public async Task Should_control_a_cluster_and_name_no_script()
+    {
+        await ExpectAsync(1, "Start one with: lab cluster up 5", "cluster pause n1");
+        try
+        {
+            await ExpectAsync(0, "Stop: lab cluster down", "cluster up 1 --free-ports");
+            await ExpectAsync(0, "Resume it with: lab cluster resume n1", "cluster pause n1");
+            await ExpectAsync(0, "n1", "cluster resume n1");
+            await ExpectAsync(1, "n1 is not paused", "cluster resume n1");
+        }
+        finally
+        {
+            await ExpectAsync(0, "ended", "cluster down");
+        }
+    }
+
+    [Fact]
+    public Task Should_report_a_missing_program_instead_of_undetected_mutants() =>
+        ExpectAsync(1, "error: The program actordist-mutant was not found", "killmatrix --mutant blind-swap");
+
+    private async Task ExpectAsync(int exitCode, string text, string command)
+    {
+        var environment = new Dictionary<string, string?>(StringComparer.Ordinal) { [ProcessTable.PortableVariable] = "1" };
+        var result = await Script.RunAsync(_lab, _tools.Path, environment, command.Split(' '));
+        Assert.True(result.ExitCode == exitCode && (result.Output + result.Error).Contains(text, StringComparison.Ordinal), $"{result}");
+    }
+}
