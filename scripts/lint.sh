@@ -44,8 +44,16 @@ done
 status=0
 [[ ${#shell[@]} -eq 0 ]] || shellcheck --external-sources "${shell[@]}" || status=1
 [[ ${#javascript[@]} -eq 0 ]] || eslint --config tests/lint/eslint.config.mjs --max-warnings 0 "${javascript[@]}" || status=1
+# A node serves both asset folders under one path. tsc accepts rootDirs only from a file.
+mkdir -p artifacts
+project=artifacts/lint-$$.json
+trap 'rm -f "$project"' EXIT
+cat >"$project" <<JSON
+{ "compilerOptions": { "rootDirs": ["../src/ActorDist.Node/Page/Assets", "../src/ActorDist.Dashboard/Page/Assets"] },
+  "files": [$(printf '"../%s",' "${typed[@]}")] }
+JSON
 if [[ ${#typed[@]} -gt 0 ]] && ! errors=$(tsc --allowJs --checkJs --noEmit --strict --pretty false --target es2023 --module preserve \
-  --moduleDetection force --skipLibCheck --typeRoots tests/lint/node_modules/@types "${typed[@]}" 2>&1); then
+  --moduleDetection force --skipLibCheck --typeRoots tests/lint/node_modules/@types --project "$project" 2>&1); then
   # tsc also reports on the exempt files that a new file imports. An indented line continues the error above it.
   awk -F '(' 'NR == FNR { exempt[$0]; next } !/^ / { shown = !($1 in exempt) } shown { print; found = 1 } END { exit found }' \
     tests/lint/exempt.txt - <<<"$errors" || status=1

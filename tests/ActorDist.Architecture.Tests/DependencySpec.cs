@@ -15,9 +15,11 @@ public sealed class DependencySpec
     private const string Cluster = "ActorDist.Cluster";
     private const string Autoscale = "ActorDist.Autoscale";
     private const string Client = "ActorDist.Client";
+    private const string Management = "ActorDist.Management";
+    private const string Dashboard = "ActorDist.Dashboard";
 
     private static readonly string[] All = [Core, Faults, Verification, Testbed, Bench, Cluster, Autoscale, Client, "actordist", "pbm", "lab", "actordist-mutant",
-        "ActorDist.Simulation", "actordist-sim"];
+        "ActorDist.Simulation", "actordist-sim", Management, Dashboard];
 
     /// <summary>A project's assembly, and those that it may see.</summary>
     public static TheoryData<string, string[]> Allowed => new()
@@ -28,9 +30,11 @@ public sealed class DependencySpec
         { Faults, [Core] },
         { Testbed, [Client, Verification, Faults, Core] },
         { Bench, [Testbed, Client, Verification, Core] },
-        { Cluster, [Faults, Core] },
-        { Autoscale, [Cluster, Faults, Core] },
-        { "actordist", [Autoscale, Cluster, Faults, Core] },
+        { Management, [Core] },
+        { Dashboard, [Management, Core] },
+        { Cluster, [Management, Faults, Core] },
+        { Autoscale, [Cluster, Management, Faults, Core] },
+        { "actordist", [Autoscale, Cluster, Dashboard, Management, Faults, Core] },
         { "pbm", [] },
         { "lab", [Bench, Testbed, Client, Verification, Core] },
     };
@@ -47,6 +51,13 @@ public sealed class DependencySpec
     [InlineData(Verification)]
     public void Should_be_free_of_actors(string assembly) =>
         Holds(Types.InAssembly(Assembly.Load(assembly)).ShouldNot().HaveDependencyOn("Akka"));
+
+    /// <summary>Applications that use these run on images without the ASP.NET Core runtime.</summary>
+    [Theory]
+    [InlineData(Management)]
+    [InlineData(Cluster)]
+    public void Should_not_need_asp_net_core(string assembly) => Assert.DoesNotContain(
+        Assembly.Load(assembly).GetReferencedAssemblies(), used => used.Name!.StartsWith("Microsoft.AspNetCore", StringComparison.Ordinal));
 
     [Fact]
     public void Should_take_time_and_chance_as_inputs_and_touch_no_file_in_the_core() =>

@@ -13,7 +13,7 @@ public sealed class SerializerSpec
     {
         Type[] serializers =
         [
-            .. new[] { "ActorDist.Cluster", "ActorDist.Autoscale", "actordist" }
+            .. new[] { "ActorDist.Management", "ActorDist.Cluster", "ActorDist.Autoscale", "actordist" }
                 .SelectMany(assembly => Assembly.Load(assembly).GetTypes())
                 .Where(type => type.IsSubclassOf(typeof(Serializer)) && !type.IsAbstract),
         ];

@@ -10,7 +10,7 @@ internal static class OfferedPalettes
 {
     public static IReadOnlyList<CommandPalette> Node { get; } =
     [
-        .. new[] { typeof(CommandPalette).Assembly, typeof(AutoscalePalette).Assembly }
+        .. new[] { typeof(CommandPalette).Assembly, typeof(NameKinds).Assembly, typeof(AutoscalePalette).Assembly }
             .SelectMany(assembly => assembly.GetTypes())
             .Where(type => type.IsSubclassOf(typeof(CommandPaletteHandler)))
             .Select(type => (CommandPalette)type.GetProperty("Definition")!.GetValue(obj: null)!)

@@ -9,7 +9,6 @@ namespace ActorDist.Cluster.Membership;
 /// <summary>The members that this node knows the doors of; read by the command host, by HTTP and by whoever prints names.</summary>
 public sealed class NodeDirectory : INodeNames
 {
-    private const string RolePrefix = "name-";
     private const int MostFormer = 100;
 
     private ImmutableSortedDictionary<string, NodeDescription> _byAddress =
@@ -45,11 +44,10 @@ public sealed class NodeDirectory : INodeNames
     IEnumerable<(string Name, string Address)> INodeNames.Addresses => Nodes.Select(node => (node.Name, node.Address));
 
     /// <summary>A member's node name: from its role "name-n1", which it has from its first gossip on.</summary>
-    public static string NameOf(Member member) =>
-        member.Roles.FirstOrDefault(role => role.StartsWith(RolePrefix, StringComparison.Ordinal))?[RolePrefix.Length..] ?? "";
+    public static string NameOf(Member member) => MemberNames.FromRole(member) ?? "";
 
     /// <summary>The role that carries a node's name.</summary>
-    public static string RoleOf(string name) => RolePrefix + name;
+    public static string RoleOf(string name) => MemberNames.RolePrefix + name;
 
     /// <summary>Tells the keeper where this node listens, once it does; the keeper tells the peers.</summary>
     /// <param name="system">The actor system.</param>

@@ -17,7 +17,6 @@ using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Cluster.Replicas.Streams;
 using ActorDist.Cluster.Storage;
-using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Receipts;
@@ -150,7 +149,7 @@ public static class RegisterHosting
             if (options.Settings.CollectAfter > TimeSpan.Zero)
                 system.ActorOf(TombstoneCollector.Props(engine, store, directory, options, receipts, EndAsync), "tombstone-collector");
 
-            Task EndAsync(TransactionLock abandoned) => services.GetService<TransactionLocks>()?.EndAsync(abandoned) ?? Task.CompletedTask;
+            Task EndAsync(TransactionLock abandoned) => services.GetService<AbandonedLockHandler>()?.Invoke(abandoned) ?? Task.CompletedTask;
         });
 
     /// <summary>Takes in the streams of all capabilities: those of others travel in frames of the registers, with nothing else in them.</summary>

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Globalization;
 using Akka.Actor;
 
@@ -19,20 +18,6 @@ public static class EagerShards
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(count);
         string[] shards = [.. Enumerable.Range(0, count).Select(shard => shard.ToString(CultureInfo.InvariantCulture))];
         system.ActorOf(ShardAllocator.Props(typeName, shards), $"shard-allocator-{Uri.EscapeDataString(typeName)}");
-        system.WithExtension<Registry, Provider>().Shards[typeName] = shards;
-    }
-
-    /// <summary>All shard IDs of a type, or null if the type was not registered here.</summary>
-    internal static IReadOnlyList<string>? Of(ActorSystem system, string typeName) =>
-        system.WithExtension<Registry, Provider>().Shards.GetValueOrDefault(typeName);
-
-    private sealed class Registry : IExtension
-    {
-        public ConcurrentDictionary<string, string[]> Shards { get; } = new(StringComparer.Ordinal);
-    }
-
-    private sealed class Provider : ExtensionIdProvider<Registry>
-    {
-        public override Registry CreateExtension(ExtendedActorSystem system) => new();
+        LocalRegions.Of(system).ShardIds[typeName] = shards;
     }
 }

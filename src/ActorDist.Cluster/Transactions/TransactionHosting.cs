@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Collection;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorDist.Cluster.Transactions;
@@ -12,6 +13,7 @@ public static class TransactionHosting
         services.AddSingleton<SpentMarks>();
         services.AddSingleton<Settlements>();
         services.AddSingleton<TransactionLocks>();
+        services.AddSingleton<AbandonedLockHandler>(provider => provider.GetRequiredService<TransactionLocks>().EndAsync);
         services.AddSingleton<IConsensus, PatientConsensus>();
         services.AddSingleton<TransactionReads>();
         services.AddSingleton<TransactionVotes>();

@@ -1,6 +1,6 @@
 import { Player } from '../../ActorDist.Node/Page/Assets/player.js';
 import { Recording } from '../../ActorDist.Node/Page/Assets/recording.js';
-import { find } from '../../ActorDist.Node/Page/Assets/render.js';
+import { find } from '../../ActorDist.Dashboard/Page/Assets/render.js';
 import { Slides } from '../../ActorDist.Node/Page/Assets/slides.js';
 
 // Starts an exported tour or a report from the data in its own file.

@@ -1,4 +1,5 @@
 using System.Net;
+using ActorDist.Dashboard.Page;
 
 namespace ActorDist.Node.Http;
 
@@ -40,10 +41,7 @@ public static class OriginGuard
     }
 
     /// <summary>Whether a host is this machine to itself.</summary>
-    internal static bool IsLoopback(string host) =>
-        host is "127.0.0.1"
-        || string.Equals(host, "localhost", StringComparison.OrdinalIgnoreCase)
-        || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));
+    internal static bool IsLoopback(string host) => LocalRequests.IsLoopback(host);
 
     /// <summary>Whether a request comes from a page of this very node, or from no page.</summary>
     internal static bool IsOwn(HttpRequest request)

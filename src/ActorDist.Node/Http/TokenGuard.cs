@@ -1,5 +1,4 @@
 using ActorDist.Node.Access;
-using ActorDist.Node.Http.Autoscale;
 
 namespace ActorDist.Node.Http;
 
@@ -8,6 +7,9 @@ public static class TokenGuard
 {
     /// <summary>Where clients of Otter send their token.</summary>
     public const string OtterHeader = "X-Auth-Token";
+
+    /// <summary>Webhook URLs under this path contain their own secret and need no token.</summary>
+    internal const string WebhookPath = "/v1.0/execute";
 
     private const string Scheme = "Bearer ";
 
@@ -34,7 +36,7 @@ public static class TokenGuard
             http.Features.Set(admission);
             var isOpen = isRead
                 ? !guardsReads || IsPublic(path)
-                : path.StartsWithSegments(WebhookRoutes.Execute, StringComparison.OrdinalIgnoreCase);
+                : path.StartsWithSegments(WebhookPath, StringComparison.OrdinalIgnoreCase);
             if (isOpen || admission.IsGranted)
             {
                 // A read may be an endless stream.

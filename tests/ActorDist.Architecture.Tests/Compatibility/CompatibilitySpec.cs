@@ -65,13 +65,18 @@ public sealed class CompatibilitySpec
 
     private static string[] Breaks(string type, Action<TypeDefinition> change)
     {
-        using var module = Read("ActorDist.Cluster");
+        using var module = Read("ActorDist.Management");
         var before = Surface.Parse(PublicApi.Of(module).Lines);
         change(module.GetType($"ActorDist.Cluster.Commands.{type}"));
         return [.. PublicApi.Of(module).BreaksSince(before)];
     }
 
-    private static ModuleDefinition Read(string assembly) => ModuleDefinition.ReadModule(Path.Combine(AppContext.BaseDirectory, $"{assembly}.dll"));
+    private static ModuleDefinition Read(string assembly)
+    {
+        var module = ModuleDefinition.ReadModule(Path.Combine(AppContext.BaseDirectory, $"{assembly}.dll"));
+        ((BaseAssemblyResolver)module.AssemblyResolver).AddSearchDirectory(AppContext.BaseDirectory);
+        return module;
+    }
 
     private static void Check(string name, Surface current)
     {

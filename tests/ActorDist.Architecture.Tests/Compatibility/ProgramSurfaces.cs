@@ -5,6 +5,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using ActorDist.Autoscale.Doors.Palettes;
 using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Names;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Http;
 using ActorDist.Testing.Http;
@@ -34,7 +35,8 @@ internal static partial class ProgramSurfaces
         // pbm's own options have no table other than its help.
         var help = (string)Assembly.Load("pbm").GetType("ActorDist.Pbm.CommandLine.HelpText")!.GetField("General")!.GetValue(null)!;
         surface.Add("pbm", OptionInHelp().Matches(help).Select(option => option.Value));
-        var palettes = new[] { typeof(CommandPalette), typeof(AutoscalePalette) }.SelectMany(type => type.Assembly.GetTypes())
+        var palettes = new[] { typeof(CommandPalette), typeof(NameKinds), typeof(AutoscalePalette) }
+            .SelectMany(type => type.Assembly.GetTypes())
             .Where(type => type.IsSubclassOf(typeof(CommandPaletteHandler)))
             .Select(type => (CommandPalette)type.GetProperty("Definition")!.GetValue(null)!);
         foreach (var (palette, command) in palettes.SelectMany(palette => palette.Commands.Select(command => (palette, command))))

@@ -3,13 +3,13 @@ using Mono.Cecil;
 
 namespace ActorDist.Architecture.Tests.Compatibility;
 
-/// <summary>Lists the public and protected API of an assembly. Nullability annotations are not part of it.</summary>
+/// <summary>Lists the public and protected API of an assembly, with forwarded types and without nullability annotations.</summary>
 internal static class PublicApi
 {
     public static Surface Of(ModuleDefinition module)
     {
         var api = new Surface();
-        foreach (var type in module.GetTypes().Where(IsVisible))
+        foreach (var type in module.GetTypes().Concat(module.ExportedTypes.Select(forwarded => forwarded.Resolve())).Where(IsVisible))
         {
             var item = type.FullName;
             var methods = type.Methods.Where(method => method.IsPublic || method.IsFamily || method.IsFamilyOrAssembly).ToArray();

@@ -3,6 +3,7 @@ using System.CommandLine.Completions;
 using System.Globalization;
 using ActorDist.Autoscale.Doors.Palettes;
 using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Names;
 using Command = System.CommandLine.Command;
 
 namespace ActorDist.Architecture.Tests.Reference;
@@ -14,7 +15,7 @@ internal static class CommandReference
 
     public static IEnumerable<string> OfPalettes()
     {
-        var palettes = new[] { typeof(CommandPalette).Assembly, typeof(AutoscalePalette).Assembly }
+        var palettes = new[] { typeof(CommandPalette).Assembly, typeof(NameKinds).Assembly, typeof(AutoscalePalette).Assembly }
             .SelectMany(assembly => assembly.GetTypes())
             .Where(type => type.IsSubclassOf(typeof(CommandPaletteHandler)))
             .Select(type => (CommandPalette)type.GetProperty("Definition")!.GetValue(obj: null)!)

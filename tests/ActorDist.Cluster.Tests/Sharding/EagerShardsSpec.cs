@@ -15,7 +15,7 @@ public sealed class EagerShardsSpec
         await using var nodes = await TwoNodes.StartAsync(TestContext.Current.CancellationToken);
         var survey = await nodes.First.SurveyRegionsAsync("item");
         string Rows(RegionSurvey.Result result) =>
-            ShardingRows.RegionStats(result, "item", new HashSet<UniqueAddress>(), EagerShards.Of(nodes.First, "item")).Msg;
+            ShardingRows.RegionStats(result, "item", new HashSet<UniqueAddress>(), LocalRegions.Of(nodes.First).ShardIds.GetValueOrDefault("item")).Msg;
         Assert.DoesNotContain("unallocated", Rows(survey), StringComparison.Ordinal);
 
         nodes.First.KeepShardsAllocated("item", 3);

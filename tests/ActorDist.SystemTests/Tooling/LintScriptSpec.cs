@@ -10,7 +10,7 @@ public sealed class LintScriptSpec
     [InlineData("sh", "#!/bin/sh\necho $1\n", 1, "SC2086")]
     [InlineData("js", "const unused = 1;\n", 1, "no-unused-vars")]
     [InlineData("js", "/** @type {number} */\nexport const count = 'one';\n", 1, "TS2322")]
-    [InlineData("js", "export { byId } from '../src/ActorDist.Node/Page/Assets/dom.js';\n", 0, "type-checked 1")]
+    [InlineData("js", "export { byId } from '../src/ActorDist.Dashboard/Page/Assets/dom.js';\n", 0, "type-checked 1")]
     public async Task A_new_file_is_checked(string extension, string text, int exitCode, string output)
     {
         Assert.SkipUnless(

@@ -13,7 +13,7 @@ internal static class WebhookRoutes
     public const string Version = "1";
 
     /// <summary>Where capabilities are, which anybody may post to: who knows the secret needs no token.</summary>
-    public const string Execute = "/v1.0/execute";
+    public const string Execute = TokenGuard.WebhookPath;
 
     private const string Webhooks = PolicyRoutes.Policy + "/webhooks";
     private const string OneWebhook = Webhooks + "/{webhookId}";

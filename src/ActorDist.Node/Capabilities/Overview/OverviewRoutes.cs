@@ -8,9 +8,6 @@ namespace ActorDist.Node.Http;
 /// <summary>Every node's report about itself and about the others, gathered by this node.</summary>
 public static class OverviewRoutes
 {
-    /// <summary>Below it nobody need look.</summary>
-    private const double UsualPhi = 1;
-
     /// <summary>Maps /cluster/overview without a tour.</summary>
     public static void MapOverviewRoutes(this IEndpointRouteBuilder routes, IReadOnlyList<string> features) =>
         routes.MapOverviewRoutes(features, tour: null);
@@ -45,15 +42,10 @@ public static class OverviewRoutes
             features,
             overview.ShardCounts,
             [.. overview.Look().Select(entry => new NodeJson.OverviewNodeBody(
-                Math.Round(entry.Age.TotalMilliseconds), isShort ? Shortened(entry.Report) : entry.Report))],
+                Math.Round(entry.Age.TotalMilliseconds), isShort ? entry.Report.WithoutHealthyPeers() : entry.Report))],
             [.. directory.Nodes.Select(node => new NodeJson.DoorBody(node.Name, node.Http))])
         {
             Tour = tour,
         });
     }
-
-    private static NodeReport Shortened(NodeReport report) => report with
-    {
-        Peers = [.. report.Peers.Where(peer => !peer.IsReachable || !peer.IsAvailable || peer.Phi >= UsualPhi)],
-    };
 }

@@ -1,0 +1,37 @@
+using ActorDist.Cluster.Events;
+using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Registers;
+using Akka.Hosting;
+
+namespace ActorDist.Cluster.Overview;
+
+/// <summary>Adds the overview to a node.</summary>
+public static class OverviewRegistration
+{
+    /// <summary>Starts the actors that report about this node and gather the reports of all.</summary>
+    /// <param name="builder">The actor system's builder; its services have a <see cref="ClusterOverview"/>.</param>
+    /// <param name="sources">What a report needs of capabilities above this one.</param>
+    public static AkkaConfigurationBuilder AddOverview(this AkkaConfigurationBuilder builder, OverviewSources sources) => builder
+        .WithCustomSerializer("overview", [typeof(OverviewProtocol.IOverviewMessage)], system => new OverviewSerializer(system))
+        .WithActors((system, _, services) =>
+        {
+            var (events, replicas) = (services.GetService<NodeEventLog>()!, services.GetService<IReplicas>()!);
+            services.GetService<ClusterOverview>()!.Start(
+                system, member => MemberNames.FromRole(member) ?? MemberNames.FromAddress(member.Address), Extend);
+
+            NodeReport Extend(NodeReport report)
+            {
+                var set = replicas.View.Configuration;
+                return report with
+                {
+                    Node = events.Node,
+                    Incarnation = events.Incarnation,
+                    RequestsUnderWay = sources.RequestsUnderWay(),
+                    RequestsAnswered = sources.RequestsAnswered(),
+                    EventsRecorded = events.Recorded,
+                    ReplicasEpoch = set.Epoch,
+                    Replicas = [.. set.Members.Select(member => member.Name).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)],
+                };
+            }
+        });
+}

@@ -1,0 +1,35 @@
+using ActorDist.Cluster.Health;
+using Akka.Actor;
+
+namespace ActorDist.Cluster.Commands.Palettes;
+
+/// <summary>The palettes that every node offers, whatever it runs.</summary>
+public static class StandardPalettes
+{
+    /// <summary>The standard palettes, with a log level that cannot be changed.</summary>
+    public static IReadOnlyList<CommandPaletteHandler> Create() => Create(log: null);
+
+    /// <summary>New handlers of <c>actor</c>, <c>cluster</c>, <c>cluster-sharding</c>, <c>log</c>, <c>phi</c> and <c>system</c>; one list
+    /// serves one actor system.</summary>
+    /// <param name="log">From which level on the node logs; null where nobody may change it.</param>
+    public static IReadOnlyList<CommandPaletteHandler> Create(ILogThreshold? log = null) => Create(log, doctor: null);
+
+    internal static IReadOnlyList<CommandPaletteHandler> Create(ILogThreshold? log, ClusterDoctor? doctor) =>
+    [
+        new ActorPalette(),
+        new ClusterPalette { Diagnose = doctor is null ? null : client => Diagnose(doctor, client) },
+        new ShardingPalette(),
+        new LogPalette(log),
+        new PhiPalette(),
+        new SystemPalette(),
+    ];
+
+    private static void Diagnose(ClusterDoctor doctor, IActorRef client) => _ = doctor.DiagnoseAsync().PipeTo(
+        client,
+        success: diagnosis =>
+        {
+            client.Tell(new CommandResponse(DiagnosisRows.Of(diagnosis), final: false, data: diagnosis));
+            return diagnosis.Status == HealthStatus.Ok ? CommandResponse.Empty : new ErroredCommandResponse("");
+        },
+        failure: e => new ErroredCommandResponse(e.Message));
+}

@@ -1,0 +1,66 @@
+using System.Text.Json;
+using ActorDist.Dashboard.Page;
+using Akka.Actor;
+using Akka.Hosting;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace ActorDist.Dashboard;
+
+/// <summary>Adds the dashboard and pbm to an Akka.NET application.</summary>
+public static class ClusterDashboardHosting
+{
+    /// <summary>Makes this member report to the dashboard and accept pbm clients. It needs no web server.</summary>
+    public static AkkaConfigurationBuilder AddClusterDashboard(this AkkaConfigurationBuilder akka, ClusterDashboardOptions? options = null)
+    {
+        ArgumentNullException.ThrowIfNull(akka);
+        return akka.AddStartup(async (system, _) => await ClusterDashboard.StartAsync(system, options));
+    }
+
+    /// <summary>Serves the read-only dashboard of the <see cref="ActorSystem"/> in the application's services.</summary>
+    /// <param name="routes">The application or a route group.</param>
+    /// <param name="prefix">The path of the page. Its files and its data, <c>overview</c>, are below that path.</param>
+    /// <param name="allowRemote">If false, requests from other machines or through a proxy get status 403.</param>
+    /// <returns>A builder for all of the dashboard's endpoints, for example to call <c>RequireAuthorization</c>.</returns>
+    public static IEndpointConventionBuilder MapClusterDashboard(
+        this IEndpointRouteBuilder routes, string prefix = "/dashboard", bool allowRemote = false)
+    {
+        var assets = new PageAssets(typeof(PageAssets).Assembly);
+        var group = routes.MapGroup(prefix).ExcludeFromDescription();
+        Map("", http => ServePageAsync(http, assets));
+        Map("overview", ServeOverviewAsync);
+        foreach (var name in assets.Names)
+            Map(name, http => assets.ServeAsync(http, name));
+        return group;
+
+        void Map(string path, RequestDelegate serve) => group.MapGet($"/{path}", http => allowRemote || LocalRequests.IsLocal(http)
+            ? serve(http)
+            : WriteErrorAsync(http, StatusCodes.Status403Forbidden, "The dashboard serves only direct requests to localhost. "
+                + "To serve others, call MapClusterDashboard(prefix, allowRemote: true).RequireAuthorization()."));
+    }
+
+    private static Task ServePageAsync(HttpContext http, PageAssets assets)
+    {
+        var lastSegment = (http.Request.PathBase + http.Request.Path).ToUriComponent().Split('/')[^1];
+        if (lastSegment.Length == 0)
+            return assets.ServeAsync(http, "index.html");
+
+        // The page's relative links need the slash. A relative redirect also works behind a proxy that adds a prefix.
+        http.Response.Redirect($"./{lastSegment}/{http.Request.QueryString}");
+        return Task.CompletedTask;
+    }
+
+    private static Task ServeOverviewAsync(HttpContext http)
+    {
+        http.Response.Headers.CacheControl = "no-store";
+        return http.RequestServices.GetService<ActorSystem>() is { } system && ClusterDashboard.Find(system) is { } dashboard
+            ? http.Response.WriteAsJsonAsync(dashboard.Snapshot(), JsonSerializerOptions.Web, http.RequestAborted)
+            : WriteErrorAsync(http, StatusCodes.Status503ServiceUnavailable, "The dashboard has not started. Call AddClusterDashboard in "
+                + "AddAkka. Without Akka.Hosting, call ClusterDashboard.StartAsync and register the ActorSystem as a service.");
+    }
+
+    private static Task WriteErrorAsync(HttpContext http, int status, string message) =>
+        Results.Text(message, statusCode: status).ExecuteAsync(http);
+}

@@ -1,0 +1,146 @@
+import { element, keyed, seconds, setText } from './dom.js';
+import { drawMatrix } from './matrix.js';
+import { byName, Model } from './model.js';
+import { find, h, render } from './render.js';
+import { Ring } from './ring.js';
+import { drawShards } from './shards.js';
+
+// The read-only dashboard of an application's cluster. All URLs are relative, so it works under any path prefix.
+
+/** @typedef {import('./render.js').Child} Child */
+/** @typedef {{ node: string, status: string, roles: string[], appVersion: string, isReachable: boolean, isLeader: boolean }} Member */
+/** @typedef {{ type: string, shard: string, entities: number }} Shard */
+/**
+ * @typedef {{ node: string, isIndirect: boolean, memoryBytes: number, uptimeSeconds: number, regions: string[], shards: Shard[],
+ *   singletons: { path: string, isRunning: boolean }[] }} Report
+ */
+/** @typedef {{ system: string, selfNode: string, pbm: string | null, members: Member[], nodes: { report: Report }[] }} Overview */
+
+const pollInterval = 1000;
+const keptMoves = 200;
+const model = new Model();
+const ring = new Ring(find('#ring'), model, null);
+/** @type {Map<string, string>} */
+const lastOwners = new Map();
+/** @type {string[][]} */
+const moves = [];
+
+poll();
+
+async function poll() {
+  for (;;) {
+    const overview = document.hidden ? null : await load();
+    if (overview) draw(overview);
+    await new Promise(done => setTimeout(done, pollInterval));
+  }
+}
+
+/** @returns {Promise<Overview | null>} null after a failure, which the header then shows */
+async function load() {
+  let [overview, failure] = [null, ''];
+  try {
+    const reply = await fetch('overview', { signal: AbortSignal.timeout(5000), redirect: 'manual' });
+    if (reply.ok) overview = await reply.json();
+    else if (reply.status === 401 || reply.type === 'opaqueredirect') failure = 'Reload the page to sign in.';
+    else failure = `Status ${reply.status}. ${(await reply.text()).slice(0, 300)}`;
+  } catch {
+    failure = 'The member does not answer. Retrying …';
+  }
+  find('#connection').dataset.state = overview ? 'here' : 'lost';
+  setText(find('#connection'), overview ? `Connected to ${overview.selfNode}.` : `Not up to date. ${failure}`);
+  return overview;
+}
+
+/** @param {Overview} overview */
+function draw(overview) {
+  model.takeOverview({ ...overview, shardCounts: {}, features: [], doors: [] }, performance.now());
+  const reports = overview.nodes.map(({ report }) => report).filter(({ node }) => model.nodes.get(node).fresh);
+  const silent = overview.members.map(({ node }) => node).filter(node => !model.nodes.get(node)?.fresh);
+  setText(find('h1'), document.title = `${overview.system} – cluster dashboard`);
+  render(find('#pbm'), overview.pbm ? ['On this member\'s machine: ', h('code', {}, `pbm ${overview.pbm} cluster show`)] : []);
+  ring.draw();
+  drawMatrix(model);
+  drawSummary(overview.members, silent, reports);
+  drawMembers(overview.members, reports);
+  drawSingletons(reports);
+  drawRegions(reports, silent);
+  drawMoves();
+}
+
+/** @param {Member[]} members @param {string[]} silent @param {Report[]} reports */
+function drawSummary(members, silent, reports) {
+  /** @type {(look: string, text: string) => Child} */
+  const line = (look, text) => h('p', { 'data-look': look }, text);
+  const unreachable = members.filter(member => !member.isReachable).map(({ node }) => node);
+  const indirect = reports.filter(report => report.isIndirect).map(({ node }) => node);
+  const healthy = members.filter(member => member.isReachable && member.status === 'Up').length;
+  render(find('#story'), [
+    members.length === 0 ? line('warn', 'This node is not a member of a cluster.')
+      : line(healthy === members.length ? 'good' : 'warn', `${healthy} of ${members.length} members are up and reachable.`),
+    unreachable.length > 0 && line('bad', `Unreachable: ${unreachable.join(', ')}.`),
+    silent.length > 0 && line('warn', `No recent report from ${silent.join(', ')}.`),
+    indirect.length > 0 && h('div', { class: 'hint' }, `Phi, memory and uptime need AddClusterDashboard on ${indirect.join(', ')}.`),
+  ]);
+}
+
+/** @param {Member[]} members @param {Report[]} reports */
+function drawMembers(members, reports) {
+  const rows = members.map(({ node, status, roles, appVersion, isReachable, isLeader }) => {
+    const report = reports.find(each => each.node === node);
+    const look = !isReachable || status === 'Down' ? 'bad' : status === 'Up' ? 'good' : 'warn';
+    const state = [status.toLowerCase(), !isReachable && 'unreachable', isLeader && 'leader'].filter(Boolean).join(', ');
+    return [
+      node, h('span', { class: `state-${look}` }, state), roles.join(', '), appVersion,
+      ...report ? [`${report.shards.length}`, `${entitiesIn(report.shards)}`] : ['?', '?'],
+      ...report && !report.isIndirect ? [`${Math.round(report.memoryBytes / 2 ** 20)} MiB`, seconds(report.uptimeSeconds)] : ['?', '?'],
+    ];
+  });
+  drawTable('#members', ['Member', 'State', 'Roles', 'Version', 'Shards', 'Entities', 'Memory', 'Uptime'], rows, 'No members.');
+}
+
+/** @param {Report[]} reports */
+function drawSingletons(reports) {
+  const all = reports.flatMap(({ node, singletons }) => singletons.map(singleton => ({ node, ...singleton })));
+  const rows = [...new Set(all.map(({ path }) => path))].sort(byName).map(path => {
+    const hosts = all.filter(each => each.path === path && each.isRunning).map(({ node }) => node);
+    return [path, h('span', { class: hosts.length !== 1 && 'state-warn' }, hosts.join(', ') || 'no instance found')];
+  });
+  drawTable('#singletons', ['Manager', 'Runs on'], rows, 'No singletons found.');
+}
+
+/** @param {Report[]} reports @param {string[]} silent */
+function drawRegions(reports, silent) {
+  const types = [...new Set(reports.flatMap(report => report.regions))].sort(byName);
+  setText(find('#regions-note'), silent.length > 0 ? `Shards on ${silent.join(', ')} are missing here.`
+    : types.length === 0 ? 'No shard regions found.' : 'A shard appears when it gets its first message.');
+  /** @type {(place: HTMLElement, type: string) => void} */
+  const update = (place, type) => {
+    const hosts = reports.filter(report => report.regions.includes(type));
+    const shards = hosts.flatMap(({ node, shards }) => shards.filter(shard => shard.type === type).map(shard => ({ node, ...shard })));
+    const owners = new Map(shards.map(({ shard, node }) => [`${type}/${shard}`, node]));
+    setText(find('h3', place), `${type}: ${owners.size} shards, ${entitiesIn(shards)} entities`);
+    const nodes = new Map(hosts.map(({ node }) => [node, model.nodes.get(node)]));
+    drawShards({ shardCounts: {}, owners, nodes, colourOf: model.colourOf.bind(model) }, find('div', place));
+  };
+  keyed(find('#regions'), types, () => element('div', {}, element('h3'), element('div')), update);
+}
+
+function drawMoves() {
+  for (const [shard, owner] of model.owners) {
+    const previous = lastOwners.get(shard);
+    if (previous && previous !== owner) moves.unshift([new Date().toLocaleTimeString(), shard, previous, owner]);
+    lastOwners.set(shard, owner);
+  }
+  moves.splice(keptMoves);
+  drawTable('#moves', ['Seen at', 'Shard', 'From', 'To'], moves, 'No shard has moved since this page was opened.');
+}
+
+/** @param {string} selector @param {string[]} columns @param {Child[][]} rows @param {string} ifEmpty */
+function drawTable(selector, columns, rows, ifEmpty) {
+  render(find(selector), [rows.length === 0 ? h('p', { class: 'quiet' }, ifEmpty) : h('table', {},
+    h('thead', {}, h('tr', {}, columns.map(name => h('th', { scope: 'col' }, name)))),
+    h('tbody', {}, rows.map(cells => h('tr', {}, cells.map(cell => h('td', {}, cell))))))]);
+}
+
+/** @param {Shard[]} shards */
+function entitiesIn(shards) { return shards.reduce((sum, shard) => sum + shard.entities, 0); }

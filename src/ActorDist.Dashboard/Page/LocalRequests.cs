@@ -1,0 +1,24 @@
+using System.Net;
+using Microsoft.AspNetCore.Http;
+
+namespace ActorDist.Dashboard.Page;
+
+/// <summary>Recognizes requests that were made on this machine.</summary>
+internal static class LocalRequests
+{
+    private static readonly string[] ProxyHeaders = ["Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Original-For", "X-Real-IP"];
+
+    /// <summary>
+    /// A loopback connection is not enough. A reverse proxy connects from loopback too, and so does a browser that shows a foreign site
+    /// whose name resolves to 127.0.0.1 (DNS rebinding).
+    /// </summary>
+    public static bool IsLocal(HttpContext http) =>
+        http.Connection.RemoteIpAddress is { } client && IPAddress.IsLoopback(client)
+        && IsLoopback(http.Request.Host.Host)
+        && !ProxyHeaders.Any(http.Request.Headers.ContainsKey);
+
+    public static bool IsLoopback(string host) =>
+        host is "127.0.0.1"
+        || string.Equals(host, "localhost", StringComparison.OrdinalIgnoreCase)
+        || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));
+}

@@ -1,0 +1,32 @@
+namespace ActorDist.Node.Commands;
+
+/// <summary>The access rules and limits of a pbm listener.</summary>
+internal sealed class ListenerSettings
+{
+    public static ListenerSettings Default { get; } = new() { AcceptsToken = _ => false };
+
+    public required Func<string?, bool> AcceptsToken { get; init; }
+
+    /// <summary>Calls back if a token stops being valid, until the result is disposed.</summary>
+    public Func<string?, Action, IAsyncDisposable?> OnRevoked { get; init; } = (_, _) => null;
+
+    /// <summary>Whether clients on other machines must use TLS.</summary>
+    public bool RequiresTls { get; init; }
+
+    /// <summary>Maps a palette, command and argument to the kind of names that complete the argument, or to null.</summary>
+    public Func<string, string, string, string?> NameKindOf { get; init; } = (_, _, _) => null;
+
+    public int MaxClients { get; init; } = 64;
+
+    public int MaxLineBytes { get; init; } = 64 * 1024;
+
+    public int MaxAnswerBytes { get; init; } = 8 * 1024 * 1024;
+
+    public int MaxQueuedBytes { get; init; } = 16 * 1024 * 1024;
+
+    public TimeSpan HelloTimeout { get; init; } = TimeSpan.FromSeconds(5);
+
+    public TimeSpan SilenceTimeout { get; init; } = TimeSpan.FromSeconds(90);
+
+    public TimeSpan WriteTimeout { get; init; } = TimeSpan.FromSeconds(10);
+}

@@ -1,0 +1,17 @@
+using Akka.Actor;
+using Akka.Cluster;
+
+namespace ActorDist.Cluster.Membership;
+
+/// <summary>Names members in reports and messages.</summary>
+internal static class MemberNames
+{
+    /// <summary>An ActorDist node carries its name in a role, such as "name-n1".</summary>
+    public const string RolePrefix = "name-";
+
+    /// <summary>The name in the member's role, or null if it has none.</summary>
+    public static string? FromRole(Member member) =>
+        member.Roles.FirstOrDefault(role => role.StartsWith(RolePrefix, StringComparison.Ordinal))?[RolePrefix.Length..];
+
+    public static string FromAddress(Address address) => $"{address.Host}:{address.Port}";
+}

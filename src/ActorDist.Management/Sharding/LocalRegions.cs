@@ -1,0 +1,47 @@
+using System.Collections.Concurrent;
+using Akka.Actor;
+using Akka.Cluster.Sharding;
+
+namespace ActorDist.Cluster.Sharding;
+
+/// <summary>Describes the shard regions and proxies of one actor system.</summary>
+internal sealed class LocalRegions(ExtendedActorSystem system) : IExtension
+{
+    /// <summary>Akka names the singleton manager of a coordinator after its entity type, with this suffix.</summary>
+    public const string CoordinatorSuffix = "Coordinator";
+
+    private const string ProxySuffix = "Proxy";
+
+    // Loading the extension also registers the serializer that queries to other members need.
+    private readonly ClusterSharding _sharding = ClusterSharding.Get(system);
+
+    /// <summary>All shard IDs of the entity types for which they are known in advance.</summary>
+    public ConcurrentDictionary<string, string[]> ShardIds { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The path of the parent of all regions and coordinators.</summary>
+    public string GuardianPath => $"/system/{GuardianName}";
+
+    /// <summary>The entity types with a region or a proxy here, in alphabetical order.</summary>
+    public IReadOnlyList<string> TypeNames =>
+    [
+        .. Actors.Select(actor => Uri.UnescapeDataString(actor.Path.Name))
+            .Where(name => name.EndsWith(ProxySuffix, StringComparison.Ordinal) && !_sharding.ShardTypeNames.Contains(name))
+            .Select(name => name[..^ProxySuffix.Length])
+            .Union(_sharding.ShardTypeNames, StringComparer.Ordinal).Order(StringComparer.Ordinal),
+    ];
+
+    /// <summary>The children of the guardian.</summary>
+    public IEnumerable<IActorRef> Actors => (system.SystemGuardian.GetChild([GuardianName]) as ActorRefWithCell)?.Children ?? [];
+
+    private string GuardianName => system.Settings.Config.GetString("akka.cluster.sharding.guardian-name");
+
+    public static LocalRegions Of(ActorSystem system) => system.WithExtension<LocalRegions, Provider>();
+
+    /// <summary>The path of a region on any member.</summary>
+    public string PathAt(Address member, string type) => $"{member}{GuardianPath}/{Uri.EscapeDataString(type)}";
+
+    private sealed class Provider : ExtensionIdProvider<LocalRegions>
+    {
+        public override LocalRegions CreateExtension(ExtendedActorSystem system) => new(system);
+    }
+}
