@@ -22,6 +22,11 @@ public static class AutoscaleNames
             ? [.. group.Policies.Select(policy => policy.Draft.Name)]
             : []),
         new("tenant", (_, begins, limit) => keys.ListAsync(TenantStateMachine.KindName, begins, limit)),
-        new("request", (_, begins, limit) => keys.ListAsync(EffectStateMachine.KindName, begins, limit)),
+        new("request", async (_, begins, limit) =>
+        [
+            .. (await keys.ListAsync(EffectStateMachine.KindName, begins, limit))
+                .Union(await keys.ListAsync(RequestTargetStateMachine.KindName, begins, limit), StringComparer.Ordinal)
+                .OrderBy(EffectStateMachine.KeyOf).Take(limit),
+        ]),
     ];
 }

@@ -20,7 +20,6 @@ public sealed class GroupEffectStore(
     RegisterEffectStore effects, ScalingGroups groups, IConsensus consensus, RegisterSettings settings, TimeProvider time) : IEffectStore
 {
     private readonly RequestRegisters _registers = new(consensus);
-    private readonly ClaimedRequests _claimed = new(effects, groups, consensus, time);
 
     /// <summary>Creates a store that batches requests while all nodes of the cluster support that.</summary>
     public GroupEffectStore(
@@ -31,18 +30,35 @@ public sealed class GroupEffectStore(
         TimeProvider time,
         ActorSystem system,
         NodeDirectory directory,
-        IReplicas replicas)
-        : this(effects, groups, consensus, settings, time) => MayBatch = new UpgradeGate(system, directory, replicas).IsOpen;
+        IReplicas replicas,
+        ScalingRequestSettings requests)
+        : this(effects, groups, consensus, settings, time)
+    {
+        MayBatch = new UpgradeGate(system, directory, replicas).IsOpen;
+        Claimed.SingleRecord = requests.SingleRecord;
+    }
+
+    internal ClaimedRequests Claimed { get; } = new(effects, groups, consensus, time);
 
     internal Func<bool> MayBatch { get; init; } = () => false;
 
     private long NowMs => time.GetUtcNow().ToUnixTimeMilliseconds();
 
     /// <inheritdoc />
-    public Task<EffectRead> ReadAsync(string requestId) => effects.ReadAsync(requestId);
+    public async Task<EffectRead> ReadAsync(string requestId)
+    {
+        try
+        {
+            return new EffectRead(await _registers.FindAsync(requestId));
+        }
+        catch (QuorumUnavailableException e)
+        {
+            return new EffectRead(null, e.Message);
+        }
+    }
 
     /// <inheritdoc />
-    public Task<EffectPage> ListAsync(string after, int limit) => effects.ListAsync(after, limit);
+    public Task<EffectPage> ListAsync(string after, int limit) => _registers.ListAsync(after, limit);
 
     /// <inheritdoc />
     public async Task<EffectWrite> WriteAsync(ScalingEffect effect) => (await ExecuteAsync(effect, needsAnswer: false)).Write;
@@ -66,7 +82,7 @@ public sealed class GroupEffectStore(
                 return (new EffectWrite(EffectWriteStatus.Refused, target.Effect.ConflictMessage), null);
             if (claim is null && NowMs - target.AtMs < settings.Idempotency.Remember.TotalMilliseconds / 2)
                 return await ExecuteKeyedAsync(target);
-            var write = ended ?? (claim is null ? Forgotten(target) : await _claimed.ResumeAsync(claim));
+            var write = ended ?? (claim is null ? Forgotten(target) : await Claimed.ResumeAsync(claim));
             return (write, needsAnswer && write.Status == EffectWriteStatus.Written ? await CurrentAnswerAsync(target.Group) : null);
         }
         catch (Exception e) when (e is QuorumUnavailableException or FormatException or AmbiguousNameException)
@@ -81,7 +97,7 @@ public sealed class GroupEffectStore(
     {
         var id = effect.RequestId;
         if (isBatched && await groups.Names.TryFindAsync(effect.GroupId) is { } known)
-            return await _claimed.StartAsync(effect, known, settings.OperationTimeout);
+            return await Claimed.StartAsync(effect, known, settings.OperationTimeout);
 
         // A retry must not create a group, or fail on a name that has become ambiguous.
         var existing = await RequestBinding.OfAsync(effect, _registers.ReadEffectAsync(id), _registers.ReadTargetAsync(id));
@@ -102,7 +118,7 @@ public sealed class GroupEffectStore(
             return new RequestBinding(new EffectWrite(EffectWriteStatus.Failed, found.Error));
         var target = new RequestTarget(effect, found.Group, NowMs);
         return isBatched
-            ? await _claimed.StartAsync(effect, found.Group, settings.OperationTimeout)
+            ? await Claimed.StartAsync(effect, found.Group, settings.OperationTimeout)
             : new RequestBinding(Result: null, await _registers.WriteTargetAsync(id, RequestTargetStateMachine.Settle(target)));
     }
 

@@ -12,10 +12,14 @@ internal sealed class ClaimedRequests(RegisterEffectStore effects, ScalingGroups
 {
     private const int MaxBatchers = 20_000;
     private const int MaxAttempts = 20;
+    private const int GroupsAtOnce = 16;
     private const long AbandonedAfterMs = 60_000;
 
     private readonly ConcurrentDictionary<string, GroupBatcher> _batchers = new(StringComparer.Ordinal);
     private readonly RequestRegisters _registers = new(consensus);
+
+    /// <inheritdoc cref="ScalingRequestSettings.SingleRecord"/>
+    public bool SingleRecord { get; set; }
 
     private long NowMs => time.GetUtcNow().ToUnixTimeMilliseconds();
 
@@ -32,8 +36,8 @@ internal sealed class ClaimedRequests(RegisterEffectStore effects, ScalingGroups
                 new RequestTarget(effect, group, NowMs), (ulong)Random.Shared.NextInt64(), batcher.NextSequence(NowMs));
 
             // A new claim does not prove that the request is new: the first release stored effects without targets.
-            var claiming = RequestBinding.OfAsync(
-                effect, _registers.PrepareEffectAsync(id), _registers.WriteTargetAsync(id, RequestTargetStateMachine.Claim(claim)));
+            var stored = SingleRecord ? _registers.ReadEffectAsync(id) : _registers.PrepareEffectAsync(id);
+            var claiming = RequestBinding.OfAsync(effect, stored, _registers.WriteTargetAsync(id, RequestTargetStateMachine.Claim(claim)));
             batcher.Expect(claiming);
             var binding = await claiming;
             return binding.Result is null && RequestClaim.Decode(id, binding.Target.Span) == claim
@@ -50,9 +54,16 @@ internal sealed class ClaimedRequests(RegisterEffectStore effects, ScalingGroups
     public async Task<EffectWrite> ResumeAsync(RequestClaim claim) => await _registers.UpdateAsync(claim with { IsShared = true }) switch
     {
         null => Expired,
-        { Rejection: { } rejection } => EffectWrite.RejectedBy(claim.Target.Group, rejection),
-        var shared => await ExecuteAsync(shared),
+        var shared => shared.Replay ?? await ExecuteAsync(shared),
     };
+
+    /// <summary>Records the outcome of every request that a group has decided. It never applies a request.</summary>
+    /// <exception cref="QuorumUnavailableException">Some outcomes may still be missing.</exception>
+    public async Task RecordDecidedAsync()
+    {
+        foreach (var some in (await new GroupReads(consensus).ListAllAsync(ScalingGroupStateMachine.KindName)).Chunk(GroupsAtOnce))
+            await Task.WhenAll(some.Select(group => CleanUpAsync(group, BatcherOf(group))));
+    }
 
     /// <summary>Executes a request that this attempt has claimed or marked as shared.</summary>
     private async Task<EffectWrite> ExecuteAsync(RequestClaim claim)
@@ -97,18 +108,18 @@ internal sealed class ClaimedRequests(RegisterEffectStore effects, ScalingGroups
 
     private async Task<EffectWrite> RecordAsync(RequestClaim claim, GroupOutcome outcome, GroupBatcher batcher)
     {
-        EffectWrite write;
-        if (outcome is GroupOutcome.Done or GroupOutcome.NoChange)
+        var isApplied = outcome is GroupOutcome.Done or GroupOutcome.NoChange;
+        var write = isApplied ? EffectWrite.Written : EffectWrite.RejectedBy(claim.Target.Group, outcome);
+        if (isApplied && !SingleRecord)
         {
             write = await effects.WriteAsync(claim.Target.Effect);
             if (write.Status is EffectWriteStatus.Failed or EffectWriteStatus.Unknown)
-                return write with { Status = EffectWriteStatus.Unknown };
+                throw new QuorumUnavailableException(write.Error!);
         }
         else
         {
             // The group's decision holds for every attempt, so it also applies to a shared claim.
-            await _registers.UpdateAsync(claim with { Rejection = outcome, IsShared = true });
-            write = EffectWrite.RejectedBy(claim.Target.Group, outcome);
+            await _registers.UpdateAsync(claim with { IsExecuted = isApplied, Rejection = isApplied ? null : outcome, IsShared = true });
         }
 
         batcher.Close(claim.Token);
@@ -117,12 +128,7 @@ internal sealed class ClaimedRequests(RegisterEffectStore effects, ScalingGroups
 
     private async Task<EffectWrite?> FindOutcomeAsync(RequestClaim claim) => await _registers.ReadEffectAsync(claim.Id) is { } recorded
         ? EffectWrite.Replay(claim.Target.Effect, recorded)
-        : await _registers.ReadClaimAsync(claim.Id, claim.Token) switch
-        {
-            null => Expired,
-            { Rejection: { } rejection } => EffectWrite.RejectedBy(claim.Target.Group, rejection),
-            _ => null,
-        };
+        : await _registers.ReadClaimAsync(claim.Id, claim.Token) is { } current ? current.Replay : Expired;
 
     /// <summary>Without a ledger, a rejection is certain only if no other attempt has reached the group.</summary>
     private async Task<EffectWrite> WithoutGroupAsync(RequestClaim claim)

@@ -8,6 +8,8 @@ internal sealed record RequestBinding(EffectWrite? Result, ReadOnlyMemory<byte> 
     public static async Task<RequestBinding> OfAsync(ScalingEffect asked, Task<ScalingEffect?> recorded, Task<ReadOnlyMemory<byte>> target)
     {
         await Task.WhenAll(recorded, target);
-        return new RequestBinding(await recorded is { } standing ? EffectWrite.Replay(asked, standing) : null, await target);
+        var content = await target;
+        var standing = await recorded ?? RequestClaim.EffectIn(asked.RequestId, content.Span);
+        return new RequestBinding(standing is null ? null : EffectWrite.Replay(asked, standing), content);
     }
 }

@@ -4,8 +4,8 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>
-/// Format 2 of <c>request-target/ID</c>: the request goes through its group's <see cref="RequestLedger"/>. Older nodes do not know
-/// that ledger. They reject this format, so they cannot apply the request a second time.
+/// The idempotency record in <c>request-target/ID</c> of a request that goes through its group's <see cref="RequestLedger"/>. Older
+/// nodes do not know that ledger. They reject both formats, so they cannot apply the request a second time.
 /// </summary>
 /// <param name="Target">The request and its group.</param>
 /// <param name="Token">Random. Identifies the request in the ledger, and tells an attempt whether it made the claim.</param>
@@ -13,6 +13,7 @@ namespace ActorDist.Autoscale.Requests;
 internal sealed record RequestClaim(RequestTarget Target, ulong Token, long Sequence)
 {
     private const byte Format = 2;
+    private const byte ExecutedFormat = 3;
 
     /// <summary>Whether an attempt other than the one that made the claim may have reached the group.</summary>
     public bool IsShared { get; init; }
@@ -20,27 +21,40 @@ internal sealed record RequestClaim(RequestTarget Target, ulong Token, long Sequ
     /// <summary>The group's final rejection, if any.</summary>
     public GroupOutcome? Rejection { get; init; }
 
+    /// <summary>Whether the group has applied the request. If false, <c>request/ID</c> may hold the effect instead.</summary>
+    public bool IsExecuted { get; init; }
+
+    /// <summary>The answer to a retry, or null if this record has no outcome.</summary>
+    public EffectWrite? Replay => IsExecuted ? EffectWrite.Replay(Target.Effect, Target.Effect)
+        : Rejection is { } rejection ? EffectWrite.RejectedBy(Target.Group, rejection)
+        : null;
+
     public string Id => Target.Effect.RequestId;
+
+    /// <summary>The effect in a register's content, or null if it holds no executed claim.</summary>
+    public static ScalingEffect? EffectIn(string requestId, ReadOnlySpan<byte> encoded) =>
+        encoded is [ExecutedFormat, ..] ? Decode(requestId, encoded)!.Target.Effect : null;
 
     /// <summary>Null if the register is empty or has another format.</summary>
     public static RequestClaim? Decode(string requestId, ReadOnlySpan<byte> encoded)
     {
-        if (encoded is not [Format, ..])
+        if (encoded is not [Format or ExecutedFormat, ..])
             return null;
         var reader = new SpanReader(encoded);
-        reader.Byte("target format");
+        var format = reader.Byte("target format");
         var (token, sequence, isShared) = (reader.Fixed64("token"), reader.NonNegative("sequence"), reader.Flag("shared"));
         var outcome = (GroupOutcome)reader.Byte("rejection");
         return new RequestClaim(RequestTarget.DecodeFormat1(requestId, encoded[reader.Bytes("target", encoded.Length)]), token, sequence)
         {
             IsShared = isShared,
+            IsExecuted = format == ExecutedFormat,
             Rejection = outcome == GroupOutcome.Done ? null : outcome,
         };
     }
 
     public byte[] Encode() => GroupWire.Encode(this, static (RequestClaim claim, ref SpanWriter writer) =>
     {
-        writer.Byte(Format);
+        writer.Byte(claim.IsExecuted ? ExecutedFormat : Format);
         writer.Fixed64(claim.Token);
         writer.Unsigned((ulong)claim.Sequence);
         writer.Flag(claim.IsShared);
@@ -48,6 +62,7 @@ internal sealed record RequestClaim(RequestTarget Target, ulong Token, long Sequ
         writer.Bytes(claim.Target.Encode());
     });
 
-    /// <summary>A rejection is final, and a shared claim stays shared.</summary>
-    public bool MayBecome(RequestClaim next) => next.Token == Token && Rejection is null && (next.IsShared || !IsShared) && next != this;
+    /// <summary>An outcome is final, and a shared claim stays shared.</summary>
+    public bool MayBecome(RequestClaim next) =>
+        next.Token == Token && !IsExecuted && Rejection is null && (next.IsShared || !IsShared) && next != this;
 }

@@ -3,7 +3,7 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Autoscale.Requests;
 
-/// <summary>The two registers of a request. An operation that is not done throws <see cref="QuorumUnavailableException"/>.</summary>
+/// <summary>The registers of a request. An operation that is not done throws <see cref="QuorumUnavailableException"/>.</summary>
 internal sealed class RequestRegisters(IConsensus consensus)
 {
     private static readonly byte[] Prepare = [EffectCommand.Format, (byte)EffectOperation.Prepare];
@@ -26,6 +26,24 @@ internal sealed class RequestRegisters(IConsensus consensus)
     /// <summary>Returns the claim after the update, which it may have refused, or null if it has expired.</summary>
     public async Task<RequestClaim?> UpdateAsync(RequestClaim claim) =>
         ClaimIn(await WriteTargetAsync(claim.Id, RequestTargetStateMachine.Update(claim)), claim.Id, claim.Token);
+
+    /// <summary>The effect of an executed request, whichever register holds it.</summary>
+    public async Task<ScalingEffect?> FindAsync(string id) => await ReadEffectAsync(id) ?? await ReadClaimedEffectAsync(id);
+
+    /// <inheritdoc cref="IEffectStore.ListAsync"/>
+    public async Task<EffectPage> ListAsync(string after, int limit)
+    {
+        var lists = await Task.WhenAll(IdsAsync(EffectStateMachine.KindName), IdsAsync(RequestTargetStateMachine.KindName));
+        var (withEffect, withTarget) = (lists[0], lists[1]);
+        var ids = withEffect.Union(withTarget, StringComparer.Ordinal).OrderBy(EffectStateMachine.KeyOf).Take(limit).ToArray();
+        var effects = await Task.WhenAll(ids.Select(id => withEffect.Contains(id) ? FindAsync(id) : ReadClaimedEffectAsync(id)));
+        return new EffectPage([.. effects.OfType<ScalingEffect>()], ids.Length == limit ? ids[^1] : null);
+
+        async Task<HashSet<string>> IdsAsync(string kind) =>
+            (await consensus.ListAsync(kind, after, limit)).Select(key => key.Text[(kind.Length + 1)..]).ToHashSet(StringComparer.Ordinal);
+    }
+
+    private async Task<ScalingEffect?> ReadClaimedEffectAsync(string id) => RequestClaim.EffectIn(id, (await ReadTargetAsync(id)).Span);
 
     private static RequestClaim? ClaimIn(ReadOnlyMemory<byte> content, string id, ulong token) =>
         RequestClaim.Decode(id, content.Span) is { } claim && claim.Token == token ? claim : null;

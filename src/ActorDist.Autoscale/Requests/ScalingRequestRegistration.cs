@@ -1,5 +1,7 @@
+using ActorDist.Autoscale.Doors;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Watching;
+using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Sharding;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
@@ -37,5 +39,7 @@ public static class ScalingRequestRegistration
                 new RecordedAllocation(TypeName, events),
                 PoisonPill.Instance));
             system.KeepShardsAllocated(TypeName, settings.Shards);
+            if (store is GroupEffectStore groups && services.GetService<NodeDirectory>() is { } directory)
+                system.ActorOf(Props.Create<RollbackSweep>(groups.Claimed, directory), "rollback-sweep");
         });
 }

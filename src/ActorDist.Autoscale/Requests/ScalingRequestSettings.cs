@@ -20,6 +20,9 @@ public sealed record ScalingRequestSettings(
     /// <summary>How long a request is kept, by the wall clock. Zero keeps it for ever.</summary>
     public TimeSpan Retention { get; init; }
 
+    /// <summary>Whether a request takes one register. If false, its effect goes into a second one, which be13fe2 can read.</summary>
+    public bool SingleRecord { get; init; }
+
     /// <summary>Reads the settings.</summary>
     /// <exception cref="ConfigurationException">A value is not what its setting takes; the message names both.</exception>
     public static ScalingRequestSettings From(Config root)
@@ -39,6 +42,7 @@ public sealed record ScalingRequestSettings(
             AtLeast(root, "actordist.requests.max-waiting", 1))
         {
             Retention = RetentionFrom(root),
+            SingleRecord = requests.HasPath("single-record") && root.Switch("actordist.requests.single-record"),
         };
     }
 

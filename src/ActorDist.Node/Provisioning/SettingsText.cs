@@ -45,6 +45,8 @@ internal static class SettingsText
           takeover.hello-port = 4054
           # Replication traffic between nodes, with mutual TLS.
           registers.stream-port = 4055
+          # One register per scaling request. This rules out a rollback to be13fe2.
+          requests.single-record = {{(isAdded ? "off" : "on")}}
         }
 
         petabridge.cmd {

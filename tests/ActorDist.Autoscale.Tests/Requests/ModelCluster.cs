@@ -33,6 +33,8 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
 
     public int Operations { get; private set; }
 
+    public int Registers => _registers.Count;
+
     public int IdempotencyRecords => _keyed.Count;
 
     /// <summary>The ID and change of each request that a group applied, taken from the group's history.</summary>
@@ -141,6 +143,12 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
         public GroupEffectStore Store { get; }
 
         public bool Batches { get; init; } = true;
+
+        public bool SingleRecord
+        {
+            get => Store.Claimed.SingleRecord;
+            init => Store.Claimed.SingleRecord = value;
+        }
 
         public long SkewMs { get; init; }
 

@@ -20,14 +20,16 @@ public sealed class RequestModelTests
     public void Should_execute_once_for_many_seeds() => Sweep(first: 6, count: 100);
 
     [Theory]
-    [InlineData(10)]
-    [InlineData(480)]
-    public void Should_batch_a_burst_without_idempotency_records(int idBytes)
+    [InlineData(10, 1)]
+    [InlineData(480, 1)]
+    [InlineData(10, 2)]
+    [InlineData(480, 2)]
+    public void Should_batch_a_burst_without_idempotency_keys(int idBytes, int registersPerRequest)
     {
         var cluster = new ModelCluster(1);
-        ModelNode[] nodes = [new(cluster), new(cluster), new(cluster)];
+        ModelNode[] nodes = [.. Enumerable.Range(0, 3).Select(_ => new ModelNode(cluster) { SingleRecord = registersPerRequest == 1 })];
         var group = Create(cluster, "acme", "web");
-        var (before, count) = (cluster.Operations, 450);
+        var (before, registers, count) = (cluster.Operations, cluster.Registers, 450);
 
         var writes = cluster.Run(() => Task.WhenAll(Enumerable.Range(0, count)
             .Select(i => nodes[i % 3].Store.WriteAsync(new ScalingEffect($"{i}".PadRight(idBytes, 'x'), group, 1)))));
@@ -35,6 +37,7 @@ public sealed class RequestModelTests
         Assert.Equal([EffectWrite.Written], writes.Distinct());
         Assert.Equal(count, cluster.Applied.Count);
         Assert.Equal(0, cluster.IdempotencyRecords);
+        Assert.Equal(registersPerRequest * count, cluster.Registers - registers);
         Assert.InRange(cluster.Operations - before, 3 * count, 4 * count);
     }
 
@@ -61,18 +64,20 @@ public sealed class RequestModelTests
     }
 
     [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void Should_not_repeat_a_request_that_was_stored_without_a_target(bool batches)
+    [InlineData(true, true)]
+    [InlineData(true, false)]
+    [InlineData(false, false)]
+    public void Should_not_repeat_a_request_that_was_stored_without_a_target(bool batches, bool singleRecord)
     {
         var cluster = new ModelCluster(1);
-        var node = new ModelNode(cluster) { Batches = batches };
+        var node = new ModelNode(cluster) { Batches = batches, SingleRecord = singleRecord };
         var effect = new ScalingEffect("old", Create(cluster, "acme", "web"), 1);
         cluster.Run(() => new RegisterEffectStore(node).WriteAsync(effect));
 
         Assert.Equal(EffectWriteStatus.Conflict, cluster.Run(() => node.Store.WriteAsync(effect with { Change = 2 })).Status);
         Assert.Equal(EffectWriteStatus.Written, cluster.Run(() => node.Store.WriteAsync(effect)).Status);
         Assert.True(cluster.Run(() => node.Store.ScaleAsync(effect)).Answer!.Reply!.IsReplay);
+        Assert.Equal([effect], List(cluster));
         Assert.Empty(cluster.Applied);
     }
 
@@ -84,6 +89,43 @@ public sealed class RequestModelTests
 
         foreach (var change in (int[])[1, 2, 1])
             Assert.Equal(EffectWriteStatus.Refused, cluster.Run(() => store.WriteAsync(effect with { Change = change })).Status);
+    }
+
+    [Fact]
+    public void Should_record_exactly_the_applied_requests_of_crashed_owners_before_a_rollback()
+    {
+        var cluster = new ModelCluster(1);
+        var survivor = new ModelNode(cluster);
+        for (var crashAt = 0; crashAt < 24; crashAt++)
+        {
+            var (owner, effect) = (new ModelNode(cluster), new ScalingEffect($"r{crashAt:00}", Create(cluster, "acme", $"g{crashAt}"), 1));
+            cluster.After(0, () => _ = owner.Store.WriteAsync(effect));
+            cluster.After(crashAt, () => owner.IsCrashed = true);
+            cluster.Run();
+        }
+
+        var applied = cluster.Applied.ToList();
+        Assert.InRange(applied.Count, KnownToOlderNodes().Count + 1, 23);
+
+        cluster.After(0, () => _ = survivor.Store.Claimed.RecordDecidedAsync());
+        cluster.Run();
+
+        Assert.Equal(applied, KnownToOlderNodes().Select(effect => (effect.RequestId, effect.Change)));
+        Assert.Equal(applied, cluster.Applied);
+
+        IReadOnlyList<ScalingEffect> KnownToOlderNodes() => cluster.Run(() => new RegisterEffectStore(survivor).ListAsync("", 100)).Effects;
+    }
+
+    private static List<ScalingEffect> List(ModelCluster cluster)
+    {
+        List<ScalingEffect> effects = [];
+        for (var after = ""; after is not null;)
+        {
+            (var page, after) = cluster.Run(() => new ModelNode(cluster).Store.ListAsync(after, limit: 16));
+            effects.AddRange(page);
+        }
+
+        return effects;
     }
 
     private static void Sweep(int first, int count) =>
@@ -125,7 +167,13 @@ public sealed class RequestModelTests
         ResendAll();
         return cluster.Statuses;
 
-        ModelNode Start() => new(cluster) { Batches = random.Next(8) > 0, SkewMs = seed % 3 * random.Next(-1000, 1000) };
+        // By seed: no node, some nodes or all nodes keep a single record.
+        ModelNode Start() => new(cluster)
+        {
+            Batches = random.Next(8) > 0,
+            SingleRecord = random.Next(2) < seed / 2 % 3,
+            SkewMs = seed % 3 * random.Next(-1000, 1000),
+        };
 
         void Crash(int index)
         {
@@ -137,6 +185,7 @@ public sealed class RequestModelTests
 
         void ResendAll()
         {
+            List<ScalingEffect> executed = [];
             var store = Start().Store;
             foreach (var effect in attempts.Select(one => one.Effect).Distinct())
             {
@@ -144,9 +193,13 @@ public sealed class RequestModelTests
                 var isOpen = write.Status is EffectWriteStatus.Failed or EffectWriteStatus.Unknown;
                 Assert.True(!isOpen || string.Equals(effect.GroupId, doomed, StringComparison.Ordinal), $"seed {seed}: {write.Error}");
                 answers.Add((effect, write));
+                if (write.Status == EffectWriteStatus.Written)
+                    executed.Add(effect);
             }
 
             Check(seed, cluster, answers);
+            Assert.Equal(executed.OrderBy(effect => effect.RequestId, StringComparer.Ordinal), List(cluster));
+            Assert.All(executed, effect => Assert.Equal(effect, cluster.Run(() => store.ReadAsync(effect.RequestId)).Effect));
         }
     }
 

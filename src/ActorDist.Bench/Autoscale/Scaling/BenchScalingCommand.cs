@@ -81,7 +81,7 @@ internal static class BenchScalingCommand
 
         ISystemUnderTest CreateSystem(string name, string[] settings) => name is SystemNames.Etcd
             ? new EtcdSystem(etcd!, leaderOnly: true)
-            : new NodeSystem("production", [.. settings, .. parsed.GetValue(Set) ?? []], ProgramOf(parsed, name))
+            : new NodeSystem("production", [.. settings, .. InitSettingsOf(name), .. parsed.GetValue(Set) ?? []], ProgramOf(parsed, name))
             {
                 Name = name,
                 Cloud = CloudOf(parsed),
@@ -122,6 +122,9 @@ internal static class BenchScalingCommand
         var summary = JsonSerializer.Deserialize<LoadSummary>(output.Trim().Split('\n')[^1], JsonSerializerOptions.Web)!;
         return new Measurement(summary.PerSecond, summary.P50Ms, summary.P99Ms, cpu, 0, summary.Failed, summary.Unknown, null);
     }
+
+    /// <summary>As <c>actordist init</c> configures a new cluster. The other program may not know the setting.</summary>
+    private static string[] InitSettingsOf(string name) => name is Other ? [] : ["actordist.requests.single-record=on"];
 
     private static string? ProgramOf(ParseResult parsed, string name) => name is Other ? parsed.GetRequiredValue(Beside).FullName : null;
 

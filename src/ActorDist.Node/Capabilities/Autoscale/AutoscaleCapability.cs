@@ -40,6 +40,7 @@ internal sealed class AutoscaleCapability(Config config) : Capability
         .AddConvergence(_cloud, _convergence)
         .AddSingleton<RequestTelemetry>()
         .AddSingleton(provider => SourcesOf(provider.GetRequiredService<RequestTelemetry>()))
+        .AddSingleton(_requests)
         .AddSingleton<RegisterEffectStore>()
         .AddSingleton<GroupEffectStore>()
         .AddSingleton<IEffectStore>(provider => _requests.WriteToMajority
