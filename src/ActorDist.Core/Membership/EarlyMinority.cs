@@ -27,6 +27,13 @@ public sealed class EarlyMinority(TimeSpan after, TimeSpan longestGap)
     /// <summary>Since when this member has been a minority; null while it is none.</summary>
     public TimeSpan? Since => _since;
 
+    /// <summary>
+    /// Whether a member counts towards a majority. Joining and Exiting members do not, as in keep-majority. A silent Down member counts
+    /// until it is removed, which requires the others to have seen the decision. Otherwise an isolated node could down its peers one by
+    /// one and stay a majority at each step.
+    /// </summary>
+    public static bool Counts(bool isUpOrLeaving, bool isDown, bool isHeard) => isUpOrLeaving || (isDown && !isHeard);
+
     /// <summary>Looks; true where this member must end now.</summary>
     /// <param name="members">The members that count towards a majority, in the order of their addresses, each with whether it is heard; this one is.</param>
     /// <param name="now">The time on a clock that does not go backwards.</param>

@@ -25,6 +25,21 @@ public sealed class EarlyMinorityTests
     public void Should_end_a_minority_and_the_half_without_the_lowest_address(string heard, bool ends) =>
         Assert.Equal(ends, EndsAt([.. Enumerable.Repeat(heard, 40)]) is not null);
 
+    /// <summary>Each letter is a member that is Up, Down or Joining. A capital letter is heard.</summary>
+    [Theory]
+    [InlineData("Uud", true)] // an isolated node has downed one peer
+    [InlineData("Udd", true)]
+    [InlineData("UUd", false)]
+    [InlineData("UDuu", true)]
+    [InlineData("UJuu", true)]
+    [InlineData("Ujj", false)]
+    public void Should_count_silent_downed_members_but_no_joining_ones(string members, bool ends)
+    {
+        var counted = members.Where(member => EarlyMinority.Counts(member is 'U' or 'u', member is 'D' or 'd', char.IsUpper(member)));
+
+        Assert.Equal(ends, EndsAt([.. Enumerable.Repeat(Text([.. counted.Select(char.IsUpper)]), 40)]) is not null);
+    }
+
     [Fact]
     public void Should_end_only_after_the_whole_wait() =>
         Assert.Equal(After, EndsAt([.. Enumerable.Repeat("11000", 40)]) - Step);

@@ -75,12 +75,8 @@ internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
         _cluster.Down(_cluster.SelfAddress);
     }
 
-    /// <summary>
-    /// Joining and Exiting members do not count, as in keep-majority. A silent Down member counts until it is removed, which requires the
-    /// others to have seen the decision. Otherwise an isolated node could down its peers one by one and stay a majority at each step.
-    /// </summary>
     private bool Counts(Akka.Cluster.Member member) =>
-        member.Status is MemberStatus.Up or MemberStatus.Leaving || (member.Status == MemberStatus.Down && !IsHeard(member));
+        EarlyMinority.Counts(member.Status is MemberStatus.Up or MemberStatus.Leaving, member.Status == MemberStatus.Down, IsHeard(member));
 
     private bool IsHeard(Akka.Cluster.Member member) => IsSelf(member) || _cluster.FailureDetector.IsAvailable(member.Address);
 
