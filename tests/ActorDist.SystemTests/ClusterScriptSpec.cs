@@ -89,6 +89,18 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Should_warn_if_added_nodes_are_not_replicas()
+    {
+        await DoneAsync("are up", ["up", "1", .. Options]);
+        await DoneAsync("", "down");
+
+        var grown = await Script.RunAsync("scripts/cluster.sh", _home, ["up", "2", .. Options]);
+
+        Assert.True(grown.ExitCode == 0, $"{grown}");
+        Assert.Contains("has 1 replica (n1). To store data on the other nodes too, run: pbm replicas add -n n2", grown.Error);
+    }
+
+    [Fact]
     public async Task Should_end_what_it_started_when_it_is_interrupted()
     {
         using var up = Script.Start("scripts/cluster.sh", _home, "up", "3", "--free-ports");

@@ -40,6 +40,8 @@ internal sealed class CrdtNode : IAsyncDisposable
 
     public GossipPace Pace => GossipPace.Get(System);
 
+    public IInternalActorRef Replicator => (IInternalActorRef)Akka.DistributedData.DistributedData.Get(System).Replicator;
+
     private ActorSystem System => _host.Services.GetRequiredService<ActorSystem>();
 
     /// <summary>Starts one whose replicator gossips so often, and sends deltas five times as often. It is no member yet.</summary>

@@ -18,6 +18,8 @@ public sealed class CrdtNodes : IAsyncLifetime
 
     public IDocuments DocumentsOf(string name) => Node(name).Documents;
 
+    public Akka.Actor.IInternalActorRef ReplicatorOf(string name) => Node(name).Replicator;
+
     public IReadOnlyList<string> Names => [.. _nodes.Select(node => node.Name)];
 
     public async ValueTask InitializeAsync()

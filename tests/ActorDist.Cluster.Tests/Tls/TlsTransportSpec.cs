@@ -5,6 +5,7 @@ using ActorDist.Cluster.Tls;
 using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Configuration;
+using Akka.Event;
 using Akka.Remote;
 using Xunit;
 
@@ -45,6 +46,33 @@ public sealed class TlsTransportSpec : IAsyncLifetime
         await Assert.ThrowsAsync<AskTimeoutException>(() => EchoAsync(stranger, AddressOf(node), "in"));
         await Assert.ThrowsAsync<AskTimeoutException>(() => EchoAsync(node, AddressOf(stranger), "out"));
         await StaysAsync(node);
+    }
+
+    [Theory]
+    [InlineData(false, "it presented no certificate")]
+    [InlineData(true, "its certificate 'CN=stranger")]
+    public async Task A_peer_without_a_certificate_of_the_cluster_is_rejected(bool hasCertificate, string reason)
+    {
+        using var foreign = new TestCertificates();
+        var certificate = NodeCertificate.Open(_certificates.Issue("n1"), TimeProvider.System);
+        var node = Start(certificate);
+        using var warnings = Inbox.Create(node);
+        node.EventStream.Subscribe(warnings.Receiver, typeof(Warning));
+        using var client = new TcpClient("127.0.0.1", AddressOf(node).Port!.Value);
+        await using var tls = new SslStream(client.GetStream());
+
+        await tls.AuthenticateAsClientAsync(
+            new SslClientAuthenticationOptions
+            {
+                TargetHost = "127.0.0.1",
+                ClientCertificateContext = hasCertificate ? NodeCertificate.Open(foreign.Issue("stranger"), TimeProvider.System).Context : null,
+                RemoteCertificateValidationCallback = PeerCertificates.ServerCheck(() => certificate.Authority),
+            },
+            Cancel);
+
+        Assert.Contains($"was rejected: {reason}", $"{await warnings.ReceiveAsync(TimeSpan.FromSeconds(20))}", StringComparison.Ordinal);
+        var end = await Record.ExceptionAsync(() => client.GetStream().CopyToAsync(Stream.Null, Cancel).WaitAsync(Eventually.Patience, Cancel));
+        Assert.True(end is null or IOException, $"The connection stayed open: {end}");
     }
 
     [Fact]
@@ -98,7 +126,8 @@ public sealed class TlsTransportSpec : IAsyncLifetime
     {
         var config = ConfigurationFactory.ParseString($$"""
             akka {
-              loglevel = OFF
+              loglevel = WARNING
+              loggers = []
               stdout-loglevel = OFF
               actor.provider = remote
               coordinated-shutdown.run-by-clr-shutdown-hook = off

@@ -61,6 +61,33 @@ public sealed class QuorumLimitTests
     }
 
     [Theory]
+    [InlineData((1 << 20) - 1, 1000)]
+    [InlineData(1 << 20, 2000)]
+    [InlineData(3 << 20, 4000)]
+    public void AHint_IsResentOneIntervalLaterPerMebibyte(int bytes, long interval)
+    {
+        var cluster = new QuorumCluster(2, new BucketOptions { N = 1, ValueLimit = bytes, ObjectLimit = bytes });
+        var order = cluster.Order(QuorumCluster.Key);
+        cluster.Believe(isReachable: false, order[0]);
+        Assert.Equal(OutcomeKind.Done, cluster.Put(order[1], new string('x', bytes)).Kind);
+        cluster.Drop = sent => sent.Message is QuorumProtocol.HandOff;
+        cluster.Believe(isReachable: true, order[0]);
+
+        var (first, second, third) = (TimeOfAttempt(1), TimeOfAttempt(2), TimeOfAttempt(3));
+
+        Assert.Equal((interval, interval), (second - first, third - second));
+        cluster.Drop = _ => false;
+        cluster.RunUntil(() => cluster[order[1]].Store.Hints.Count == 0);
+        Assert.Equal(bytes, Assert.Single(cluster.Held(order[0])).Length);
+
+        long TimeOfAttempt(int attempt)
+        {
+            cluster.RunUntil(() => cluster.Sent.Count(cluster.Drop) == attempt);
+            return cluster.Now;
+        }
+    }
+
+    [Theory]
     [InlineData(2, 100, "the limit is 2")]
     [InlineData(100, 4, "the limit is 4")]
     public void AMergePastTheLimits_KeepsEverySibling_AndCanBeResolved(int siblings, int bytes, string reason)

@@ -58,10 +58,15 @@ public sealed class DocumentActorSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes
     {
         using var ada = await OpenAsync("n1", New(), "ada");
         await ada.TextBecomesAsync("");
-        var edits = Enumerable.Range(0, 1000).Select(_ => ada.EditAsync(0, 0, "a")).ToList();
 
+        // One edit waits for the replicator, 64 are queued and 35 rejected.
+        nodes.ReplicatorOf("n1").Suspend();
+        var edits = Enumerable.Range(0, 100).Select(_ => ada.EditAsync(0, 0, "a")).ToList();
+        await Task.WhenAny(edits[^1]);
+        nodes.ReplicatorOf("n1").Resume();
         await Task.WhenAny(Task.WhenAll(edits));
 
+        Assert.Equal(35, edits.Count(edit => edit.IsFaulted));
         Assert.All(edits.Where(edit => edit.IsFaulted), edit => Assert.Contains("64 queued edits", edit.Exception!.Message, StringComparison.Ordinal));
         Assert.Single(await Task.WhenAll(edits.Where(edit => !edit.IsFaulted)), outcome => outcome.Kind == DocumentOutcomeKind.Accepted);
         await ada.TextBecomesAsync("a");
