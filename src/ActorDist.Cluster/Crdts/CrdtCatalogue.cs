@@ -27,6 +27,12 @@ public sealed class CrdtCatalogue(ActorSystem system)
     private long _lookedAt;
     private int _seen;
 
+    /// <summary>The number of deleted operation-based CRDTs, set by their actor.</summary>
+    internal int OperationTombstones { get; set; }
+
+    /// <summary>The number of tombstones of all CRDTs. They are kept for ever, so that no replica can bring deleted data back.</summary>
+    internal int Tombstones => _keys.Count - _keys.Live + OperationTombstones;
+
     /// <summary>The types of a name.</summary>
     /// <param name="name">The name.</param>
     /// <param name="isMade">Whether the object will be made where it is not there: then a look of a moment ago will do.</param>
@@ -59,15 +65,15 @@ public sealed class CrdtCatalogue(ActorSystem system)
         return [.. names.OrderBy(name => name.Name, StringComparer.Ordinal).ThenBy(name => name.Type.Name, StringComparer.Ordinal)];
     }
 
-    /// <summary>Lets through a change of an object by states that is there, and a new one while there are fewer keys than so many.</summary>
+    /// <summary>Lets through a change of an object by states that is there, and a new one while there are fewer live keys than the limit.</summary>
     /// <exception cref="CrdtRefusedException">It is new, and there is no room.</exception>
     internal async ValueTask RequireRoomAsync(CrdtName name, int maxKeys, CancellationToken cancellation)
     {
-        if (_keys.Count >= maxKeys && !(await TypesOfAsync(name.Name, isMade: false, cancellation)).Contains(name.Type))
+        if (_keys.Live >= maxKeys && !(await TypesOfAsync(name.Name, isMade: false, cancellation)).Contains(name.Type))
         {
             throw new CrdtRefusedException(
                 CrdtRefusal.TooLarge,
-                $"{name} was not created: state-based CRDTs use {_keys.Count} keys with deleted ones (limit {maxKeys}). Raise actordist.crdts.max-keys");
+                $"{name} was not created: state-based CRDTs use {_keys.Live} keys (limit {maxKeys}). Delete one, or raise actordist.crdts.max-keys");
         }
     }
 

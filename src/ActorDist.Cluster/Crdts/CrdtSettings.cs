@@ -13,7 +13,7 @@ public sealed record CrdtSettings(TimeSpan Timeout, int MaxState, DeliveryFault?
     /// <summary>Who was away for longer takes the others' objects; null for as long as DistributedData remembers what it pruned.</summary>
     internal TimeSpan? MarksLast { get; init; }
 
-    /// <summary>Among so many keys of the replicator no new object by states is made.</summary>
+    /// <summary>The limit of DistributedData keys for state-based CRDTs. Deleted ones do not count.</summary>
     public int MaxKeys { get; init; } = 100_000;
 
     /// <summary>What the configuration has where nobody changed it.</summary>

@@ -35,9 +35,20 @@ internal static class NodeChecks
     }
 
     public static HealthFinding Budget(string items, long used, long limit, string remedy) => used < 0.8 * limit
-        ? new("budgets", Ok, "Usage is below 80% of each limit.")
+        ? WithinBudgets
         : new("budgets", used < limit ? Warning : Critical, $"{used} of {limit} {items} are in use.", remedy);
+
+    /// <summary>Tombstones never cause a rejection, so they are at most a warning.</summary>
+    public static HealthFinding CrdtTombstones(long count, long maxKeys) => count <= maxKeys
+        ? WithinBudgets
+        : new(
+            "budgets",
+            Warning,
+            $"Deleted CRDTs have left {count} tombstones. They use memory and slow down CRDT replication.",
+            "Reuse CRDTs instead of deleting them. To drop the tombstones, restore a backup into a new cluster.");
 
     public static HealthFinding Hints(long used, long limit) =>
         Budget("hints", used, limit, "Bring back the missing replicas, or raise actordist.quorum.max-hints.");
+
+    private static HealthFinding WithinBudgets => new("budgets", Ok, "Usage is below 80% of each limit.");
 }

@@ -12,9 +12,13 @@ internal sealed class DurableKeys : IExtension
     private readonly Dictionary<string, bool> _isDeleted = new(StringComparer.Ordinal);
     private readonly List<(string Key, bool IsDeleted)> _news = [];
     private bool _isLoaded;
+    private int _live;
 
     /// <summary>How many there are, deleted ones too, which the replicator keeps for good; 0 until all are read from the disk.</summary>
     public int Count => Volatile.Read(ref _isLoaded) ? _isDeleted.Count : 0;
+
+    /// <summary>The number of keys that are not deleted.</summary>
+    public int Live => Volatile.Read(ref _isLoaded) ? Volatile.Read(ref _live) : 0;
 
     public static DurableKeys Get(ActorSystem system) => system.WithExtension<DurableKeys, Provider>();
 
@@ -23,8 +27,10 @@ internal sealed class DurableKeys : IExtension
     {
         lock (_gate)
         {
-            if (_isDeleted.TryGetValue(state.Key, out var isDeleted) && isDeleted == state.IsDeleted)
+            var isKnown = _isDeleted.TryGetValue(state.Key, out var isDeleted);
+            if (isKnown && isDeleted == state.IsDeleted)
                 return;
+            _live += !state.IsDeleted ? 1 : isKnown ? -1 : 0;
             _isDeleted[state.Key] = state.IsDeleted;
             _news.Add((state.Key, state.IsDeleted));
         }

@@ -209,6 +209,9 @@ public sealed class CausalBroadcast
         Compact();
     }
 
+    /// <summary>Replaces the log by a checkpoint if every member has all of it. For a type that expects no more operations.</summary>
+    public void DropStableLog() => Compact(Math.Max(_log.Count, 1));
+
     private static VectorClock Meet(VectorClock left, VectorClock right)
     {
         List<Dot> entries = [];
@@ -336,13 +339,15 @@ public sealed class CausalBroadcast
         Tick();
     }
 
-    private void Compact()
+    private void Compact() => Compact(_options.CompactEvery);
+
+    private void Compact(int atLeast)
     {
-        if (_log.Count < _options.CompactEvery || !IsMember)
+        if (_log.Count < atLeast || !IsMember)
             return;
         var stable = Stable;
         var kept = _log.Where(operation => !stable.Contains(operation.Dot)).ToList();
-        if (_log.Count - kept.Count < _options.CompactEvery)
+        if (_log.Count - kept.Count < atLeast)
             return;
         _log = kept;
         _floor = _floor.Merge(stable);

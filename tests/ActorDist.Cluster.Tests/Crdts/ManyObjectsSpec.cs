@@ -31,9 +31,20 @@ public sealed class ManyObjectsSpec : IAsyncLifetime
         Assert.Equal(CrdtRefusal.NotFound, await RefusalAsync(() => _nodes["n2"].FindAsync("none", type: null, Cancel)));
         Assert.Equal(CrdtRefusal.NotFound, await RefusalAsync(() => _nodes["n2"].FindAsync(Name(2).Name, type: null, Cancel)));
 
+        // The deletion has freed one key, but not its name.
+        Assert.Equal(CrdtRefusal.Conflict, await RefusalAsync(() => SetAsync("n3", 2, CrdtLevel.Local)));
+        await SetAsync("n3", -2, CrdtLevel.All);
         Assert.Equal(CrdtRefusal.TooLarge, await RefusalAsync(() => SetAsync("n3", -1, CrdtLevel.Local)));
         Assert.Equal(CrdtRefusal.TooLarge, await RefusalAsync(() => _nodes.DocumentsOf("n3").EditAsync("note", new DocumentEdit(default, 0, 0, "a", "s", null), Cancel)));
         await SetAsync("n3", 7, CrdtLevel.All);
+
+        // Deleting a set leaves 64 tombstones, also for parts that it never had.
+        var set = new CrdtName(CrdtTypes.Named("aw-set"), "tags");
+        await _nodes["n3"].DeleteAsync(Name(7), CrdtLevel.Local, Cancel);
+        await _nodes["n3"].CreateAsync(set, CrdtLevel.Local, Cancel);
+        await _nodes["n3"].DeleteAsync(set, CrdtLevel.Local, Cancel);
+        await SetAsync("n3", -1, CrdtLevel.Local);
+        Assert.Equal(CrdtRefusal.TooLarge, await RefusalAsync(() => SetAsync("n3", -3, CrdtLevel.Local)));
     }
 
     private static CrdtName Name(int number) => new(CrdtTypes.Named("lww-register"), $"r{number}");

@@ -58,8 +58,7 @@ public sealed class OperationLimitSpec
         var actor = Start(nodes["n1"], first);
         foreach (var batch in Enumerable.Range(0, Deleted).Chunk(500))
             await Task.WhenAll(batch.Select(i => AskAsync<CrdtOutcome>(actor, new Delete(Name($"c{i}"), CrdtLevel.Local))));
-        var full = await Assert.ThrowsAsync<CrdtRefusedException>(() => AskAsync<CrdtOutcome>(actor, new Create(Name("more"))));
-        Assert.Contains("max-keys", full.Message, StringComparison.Ordinal);
+        Assert.Equal(OutcomeKind.Done, (await AskAsync<CrdtOutcome>(actor, new Create(Name("more")))).Kind);
         var question = new OperationFrame(DiskOf(nodes["n2"]), []);
         Assert.Equal(4096, (await AskAsync<OperationFrame>(actor, question)).Items.Length);
 
@@ -68,23 +67,49 @@ public sealed class OperationLimitSpec
         await Eventually.HoldsAsync(async () => (await AskAsync<OperationFrame>(actor, question)).Items.IsEmpty);
         var deleted = await Assert.ThrowsAsync<CrdtRefusedException>(() => AskAsync<Shown>(returned, new Show(Name($"c{Deleted - 1}"))));
         Assert.Equal(CrdtRefusal.Conflict, deleted.Reason);
+    }
 
-        static Task<T> AskAsync<T>(IActorRef to, object message) => to.Ask<T>(message, Eventually.Patience, Cancel);
+    [Fact]
+    public async Task A_slow_watch_keeps_the_newest_values_and_a_deletion_keeps_only_a_tombstone()
+    {
+        using var folder = new TemporaryDirectory();
+        using var storage = NodeStorage.Open(folder["n1"], new NodeStorageOptions(), _ => { });
+        await using var nodes = await RegisterNodes.StartAsync(1, Cancel);
+        var (actor, name) = (Start(nodes["n1"], storage), Name("visits"));
+        var client = new OperationClient(nodes["n1"].Part<ActorSystem>(), CrdtSettings.Default);
+        using var bound = new CancellationTokenSource(Eventually.Patience);
+        await using var watch = client.WatchAsync(name, bound.Token).GetAsyncEnumerator(bound.Token);
+        Assert.True(await watch.MoveNextAsync());
 
-        static ReplicaId DiskOf(RegisterNode node) =>
-            node.Replicas.View.Configuration.Members.Single(member => string.Equals(member.Name, node.Name, StringComparison.Ordinal)).Id;
+        for (var i = 0; i < 20; i++)
+            await client.ChangeAsync(name, new CrdtChange("inc") { By = 1 }, CrdtLevel.Local, Cancel);
+        await client.DeleteAsync(name, CrdtLevel.Local, Cancel);
 
-        static IActorRef Start(RegisterNode node, NodeStorage storage)
-        {
-            var system = (ExtendedActorSystem)node.Part<ActorSystem>();
-            var serializer = new OperationSerializer(system);
-            system.Serialization.AddSerializer("operations", serializer);
-            system.Serialization.AddSerializationMap(typeof(OperationFrame), serializer);
-            var parts = new OperationActor.Parts(
-                DiskOf(node), storage, node.Part<ReplicaEngine>(), node.Part<NodeDirectory>(), new CrdtCatalogue(system),
-                node.Part<NodeEventLog>(), CrdtSettings.Default with { MaxKeys = Deleted }, TimeProvider.System);
-            return system.ActorOf(OperationActor.Props(parts), OperationActor.Name);
-        }
+        for (var value = 5; value <= 20; value++)
+            Assert.Equal($"{value}", await watch.MoveNextAsync() ? watch.Current.Value!.ToJsonString() : "ended");
+        Assert.False(await watch.MoveNextAsync());
+        await Eventually.HoldsAsync(() => new OperationStore(storage).Load() is [{ Operations: [], Checkpoint.State.IsEmpty: true }]);
+        await actor.GracefulStop(Eventually.Patience);
+        var restarted = Start(nodes["n1"], storage, "restarted");
+        var deleted = await Assert.ThrowsAsync<CrdtRefusedException>(() => AskAsync<CrdtOutcome>(restarted, new Create(name)));
+        Assert.Equal(CrdtRefusal.Conflict, deleted.Reason);
+    }
+
+    private static Task<T> AskAsync<T>(IActorRef to, object message) => to.Ask<T>(message, Eventually.Patience, Cancel);
+
+    private static ReplicaId DiskOf(RegisterNode node) =>
+        node.Replicas.View.Configuration.Members.Single(member => string.Equals(member.Name, node.Name, StringComparison.Ordinal)).Id;
+
+    private static IActorRef Start(RegisterNode node, NodeStorage storage, string name = OperationActor.Name)
+    {
+        var system = (ExtendedActorSystem)node.Part<ActorSystem>();
+        var serializer = new OperationSerializer(system);
+        system.Serialization.AddSerializer("operations", serializer);
+        system.Serialization.AddSerializationMap(typeof(OperationFrame), serializer);
+        var parts = new OperationActor.Parts(
+            DiskOf(node), storage, node.Part<ReplicaEngine>(), node.Part<NodeDirectory>(), new CrdtCatalogue(system),
+            node.Part<NodeEventLog>(), CrdtSettings.Default with { MaxKeys = 1 }, TimeProvider.System);
+        return system.ActorOf(OperationActor.Props(parts), name);
     }
 
     private static CrdtName Name(string name) => new(CrdtTypes.Named("op-counter"), name);

@@ -67,6 +67,7 @@ public sealed class HealthChecksTests
     public void Limits_warn_before_they_are_reached()
     {
         Assert.Equal([Ok, Warning, Critical], [Budget(79), Budget(80), Budget(100)]);
+        Assert.Equal([Ok, Warning], [NodeChecks.CrdtTombstones(100, 100).Status, NodeChecks.CrdtTombstones(101, 100).Status]);
         Assert.Equal([Ok, Warning, Critical, Ok, Warning], [Days(31, 365), Days(29, 365), Days(0, 365), Days(3, 7), Days(1, 7)]);
         Assert.Equal([Ok, Warning, Ok, Warning], [GiB(2, 20, 0), GiB(1, 20, 0), GiB(50, 1000, 0), GiB(50, 1000, 40)]);
 

@@ -35,6 +35,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Dictionary<CrdtName, OperationObject> _objects = [];
+    private readonly HashSet<OperationObject> _live = [];
     private readonly Parts _parts;
     private readonly ReplicaPeers _peers;
     private readonly ReachableNodes _reachable;
@@ -206,6 +207,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
     {
         FollowReplicas();
         _shared.Commit();
+        _parts.Catalogue.OperationTombstones = _objects.Count - _live.Count;
         var tells = ++_ticks % TellEvery == 0;
         var (turn, turns) = (_ticks / TellEvery, 1 + (_objects.Count / TombstonesPerRound));
         foreach (var crdt in _objects.Values)
@@ -223,7 +225,12 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
     {
         crdt.Settle(Now);
         if (crdt.IsDeleted)
+        {
+            _live.Remove(crdt);
             _parts.Catalogue.RemoveOperation(crdt.Name);
+            crdt.Broadcast.DropStableLog();
+        }
+
         var others = crdt.ShowNews().Where(replica => replica != _parts.Disk).ToArray();
         if (others.Length > 0 && _parts.Events.TakesSample(EventKind.CrdtMerged))
             _parts.Events.Record(EventKind.CrdtMerged, crdt.Name.ToString(), from: string.Join(", ", others.Select(NameOf).Order(StringComparer.Ordinal)));
@@ -259,20 +266,11 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         }
     }
 
-    private OperationObject GetForClient(CrdtName name)
-    {
-        if (_objects.Count < MaxObjects || _objects.ContainsKey(name))
-            return Get(name);
-        var live = _objects.Values.Count(crdt => !crdt.IsDeleted);
-        if (live >= MaxObjects)
-            throw Full($"there are {live} operation-based CRDTs (limit {MaxObjects}). Delete one, or use a state-based type");
-        var (deleted, limit) = (_objects.Count - live, _parts.Settings.MaxKeys);
-        return deleted < limit
-            ? Get(name)
-            : throw Full($"{deleted} operation-based CRDTs were deleted (limit {limit}). Raise actordist.crdts.max-keys");
-
-        CrdtRefusedException Full(string reason) => new(CrdtRefusal.TooLarge, $"{name} was not created: {reason}");
-    }
+    private OperationObject GetForClient(CrdtName name) => _live.Count < MaxObjects || _objects.ContainsKey(name)
+        ? Get(name)
+        : throw new CrdtRefusedException(
+            CrdtRefusal.TooLarge,
+            $"{name} was not created: there are {_live.Count} operation-based CRDTs (limit {MaxObjects}). Delete one, or use a state-based type");
 
     private OperationObject Get(CrdtName name)
     {
@@ -287,7 +285,11 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
     {
         _objects.Add(crdt.Name, crdt);
         if (!crdt.IsDeleted)
+        {
+            _live.Add(crdt);
             _parts.Catalogue.AddOperation(crdt.Name);
+        }
+
         crdt.Broadcast.Change(_view);
         return crdt;
     }

@@ -48,9 +48,10 @@ internal sealed class NodeHealth(IServiceProvider services, NodeFoundation node,
             "Wait for keys to expire, or raise actordist.idempotency.max-keys."),
         NodeChecks.Budget(
             "CRDT keys",
-            DurableKeys.Get(services.GetRequiredService<ActorSystem>()).Count,
+            DurableKeys.Get(services.GetRequiredService<ActorSystem>()).Live,
             services.GetRequiredService<CrdtSettings>().MaxKeys,
-            "Raise actordist.crdts.max-keys."),
+            "Delete CRDTs, or raise actordist.crdts.max-keys."),
+        NodeChecks.CrdtTombstones(services.GetRequiredService<CrdtCatalogue>().Tombstones, services.GetRequiredService<CrdtSettings>().MaxKeys),
     ];
 
     private IEnumerable<HealthFinding> Certificates()
