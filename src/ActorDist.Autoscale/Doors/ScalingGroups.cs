@@ -178,11 +178,11 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
         var probe = new GroupCommand.Create(default, new byte[WebhookCapability.Bytes], configuration, launch, policies);
         var asked = GroupCommandEncoding.Encode(probe);
         var (stamp, named) = (Stamp(key, asked), Named(key, asked));
-        var added = await AddAsync(tenant, stamp, groupId, named);
+        var added = await AddAsync(tenant, stamp, groupId, named with { HasSteps = true });
 
-        // A refusal is remembered too, so the second try has a name of its own.
-        if (added.Outcome == TenantOutcome.TooManyGroups && await ForgetAbandonedAsync(tenant))
-            added = await AddAsync(tenant, stamp, groupId, named with { IdempotencyKey = key is null ? null : $"{key}#2" });
+        // A rejection is recorded too, so the second attempt has its own key. A retry finds nothing to forget, but must replay that attempt.
+        if (added.Outcome == TenantOutcome.TooManyGroups && (await ForgetAbandonedAsync(tenant) || added.StepKeyPrefix is not null))
+            added = await AddAsync(tenant, stamp, groupId, Named(added.StepKeyPrefix is { } prefix ? $"{prefix}2" : null, asked));
         return added switch
         {
             { Error: { } error } => new GroupAnswer($"{tenant}/{groupId}", added.Kind, null, error),
@@ -232,13 +232,14 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
 
     private async Task<Added> AddAsync(string tenant, CommandStamp stamp, Guid groupId, OperationOptions named)
     {
-        var outcome = (await consensus.ExecuteAsync(TenantStateMachine.KeyOf(tenant), new TenantCommand.Add(stamp, groupId).Encode(), named)).Outcome;
+        var answer = await consensus.ExecuteAsync(TenantStateMachine.KeyOf(tenant), new TenantCommand.Add(stamp, groupId).Encode(), named);
+        var outcome = answer.Outcome;
         if (outcome.Name == NameVerdict.Reused)
             return new Added(outcome.Kind, TenantOutcome.KeyReused, groupId, null);
         if (outcome.Kind is not OutcomeKind.Done)
             return new Added(outcome.Kind, TenantOutcome.Done, groupId, outcome.Reason ?? "");
         var reply = TenantReply.Decode(outcome.Reply.Span);
-        return new Added(outcome.Kind, reply.Outcome, reply.GroupId, null);
+        return new Added(outcome.Kind, reply.Outcome, reply.GroupId, null, answer.StepKeyPrefix);
     }
 
     /// <summary>Takes groups out of a tenant's list that were never created, or are gone; whether there were any.</summary>
@@ -317,7 +318,7 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
     }
 
     /// <summary>What a tenant's list answered to a group that was to be added.</summary>
-    private sealed record Added(OutcomeKind Kind, TenantOutcome Outcome, Guid GroupId, string? Error);
+    private sealed record Added(OutcomeKind Kind, TenantOutcome Outcome, Guid GroupId, string? Error, string? StepKeyPrefix = null);
 }
 
 /// <summary>What became of a decision.</summary>

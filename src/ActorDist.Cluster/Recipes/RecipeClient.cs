@@ -8,6 +8,7 @@ using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Cluster.Telemetry;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes;
+using ActorDist.Core.Recipes.Granting;
 using ActorDist.Core.Recipes.Sessions;
 using ActorDist.Core.StateMachines.Registers;
 using Akka.Actor;
@@ -38,10 +39,6 @@ internal sealed class RecipeClient(
     private static readonly byte[] Read = new RecipeCommand(RecipeOperation.Get).Encode();
     private readonly ActorSelection _keeper = system.ActorSelection($"/user/{SessionKeeper.Name}");
     private readonly SharedEntries<(string Kind, string Name, string Session, string Contender), WaitingPlace> _places = new();
-
-    /// <summary>Identifies this node in the queues of locks.</summary>
-    private readonly long _node = Random.Shared.NextInt64(1, 1L << 35);
-
     private int _waits;
 
     /// <inheritdoc/>
@@ -113,20 +110,21 @@ internal sealed class RecipeClient(
 
     /// <inheritdoc/>
     public async Task<RecipeResult> ExecuteAsync(string kind, string name, RecipeCommand command, string? idempotencyKey = null) =>
-        Recorded(kind, name, command, await DoAsync(kind, name, command, idempotencyKey));
+        Recorded(kind, name, command, await DoAsync(kind, name, WithTicket(command, 0), idempotencyKey));
 
-    private async Task<RecipeResult> DoAsync(string kind, string name, RecipeCommand command, string? idempotencyKey, long waitsAt = 0)
+    private async Task<RecipeResult> DoAsync(string kind, string name, RecipeCommand command, string? idempotencyKey, bool isStep = false)
     {
         var key = new RegisterKey(kind, name);
-        var body = (command.Operation == RecipeOperation.Acquire ? command with { Token = -waitsAt } : command).Encode();
+        var body = command.Encode();
         var isRead = RecipeMachines.Of(kind).IsRead(body);
         var options = new OperationOptions(isRead ? ReadMode.Linearizable : null, idempotencyKey)
         {
             // Who comes again after a crash has another session, and asks for the same.
             // Earlier releases stored withdrawals without a token.
             Request = idempotencyKey is null ? null : (command with { Session = "", Token = Math.Max(command.Token, 0) }).Encode(),
+            HasSteps = !isStep && MayHold(command),
         };
-        var answer = HoldsUnderSession(command) ? HoldAsync(key, command, body, options) : SendAsync(key, body, options);
+        var answer = command.Session.Length > 0 && MayHold(command) ? HoldAsync(key, command, body, options) : SendAsync(key, body, options);
         return await Times.MeasureAsync(kind, answer, static result => result.Outcome);
     }
 
@@ -145,8 +143,7 @@ internal sealed class RecipeClient(
     {
         if (command.Operation != RecipeOperation.Acquire || command.Reentrant || command.NoWait)
             throw new FormatException("keepPlace requires an acquire without noWait or reentrant");
-        var result = await ExecuteAsync(kind, name, command, idempotencyKey, patience, keepsPlace: true, cancellation);
-        return Held(result);
+        return await ExecuteAsync(kind, name, command, idempotencyKey, patience, keepsPlace: true, cancellation);
     }
 
     private async Task<RecipeResult> ExecuteAsync(
@@ -163,14 +160,20 @@ internal sealed class RecipeClient(
         var place = _places.Enter(contender);
         try
         {
-            var result = await DoAsync(kind, name, command, idempotencyKey, waitsAt: keepsPlace || command.NoWait ? 0 : _node);
+            var ticket = keepsPlace ? GrantTicket.None : command.NoWait ? 0 : GrantTicket.Draw;
+            var result = await DoAsync(kind, name, WithTicket(command, ticket), idempotencyKey);
             if (result.Outcome == OutcomeKind.Done && RecipeWait.CanEnd(kind, command, result.Reply))
             {
                 var key = new RegisterKey(kind, name);
-                if (command.Operation == RecipeOperation.Acquire)
-                    command = command with { Token = -Math.Abs(result.Reply.Token) };
-                var waiter = new RecipeWaiter(key, command, idempotencyKey, WaitingSessionOf(command, key), watch, (next, once) => DoAsync(kind, name, next, once));
-                result = await waiter.WaitInPlaceAsync(result, patience, keepsPlace, place, ends, cancellation);
+                var waiter = new RecipeWaiter(
+                    key,
+                    WithTicket(command, GrantTicket.Present(result.Reply.Token)),
+                    result,
+                    idempotencyKey,
+                    WaitingSessionOf(command, key),
+                    watch,
+                    (step, stepKey) => DoAsync(kind, name, step, stepKey, isStep: true));
+                result = await waiter.WaitInPlaceAsync(patience, keepsPlace, place, ends, cancellation);
             }
 
             return Recorded(kind, name, command, result);
@@ -206,9 +209,9 @@ internal sealed class RecipeClient(
         if (what is { } happened && result.IsOk && events.TakesSample(happened))
             events.Record(happened, $"{kind}/{name}", detail: string.Create(CultureInfo.InvariantCulture, $"token {result.Reply.Token}, session {command.Session}"));
 
-        // A queued acquire has no fencing token yet. The reply's token identifies a node.
+        // A queued acquire has no fencing token yet. The reply's token is its ticket.
         var isQueued = command.Operation == RecipeOperation.Acquire && result.Is(RecipeStatus.Waiting);
-        return isQueued ? result with { Reply = result.Reply with { Token = 0 } } : result;
+        return result with { Reply = isQueued ? result.Reply with { Token = 0 } : result.Reply, StepKeyPrefix = null, HasCopyInDoubt = false };
     }
 
     private WaitingSession WaitingSessionOf(RecipeCommand command, RegisterKey key)
@@ -222,19 +225,26 @@ internal sealed class RecipeClient(
     private static RecipeResult NotSent(RecipeResult result, string? key) =>
         result.Outcome == OutcomeKind.Failed && key is not null ? result with { Outcome = GeneratedKey.OutcomeWithoutLookup(key) } : result;
 
-    private static bool HoldsUnderSession(RecipeCommand command) =>
-        command.Session.Length > 0 && command.Operation is RecipeOperation.Acquire or RecipeOperation.Join or RecipeOperation.Take;
+    private static bool MayHold(RecipeCommand command) =>
+        command.Operation is RecipeOperation.Acquire or RecipeOperation.Join or RecipeOperation.Take;
 
-    /// <summary>
-    /// Sends a command after which the session may hold something. Who acquires or joins says who it is, so one that may have been done is
-    /// asked again: what it holds then, it holds.
-    /// </summary>
+    /// <summary>Sets the token of an acquire as <see cref="GrantTicket"/> describes. The caller's own token has no meaning there.</summary>
+    private static RecipeCommand WithTicket(RecipeCommand command, long token) =>
+        command.Operation == RecipeOperation.Acquire ? command with { Token = token } : command;
+
+    /// <summary>Sends a command after which the session may hold something, and repeats it after a lost reply if that is harmless.</summary>
     private async Task<RecipeResult> HoldAsync(RegisterKey key, RecipeCommand command, byte[] body, OperationOptions options)
     {
         var session = SessionId.Parse(command.Session);
-        return command.Reentrant || command.Operation == RecipeOperation.Take
+        var result = command.Reentrant || command.Operation == RecipeOperation.Take
             ? await SendAsync(key, body, options, session)
             : await RepeatAsync(() => SendAsync(key, body, options, session));
+        result = result with
+        {
+            Reply = GrantTicket.Resolve(command, result.Reply),
+            HasCopyInDoubt = result.HasCopyInDoubt && options.IdempotencyKey is null,
+        };
+        return result.HasCopyInDoubt && result.Is(RecipeStatus.AlreadyHeld) ? AfterCopyInDoubt(result) : result;
     }
 
     /// <summary>
@@ -247,12 +257,18 @@ internal sealed class RecipeClient(
             return result;
         for (var attempt = 1; result.Outcome != OutcomeKind.Done && attempt < Attempts; attempt++)
             result = await send();
-        return result is { Outcome: OutcomeKind.Failed, IsKeyReused: false } ? result with { Outcome = OutcomeKind.Unknown } : Held(result);
+        return result is { Outcome: OutcomeKind.Failed, IsKeyReused: false }
+            ? result with { Outcome = OutcomeKind.Unknown }
+            : result with { HasCopyInDoubt = true };
     }
 
-    /// <summary>What one who asks again holds already was granted to it.</summary>
-    private static RecipeResult Held(RecipeResult result) =>
-        result.Is(RecipeStatus.AlreadyHeld) ? result with { Reply = result.Reply with { Status = RecipeStatus.Ok } } : result;
+    /// <summary>After a lost reply, "already held" can mean this call's grant or another call's. The result keeps its reply.</summary>
+    public static RecipeResult AfterCopyInDoubt(RecipeResult alreadyHeld) => alreadyHeld with
+    {
+        Outcome = OutcomeKind.Unknown,
+        Error = $"a reply was lost. This contender holds token {alreadyHeld.Reply.Token}, but another of its requests may have acquired it. "
+            + "An idempotency key avoids this",
+    };
 
     /// <summary>
     /// Sends a command after which the session may hold something. Whoever ends the session sees to it that nothing is left of commands
@@ -302,9 +318,10 @@ internal sealed class RecipeClient(
 
     private async Task<RecipeResult> SendOnceAsync(RegisterKey key, byte[] body, OperationOptions options)
     {
-        var outcome = (await consensus.ExecuteAsync(key, body, options)).Outcome;
+        var answer = await consensus.ExecuteAsync(key, body, options);
+        var outcome = answer.Outcome;
         return outcome.Kind == OutcomeKind.Done
-            ? new RecipeResult(OutcomeKind.Done, RecipeReply.Decode(outcome.Reply), outcome.Version ?? 0)
+            ? new RecipeResult(OutcomeKind.Done, RecipeReply.Decode(outcome.Reply), outcome.Version ?? 0) { StepKeyPrefix = answer.StepKeyPrefix }
             : new RecipeResult(outcome.Kind, default, outcome.Version ?? 0, outcome.Reason) { IsKeyReused = outcome.Name == NameVerdict.Reused };
     }
 }

@@ -13,6 +13,12 @@ public sealed record RecipeResult(OutcomeKind Outcome, RecipeReply Reply, long V
     /// <summary>Whether its idempotency key was used for another request; nothing was done.</summary>
     public bool IsKeyReused { get; init; }
 
+    /// <inheritdoc cref="Registers.ConsensusAnswer.StepKeyPrefix"/>
+    internal string? StepKeyPrefix { get; init; }
+
+    /// <summary>Whether an earlier copy of the command, without an idempotency key, may have taken effect or still may.</summary>
+    internal bool HasCopyInDoubt { get; init; }
+
     /// <summary>Whether it was done or granted.</summary>
     public bool IsOk => Outcome == OutcomeKind.Done && Reply.Status == RecipeStatus.Ok;
 

@@ -4,6 +4,7 @@ using ActorDist.Cluster.Registers.Watching;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes;
 using ActorDist.Core.Recipes.Gathering;
+using ActorDist.Core.Recipes.Granting;
 using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Cluster.Recipes;
@@ -11,15 +12,22 @@ namespace ActorDist.Cluster.Recipes;
 /// <summary>One caller's wait at a recipe, from the answer that it has to wait to the one that it gets.</summary>
 /// <param name="recipe">The recipe's register.</param>
 /// <param name="command">What was asked.</param>
+/// <param name="first">The answer to the command.</param>
 /// <param name="key">Its idempotency key; null for none.</param>
 /// <param name="session">The caller's session.</param>
 /// <param name="watch">Tells of the recipe's changes.</param>
 /// <param name="send">Sends a command to the recipe, with a key or without.</param>
 internal sealed class RecipeWaiter(
-    RegisterKey recipe, RecipeCommand command, string? key, WaitingSession session, IRegisterWatch watch, Func<RecipeCommand, string?, Task<RecipeResult>> send)
+    RegisterKey recipe,
+    RecipeCommand command,
+    RecipeResult first,
+    string? key,
+    WaitingSession session,
+    IRegisterWatch watch,
+    Func<RecipeCommand, string?, Task<RecipeResult>> send)
 {
     /// <summary>No grant has this token. A release with it withdraws a waiter, and tells a holder its token without releasing.</summary>
-    public const long WithdrawOnly = -1;
+    public const long WithdrawOnly = GrantTicket.None;
 
     private static readonly byte[] Read = new RecipeCommand(RecipeOperation.Get).Encode();
     private static readonly RecipeReply NotServed = new(RecipeStatus.Waiting);
@@ -28,41 +36,43 @@ internal sealed class RecipeWaiter(
     [ThreadStatic]
     private static SeenRecipe? _lastSeen;
 
-    /// <summary>A call at another node waited first, or this call's place was withdrawn. A grant then belongs to another call.</summary>
-    private bool _isAnotherCallsPlace;
+    private bool IsAcquire => command.Operation == RecipeOperation.Acquire;
 
     /// <summary>What gives the caller's place up; null where waiting takes none.</summary>
     private RecipeCommand? GiveUp => command.Operation switch
     {
-        RecipeOperation.Acquire when !command.NoWait =>
-            new RecipeCommand(RecipeOperation.Release) { Session = command.Session, Name = command.Name, Token = WithdrawOnly },
+        // A copy in doubt may have replaced this call's ticket.
+        RecipeOperation.Acquire when !command.NoWait => new RecipeCommand(RecipeOperation.Release)
+        {
+            Session = command.Session,
+            Name = command.Name,
+            Token = first.HasCopyInDoubt ? WithdrawOnly : command.Token,
+        },
         RecipeOperation.Join when recipe.Kind.SequenceEqual(DoubleBarrierMachine.KindName) =>
             new RecipeCommand(RecipeOperation.Leave) { Session = command.Session, Name = command.Name, NoWait = true },
         _ => null,
     };
 
     /// <summary>Waits; whoever stops without having been served, and does not keep its place, is withdrawn before anybody learns of it.</summary>
-    /// <param name="standing">What the command was answered.</param>
     /// <param name="patience">For how long.</param>
     /// <param name="keepsPlace">Whether it stays in the queue after that.</param>
     /// <param name="place">Shared with the other calls of this contender on this node.</param>
     /// <param name="ends">How waits with a key ended.</param>
     /// <param name="cancellation">The caller has gone.</param>
     public async Task<RecipeResult> WaitInPlaceAsync(
-        RecipeResult standing, TimeSpan patience, bool keepsPlace, WaitingPlace place, WaitEnds ends, CancellationToken cancellation)
+        TimeSpan patience, bool keepsPlace, WaitingPlace place, WaitEnds ends, CancellationToken cancellation)
     {
         // A taker is served by an attempt of its own, which the queue remembers.
-        var endsUnder = standing.Is(RecipeStatus.Waiting) ? key : null;
+        var endsUnder = first.Is(RecipeStatus.Waiting) ? key : null;
         var giveUp = keepsPlace ? null : GiveUp;
         if (endsUnder is not null && await ends.FindAsync(recipe, endsUnder) is { } before)
             return await session.FaultAsync() ?? await WithdrawAsync(before, giveUp, isOnce: true);
 
-        _isAnotherCallsPlace = standing.Reply.Token < 0;
         place.BeginWait();
-        var result = standing with { Reply = NotServed };
+        var result = first with { Reply = NotServed };
         try
         {
-            result = Claim(await WaitAsync(standing, patience == Timeout.InfiniteTimeSpan ? TimeSpan.MaxValue : patience, cancellation));
+            result = await WaitAsync(first, patience == Timeout.InfiniteTimeSpan ? TimeSpan.MaxValue : patience, cancellation);
         }
         catch
         {
@@ -74,18 +84,12 @@ internal sealed class RecipeWaiter(
 
         return await FinishAsync();
 
-        RecipeResult Claim(RecipeResult end) =>
-            !end.IsOk || command.Operation != RecipeOperation.Acquire || keepsPlace ? end
-            : _isAnotherCallsPlace ? end with { Reply = end.Reply with { Status = RecipeStatus.AlreadyHeld } }
-            : place.Claim(end, key);
-
         async Task<RecipeResult> FinishAsync()
         {
-            giveUp = place.EndWait() ? giveUp : null;
+            giveUp = place.EndWait() || IsAcquire ? giveUp : null;
             var isOver = result.IsOk || result.Is(RecipeStatus.AlreadyHeld) || (giveUp is not null && result.Is(RecipeStatus.Waiting));
             var ended = isOver && endsUnder is not null ? await ends.SettleAsync(recipe, endsUnder, result) : null;
-            var end = ended ?? result;
-            return end.IsOk ? end : Claim(await WithdrawAsync(end, giveUp, isOnce: ended is not null));
+            return await WithdrawAsync(ended ?? result, giveUp, isOnce: ended is not null);
         }
     }
 
@@ -97,7 +101,7 @@ internal sealed class RecipeWaiter(
     {
         if (giveUp is null || !end.Is(RecipeStatus.Waiting))
             return end;
-        var once = isOnce ? $"{key}#out" : null;
+        var once = isOnce ? StepKey("out") : null;
         var gone = await send(giveUp, once);
         for (var attempt = 1; gone.Outcome != OutcomeKind.Done && attempt < RecipeClient.Attempts; attempt++)
             gone = await send(giveUp, once);
@@ -107,7 +111,7 @@ internal sealed class RecipeWaiter(
                 OutcomeKind.Unknown, default, gone.Version, $"the wait ended, but the session may still be queued: {gone.Error}"),
             { IsOk: true, Reply.Token: not 0 } when giveUp.Operation == RecipeOperation.Leave => gone,
             // A retry at another node may already be using this grant, so it is never released here.
-            { Reply.Status: RecipeStatus.Stale } => await EndAsync(gone.Reply with { Status = RecipeStatus.Ok, Number = 1 }, gone.Version),
+            { Reply.Status: RecipeStatus.Stale } => await ClaimAsync(),
             _ => gone with { Reply = NotServed },
         };
     }
@@ -134,7 +138,9 @@ internal sealed class RecipeWaiter(
                     continue;
             }
 
-            var again = await send(command, key is null ? null : $"{key}#{++attempts}");
+            if (IsAcquire)
+                return await ClaimAsync();
+            var again = await send(command, StepKey($"{++attempts}"));
             if (!again.Is(RecipeStatus.Empty))
                 return again;
             (standing, seen) = (again, Math.Max(seen, again.Version));
@@ -144,6 +150,26 @@ internal sealed class RecipeWaiter(
 
         bool Matters(Snapshot state) => Seen(state).Look(kind, command, since) is { Reply: not null } or { IsWorthTrying: true };
     }
+
+    /// <summary>The contender was granted. The register decides whether this call gets the grant.</summary>
+    private async Task<RecipeResult> ClaimAsync()
+    {
+        var claim = await send(command with { NoWait = true, Reentrant = false }, StepKey("claim"));
+        if (claim.Outcome != OutcomeKind.Done || claim.Is(RecipeStatus.Full))
+        {
+            var cause = claim.Error ?? RecipeWords.Of(claim.Reply);
+            return new RecipeResult(OutcomeKind.Unknown, claim.Reply, claim.Version, $"the grant could not be confirmed: {cause}");
+        }
+
+        return claim.Reply.Status switch
+        {
+            RecipeStatus.Ok or RecipeStatus.Expired => await EndAsync(claim.Reply, claim.Version),
+            RecipeStatus.AlreadyHeld => first.HasCopyInDoubt ? RecipeClient.AfterCopyInDoubt(claim) : claim,
+            _ => claim with { Reply = NotServed },
+        };
+    }
+
+    private string? StepKey(string step) => first.StepKeyPrefix is { } prefix ? prefix + step : null;
 
     private static SeenRecipe Seen(Snapshot state) => _lastSeen?.Snapshot == state ? _lastSeen : _lastSeen = new SeenRecipe(state);
 
@@ -155,7 +181,6 @@ internal sealed class RecipeWaiter(
     private async Task<RecipeResult> EndAsync(RecipeReply reply, long version)
     {
         var isOut = reply.Status == RecipeStatus.Expired;
-        _isAnotherCallsPlace |= isOut;
         return await session.FaultAsync(isDoubted: isOut) ?? new RecipeResult(OutcomeKind.Done, isOut ? NotServed : reply, version);
     }
 }

@@ -42,6 +42,9 @@ public readonly record struct OperationOptions(ReadMode? Read = null, string? Id
     /// command. Another request under the same key is refused (<see cref="Core.Consensus.NameVerdict.Reused"/>).
     /// </summary>
     public ReadOnlyMemory<byte>? Request { get; init; }
+
+    /// <summary>Whether more commands may follow for the same idempotency key. See <see cref="ConsensusAnswer.StepKeyPrefix"/>.</summary>
+    public bool HasSteps { get; init; }
 }
 
 /// <summary>A command's answer.</summary>
@@ -50,6 +53,12 @@ public readonly record struct OperationOptions(ReadMode? Read = null, string? Id
 /// <param name="LastQuorumContact">How long ago a quorum last answered this node; null if none has since it started.</param>
 public sealed record ConsensusAnswer(Outcome Outcome, TimeSpan? Age, TimeSpan? LastQuorumContact)
 {
+    /// <summary>
+    /// For a done command with an idempotency key and <see cref="OperationOptions.HasSteps"/>: the prefix for the keys of the commands
+    /// that follow. Every retry gets the same prefix.
+    /// </summary>
+    public string? StepKeyPrefix { get; init; }
+
     /// <summary>Whether a forwarded copy may have taken effect or still may, whatever this node's own attempt was told.</summary>
     internal bool HasCopyInDoubt { get; init; }
 }

@@ -101,7 +101,7 @@ internal sealed class TransactionClient(
             return TransactionAnswer.Failed(named is null ? $"{error}; nothing was done" : $"{error}");
         if (named?.Recall(read[named.Key]) is { } recalled)
             return recalled;
-        if (named is not null && (book.NoRoomFor(named.Fingerprint) ?? await book.ExpiredAsync(named.Fingerprint)) is { } refusal)
+        if (named is not null && await book.RefusalAsync(named.Fingerprint) is { } refusal)
             return TransactionAnswer.Failed(refusal);
         if (keys.Expected.FirstOrDefault(one => VersionOf(read[TransactionPlan.Key(one.Key).Text]) != one.Version) is { } changed)
         {

@@ -40,12 +40,6 @@ public sealed record RecipeCommand(RecipeOperation Operation)
     /// <summary>Items of a partition, or numbers of sessions.</summary>
     public IReadOnlyList<string> Items { get; init; } = [];
 
-    /// <summary>
-    /// For an acquire: a number that identifies the node where its caller waits, or 0. It is sent as a negative <see cref="Token"/>.
-    /// If the reply is <see cref="RecipeStatus.Waiting"/>, its token is this number, or the negated number of a node that waited first.
-    /// </summary>
-    internal long WaitsAt => Token is < 0 and > long.MinValue ? -Token : 0;
-
     /// <summary>Reads the binary form.</summary>
     /// <exception cref="FormatException">Malformed, or above a limit; the message says which.</exception>
     public static RecipeCommand Decode(ReadOnlyMemory<byte> encoded)

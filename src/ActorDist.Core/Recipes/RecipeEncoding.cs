@@ -28,11 +28,11 @@ internal static class RecipeEncoding
         return encoded;
     }
 
-    public static void Text(this ref SpanWriter writer, string text)
+    public static void Text(this ref SpanWriter writer, string text, int padding = 0)
     {
         try
         {
-            writer.Bytes(Strict.GetBytes(text));
+            writer.PaddedBytes(Strict.GetBytes(text), padding);
         }
         catch (EncoderFallbackException e)
         {

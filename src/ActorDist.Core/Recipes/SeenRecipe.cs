@@ -10,7 +10,7 @@ namespace ActorDist.Core.Recipes;
 public sealed class SeenRecipe(Snapshot snapshot)
 {
     private object? _state;
-    private Dictionary<(string Session, string Name), long>? _waiters;
+    private HashSet<(string Session, string Name)>? _waiters;
 
     /// <summary>The register.</summary>
     public Snapshot Snapshot => snapshot;
@@ -38,13 +38,14 @@ public sealed class SeenRecipe(Snapshot snapshot)
     private RecipeWait Granted(GrantState state, RecipeCommand command)
     {
         if (state.Holders.FirstOrDefault(holder => holder.Is(command.Session, command.Name)) is { } holder)
-            return new RecipeWait(new RecipeReply(RecipeStatus.Ok) { Token = holder.Token, Number = holder.Depth });
-        _waiters ??= state.Waiters.ToDictionary(waiter => (waiter.Session, waiter.Name), waiter => waiter.WaitsAt);
+        {
+            return GrantTicket.IsClaim(command) && !GrantTicket.Matches(command, holder)
+                ? new RecipeWait(null, IsWorthTrying: true)
+                : new RecipeWait(new RecipeReply(RecipeStatus.Ok) { Token = holder.Token, Number = holder.Depth });
+        }
 
-        // A place that another node waits for is a new one, so the caller's own was withdrawn.
-        return _waiters.TryGetValue((command.Session, command.Name), out var node) && (command.WaitsAt == 0 || command.WaitsAt == node)
-            ? GoesOn
-            : new RecipeWait(new RecipeReply(RecipeStatus.Expired));
+        _waiters ??= [.. state.Waiters.Select(waiter => (waiter.Session, waiter.Name))];
+        return _waiters.Contains((command.Session, command.Name)) ? GoesOn : new RecipeWait(new RecipeReply(RecipeStatus.Expired));
     }
 
     private static RecipeWait Inside(RosterState state, RecipeCommand command)

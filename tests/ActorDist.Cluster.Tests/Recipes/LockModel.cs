@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ActorDist.Cluster.Recipes;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Tests.Registers;
@@ -46,6 +47,39 @@ internal sealed class LockModel(RegisterNodes nodes, int seed, int percentLost)
             await Eventually.HoldsAsync(async () => (await StateAsync(nodes["n3"].Recipes, kind, _name)).IsEmpty, $"the {kind} is free");
         foreach (var session in _sessions)
             await session.DisposeAsync();
+    }
+
+    /// <summary>
+    /// Workers on all nodes share two contenders without a <see cref="RecipeSession"/> between them, as HTTP callers can. They also
+    /// release each other's places and grants. No fencing token may be reported as granted to two calls.
+    /// </summary>
+    public async Task RunCommandsAsync()
+    {
+        await using var session = await nodes["n1"].Recipes.StartAsync(Lease, "model");
+        var clients = nodes.Running.Select(node => FaultyLocks.At(node, LoseSomeAsync)).ToArray();
+        var told = new ConcurrentDictionary<long, string>();
+        await Task.WhenAll(Enumerable.Range(0, Workers).Select(async worker =>
+        {
+            var random = new Random(seed * Workers + worker);
+            for (var step = 0; step < 30; step++)
+            {
+                var acquire = new RecipeCommand(RecipeOperation.Acquire) { Session = $"{session.Id}", Name = $"{random.Next(2)}" };
+                var (call, mode, wait) = ($"{worker}.{step}", random.Next(3), TimeSpan.FromMilliseconds(random.Next(20)));
+                var (key, forcesRelease) = (random.Next(4) == 0 ? call : null, random.Next(3) == 0);
+                var copies = await Task.WhenAll(random.GetItems(clients, key is null ? 1 : 2).Select(client => mode switch
+                {
+                    0 => client.ExecuteAsync("lock", _name, acquire, key),
+                    1 => client.ExecuteAsync("lock", _name, acquire, key, wait, CancellationToken.None),
+                    _ => client.QueueAsync("lock", _name, acquire, key, wait, CancellationToken.None),
+                }));
+                var token = copies.Where(copy => copy.IsOk).Select(copy => copy.Reply.Token).Distinct().SingleOrDefault();
+                if (token != 0 && !told.TryAdd(token, call))
+                    Assert.Fail($"calls {told[token]} and {call} both got token {token}");
+                if (token != 0 || forcesRelease)
+                    await clients[0].ExecuteAsync("lock", _name, acquire with { Operation = RecipeOperation.Release, Token = token });
+            }
+        }));
+        Assert.True(told.Count >= Workers, $"only {told.Count} grants");
     }
 
     private async Task WorkAsync(Random random)

@@ -90,7 +90,7 @@ public sealed class SharedSessionSpec(RecipeNodes shared) : IClassFixture<Recipe
     [InlineData(true, null, null, RecipeStatus.AlreadyHeld)]
     [InlineData(false, "a", "b", RecipeStatus.AlreadyHeld)]
     [InlineData(false, "a", "a", RecipeStatus.Ok)]
-    public async Task A_wait_at_a_second_node_gets_the_grant_only_as_a_retry(bool isQueued, string? key, string? other, RecipeStatus status)
+    public async Task An_earlier_wait_gets_the_grant_only_with_the_same_key(bool isQueued, string? key, string? other, RecipeStatus status)
     {
         await using var holder = await StartAsync();
         await using var session = await StartAsync();
@@ -107,7 +107,7 @@ public sealed class SharedSessionSpec(RecipeNodes shared) : IClassFixture<Recipe
 
         var token = Assert.Single((await StateAsync("lock", name)).Holders).Token;
         Assert.Equal(
-            [(RecipeStatus.Ok, token), (status, token)],
+            [(status, token), (RecipeStatus.Ok, token)],
             (await Task.WhenAll(first, second)).Select(result => (result.Reply.Status, result.Reply.Token)));
 
         async Task<Task<RecipeResult>> WaitAtAsync(string node, string? idempotencyKey)
@@ -267,6 +267,88 @@ public sealed class SharedSessionSpec(RecipeNodes shared) : IClassFixture<Recipe
     [InlineData(2, 0)]
     [InlineData(4, 30)]
     public Task Random_calls_match_the_model(int seed, int percentLost) => new LockModel(shared.Nodes, seed, percentLost).RunAsync();
+
+    [Fact]
+    public Task Random_commands_with_lost_replies_get_each_grant_once() => Random_commands_get_each_grant_once(seed: 5, percentLost: 20);
+
+    [Theory]
+    [FullTier]
+    [InlineData(6, 0)]
+    [InlineData(7, 10)]
+    [InlineData(8, 40)]
+    public Task Random_commands_get_each_grant_once(int seed, int percentLost) =>
+        new LockModel(shared.Nodes, seed, percentLost).RunCommandsAsync();
+
+    [Fact]
+    public async Task Of_the_calls_that_keep_one_place_one_gets_the_grant()
+    {
+        await using var session = await StartAsync();
+        var held = await session.LockAsync("polled", Long, Cancel, "holder");
+        var acquire = new RecipeCommand(RecipeOperation.Acquire) { Session = $"{session.Id}" };
+        var calls = Task.WhenAll(shared.Nodes.Running.Select(node => node.Recipes.QueueAsync("lock", "polled", acquire, Long, Cancel)));
+        await QueuedAsync("lock", "polled");
+
+        await held!.DisposeAsync();
+
+        Assert.Single(await calls, result => result.IsOk);
+        Assert.True((await Recipes.QueueAsync("lock", "polled", acquire, Long, Cancel)).Is(RecipeStatus.AlreadyHeld));
+    }
+
+    [Theory]
+    [InlineData(null, true, OutcomeKind.Unknown, RecipeStatus.AlreadyHeld)]
+    [InlineData("k", true, OutcomeKind.Done, RecipeStatus.AlreadyHeld)]
+    [InlineData("k", false, OutcomeKind.Done, RecipeStatus.Ok)]
+    public async Task A_lost_reply_does_not_hand_out_another_calls_grant(string? key, bool isHeld, OutcomeKind outcome, RecipeStatus status)
+    {
+        await using var session = await StartAsync();
+        var (name, acquire) = ($"lost-{key}-{isHeld}", new RecipeCommand(RecipeOperation.Acquire) { Session = $"{session.Id}" });
+        if (isHeld)
+            await Recipes.ExecuteAsync("lock", name, acquire);
+
+        var result = await LosingFirstReply().ExecuteAsync("lock", name, acquire, key);
+
+        Assert.Equal((outcome, status), (result.Outcome, result.Reply.Status));
+    }
+
+    [Fact]
+    public async Task A_session_gets_its_grant_despite_a_lost_reply()
+    {
+        await using var session = await LosingFirstReply().StartAsync(Long, "spec");
+        Assert.NotNull(await session.LockAsync("lost-in-session", Long, Cancel));
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(60)]
+    public async Task A_paused_wait_does_not_get_the_grant_of_a_later_place(int seconds)
+    {
+        await using var session = await StartAsync();
+        var (name, acquire) = ($"rejoined-{seconds}", new RecipeCommand(RecipeOperation.Acquire) { Session = $"{session.Id}" });
+        var held = await session.LockAsync(name, Long, Cancel, "holder");
+        var resume = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var paused = FaultyLocks.At(shared.Nodes["n2"], async send =>
+        {
+            var answer = await send();
+            await resume.Task;
+            return answer;
+        }).ExecuteAsync("lock", name, acquire, null, TimeSpan.FromSeconds(seconds), Cancel);
+        await QueuedAsync("lock", name);
+        await Recipes.ExecuteAsync("lock", name, acquire with { Operation = RecipeOperation.Release });
+        var later = Recipes.ExecuteAsync("lock", name, acquire, null, Long, Cancel);
+        await QueuedAsync("lock", name);
+        await held!.DisposeAsync();
+        Assert.True((await later).IsOk);
+
+        resume.SetResult();
+
+        Assert.Equal(RecipeStatus.AlreadyHeld, (await paused).Reply.Status);
+    }
+
+    private IRecipes LosingFirstReply()
+    {
+        var (sent, lost) = (0, new Outcome(OutcomeKind.Unknown, null, default, "lost"));
+        return FaultyLocks.At(shared.Nodes["n2"], async send => sent++ == 0 ? await send() with { Outcome = lost } : await send());
+    }
 
     private static Task<Grant?> AcquireAsync(RecipeSession session, string kind, string name) => kind switch
     {

@@ -81,10 +81,13 @@ internal sealed class SessionGrants(IRecipes recipes, SessionId session, Cancell
 
         if (result.Is(RecipeStatus.Waiting))
             return null;
+
+        // After a lost reply the cluster cannot tell which call was granted. Calls take turns here, so it is this one or the one in use.
+        if (result is { Outcome: OutcomeKind.Unknown, Reply.Status: RecipeStatus.AlreadyHeld })
+            result = new RecipeResult(OutcomeKind.Done, result.Reply with { Status = RecipeStatus.Ok }, result.Version);
         if (result.Outcome == OutcomeKind.Unknown)
             await CleanUpAsync(key, contender, () => UndoAcquireAsync(key, held));
 
-        // After a lost reply the client retries and takes "already held" for success, even if an earlier call holds the grant.
         var isSameGrant = result.IsOk && held?.Token == result.Reply.Token;
         if (isSameGrant && !command.Reentrant)
             result = result with { Reply = result.Reply with { Status = RecipeStatus.AlreadyHeld } };

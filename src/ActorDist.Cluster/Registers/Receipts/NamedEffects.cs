@@ -81,15 +81,12 @@ public sealed class NamedEffects
         : standing.Reply.Span[0] == Ended ? new EffectClaim(ClaimStanding.Answered) { Answer = standing.Reply[1..] }
         : new EffectClaim(ClaimStanding.Begun);
 
-    private async ValueTask<string?> RefusalAsync(Attempt attempt) =>
-        _book.NoRoomFor(attempt.Request) ?? await _book.ExpiredAsync(attempt.Request);
-
     /// <summary>How a name stands; null where it is new and there is room for it.</summary>
     private async Task<EffectClaim?> FindAsync(Attempt attempt) => await _book.FindAsync(attempt.Id) switch
     {
         ({ } standing, _) => Of(standing, attempt),
         (_, { Kind: not OutcomeKind.Done } outcome) => NotLookedUp(attempt, outcome.Reason),
-        _ => await RefusalAsync(attempt) is { } refusal ? Refused(refusal) : null,
+        _ => await _book.RefusalAsync(attempt.Request) is { } refusal ? Refused(refusal) : null,
     };
 
     private Task<EffectClaim> BeginAsync(Attempt attempt) => WriteAsync(attempt, [Begun, .. Guid.NewGuid().ToByteArray()]);

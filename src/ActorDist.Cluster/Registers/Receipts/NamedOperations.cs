@@ -26,12 +26,31 @@ internal sealed class NamedOperations(ConsensusClient registers, ReceiptBook boo
 
     /// <inheritdoc/>
     public Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options) =>
-        options.IdempotencyKey is { } name && options.Read is null
-            ? ExecuteAsync(key, body, options, name)
-            : registers.ExecuteAsync(key, body, options);
+        options.IdempotencyKey is not { } name || options.Read is not null ? registers.ExecuteAsync(key, body, options)
+        : options.HasSteps ? ExecuteFirstStepAsync(key, body, options, name)
+        : ExecuteAsync(key, body, options, name);
 
     /// <inheritdoc/>
     public Task<IReadOnlyList<RegisterKey>> ListAsync(string kind, string after, int limit) => registers.ListAsync(kind, after, limit);
+
+    /// <summary>
+    /// Older nodes give the steps of request K the keys K#1, K#2 and K#out, which a user can also choose. A request must keep the step
+    /// keys that it began with, so its own record says which it uses: a request with reserved step keys has a different fingerprint.
+    /// An older node rejects a retry of such a request instead of repeating its steps.
+    /// </summary>
+    private async Task<ConsensusAnswer> ExecuteFirstStepAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, string name)
+    {
+        // Generated keys are reserved already.
+        var prefersReserved = book.AllKnowStepKeys && !GeneratedKey.Is(name);
+        var answer = await TryAsync(prefersReserved);
+        return answer.Outcome.Name == NameVerdict.Reused ? await TryAsync(!prefersReserved) : answer;
+
+        async Task<ConsensusAnswer> TryAsync(bool isReserved)
+        {
+            var marked = isReserved ? options with { Request = (byte[])[.. "steps"u8, .. (options.Request ?? body).Span] } : options;
+            return await ExecuteAsync(key, body, marked, name) with { StepKeyPrefix = name + (isReserved ? "\0step " : "#") };
+        }
+    }
 
     private async Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, string name)
     {

@@ -18,6 +18,9 @@ internal sealed class ReceiptBook(ConsensusClient registers, RegisterSettings se
     /// <summary>The epoch for new short-lived keys. Null if it is not known, or if a node would not understand such keys.</summary>
     public long? Epoch => directory.AllSpeak(NodeDescription.WireOfShortLivedKeys) ? ShortLivedKeys.RecentPeriod : null;
 
+    /// <summary>Whether every node understands reserved step keys.</summary>
+    public bool AllKnowStepKeys => directory.AllSpeak(NodeDescription.WireOfStepKeys);
+
     /// <summary>The error for an attempt that could not find out whether its key was used before.</summary>
     public static string NotLookedUp(string? reason) =>
         $"could not check whether an earlier attempt succeeded ({reason}); retry with the same idempotency key";
@@ -38,6 +41,9 @@ internal sealed class ReceiptBook(ConsensusClient registers, RegisterSettings se
             : now < epoch + GeneratedKey.Epochs && epoch <= now + 1 ? null
             : $"the short-lived idempotency key of epoch {epoch} is not valid in epoch {now}; this attempt did nothing";
     }
+
+    /// <summary>Why a request whose record was not found cannot write one now, or null if it can.</summary>
+    public async ValueTask<string?> RefusalAsync(ulong request) => NoRoomFor(request) ?? await ExpiredAsync(request);
 
     /// <summary>Looks for a receipt: one that was written before the call is found.</summary>
     public async Task<(Receipt? Receipt, Outcome Outcome)> FindAsync(OpId operation)

@@ -10,9 +10,10 @@ namespace ActorDist.Core.Recipes.Granting;
 public sealed record Contender(string Session, string Name, int Permits, long Token, int Depth, ReadOnlyMemory<byte> Data)
 {
     /// <summary>
-    /// The node that will report the grant to a waiting call, or 0. A waiter stores it in place of its token, where older nodes keep it.
+    /// The ticket of the call that gets the grant, or 0 if the grant must be claimed. It equals <see cref="Token"/> if a reply has
+    /// reported the grant. See <see cref="GrantTicket"/>.
     /// </summary>
-    internal long WaitsAt { get; init; }
+    internal long Ticket { get; init; }
 
     /// <summary>Whether it is this contender.</summary>
     public bool Is(string session, string name) =>

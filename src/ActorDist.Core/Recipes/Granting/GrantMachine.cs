@@ -51,8 +51,11 @@ public abstract class GrantMachine(string kind, params RecipeOperation[] operati
     private protected override int? SequelsOf(GrantState state, long version) =>
         state.WaiterList.Count == 0 ? null : 2 * state.HolderList.Count(holder => holder.Token == version);
 
+    /// <summary>Space for the grant of each waiter, and one byte for the claim of each unclaimed grant.</summary>
     private protected override int ReserveAfter(RecipeOperation operation, GrantState state) =>
-        operation is RecipeOperation.Acquire or RecipeOperation.Proclaim ? state.WaiterList.Count * RecipeEncoding.MaxTokenBytes : 0;
+        operation is RecipeOperation.Acquire or RecipeOperation.Proclaim
+            ? (state.WaiterList.Count * ContenderEncoding.MaxGrowth) + state.HolderList.Count(holder => holder.Ticket == 0)
+            : 0;
 
     private (RecipeReply Reply, bool IsChanged) Acquire(GrantState state, RecipeCommand command, long version)
     {
@@ -62,12 +65,13 @@ public abstract class GrantMachine(string kind, params RecipeOperation[] operati
         var held = state.HolderList.FindIndex(holder => holder.Is(command.Session, command.Name));
         if (held >= 0)
             return Reenter(state, held, command, permits);
+        var ticket = command.Token == GrantTicket.Draw ? version : 0;
         var place = state.WaiterList.FindIndex(waiter => waiter.Is(command.Session, command.Name));
         if (place >= 0)
         {
             // Another request of this session stands there, perhaps one that its client heard nothing of.
             return state.WaiterList[place].Permits == permits
-                ? WaitInPlace(state, place, command)
+                ? WaitInPlace(state, place, command, ticket)
                 : Unchanged(RecipeStatus.Mismatch, number: state.WaiterList[place].Permits);
         }
 
@@ -79,24 +83,34 @@ public abstract class GrantMachine(string kind, params RecipeOperation[] operati
             return Unchanged(RecipeStatus.Full, number: RecipeLimits.MaxContenders);
         state.WaiterList.Add(new Contender(command.Session, command.Name, permits, Token: 0, Depth: 1, command.Data)
         {
-            WaitsAt = command.WaitsAt,
+            Ticket = isFree ? version : ticket,
         });
         Grant(state, version);
         return isFree
             ? Changed(RecipeStatus.Ok, version, number: 1)
-            : Changed(RecipeStatus.Waiting, command.WaitsAt, state.WaiterList.Count);
+            : Changed(RecipeStatus.Waiting, ticket, state.WaiterList.Count);
     }
 
-    /// <summary>The first node that waits for a place reports its grant. See <see cref="RecipeCommand.WaitsAt"/>.</summary>
-    private static (RecipeReply Reply, bool IsChanged) WaitInPlace(GrantState state, int place, RecipeCommand command)
+    /// <summary>The latest waiting call takes over the place, because the node of an earlier call may have died.</summary>
+    private static (RecipeReply Reply, bool IsChanged) WaitInPlace(GrantState state, int place, RecipeCommand command, long ticket)
     {
         var waiter = state.WaiterList[place];
-        if (command.WaitsAt == 0 || command.WaitsAt == waiter.WaitsAt)
-            return Unchanged(RecipeStatus.Waiting, command.WaitsAt, place + 1);
-        if (waiter.WaitsAt != 0)
-            return Unchanged(RecipeStatus.Waiting, -waiter.WaitsAt, place + 1);
-        state.WaiterList[place] = waiter with { WaitsAt = command.WaitsAt };
-        return Changed(RecipeStatus.Waiting, command.WaitsAt, place + 1);
+        if (command.Token >= 0 || command.NoWait || waiter.Ticket == ticket)
+            return Unchanged(RecipeStatus.Waiting, number: place + 1);
+        state.WaiterList[place] = waiter with { Ticket = ticket };
+        return Changed(RecipeStatus.Waiting, ticket, place + 1);
+    }
+
+    private static (RecipeReply Reply, bool IsChanged) Claim(GrantState state, int held, RecipeCommand command)
+    {
+        var holder = state.HolderList[held];
+        var grant = new RecipeReply(RecipeStatus.Ok) { Token = holder.Token, Number = holder.Depth };
+        if (GrantTicket.Matches(command, holder))
+            return (grant, false);
+        if (holder.Ticket != 0)
+            return (grant with { Status = RecipeStatus.AlreadyHeld, Data = GrantTicket.Taken }, false);
+        state.HolderList[held] = holder with { Ticket = holder.Token };
+        return (grant, true);
     }
 
     private static (RecipeReply Reply, bool IsChanged) Reenter(GrantState state, int held, RecipeCommand command, int permits)
@@ -104,6 +118,8 @@ public abstract class GrantMachine(string kind, params RecipeOperation[] operati
         var holder = state.HolderList[held];
         if (holder.Permits != permits)
             return Unchanged(RecipeStatus.Mismatch, number: holder.Permits);
+        if (!command.Reentrant && GrantTicket.IsClaim(command))
+            return Claim(state, held, command);
         if (!command.Reentrant)
             return Unchanged(RecipeStatus.AlreadyHeld, holder.Token, holder.Depth);
         if (holder.Depth == int.MaxValue)
@@ -117,10 +133,10 @@ public abstract class GrantMachine(string kind, params RecipeOperation[] operati
         var held = state.HolderList.FindIndex(holder => holder.Is(command.Session, command.Name));
         if (held < 0)
         {
-            // A release with the token of an earlier grant must not withdraw a later wait.
-            return command.Token <= 0 && state.WaiterList.RemoveAll(waiter => waiter.Is(command.Session, command.Name)) > 0
-                ? Granted(state, version, RecipeStatus.Ok)
-                : Unchanged(RecipeStatus.NotHeld);
+            // A release with the token of an earlier grant, or the ticket of an earlier call, must not withdraw a later wait.
+            var withdrawn = state.WaiterList.RemoveAll(waiter =>
+                waiter.Is(command.Session, command.Name) && (command.Token is 0 or GrantTicket.None || GrantTicket.Matches(command, waiter)));
+            return withdrawn > 0 ? Granted(state, version, RecipeStatus.Ok) : Unchanged(RecipeStatus.NotHeld);
         }
 
         var holder = state.HolderList[held];
@@ -165,8 +181,10 @@ public abstract class GrantMachine(string kind, params RecipeOperation[] operati
     {
         for (var available = state.Available; state.WaiterList.Count > 0 && state.WaiterList[0].Permits <= available;)
         {
-            available -= state.WaiterList[0].Permits;
-            state.HolderList.Add(state.WaiterList[0] with { Token = version, WaitsAt = 0 });
+            var next = state.WaiterList[0];
+            var keepsTicket = version - next.Ticket is >= 0 and <= ContenderEncoding.MaxTicketAge;
+            available -= next.Permits;
+            state.HolderList.Add(next with { Token = version, Ticket = keepsTicket ? next.Ticket : 0 });
             state.WaiterList.RemoveAt(0);
         }
     }

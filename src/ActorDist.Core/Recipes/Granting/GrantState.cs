@@ -50,29 +50,13 @@ public sealed class GrantState : IRecipeState<GrantState>
     {
         var count = reader.Count("contenders", RecipeLimits.MaxContenders);
         for (var i = 0; i < count; i++)
-        {
-            var contender = new Contender(
-                reader.Text(content.Span, "session", SessionId.MaxBytes),
-                reader.Text(content.Span, "name", RecipeLimits.MaxNameBytes),
-                reader.Count("permits", RecipeLimits.MaxContenders),
-                reader.NonNegative("token"),
-                reader.Count("depth", int.MaxValue),
-                content[reader.Bytes("data", RecipeLimits.MaxDataBytes)]);
-            contenders.Add(areWaiting ? contender with { Token = 0, WaitsAt = contender.Token } : contender);
-        }
+            contenders.Add(ContenderEncoding.Read(ref reader, content, areWaiting));
     }
 
     private static void Write(ref SpanWriter writer, List<Contender> contenders)
     {
         writer.Unsigned((ulong)contenders.Count);
         foreach (var contender in contenders)
-        {
-            writer.Text(contender.Session);
-            writer.Text(contender.Name);
-            writer.Unsigned((ulong)contender.Permits);
-            writer.Unsigned((ulong)(contender.Token == 0 ? contender.WaitsAt : contender.Token));
-            writer.Unsigned((ulong)contender.Depth);
-            writer.Bytes(contender.Data.Span);
-        }
+            ContenderEncoding.Write(ref writer, contender);
     }
 }

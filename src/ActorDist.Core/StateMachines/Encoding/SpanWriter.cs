@@ -55,9 +55,23 @@ public ref struct SpanWriter(Span<byte> buffer)
     }
 
     /// <summary>A length and that many bytes.</summary>
-    public void Bytes(ReadOnlySpan<byte> value)
+    public void Bytes(ReadOnlySpan<byte> value) => PaddedBytes(value, padding: 0);
+
+    /// <summary>Unsigned LEB128 with extra bytes that do not change its value. Readers accept ten bytes in total.</summary>
+    internal void PaddedUnsigned(ulong value, int padding)
     {
-        Unsigned((ulong)value.Length);
+        Unsigned(value);
+        for (var i = 0; i < padding; i++)
+        {
+            _buffer[Length - 1] |= 0x80;
+            Byte(0);
+        }
+    }
+
+    /// <summary>A padded length and that many bytes.</summary>
+    internal void PaddedBytes(ReadOnlySpan<byte> value, int padding)
+    {
+        PaddedUnsigned((ulong)value.Length, padding);
         value.CopyTo(_buffer[Length..]);
         Length += value.Length;
     }
