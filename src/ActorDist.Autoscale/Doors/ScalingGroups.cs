@@ -180,7 +180,7 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
         var (stamp, named) = (Stamp(key, asked), Named(key, asked));
         var added = await AddAsync(tenant, stamp, groupId, named with { HasSteps = true });
 
-        // A rejection is recorded too, so the second attempt has its own key. A retry finds nothing to forget, but must replay that attempt.
+        // A rejection is recorded too, so the second attempt has its own key. A retry finds nothing to forget, but must replay it.
         if (added.Outcome == TenantOutcome.TooManyGroups && (await ForgetAbandonedAsync(tenant) || added.StepKeyPrefix is not null))
             added = await AddAsync(tenant, stamp, groupId, Named(added.StepKeyPrefix is { } prefix ? $"{prefix}2" : null, asked));
         return added switch

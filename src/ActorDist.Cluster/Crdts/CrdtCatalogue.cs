@@ -65,7 +65,7 @@ public sealed class CrdtCatalogue(ActorSystem system)
         return [.. names.OrderBy(name => name.Name, StringComparer.Ordinal).ThenBy(name => name.Type.Name, StringComparer.Ordinal)];
     }
 
-    /// <summary>Lets through a change of an object by states that is there, and a new one while there are fewer live keys than the limit.</summary>
+    /// <summary>Rejects a new state-based CRDT if the live keys have reached the limit.</summary>
     /// <exception cref="CrdtRefusedException">It is new, and there is no room.</exception>
     internal async ValueTask RequireRoomAsync(CrdtName name, int maxKeys, CancellationToken cancellation)
     {
@@ -73,7 +73,8 @@ public sealed class CrdtCatalogue(ActorSystem system)
         {
             throw new CrdtRefusedException(
                 CrdtRefusal.TooLarge,
-                $"{name} was not created: state-based CRDTs use {_keys.Live} keys (limit {maxKeys}). Delete one, or raise actordist.crdts.max-keys");
+                $"{name} was not created: state-based CRDTs use {_keys.Live} keys (limit {maxKeys}). "
+                    + "Delete one, or raise actordist.crdts.max-keys");
         }
     }
 

@@ -124,7 +124,9 @@ internal sealed class RecipeClient(
             Request = idempotencyKey is null ? null : (command with { Session = "", Token = Math.Max(command.Token, 0) }).Encode(),
             HasSteps = !isStep && MayHold(command),
         };
-        var answer = command.Session.Length > 0 && MayHold(command) ? HoldAsync(key, command, body, options) : SendAsync(key, body, options);
+        var answer = command.Session.Length > 0 && MayHold(command)
+            ? HoldAsync(key, command, body, options)
+            : SendAsync(key, body, options);
         return await Times.MeasureAsync(kind, answer, static result => result.Outcome);
     }
 
@@ -211,7 +213,8 @@ internal sealed class RecipeClient(
 
         // A queued acquire has no fencing token yet. The reply's token is its ticket.
         var isQueued = command.Operation == RecipeOperation.Acquire && result.Is(RecipeStatus.Waiting);
-        return result with { Reply = isQueued ? result.Reply with { Token = 0 } : result.Reply, StepKeyPrefix = null, HasCopyInDoubt = false };
+        var reply = isQueued ? result.Reply with { Token = 0 } : result.Reply;
+        return result with { Reply = reply, StepKeyPrefix = null, HasCopyInDoubt = false };
     }
 
     private WaitingSession WaitingSessionOf(RecipeCommand command, RegisterKey key)
@@ -232,7 +235,7 @@ internal sealed class RecipeClient(
     private static RecipeCommand WithTicket(RecipeCommand command, long token) =>
         command.Operation == RecipeOperation.Acquire ? command with { Token = token } : command;
 
-    /// <summary>Sends a command after which the session may hold something, and repeats it after a lost reply if that is harmless.</summary>
+    /// <summary>Sends a command after which the session may hold something, and repeats it after a lost reply if that is safe.</summary>
     private async Task<RecipeResult> HoldAsync(RegisterKey key, RecipeCommand command, byte[] body, OperationOptions options)
     {
         var session = SessionId.Parse(command.Session);
@@ -266,7 +269,7 @@ internal sealed class RecipeClient(
     public static RecipeResult AfterCopyInDoubt(RecipeResult alreadyHeld) => alreadyHeld with
     {
         Outcome = OutcomeKind.Unknown,
-        Error = $"a reply was lost. This contender holds token {alreadyHeld.Reply.Token}, but another of its requests may have acquired it. "
+        Error = $"a reply was lost. This contender holds token {alreadyHeld.Reply.Token}, but another request may have acquired it. "
             + "An idempotency key avoids this",
     };
 
@@ -321,7 +324,10 @@ internal sealed class RecipeClient(
         var answer = await consensus.ExecuteAsync(key, body, options);
         var outcome = answer.Outcome;
         return outcome.Kind == OutcomeKind.Done
-            ? new RecipeResult(OutcomeKind.Done, RecipeReply.Decode(outcome.Reply), outcome.Version ?? 0) { StepKeyPrefix = answer.StepKeyPrefix }
+            ? new RecipeResult(OutcomeKind.Done, RecipeReply.Decode(outcome.Reply), outcome.Version ?? 0)
+            {
+                StepKeyPrefix = answer.StepKeyPrefix,
+            }
             : new RecipeResult(outcome.Kind, default, outcome.Version ?? 0, outcome.Reason) { IsKeyReused = outcome.Name == NameVerdict.Reused };
     }
 }

@@ -65,13 +65,15 @@ public sealed class TlsTransportSpec : IAsyncLifetime
             new SslClientAuthenticationOptions
             {
                 TargetHost = "127.0.0.1",
-                ClientCertificateContext = hasCertificate ? NodeCertificate.Open(foreign.Issue("stranger"), TimeProvider.System).Context : null,
+                ClientCertificateContext =
+                    hasCertificate ? NodeCertificate.Open(foreign.Issue("stranger"), TimeProvider.System).Context : null,
                 RemoteCertificateValidationCallback = PeerCertificates.ServerCheck(() => certificate.Authority),
             },
             Cancel);
 
         Assert.Contains($"was rejected: {reason}", $"{await warnings.ReceiveAsync(TimeSpan.FromSeconds(20))}", StringComparison.Ordinal);
-        var end = await Record.ExceptionAsync(() => client.GetStream().CopyToAsync(Stream.Null, Cancel).WaitAsync(Eventually.Patience, Cancel));
+        var end = await Record.ExceptionAsync(
+            () => client.GetStream().CopyToAsync(Stream.Null, Cancel).WaitAsync(Eventually.Patience, Cancel));
         Assert.True(end is null or IOException, $"The connection stayed open: {end}");
     }
 

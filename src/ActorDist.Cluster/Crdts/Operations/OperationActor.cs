@@ -270,7 +270,8 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         ? Get(name)
         : throw new CrdtRefusedException(
             CrdtRefusal.TooLarge,
-            $"{name} was not created: there are {_live.Count} operation-based CRDTs (limit {MaxObjects}). Delete one, or use a state-based type");
+            $"{name} was not created: there are {_live.Count} operation-based CRDTs (limit {MaxObjects}). "
+                + "Delete one, or use a state-based type");
 
     private OperationObject Get(CrdtName name)
     {

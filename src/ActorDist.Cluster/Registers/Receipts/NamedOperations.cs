@@ -38,7 +38,8 @@ internal sealed class NamedOperations(ConsensusClient registers, ReceiptBook boo
     /// keys that it began with, so its own record says which it uses: a request with reserved step keys has a different fingerprint.
     /// An older node rejects a retry of such a request instead of repeating its steps.
     /// </summary>
-    private async Task<ConsensusAnswer> ExecuteFirstStepAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, string name)
+    private async Task<ConsensusAnswer> ExecuteFirstStepAsync(
+        RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, string name)
     {
         // Generated keys are reserved already.
         var prefersReserved = book.AllKnowStepKeys && !GeneratedKey.Is(name);

@@ -134,8 +134,8 @@ public abstract class GrantMachine(string kind, params RecipeOperation[] operati
         if (held < 0)
         {
             // A release with the token of an earlier grant, or the ticket of an earlier call, must not withdraw a later wait.
-            var withdrawn = state.WaiterList.RemoveAll(waiter =>
-                waiter.Is(command.Session, command.Name) && (command.Token is 0 or GrantTicket.None || GrantTicket.Matches(command, waiter)));
+            var withdrawn = state.WaiterList.RemoveAll(waiter => waiter.Is(command.Session, command.Name)
+                && (command.Token is 0 or GrantTicket.None || GrantTicket.Matches(command, waiter)));
             return withdrawn > 0 ? Granted(state, version, RecipeStatus.Ok) : Unchanged(RecipeStatus.NotHeld);
         }
 

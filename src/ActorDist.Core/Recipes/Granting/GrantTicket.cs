@@ -7,16 +7,16 @@ namespace ActorDist.Core.Recipes.Granting;
 /// </summary>
 public static class GrantTicket
 {
-    /// <summary>The token of an acquire that draws a ticket. A <see cref="RecipeStatus.Waiting"/> reply has the ticket as its token.</summary>
+    /// <summary>The token of an acquire that draws a ticket. A <see cref="RecipeStatus.Waiting"/> reply has it as its token.</summary>
     public const long Draw = long.MinValue;
 
-    /// <summary>The token of a call without a ticket. An acquire with it claims a grant. A release with it only withdraws a waiter.</summary>
+    /// <summary>The token of a call without a ticket. An acquire with it claims a grant. A release only withdraws a waiter.</summary>
     public const long None = -1;
 
     /// <summary>The data of the reply to a claim that another call has won.</summary>
     internal static ReadOnlyMemory<byte> Taken { get; } = new byte[] { 1 };
 
-    /// <summary>The token that presents a ticket, or <see cref="None"/> for 0. A release with it spares the place of a later call.</summary>
+    /// <summary>The token that presents a ticket, or <see cref="None"/> for 0. A release spares the place of a later call.</summary>
     public static long Present(long ticket) => Math.Min(-ticket, None);
 
     /// <summary>The reply to pass to the caller. An older node that applies a claim only says that the contender is the holder.</summary>

@@ -51,7 +51,8 @@ internal sealed class NodeHealth(IServiceProvider services, NodeFoundation node,
             DurableKeys.Get(services.GetRequiredService<ActorSystem>()).Live,
             services.GetRequiredService<CrdtSettings>().MaxKeys,
             "Delete CRDTs, or raise actordist.crdts.max-keys."),
-        NodeChecks.CrdtTombstones(services.GetRequiredService<CrdtCatalogue>().Tombstones, services.GetRequiredService<CrdtSettings>().MaxKeys),
+        NodeChecks.CrdtTombstones(
+            services.GetRequiredService<CrdtCatalogue>().Tombstones, services.GetRequiredService<CrdtSettings>().MaxKeys),
     ];
 
     private IEnumerable<HealthFinding> Certificates()
