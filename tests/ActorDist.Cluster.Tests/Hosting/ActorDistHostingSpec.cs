@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using ActorDist.Cluster.Hosting;
 using ActorDist.Cluster.Recipes;
 using ActorDist.Cluster.Registers;
@@ -18,7 +16,7 @@ namespace ActorDist.Cluster.Tests.Hosting;
 public sealed class ActorDistHostingSpec : IDisposable
 {
     private readonly TemporaryDirectory _data = new();
-    private readonly int[] _ports = FreePorts(3);
+    private readonly int[] _ports = Applications.FreePorts(3);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -81,17 +79,6 @@ public sealed class ActorDistHostingSpec : IDisposable
     {
         NodeFolder.Open(_data["n1"], "n1").Dispose();
         Assert.Throws<DataDirectoryException>(() => new ServiceCollection().AddActorDist("n2", _data["n1"]));
-    }
-
-    private static int[] FreePorts(int count)
-    {
-        var probes = Enumerable.Range(0, count).Select(_ => new TcpListener(IPAddress.Loopback, 0)).ToArray();
-        foreach (var probe in probes)
-            probe.Start();
-        var ports = probes.Select(probe => ((IPEndPoint)probe.LocalEndpoint).Port).ToArray();
-        foreach (var probe in probes)
-            probe.Dispose();
-        return ports;
     }
 
     private IHost Build(int number)
