@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.IO.Compression;
 using System.Runtime.CompilerServices;
 using ActorDist.Cluster.Crdts;
-using ActorDist.Cluster.Quorum.Channel;
+using ActorDist.Cluster.Replicas;
 using Google.Protobuf;
 
 namespace ActorDist.Cluster.Backups;

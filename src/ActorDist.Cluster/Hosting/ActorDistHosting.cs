@@ -1,16 +1,22 @@
+using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Events;
+using ActorDist.Cluster.Events.Gathering;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Recipes;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Registers.Returning;
 using ActorDist.Cluster.Storage;
+using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Recipes;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
 using Akka.Actor;
 using Akka.Configuration;
+using Akka.Event;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 
 namespace ActorDist.Cluster.Hosting;
@@ -25,8 +31,8 @@ public static class ActorDistHosting
         "akka.remote.dot-netty.tcp { maximum-frame-size = 4 MiB, send-buffer-size = 2 MiB, receive-buffer-size = 2 MiB }");
 
     /// <summary>
-    /// Opens the node's folder and adds <see cref="IRegisters"/>, <see cref="IRecipes"/> and what is below them. Where the disk fails, the application ends
-    /// with exit code 1: a node that went on could promise what it cannot keep.
+    /// Locks the node's folder and adds <see cref="IRegisters"/>, <see cref="ITransactions"/> and <see cref="IRecipes"/>. They read their
+    /// settings from the actor system's HOCON. If the disk fails, the application ends with exit code 1.
     /// </summary>
     /// <param name="services">The application's services.</param>
     /// <param name="name">The node's name, for ever: n1, n2 ...</param>
@@ -36,36 +42,60 @@ public static class ActorDistHosting
     public static IServiceCollection AddActorDist(this IServiceCollection services, string name, string folder, int replicas = 3)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(replicas, 1);
+        services.TryAddSingleton(new NodeClock());
         var opened = NodeFolder.Open(folder, name);
         return services
-            .AddHostedService(_ => opened)
+            .AddSingleton(_ => opened)
+            .AddHostedService(provider => provider.GetRequiredService<NodeFolder>())
+            .AddSingleton<EmbeddedConfig>()
+            .AddSingleton(provider => provider.GetRequiredService<EmbeddedConfig>().Registers(replicas))
+            .AddSingleton(provider => RecipeSettings.From(ConfigOf(provider)))
+            .AddSingleton(provider => EventSettings.From(ConfigOf(provider)))
+            .AddSingleton(provider => provider.GetRequiredService<NodeFolder>()
+                .OpenStorage(NodeStorageOptions.FromConfig(ConfigOf(provider).GetConfig("actordist.storage"))))
+            .AddSingleton(provider => new AcceptorStore(
+                provider.GetRequiredService<NodeDisk>().Storage, opened.Directory, provider.GetRequiredService<RegisterSettings>().RecentBytes))
+            .AddSingleton(provider => RegisterHosting.OptionsOf(
+                IdentityOf(provider), provider.GetRequiredService<RegisterSettings>(), [new RegisterStateMachine(), .. RecipeMachines.All], opened.Fail))
+            .AddSingleton(provider => new NodeEventLog(
+                name, IdentityOf(provider).Start, provider.GetRequiredService<EventSettings>(), TimeProvider.System))
+            .AddSingleton<GatheredEvents>()
             .AddSingleton<NodeDirectory>()
-            .AddEvents(opened.Directory.Identity, EventSettings.Usual)
-            .AddRegisters(
-                opened.Storage, opened.Directory, RegisterSettings.Usual(replicas), [new RegisterStateMachine(), .. RecipeMachines.All], opened.Fail)
-            .AddRecipes(opened.Directory.Identity, RecipeSettings.Default);
+            .AddRegisterEngine(opened.Directory)
+            .AddTransactions()
+            .AddRecipeClient(IdentityOf);
     }
 
-    /// <summary>Starts them with the actor system, whose cluster they use. It comes after <c>WithClustering</c>.</summary>
+    /// <summary>Starts them with the actor system, and adds the cluster role <c>actordist</c>. Call it after <c>WithClustering</c>.</summary>
     /// <param name="akka">The actor system's builder.</param>
     /// <param name="services">The application's services.</param>
     public static AkkaConfigurationBuilder AddActorDist(this AkkaConfigurationBuilder akka, IServiceProvider services)
     {
         ArgumentNullException.ThrowIfNull(akka);
-        var self = services.GetRequiredService<NodeDisk>().Directory.Identity;
-        IReadOnlyList<Address> seeds = akka.Configuration.HasValue
-            ? [.. akka.Configuration.Value.GetStringList("akka.cluster.seed-nodes", []).Select(Address.Parse)]
-            : [];
+        services.GetRequiredService<EmbeddedConfig>().Builder = akka;
+        var config = akka.Configuration.GetOrElse(Config.Empty);
+        IReadOnlyList<Address> seeds = [.. config.GetStringList("akka.cluster.seed-nodes", []).Select(Address.Parse)];
+        var roles = config.GetStringList("akka.cluster.roles", []).Append(Participants.Role).Select(role => role.ToHocon());
 
         // A disk that belongs to a cluster founds no other: the node looks for the others' disks and joins those.
-        if (services.BelongsToCluster())
+        var isBound = services.GetRequiredService<NodeFolder>().Directory.Identity.ClusterId is not null;
+        if (isBound)
             akka.AddHocon("akka.cluster.seed-nodes = []", HoconAddMode.Prepend);
         return akka
             .AddHocon(Frames, HoconAddMode.Append)
+            .AddHocon($"akka.cluster.roles = [{string.Join(", ", roles)}]", HoconAddMode.Prepend)
             .AddNodeDirectory(services.GetRequiredService<NodeDirectory>())
             .AddRegisters(isFirstSeed: null, seeds)
             .AddRecipes()
-            .AddStartup((system, _) => NodeDirectory.Announce(system, Describe(system, self)));
+            .WithActors((system, _) =>
+            {
+                WarnOfMistakes(system, services.GetRequiredService<EmbeddedConfig>());
+                NodeDirectory.Announce(system, Describe(system, IdentityOf(services)));
+
+                // The last start ended in the middle of the bootstrap.
+                if (isBound && !services.BelongsToCluster())
+                    Akka.Cluster.Cluster.Get(system).JoinSeedNodes(seeds);
+            });
     }
 
     /// <summary>
@@ -79,6 +109,19 @@ public static class ActorDistHosting
         var replicas = host.Services.GetRequiredService<IReplicas>();
         while (replicas.View.WaitingFor is not null)
             await Task.Delay(Glance, cancellation);
+    }
+
+    private static Config ConfigOf(IServiceProvider services) => services.GetRequiredService<EmbeddedConfig>().Root;
+
+    /// <summary>The identity is final only after the storage has been opened.</summary>
+    private static NodeIdentity IdentityOf(IServiceProvider services) => services.GetRequiredService<NodeDisk>().Directory.Identity;
+
+    private static void WarnOfMistakes(ActorSystem system, EmbeddedConfig config)
+    {
+        foreach (var path in config.Unknown)
+            system.Log.Warning("The setting {0} does not exist and is ignored. Check its spelling", path);
+        if (!Akka.Cluster.Cluster.Get(system).SelectsByRole())
+            system.Log.Warning("The role {0} was overwritten, so every member must call AddActorDist. Set roles before it", Participants.Role);
     }
 
     private static NodeDescription Describe(ActorSystem system, NodeIdentity self) => new(

@@ -1,4 +1,5 @@
 using System.Runtime.ExceptionServices;
+using ActorDist.Cluster.Registers.Returning;
 using ActorDist.Cluster.Storage;
 using Microsoft.Extensions.Hosting;
 
@@ -8,36 +9,23 @@ namespace ActorDist.Cluster.Hosting;
 internal sealed class NodeFolder : BackgroundService
 {
     private readonly TaskCompletionSource<Exception> _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly NodeStorage _storage;
+    private NodeStorage? _storage;
 
-    private NodeFolder(DataDirectory directory)
-    {
-        Directory = directory;
-        _storage = NodeStorage.Open(directory.StoragePath, new NodeStorageOptions(), Fail);
-    }
+    private NodeFolder(DataDirectory directory) => Directory = directory;
 
     /// <summary>The folder, which no other process has.</summary>
     public DataDirectory Directory { get; }
 
-    /// <summary>The database in there.</summary>
-    public INodeStorage Storage => _storage;
-
-    /// <summary>Opens it and counts the start.</summary>
+    /// <summary>Locks the folder.</summary>
     /// <exception cref="DataDirectoryException">It is another node's, in use, damaged, or cannot be written.</exception>
-    public static NodeFolder Open(string path, string name)
+    public static NodeFolder Open(string path, string name) => new(DataDirectory.Open(path, name));
+
+    /// <summary>Opens the database and counts the start. This is a second step, because the options come from Akka's configuration.</summary>
+    public NodeDisk OpenStorage(NodeStorageOptions options)
     {
-        var directory = DataDirectory.Open(path, name);
-        try
-        {
-            var folder = new NodeFolder(directory);
-            directory.CountStart(folder.Storage);
-            return folder;
-        }
-        catch
-        {
-            directory.Dispose();
-            throw;
-        }
+        _storage = NodeStorage.Open(Directory.StoragePath, options, Fail);
+        Directory.CountStart(_storage);
+        return new NodeDisk(Directory, _storage);
     }
 
     /// <summary>Ends the application; the first failure counts.</summary>
@@ -47,7 +35,7 @@ internal sealed class NodeFolder : BackgroundService
     public override void Dispose()
     {
         base.Dispose();
-        _storage.Dispose();
+        Interlocked.Exchange(ref _storage, null)?.Dispose();
         Directory.Dispose();
     }
 

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using ActorDist.Cluster.Compatibility;
 using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Membership.Hurry;
 using ActorDist.Core.Membership;
@@ -30,12 +31,15 @@ public static class MembershipRegistration
         this AkkaConfigurationBuilder builder, NodeDirectory directory, TakeoverSettings settings, Func<string, bool> isConnectable) => builder
         .WithActors((system, _) =>
         {
+            if (Akka.Cluster.Cluster.Get(system).Settings.DowningProviderType == typeof(MonotonicDowningProvider))
+                MonotonicDowningProvider.CheckAkka();
             var board = EvidenceBoard.Get(system);
             var self = EvidenceActor.KeyOf(Akka.Cluster.Cluster.Get(system).SelfUniqueAddress);
             board.Uid = self.Uid;
             if (settings.EarlyMinorityAfter is { } after)
                 system.ActorOf(EarlyMinorityActor.Props(after), EarlyMinorityActor.Name);
-            if (settings.Hurries)
+            var hurries = settings.Hurries && CanHurry(system.Log);
+            if (hurries)
                 system.ActorOf(ShardHurry.Props(), "shard-hurry");
             if (settings.Hello is not { } endPoint)
                 return;
@@ -43,8 +47,16 @@ public static class MembershipRegistration
             // Not before the whole system has ended: a node that hands its shards over must not look dead.
             system.RegisterOnTermination(hello.Dispose);
             board.Hello = hello.EndPoint;
-            system.ActorOf(EvidenceActor.Props(directory, isConnectable, settings.Hurries), EvidenceActor.Name);
+            system.ActorOf(EvidenceActor.Props(directory, isConnectable, hurries), EvidenceActor.Name);
         });
+
+    internal static bool CanHurry(ILoggingAdapter log)
+    {
+        var error = AkkaInternals.Check("actordist.takeover.hurry", static () => AkkaTicks.Probe());
+        if (error is not null)
+            log.Warning("{0} Until then, failover waits for Akka's own timers", error);
+        return error is null;
+    }
 
     private static HelloListener Listen(IPEndPoint endPoint, MemberKey self, ILoggingAdapter log)
     {

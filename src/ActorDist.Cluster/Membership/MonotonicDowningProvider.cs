@@ -1,4 +1,6 @@
 using System.Reflection;
+using System.Runtime.CompilerServices;
+using ActorDist.Cluster.Compatibility;
 using Akka.Actor;
 using Akka.Actor.Internal;
 using Akka.Cluster;
@@ -13,13 +15,9 @@ namespace ActorDist.Cluster.Membership;
 /// </summary>
 /// <remarks>
 /// The resolver is internal to Akka and cannot be subclassed, so its deadline is bound by name. Its strategies are unchanged.
-/// An upgrade that renames the members fails MonotonicDowningSpec.
 /// </remarks>
 internal class MonotonicDowningProvider(ActorSystem system, Akka.Cluster.Cluster cluster) : IDowningProvider
 {
-    private const BindingFlags Hidden = BindingFlags.Instance | BindingFlags.NonPublic;
-    private static readonly Type Resolver = Type.GetType("Akka.Cluster.SBR.SplitBrainResolverBase, Akka.Cluster", throwOnError: true)!;
-    private static readonly FieldInfo StableDeadline = Resolver.GetField("_stableDeadline", Hidden)!;
     private static readonly Deadline Passed = new(DateTime.MinValue);
     private static readonly Deadline NotPassed = new(DateTime.MaxValue);
     private readonly SplitBrainResolverProvider _akka = new(system, cluster);
@@ -33,15 +31,24 @@ internal class MonotonicDowningProvider(ActorSystem system, Akka.Cluster.Cluster
     /// <summary>The source of monotonic timestamps.</summary>
     protected virtual TimeProvider Time => TimeProvider.System;
 
+    /// <summary>Without this check, the resolver would fail inside Akka's cluster daemon.</summary>
+    public static void CheckAkka() =>
+        AkkaInternals.Require(nameof(MonotonicDowningProvider), static () => RuntimeHelpers.RunClassConstructor(typeof(Producer).TypeHandle));
+
     private sealed class Producer(Props props, TimeProvider time) : IIndirectActorProducer
     {
+        private static readonly Type Resolver = Type.GetType("Akka.Cluster.SBR.SplitBrainResolverBase, Akka.Cluster", throwOnError: true)!;
+        private static readonly FieldInfo StableDeadline = AkkaInternals.Member<FieldInfo>(Resolver, "_stableDeadline");
+        private static readonly MethodInfo OnReceive = AkkaInternals.Member<MethodInfo>(Resolver, "Receive");
+        private static readonly PropertyInfo StableAfter = AkkaInternals.Member<PropertyInfo>(Resolver, "StableAfter");
+
         public Type ActorType => props.Type;
 
         public ActorBase Produce()
         {
             var resolver = (ActorBase)Activator.CreateInstance(props.Type, props.Arguments)!;
-            var receive = Resolver.GetMethod("Receive", Hidden)!.CreateDelegate<Receive>(resolver);
-            var stableAfter = (TimeSpan)Resolver.GetProperty("StableAfter")!.GetValue(resolver)!;
+            var receive = OnReceive.CreateDelegate<Receive>(resolver);
+            var stableAfter = (TimeSpan)StableAfter.GetValue(resolver)!;
             var stableSince = time.GetTimestamp();
             InternalCurrentActorCellKeeper.Current!.Become(new Receive(message =>
             {

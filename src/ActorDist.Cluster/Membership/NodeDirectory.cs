@@ -160,7 +160,7 @@ public sealed class NodeDirectory : INodeNames
 
         private void Introduce(Member member)
         {
-            if (_self is not null && !member.UniqueAddress.Equals(_cluster.SelfUniqueAddress))
+            if (_self is not null && !member.UniqueAddress.Equals(_cluster.SelfUniqueAddress) && _cluster.IsParticipant(member, _directory))
             {
                 Context.ActorSelection(new RootActorPath(member.Address) / "user" / Name).Tell(_self);
             }

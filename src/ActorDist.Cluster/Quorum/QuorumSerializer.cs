@@ -16,7 +16,7 @@ public sealed class QuorumSerializer : ProtobufSerializer
         : base(system)
     {
         Bind("qf", Schema.Frame.Parser, (QuorumFrame m) => m.Frame, m => new QuorumFrame(m));
-        Bind("qp", Schema.Piece.Parser, (QuorumPiece m) => m.Piece, m => new QuorumPiece(m));
+        Bind("qp", Replicas.Schema.Piece.Parser, (QuorumPiece m) => m.Piece, m => new QuorumPiece(m));
         Bind("ra", Schema.AskReport.Parser, AskReport.Instance);
         Bind("rr", Schema.Report.Parser, Encode, Decode);
         Bind(

@@ -14,10 +14,16 @@ public static class RecipeHosting
     /// <param name="services">The node's services, which have registers.</param>
     /// <param name="identity">The node: it names the sessions that are opened here.</param>
     /// <param name="settings">Leases and limits.</param>
-    public static IServiceCollection AddRecipes(this IServiceCollection services, NodeIdentity identity, RecipeSettings settings) => services
-        .AddSingleton(settings)
-        // The disk ID keeps a new cluster with the same node names from issuing the session IDs of a lost one.
-        .AddSingleton(new SessionGroups($"{identity.Name}-{identity.DiskId.ToString()[..8]}", identity.Incarnation))
+    public static IServiceCollection AddRecipes(this IServiceCollection services, NodeIdentity identity, RecipeSettings settings) =>
+        services.AddSingleton(settings).AddRecipeClient(_ => identity);
+
+    internal static IServiceCollection AddRecipeClient(this IServiceCollection services, Func<IServiceProvider, NodeIdentity> node) => services
+        .AddSingleton(provider =>
+        {
+            // The disk ID keeps a new cluster with the same node names from issuing the session IDs of a lost one.
+            var identity = node(provider);
+            return new SessionGroups($"{identity.Name}-{identity.DiskId.ToString()[..8]}", identity.Incarnation);
+        })
         .AddSingleton<KnownSessions>()
         .AddSingleton<SessionEnd>()
         .AddSingleton<WaitEnds>()

@@ -66,8 +66,19 @@ internal sealed class ConsensusClient(ReplicaEngine engine, ReplicaAdministratio
         // A name that is none would be found out by the replicas only, who would say nothing.
         if (after.Length > 0)
             _ = new RegisterKey(kind, after);
+
+        // With a small frame size, one page takes several requests. Callers take a short page for the last one.
+        List<RegisterKey> page = [];
+        while (await ListMoreAsync(kind, after, limit, page) && page.Count < Math.Min(limit, ReplicaReporter.MaxKeys))
+            after = page[^1].Text[(kind.Length + 1)..];
+        return page;
+    }
+
+    /// <returns>Whether a replica has more keys.</returns>
+    private async Task<bool> ListMoreAsync(string kind, string after, int limit, List<RegisterKey> page)
+    {
         var configuration = replicas.View.Configuration;
-        var answers = await replicas.ListAsync(kind, after, limit);
+        var answers = await replicas.ListAsync(kind, after, limit - page.Count);
         var votes = answers.Aggregate(0u, (set, keys) => set | Bit(configuration.IndexOf(keys.Replica)));
         if (!configuration.IsMajority(votes))
         {
@@ -78,7 +89,8 @@ internal sealed class ConsensusClient(ReplicaEngine engine, ReplicaAdministratio
         // Past the last name of a disk that had more, nothing is known of that disk.
         var names = answers.SelectMany(keys => keys.Names).Select(name => new RegisterKey(kind, name));
         var ends = answers.Where(keys => !keys.IsLast).Select(keys => new RegisterKey(kind, keys.Names[^1])).ToList();
-        return [.. names.Where(name => ends.TrueForAll(end => name <= end)).Distinct().Order().Take(limit)];
+        page.AddRange(names.Where(name => ends.TrueForAll(end => name <= end)).Distinct().Order().Take(limit - page.Count));
+        return ends.Count > 0;
     }
 
     private static uint Bit(int index) => index < 0 ? 0 : 1u << index;

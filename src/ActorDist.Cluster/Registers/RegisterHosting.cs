@@ -47,19 +47,30 @@ public static class RegisterHosting
         IEnumerable<IStateMachine> machines,
         Action<Exception> onFatal)
     {
-        var identity = directory.Identity;
-        var store = new AcceptorStore(storage, directory, settings.RecentBytes);
-        var options = new EngineOptions(
+        services.AddSingleton(new NodeDisk(directory, storage));
+        services.AddSingleton(new AcceptorStore(storage, directory, settings.RecentBytes));
+        services.AddSingleton(settings);
+        services.AddSingleton(OptionsOf(directory.Identity, settings, machines, onFatal));
+        if ((settings.StreamEndPoint ?? settings.TlsStreamEndPoint) is not null)
+            services.AddReplicaStreams().AddSingleton(provider => Listen(provider.GetRequiredService<EngineOptions>(), provider));
+        return services.AddRegisterEngine(directory);
+    }
+
+    internal static EngineOptions OptionsOf(
+        NodeIdentity identity, RegisterSettings settings, IEnumerable<IStateMachine> machines, Action<Exception> onFatal)
+    {
+        return new EngineOptions(
             new Core.Consensus.Member(ReplicaId.From(identity.DiskId.Value), identity.Name),
             identity.Incarnation,
             new StateMachineSet([.. machines, new ConfigurationStateMachine(), new ReceiptStateMachine(), new ReceiptLedgerStateMachine(), new TransactionResultStateMachine()]),
             settings,
             onFatal);
-        services.AddSingleton(new NodeDisk(directory, storage));
+    }
+
+    /// <summary>Adds the services that need neither the settings nor the open storage until they are resolved.</summary>
+    internal static IServiceCollection AddRegisterEngine(this IServiceCollection services, DataDirectory directory)
+    {
         services.AddSingleton(PeerBook.Load(directory.Path));
-        services.AddSingleton(store);
-        services.AddSingleton(options);
-        services.AddSingleton(settings);
         services.AddSingleton<IReplicaChannel>(provider =>
         {
             var akka = new AkkaReplicaChannel(provider.GetRequiredService<ActorSystem>(), provider.GetRequiredService<NodeDirectory>());
@@ -69,8 +80,6 @@ public static class RegisterHosting
         services.AddSingleton<ReceiptOffers>();
         services.AddSingleton<RightOfWay>();
         services.AddSingleton<ReplicaEngine>();
-        if ((settings.StreamEndPoint ?? settings.TlsStreamEndPoint) is not null)
-            services.AddReplicaStreams().AddSingleton(provider => Listen(options, provider));
         services.AddSingleton<HandOverBoard>();
         services.AddSingleton<ReplicaAdministration>();
         services.AddSingleton<IReplicas>(provider => provider.GetRequiredService<ReplicaAdministration>());
@@ -144,7 +153,8 @@ public static class RegisterHosting
                 ReturningActor.Name);
             system.ActorOf(
                 RejoiningActor.Props(new RejoiningActor.Parts(
-                    engine, directory, services.GetService<PeerBook>()!, options.Node, seeds, options.OnFatal)),
+                    engine, directory, services.GetService<PeerBook>()!, new PlainMembers(disk.Directory.Path),
+                    options.Node, seeds, options.OnFatal)),
                 RejoiningActor.Name);
             if (options.Settings.CollectAfter > TimeSpan.Zero)
                 system.ActorOf(TombstoneCollector.Props(engine, store, directory, options, receipts, EndAsync), "tombstone-collector");

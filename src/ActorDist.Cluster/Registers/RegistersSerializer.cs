@@ -22,6 +22,7 @@ public sealed class RegistersSerializer : ProtobufSerializer
         : base(system)
     {
         Bind("rf", Schema.Frame.Parser, (ReplicaFrame m) => m.Frame, m => new ReplicaFrame(m));
+        Bind("rp", Replicas.Schema.Piece.Parser, (ReplicaPiece m) => m.Piece, m => new ReplicaPiece(m));
         Bind("fa", Schema.Ask.Parser, FoundingProtocol.Ask.Instance);
         Bind("fs", Schema.Standing.Parser, (FoundingProtocol.Told m) => Encode(m.Standing), m => new FoundingProtocol.Told(Decode(m)));
         Bind(

@@ -1,4 +1,5 @@
 using System.Reflection;
+using ActorDist.Cluster.Compatibility;
 using Akka.Actor;
 using Akka.Cluster;
 
@@ -21,11 +22,11 @@ internal sealed class ShardAllocator(string typeName, string[] shards) : Untyped
     /// <summary>Gives the regions of new members time to register, so that the first node does not get all shards.</summary>
     private static readonly TimeSpan JoinDelay = TimeSpan.FromSeconds(2);
 
-    // Akka keeps these messages internal. An upgrade that renames them fails EagerShardsSpec.
+    // Akka keeps these messages internal.
     private static readonly Type GetShardHome = CoordinatorMessage("GetShardHome");
     private static readonly Type ShardHome = CoordinatorMessage("ShardHome");
-    private static readonly FieldInfo HomeShard = ShardHome.GetField("Shard")!;
-    private static readonly FieldInfo HomeRegion = ShardHome.GetField("Ref")!;
+    private static readonly FieldInfo HomeShard = AkkaInternals.Member<FieldInfo>(ShardHome, "Shard");
+    private static readonly FieldInfo HomeRegion = AkkaInternals.Member<FieldInfo>(ShardHome, "Ref");
 
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly HashSet<string> _pending = new(StringComparer.Ordinal);
@@ -36,8 +37,11 @@ internal sealed class ShardAllocator(string typeName, string[] shards) : Untyped
     /// <inheritdoc />
     public ITimerScheduler Timers { get; set; } = null!;
 
-    public static Props Props(string typeName, string[] shards) =>
-        Akka.Actor.Props.Create(() => new ShardAllocator(typeName, shards)).WithDeploy(Deploy.Local);
+    public static Props Props(string typeName, string[] shards)
+    {
+        AkkaInternals.Require(nameof(EagerShards.KeepShardsAllocated), static () => Activator.CreateInstance(GetShardHome, "0"));
+        return Akka.Actor.Props.Create(() => new ShardAllocator(typeName, shards)).WithDeploy(Deploy.Local);
+    }
 
     /// <inheritdoc />
     protected override void PreStart() => _cluster.Subscribe(Self, ClusterEvent.InitialStateAsEvents, typeof(ClusterEvent.IMemberEvent));

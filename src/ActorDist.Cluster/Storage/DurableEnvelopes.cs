@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
+using ActorDist.Cluster.Compatibility;
 using Akka.Cluster;
 using Akka.DistributedData;
 using Akka.DistributedData.Durable;
@@ -10,6 +11,13 @@ namespace ActorDist.Cluster.Storage;
 /// <summary>What Akka.DistributedData knows of a durable state and shows only to itself.</summary>
 internal static class DurableEnvelopes
 {
+    /// <summary>Fails if Akka lacks a member that is needed to read stored states, or to recognize deleted ones.</summary>
+    public static void CheckAkka() => AkkaInternals.Require("The durable store for CRDTs", static () =>
+    {
+        _ = Merge(new DurableDataEnvelope(Flag.False), Flag.True);
+        _ = typeof(DataEnvelope).Assembly.GetType("Akka.DistributedData.Internal.DeletedData", throwOnError: true);
+    });
+
     /// <summary>Which nodes are pruned from a state, and how far that has come.</summary>
     public static ImmutableDictionary<UniqueAddress, IPruningState> MarksOf(DurableDataEnvelope data) => EnvelopeOf(data).Pruning;
 

@@ -13,8 +13,11 @@ public static class NodeStorageHosting
     /// </summary>
     /// <param name="builder">The system's builder.</param>
     /// <param name="storage">The opened storage.</param>
-    public static AkkaConfigurationBuilder AddNodeStorage(this AkkaConfigurationBuilder builder, INodeStorage storage) =>
-        builder.AddSetup(new NodeStorageSetup(storage));
+    public static AkkaConfigurationBuilder AddNodeStorage(this AkkaConfigurationBuilder builder, INodeStorage storage)
+    {
+        DurableEnvelopes.CheckAkka();
+        return builder.AddSetup(new NodeStorageSetup(storage));
+    }
 
     /// <summary>Returns the storage that the system was given.</summary>
     /// <param name="system">The node's actor system.</param>

@@ -10,6 +10,7 @@ using ActorDist.Core.Quorum;
 using Google.Protobuf;
 using Xunit;
 using static ActorDist.Core.Quorum.QuorumProtocol;
+using Piece = ActorDist.Cluster.Replicas.Schema.Piece;
 using CoreDot = ActorDist.Core.Clocks.Dot;
 using CoreMessage = ActorDist.Core.Quorum.QuorumProtocol.Message;
 
@@ -89,7 +90,7 @@ public sealed class QuorumWireTests
         var pieces = new FramePieces();
         var all = FramePieces.Cut(Self, 1, frame.ToByteArray()).ToList();
         Assert.All(all, piece => Assert.InRange(piece.Bytes.Length, 1, FramePieces.PieceBytes));
-        var whole = all.Select(pieces.Take).ToList();
+        var whole = all.Select(piece => pieces.Take(piece, Frame.Parser)).ToList();
         Assert.All(whole[..^1], Assert.Null);
         Assert.Equal(frame, whole[^1]);
     }
@@ -101,8 +102,8 @@ public sealed class QuorumWireTests
         var first = FramePieces.Cut(Self, 1, FrameOf(3 * FramePieces.PieceBytes).ToByteArray()).ToList();
         var second = FramePieces.Cut(Self, 2, FrameOf(2 * FramePieces.PieceBytes).ToByteArray()).ToList();
         first.RemoveAt(1);
-        Assert.All(first, piece => Assert.Null(pieces.Take(piece)));
-        Assert.NotNull(second.Select(pieces.Take).ToList()[^1]);
+        Assert.All(first, piece => Assert.Null(pieces.Take(piece, Frame.Parser)));
+        Assert.NotNull(second.Select(piece => pieces.Take(piece, Frame.Parser)).ToList()[^1]);
     }
 
     [Theory]
@@ -114,7 +115,7 @@ public sealed class QuorumWireTests
     public void A_part_that_cannot_be_one_is_refused(int index, int count, int bytes)
     {
         var piece = new Piece { From = ReplicaWire.Encode(Self), Index = index, Count = count, Bytes = ByteString.CopyFrom(new byte[bytes]) };
-        Assert.Throws<FormatException>(() => new FramePieces().Take(piece));
+        Assert.Throws<FormatException>(() => new FramePieces().Take(piece, Frame.Parser));
     }
 
     private static Frame FrameOf(int bytes) => new()

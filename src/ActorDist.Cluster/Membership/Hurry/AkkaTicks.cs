@@ -1,11 +1,12 @@
 using System.Reflection;
+using System.Runtime.CompilerServices;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Membership.Hurry;
 
 /// <summary>
 /// What Akka.NET 1.5.74 sends itself when one of its timers is due. One that comes early does what a shorter interval would do, at no cost while nothing
-/// happens. Akka keeps the types internal, so they are bound by name; an upgrade that renames one fails a test.
+/// happens. Akka keeps the types internal, so they are bound by name.
 /// </summary>
 internal static class AkkaTicks
 {
@@ -35,6 +36,13 @@ internal static class AkkaTicks
     /// <summary>What an event of the type <see cref="SeenChanged"/> says.</summary>
     public static (bool IsConverged, IReadOnlySet<Address> SeenBy) Seen(object changed) =>
         ((bool)ValueOf(SeenChanged, "Convergence", changed), (IReadOnlySet<Address>)ValueOf(SeenChanged, "SeenBy", changed));
+
+    /// <summary>Uses every binding once.</summary>
+    public static void Probe()
+    {
+        _ = GossipTo(Address.AllSystems);
+        _ = Seen(RuntimeHelpers.GetUninitializedObject(SeenChanged));
+    }
 
     private static Type Find(string name) => Type.GetType(name, throwOnError: true)!;
 

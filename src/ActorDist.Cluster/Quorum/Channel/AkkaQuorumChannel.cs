@@ -14,6 +14,7 @@ internal sealed class AkkaQuorumChannel(ActorSystem system, NodeDirectory direct
 {
     private readonly ReplicaPeers _peers = new(system, directory, QuorumChannelActor.Name);
     private readonly ILoggingAdapter _log = Logging.GetLogger(system, typeof(AkkaQuorumChannel));
+    private readonly int _pieceBytes = Math.Min(FramePieces.PieceBytes, FramePieces.MessageLimit(system));
     private long _frames;
 
     /// <inheritdoc/>
@@ -22,7 +23,7 @@ internal sealed class AkkaQuorumChannel(ActorSystem system, NodeDirectory direct
         if (!_peers.TryGet(to, out var peer))
             return;
         var size = frame.CalculateSize();
-        if (size <= FramePieces.PieceBytes)
+        if (size <= _pieceBytes)
         {
             peer.Tell(new QuorumFrame(frame), ActorRefs.NoSender);
             return;
@@ -36,7 +37,7 @@ internal sealed class AkkaQuorumChannel(ActorSystem system, NodeDirectory direct
             return;
         }
 
-        foreach (var piece in FramePieces.Cut(ReplicaWire.Decode(frame.From), ++_frames, frame.ToByteArray()))
+        foreach (var piece in FramePieces.Cut(ReplicaWire.Decode(frame.From), ++_frames, frame.ToByteArray(), _pieceBytes))
             peer.Tell(new QuorumPiece(piece), ActorRefs.NoSender);
     }
 }

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Quorum.Replication;
+using ActorDist.Cluster.Replicas;
 using Akka.Actor;
 using Akka.Event;
 
@@ -17,7 +18,7 @@ internal sealed class QuorumChannelActor : ReceiveActor
     public QuorumChannelActor(QuorumEngine engine)
     {
         Receive<QuorumFrame>(frame => Take(() => frame.Frame, engine));
-        Receive<QuorumPiece>(piece => Take(() => _pieces.Take(piece.Piece), engine));
+        Receive<QuorumPiece>(piece => Take(() => _pieces.Take(piece.Piece, Schema.Frame.Parser), engine));
     }
 
     public static Props Props(QuorumEngine engine) => Akka.Actor.Props.Create(() => new QuorumChannelActor(engine));

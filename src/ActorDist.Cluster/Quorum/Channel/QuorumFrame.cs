@@ -6,4 +6,4 @@ internal sealed record QuorumFrame(Schema.Frame Frame) : IQuorumMessage;
 
 /// <summary>A part of a frame that is too large for one message.</summary>
 /// <param name="Piece">The part.</param>
-internal sealed record QuorumPiece(Schema.Piece Piece) : IQuorumMessage;
+internal sealed record QuorumPiece(Replicas.Schema.Piece Piece) : IQuorumMessage;

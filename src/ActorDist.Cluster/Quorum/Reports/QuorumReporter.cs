@@ -1,6 +1,6 @@
 using System.Globalization;
-using ActorDist.Cluster.Quorum.Channel;
 using ActorDist.Cluster.Quorum.Replication;
+using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Quorum;
 using Akka.Actor;
 using static ActorDist.Cluster.Quorum.Reports.QuorumReportProtocol;

@@ -2,6 +2,7 @@ using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
 using Akka.Actor;
+using Google.Protobuf;
 
 namespace ActorDist.Cluster.Registers.Channel;
 
@@ -11,11 +12,24 @@ namespace ActorDist.Cluster.Registers.Channel;
 internal sealed class AkkaReplicaChannel(ActorSystem system, NodeDirectory directory) : IReplicaChannel
 {
     private readonly ReplicaPeers _peers = new(system, directory, ReplicaChannelActor.Name);
+    private readonly int _limit = FramePieces.MessageLimit(system);
+    private long _frames;
 
     /// <inheritdoc/>
     public void Send(ReplicaId to, Schema.Frame frame)
     {
-        if (_peers.TryGet(to, out var peer))
+        if (!_peers.TryGet(to, out var peer))
+            return;
+
+        // Earlier releases do not know parts, so a frame is cut only if it could not be sent whole.
+        if (frame.CalculateSize() <= _limit)
+        {
             peer.Tell(new ReplicaFrame(frame), ActorRefs.NoSender);
+            return;
+        }
+
+        var size = Math.Min(_limit, FramePieces.PieceBytes);
+        foreach (var piece in FramePieces.Cut(ReplicaWire.Decode(frame.From), ++_frames, frame.ToByteArray(), size))
+            peer.Tell(new ReplicaPiece(piece), ActorRefs.NoSender);
     }
 }

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Registers.Replication;
+using ActorDist.Cluster.Replicas;
 using Akka.Actor;
 using Akka.Event;
 
@@ -14,17 +15,22 @@ internal sealed class ReplicaChannelActor : ReceiveActor
     public ReplicaChannelActor(ReplicaEngine engine)
     {
         var log = Context.GetLogger();
-        Receive<ReplicaFrame>(frame =>
+        var pieces = new FramePieces();
+        Receive<ReplicaFrame>(frame => Take(() => frame.Frame));
+        Receive<ReplicaPiece>(piece => Take(() => pieces.Take(piece.Piece, Schema.Frame.Parser)));
+
+        void Take(Func<Schema.Frame?> frame)
         {
             try
             {
-                engine.Post(ReceivedFrame.Decode(frame.Frame));
+                if (frame() is { } whole)
+                    engine.Post(ReceivedFrame.Decode(whole));
             }
             catch (FormatException e)
             {
                 log.Warning("A frame of another replica was dropped: {Error}", e.Message);
             }
-        });
+        }
     }
 
     public static Props Props(ReplicaEngine engine) => Akka.Actor.Props.Create(() => new ReplicaChannelActor(engine));

@@ -23,6 +23,7 @@ internal sealed class FoundingActor : ReceiveActor, IWithTimers
     private readonly Member _self;
     private readonly Core.Consensus.Founding _founding;
     private readonly bool _foundsByAge;
+    private readonly HashSet<string> _plain = new(StringComparer.Ordinal);
     private string? _said;
 
     /// <summary>Made by <see cref="Props"/>.</summary>
@@ -31,6 +32,11 @@ internal sealed class FoundingActor : ReceiveActor, IWithTimers
         (_engine, _directory, _self, _foundsByAge) = (engine, directory, self, isFounder is null);
         _founding = new Core.Consensus.Founding(isFounder ?? false, replicas);
         Receive<Ask>(_ => Sender.Tell(new Told(Standing)));
+        Receive<ActorIdentity>(identity =>
+        {
+            if (identity is { Subject: null, MessageId: string member })
+                _plain.Add(member);
+        });
         ReceiveAsync<Join>(JoinAsync);
         ReceiveAsync<Told>(told => DoAsync(_founding.Hear(Standing, told.Standing)));
         ReceiveAsync<Tick>(_ => LookAsync());
@@ -68,12 +74,31 @@ internal sealed class FoundingActor : ReceiveActor, IWithTimers
             return Task.CompletedTask;
         }
 
+        var members = _cluster.State.Members.Where(MayParticipate).ToList();
         if (_foundsByAge)
-            _founding.IsOldest = _cluster.State.Members.All(member => member.UniqueAddress.Equals(_cluster.SelfUniqueAddress) || _cluster.SelfMember.IsOlderThan(member));
+        {
+            // Two nodes that join through plain members may not see each other until they are Up.
+            var self = _cluster.SelfMember;
+            _founding.IsOldest = (_plain.Count == 0 || self.Status == Akka.Cluster.MemberStatus.Up)
+                && members.TrueForAll(member => member.UniqueAddress.Equals(_cluster.SelfUniqueAddress) || self.IsOlderThan(member));
+        }
+
         var others = Others().ToDictionary(node => ReplicaNodes.IdOf(node), node => node.Address);
         foreach (var address in others.Values)
             Peer(address).Tell(Ask.Instance);
-        return DoAsync(_founding.Look(Standing, _cluster.State.Members.Count, others.Keys));
+        return DoAsync(_founding.Look(Standing, members.Count, others.Keys));
+    }
+
+    /// <summary>A member without the role may be a replica of an earlier release. It counts until it confirms that it lacks this actor.</summary>
+    private bool MayParticipate(Akka.Cluster.Member member)
+    {
+        if (_cluster.IsParticipant(member, _directory))
+            return true;
+        var id = member.UniqueAddress.ToString();
+        if (_plain.Contains(id))
+            return false;
+        Peer(member.Address.ToString()).Tell(new Identify(id));
+        return true;
     }
 
     private async Task DoAsync(FoundingStep step)

@@ -32,6 +32,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly JoinBoard _board = JoinBoard.Get(Context.System);
     private readonly Dictionary<ReplicaId, Address> _heard = [];
+    private readonly HashSet<ReplicaId> _withMajority = [];
     private readonly Core.Consensus.Rejoining _rejoining = new();
     private readonly Parts _parts;
     private readonly long _began = Environment.TickCount64;
@@ -47,6 +48,8 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     {
         _parts = parts;
         Receive<Here>(Hear);
+        Receive<ActorIdentity>(identity => identity.Subject?.Tell(new Here(Look(Together()).Says, WantsAnswer: true)));
+        Receive<ClusterEvent.IClusterDomainEvent>(_ => Note([], static _ => true));
         Receive<Tick>(_ => Ask());
     }
 
@@ -54,11 +57,13 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     /// <param name="Engine">The node's engine.</param>
     /// <param name="Directory">The members' names and disks.</param>
     /// <param name="Book">Where the others were.</param>
+    /// <param name="Plain">The members without ActorDist.</param>
     /// <param name="Self">The node's disk and name.</param>
     /// <param name="Seeds">The members to join through.</param>
     /// <param name="OnFatal">Ends the node, or lets it start again.</param>
     public sealed record Parts(
-        ReplicaEngine Engine, NodeDirectory Directory, PeerBook Book, Core.Consensus.Member Self, IReadOnlyList<Address> Seeds, Action<Exception> OnFatal);
+        ReplicaEngine Engine, NodeDirectory Directory, PeerBook Book, PlainMembers Plain, Core.Consensus.Member Self,
+        IReadOnlyList<Address> Seeds, Action<Exception> OnFatal);
 
     /// <inheritdoc />
     public ITimerScheduler Timers { get; set; } = null!;
@@ -70,7 +75,15 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     public static Props Props(Parts parts) => Akka.Actor.Props.Create(() => new RejoiningActor(parts));
 
     /// <inheritdoc />
-    protected override void PreStart() => Timers.StartSingleTimer(nameof(Tick), Tick.Instance, TimeSpan.Zero);
+    protected override void PreStart()
+    {
+        if (_cluster.SelectsByRole())
+            _cluster.Subscribe(Self, ClusterEvent.InitialStateAsEvents, typeof(ClusterEvent.MemberUp));
+        Timers.StartSingleTimer(nameof(Tick), Tick.Instance, TimeSpan.Zero);
+    }
+
+    /// <inheritdoc />
+    protected override void PostStop() => _cluster.Unsubscribe(Self);
 
     private RejoiningStep Look(IReadOnlyCollection<ReplicaId> together) => _rejoining.Look(
         new Standing(_parts.Self, _parts.Engine.Cluster, _parts.Engine.Replica?.Configuration ?? Configuration.None), IsMember, together, Environment.TickCount64);
@@ -114,7 +127,12 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         var here = new Here(step.Says, WantsAnswer: true);
         // One that has just left may be ending. A connection that it takes and never answers would keep this node from its next start for 15 s.
         foreach (var peer in missing.Where(peer => !isSettled || _missing.Contains(peer)))
-            Context.ActorSelection(new RootActorPath(peer) / "user" / Name).Tell(here);
+        {
+            // A plain seed could not deserialize the message.
+            var mayBePlain = _cluster.SelectsByRole() && !_parts.Book.Of(_cluster.SelfAddress).Contains(peer);
+            Context.ActorSelection(new RootActorPath(peer) / "user" / Name).Tell(mayBePlain ? new Identify(Name) : here);
+        }
+
         _missing = missing;
         Do(step);
 
@@ -135,6 +153,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     {
         var (other, now) = (here.Whereabouts, Environment.TickCount64);
         _heard[other.Standing.Self.Id] = Sender.Path.Address;
+        _ = other.HasMajority ? _withMajority.Add(other.Standing.Self.Id) : _withMajority.Remove(other.Standing.Self.Id);
         var isNews = _rejoining.Hear(other, now);
         var together = Together();
         var step = Look(together);
@@ -152,7 +171,13 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     private void Do(RejoiningStep step)
     {
         var now = Environment.TickCount64;
-        if (step.StartAgain is { } reason)
+        var plain = _parts.Plain.Addresses.Where(address => !address.Equals(_cluster.SelfAddress)).ToList();
+        if (step.StartAgain is not null && plain.Count > 0 && _cluster.State.Members.IsEmpty)
+        {
+            // The others got into the plain members' cluster first. This node is in none yet, so it can follow them without a restart.
+            _hasBegun = false;
+        }
+        else if (step.StartAgain is { } reason)
         {
             Timers.CancelAll();
             Note(_heard, static _ => true);
@@ -166,7 +191,16 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         }
         else if (step.Join is { } disk)
         {
-            Attempt(now, "The node is rejoining its cluster", () => _cluster.JoinSeedNodes([_heard[disk]]));
+            // A peer without a majority may itself be waiting to join the plain members.
+            Address[] through = [_heard[disk], .. _withMajority.Contains(disk) ? [] : plain];
+            Attempt(now, "The node is rejoining its cluster", () => _cluster.JoinSeedNodes(through));
+        }
+        else if (step.Begin && plain.Count > 0)
+        {
+            // Akka lets the first address form a cluster if no other answers. A plain first seed will do so, so this node must not.
+            _hasBegun = true;
+            Address[] through = _parts.Seeds is [var first, ..] && plain.Contains(first) ? [.. plain] : [_cluster.SelfAddress, .. plain];
+            Attempt(now, $"The node is rejoining through {string.Join(", ", plain)}", () => _cluster.JoinSeedNodes(through));
         }
         else if (step.Begin)
         {
@@ -216,6 +250,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         try
         {
             _parts.Book.Note(nodes, isOfInterest);
+            _parts.Plain.Note(_cluster, _parts.Directory, _parts.Seeds);
         }
         catch (IOException e)
         {

@@ -10,7 +10,7 @@ namespace ActorDist.Cluster.Registers.Replication;
 /// <param name="channel">Where frames leave.</param>
 internal sealed class OutgoingFrames(ReplicaId self, IReplicaChannel channel)
 {
-    /// <summary>A frame leaves once its blocks pass this many bytes; with one block more it stays well under every frame limit.</summary>
+    /// <summary>A frame leaves once its blocks pass this many bytes.</summary>
     private const int FrameBytes = 256 * 1024;
 
     /// <summary>What a message takes beside its blocks, roughly.</summary>

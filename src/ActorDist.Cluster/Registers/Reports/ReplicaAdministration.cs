@@ -47,7 +47,7 @@ internal sealed class ReplicaAdministration(
     public async Task<IReadOnlyList<Keys>> ListAsync(string kind, string after, int limit)
     {
         var configuration = View.Configuration;
-        var question = new ListKeys(kind, after, limit);
+        var question = new ListKeys(kind, after, Math.Min(limit, FramePieces.MessageLimit(system) / (RegisterKey.MaxBytes + 4)));
         List<Keys> answers = [];
         var votes = 0u;
         await foreach (var asked in Task.WhenEach(Replicas().Select(node => _survey.AskAsync<Keys>(node, question))))

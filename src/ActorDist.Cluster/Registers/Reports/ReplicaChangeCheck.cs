@@ -75,7 +75,9 @@ internal sealed class ReplicaChangeCheck(ActorSystem system, NodeDirectory direc
     private async Task WaitForDirectoryAsync(CancellationToken cancellation)
     {
         var cluster = Akka.Cluster.Cluster.Get(system);
-        for (var poll = 0; poll < DirectoryPolls && directory.Nodes.Count() < cluster.State.Members.Count; poll++)
+        for (var poll = 0; poll < DirectoryPolls && directory.Nodes.Count() < Expected(); poll++)
             await Task.Delay(PollInterval, cancellation);
+
+        int Expected() => cluster.State.Members.Count(member => cluster.IsParticipant(member, directory));
     }
 }

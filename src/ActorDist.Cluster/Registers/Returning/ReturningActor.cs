@@ -134,7 +134,7 @@ internal sealed class ReturningActor : ReceiveActor, IWithTimers
     }
 
     private IEnumerable<ActorSelection> Peers() => _cluster.State.Members
-        .Where(member => !member.Address.Equals(_cluster.SelfAddress))
+        .Where(member => !member.Address.Equals(_cluster.SelfAddress) && _cluster.IsParticipant(member, _parts.Nodes))
         .Select(member => Context.ActorSelection(new RootActorPath(member.Address) / "user" / Name));
 
     private void Save()

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using Akka.Actor;
@@ -41,6 +42,7 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly ReplicaId _self;
     private readonly ChosenFeed _feed;
+    private readonly int _keysPerMessage = Math.Min(KeysPerMessage, FramePieces.MessageLimit(Context.System) / (RegisterKey.MaxBytes + 4));
     private readonly NodeDirectory _directory;
     private readonly IConsensus _consensus;
     private List<ActorSelection> _peers = [];
@@ -158,7 +160,7 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
             UpdateFeed(key);
         }
 
-        foreach (var keys in _watched.Keys.Chunk(KeysPerMessage))
+        foreach (var keys in _watched.Keys.Chunk(_keysPerMessage))
             Tell(keys);
         foreach (var (key, subscribers) in _subscribed.ToArray())
         {

@@ -1,9 +1,9 @@
 using System.Runtime.InteropServices;
-using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
+using Akka.Actor;
 using Google.Protobuf;
 
-namespace ActorDist.Cluster.Quorum.Channel;
+namespace ActorDist.Cluster.Replicas;
 
 /// <summary>
 /// Cuts frames that hold a large object into parts well under Akka's frame limit, and puts them together again. Akka.Remote delivers from
@@ -20,32 +20,41 @@ internal sealed class FramePieces
     /// <summary>Senders whose frames are put together at once: the most replicas of a cluster, twice.</summary>
     private const int MaxSenders = 128;
 
+    /// <summary>Reserved for Akka's envelope, which holds two actor paths.</summary>
+    private const int EnvelopeBytes = 4096;
+
     private readonly Dictionary<ReplicaId, Partial> _partials = [];
+
+    /// <summary>The largest message that fits the actor system's <c>maximum-frame-size</c>. Akka.Remote drops larger ones.</summary>
+    public static int MessageLimit(ActorSystem system) =>
+        (int)(system.Settings.Config.GetByteSize("akka.remote.dot-netty.tcp.maximum-frame-size", null) ?? PieceBytes) - EnvelopeBytes;
 
     /// <summary>The parts of a frame.</summary>
     /// <param name="from">The sender.</param>
     /// <param name="number">The sender's number of the frame.</param>
     /// <param name="frame">The encoded frame, which must not change.</param>
-    public static IEnumerable<Schema.Piece> Cut(ReplicaId from, long number, ReadOnlyMemory<byte> frame)
+    /// <param name="size">The largest part, at most <see cref="PieceBytes"/>.</param>
+    public static IEnumerable<Schema.Piece> Cut(ReplicaId from, long number, ReadOnlyMemory<byte> frame, int size = PieceBytes)
     {
-        var count = (frame.Length + PieceBytes - 1) / PieceBytes;
+        var count = (frame.Length + size - 1) / size;
         for (var index = 0; index < count; index++)
         {
-            var start = index * PieceBytes;
+            var start = index * size;
             yield return new Schema.Piece
             {
                 From = ReplicaWire.Encode(from),
                 Frame = number,
                 Index = index,
                 Count = count,
-                Bytes = ReplicaWire.Share(frame.Slice(start, Math.Min(PieceBytes, frame.Length - start))),
+                Bytes = ReplicaWire.Share(frame.Slice(start, Math.Min(size, frame.Length - start))),
             };
         }
     }
 
     /// <summary>Takes the next part of a sender's frame; the frame when it was the last one.</summary>
     /// <exception cref="FormatException">The part cannot be one.</exception>
-    public Schema.Frame? Take(Schema.Piece piece)
+    public T? Take<T>(Schema.Piece piece, MessageParser<T> parser)
+        where T : class, IMessage<T>
     {
         if (piece.Count is < 1 or > MaxFrameBytes / PieceBytes || piece.Index < 0 || piece.Index >= piece.Count
             || piece.Bytes.Length > PieceBytes)
@@ -75,10 +84,11 @@ internal sealed class FramePieces
         if (partial.Pieces.Count < piece.Count)
             return null;
         _partials.Remove(from);
-        return Join(partial.Pieces);
+        return Join(partial.Pieces, parser);
     }
 
-    private static Schema.Frame Join(List<ByteString> pieces)
+    private static T Join<T>(List<ByteString> pieces, MessageParser<T> parser)
+        where T : IMessage<T>
     {
         var bytes = new byte[pieces.Sum(piece => piece.Length)];
         var at = 0;
@@ -90,7 +100,7 @@ internal sealed class FramePieces
 
         try
         {
-            return Schema.Frame.Parser.ParseFrom(bytes);
+            return parser.ParseFrom(bytes);
         }
         catch (InvalidProtocolBufferException e)
         {

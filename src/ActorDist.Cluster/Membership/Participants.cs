@@ -1,0 +1,18 @@
+using Akka.Cluster;
+
+namespace ActorDist.Cluster.Membership;
+
+/// <summary>Selects the members that run ActorDist. In an application's cluster, seed nodes and front ends may not.</summary>
+internal static class Participants
+{
+    /// <summary>The role of members that call <c>AddActorDist</c>.</summary>
+    public const string Role = "actordist";
+
+    /// <summary>Whether the cluster may have plain members. A node without the role takes every member for a participant.</summary>
+    public static bool SelectsByRole(this Akka.Cluster.Cluster cluster) => cluster.SelfRoles.Contains(Role);
+
+    /// <summary>Earlier releases have no role. They count once they have introduced themselves to the directory.</summary>
+    public static bool IsParticipant(this Akka.Cluster.Cluster cluster, Member member, NodeDirectory directory) =>
+        !cluster.SelectsByRole() || member.HasRole(Role)
+        || directory.Nodes.Any(node => string.Equals(node.Address, member.Address.ToString(), StringComparison.Ordinal));
+}
