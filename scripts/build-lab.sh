@@ -54,11 +54,11 @@ progress() { printf '%5d s  %s\n' "$SECONDS" "$*" >&2; }
 
 # Reports each project once, and shows that a long step is still running.
 follow() {
-  local line began
+  local line began built='^ +([A-Za-z.]+) -> '
   while true; do
     began=$SECONDS
     if IFS= read -r -t 10 line; then
-      if [[ $line =~ ^\ +([A-Za-z.]+)\ -\>\  ]] && ! grep -qxF -- "$line" "$log"; then
+      if [[ $line =~ $built ]] && ! grep -qxF -- "$line" "$log"; then
         progress "built ${BASH_REMATCH[1]}"
       fi
       echo "$line" >>"$log"

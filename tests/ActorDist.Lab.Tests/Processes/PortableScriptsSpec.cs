@@ -12,6 +12,7 @@ public sealed class PortableScriptsSpec
     [InlineData(@"\b(mapfile|readarray|coproc|wait -n|(declare|local) -[An])\b|\$\{\w+(,|\^)|&>>|\|&", "requires bash 4")]
     [InlineData(@"(?s)\b(?<array>\w+)=\(\).*(?<!\+)""\$\{\k<array>\[@\]\}""", "bash 3.2 treats an empty array as unset")]
     [InlineData(@"\$\? -gt 128", "read returns 1 after a timeout in bash 3.2")]
+    [InlineData(@"=~ [^$]", "keep the pattern in a variable, because bash versions parse it differently")]
     [InlineData(@"sed .*/p\}", "BSD sed requires a semicolon before }")]
     [InlineData(@"(?<!-)\b(realpath|readlink -f|nproc|timeout -|setsid|xargs -r|sed -i|grep -P|stat -c|date -d|paste -sd,\))", "GNU only")]
     public void Should_avoid_constructs_that_fail_on_macOS(string pattern, string reason) => Assert.All(Scripts, script =>
