@@ -1,3 +1,4 @@
+using System.Reflection;
 using ActorDist.Simulation.Disks;
 using ActorDist.Simulation.Networking;
 using ActorDist.Simulation.Scheduling;
@@ -11,6 +12,12 @@ internal sealed class Machine(string name)
 
     /// <summary>An unhandled exception has ended the process.</summary>
     public Action<Exception> Crashed { get; init; } = e => Simulator.Stop($"Unhandled exception on {name}: {e}");
+
+    /// <summary>The process has ended, for any reason.</summary>
+    public Action? Ended { get; init; }
+
+    /// <summary>The entry assembly of its processes.</summary>
+    public Assembly? Program { get; init; } = Assembly.GetEntryAssembly();
 
     /// <summary>The machine that runs the calling code.</summary>
     public static Machine Current => Scheduler.Current.Machine;
@@ -62,6 +69,7 @@ internal sealed class Machine(string name)
             return;
         Scheduler.End(_process!);
         Network.CloseSockets(_process!);
+        Ended?.Invoke();
     }
 
     /// <summary>Ends the process and drops or tears unsynced writes. Peers hear nothing until the next start.</summary>

@@ -1,7 +1,9 @@
+using System.ComponentModel;
 using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
 using System.Net.Sockets;
 using System.Runtime.CompilerServices;
+using ActorDist.Simulation.Disks;
 using ActorDist.Simulation.Runtime;
 using ActorDist.Simulation.Scheduling;
 
@@ -10,19 +12,26 @@ namespace ActorDist.Simulation;
 /// <summary>Runs one simulation in a process that <see cref="PrivateRuntime"/> started. Disks are folders in the working directory.</summary>
 internal static class Simulator
 {
+    /// <summary>A path to the working directory that is the same in every run.</summary>
+    public const string WorkingDirectory = "/proc/self/cwd";
+
+    private static readonly TimeSpan StepTimeout = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan RunTimeout = TimeSpan.FromMinutes(15);
     private static readonly TimeSpan WatchInterval = TimeSpan.FromMilliseconds(50);
     private static volatile StrongBox<string?>? Outcome;
+
+    /// <summary>Sees each call that the simulator rejects, before the program can catch the exception.</summary>
+    public static Action<string>? Rejected { get; set; }
 
     /// <summary>Runs a scenario on a machine of its own, and acts as the watchdog until it ends.</summary>
     /// <param name="seed">Decides the order of steps, all latencies and all random numbers.</param>
     /// <param name="scenario">Starts machines, injects faults and acts as the client.</param>
     /// <param name="stepTimeout">The real time that one step may take.</param>
-    /// <param name="timeout">The real time that the whole run may take.</param>
     /// <returns>Null if the scenario ran to its end and can be replayed; otherwise the reason.</returns>
-    public static string? Run(long seed, Func<Task> scenario, TimeSpan stepTimeout, TimeSpan timeout)
+    public static string? Run(long seed, Func<Task> scenario, TimeSpan? stepTimeout = null)
     {
         if (!Hooks.AreAvailable)
-            throw new InvalidOperationException("This process does not run on the patched runtime. Start it with PrivateRuntime.StartInfo.");
+            throw new InvalidOperationException("This process does not run on the patched runtime. Start it with PrivateRuntime.RunAsync.");
         InitializeOutside();
         Scheduler.Random = new SplitMix((ulong)seed);
         EntropyHooks.Seed = Scheduler.Random.Next();
@@ -33,7 +42,9 @@ internal static class Simulator
         });
         Hooks.Install();
         Scheduler.Start();
-        return Watch(stepTimeout, timeout)
+        var failure = Watch(stepTimeout ?? StepTimeout);
+        Scheduling.Trace.Log?.Flush();
+        return failure
             ?? (Hooks.OutsideCalls is [var call, ..] ? $"A thread outside the simulation called {call}, so the run may not replay." : null);
     }
 
@@ -49,33 +60,49 @@ internal static class Simulator
         throw new UnreachableException();
     }
 
+    /// <summary>The exception for a call that cannot be simulated.</summary>
+    public static NotSupportedException Reject(string reason)
+    {
+        Rejected?.Invoke(reason);
+        return new NotSupportedException(reason);
+    }
+
     private static void InitializeOutside()
     {
+        // Not set by the parent process, because a debugger looks for the runtime's pipes in the real temporary folder.
+        Environment.SetEnvironmentVariable("TMPDIR", WorkingDirectory);
         // The first call spins until the Stopwatch advances, which virtual time never does within a step.
         Thread.GetCurrentProcessorId();
         // The first socket starts the epoll thread, which would take the baton into a native wait.
         RuntimeHelpers.RunClassConstructor(typeof(Socket).Assembly.GetType("System.Net.Sockets.SocketAsyncEngine", throwOnError: true)!.TypeHandle);
+        try
+        {
+            // The disks are temporary, so the real syncs of RocksDB and SQLite would only cost time.
+            IgnoredSyncs.Begin();
+        }
+        catch (Win32Exception e)
+        {
+            Console.Error.WriteLine($"The run is slower, because real syncs cannot be turned off: {e.Message}");
+        }
     }
 
-    private static string? Watch(TimeSpan stepTimeout, TimeSpan timeout)
+    /// <summary>Counts its own sleeps instead of reading a clock, so time at a breakpoint or in a stopped process does not count.</summary>
+    private static string? Watch(TimeSpan stepTimeout)
     {
-        var (run, step, steps) = (Stopwatch.StartNew(), Stopwatch.StartNew(), 0L);
+        var (run, step, steps) = (TimeSpan.Zero, TimeSpan.Zero, 0L);
         for (; Outcome is null; Thread.Sleep(WatchInterval))
         {
-            if (steps != Scheduler.Steps)
-            {
-                steps = Scheduler.Steps;
-                step.Restart();
-            }
-
-            if (steps > 0 && step.Elapsed > stepTimeout)
+            if (Debugger.IsAttached)
+                continue;
+            (run, step, steps) = (run + WatchInterval, steps == Scheduler.Steps ? step + WatchInterval : TimeSpan.Zero, Scheduler.Steps);
+            if (steps > 0 && step > stepTimeout)
             {
                 return $"Step {steps} on {Scheduler.Current.Name} did not end within {stepTimeout.TotalSeconds:0} s of real time. "
                     + "It may loop for ever or wait in native code.";
             }
 
-            if (run.Elapsed > timeout)
-                return $"The run did not end within {timeout.TotalSeconds:0} s of real time; it reached {Scheduler.Now.TotalSeconds:0.0} s.";
+            if (run > RunTimeout)
+                return $"The run did not end within {RunTimeout.TotalSeconds:0} s of real time; it reached {Scheduler.Now.TotalSeconds:0.0} s.";
         }
 
         return Outcome.Value;

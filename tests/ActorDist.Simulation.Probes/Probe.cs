@@ -99,7 +99,7 @@ internal static class Probe
     public static Task Unsupported()
     {
         Report(() => new UdpClient().Dispose());
-        Report(() => Dns.GetHostAddresses("localhost"));
+        Report(() => Dns.GetHostEntry(Dns.GetHostAddresses("localhost").Single()));
         return Task.CompletedTask;
     }
 

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Probes;
 using ActorDist.Simulation.Runtime;
@@ -10,19 +9,17 @@ if (Hooks.AreAvailable)
     // The console starts a thread on first use.
     Console.Write("");
     var stepTimeout = TimeSpan.FromSeconds(probe is nameof(Probe.EndlessLoop) ? 1 : 60);
-    if (Simulator.Run(seed, typeof(Probe).GetMethod(probe)!.CreateDelegate<Func<Task>>(), stepTimeout, TimeSpan.FromMinutes(2)) is { } failure)
+    if (Simulator.Run(seed, typeof(Probe).GetMethod(probe)!.CreateDelegate<Func<Task>>(), stepTimeout) is { } failure)
         Console.WriteLine(failure);
     Simulator.Exit(0);
 }
 
 try
 {
-    var start = PrivateRuntime.Prepare(Path.Combine(AppContext.BaseDirectory, "../../../simulation-runtime"))
-        .StartInfo(seed, [typeof(Probe).Assembly.Location, .. args]);
-    start.WorkingDirectory = Directory.CreateTempSubdirectory().FullName;
-    using var process = Process.Start(start)!;
-    process.WaitForExit();
-    return process.ExitCode;
+    var (exitCode, error) = await PrivateRuntime.Prepare(Path.Combine(AppContext.BaseDirectory, "../../../simulation-runtime"))
+        .RunAsync(seed, Path.GetTempPath(), [typeof(Probe).Assembly.Location, .. args], configure: null, CancellationToken.None);
+    Console.Error.Write(error);
+    return exitCode;
 }
 catch (PlatformNotSupportedException e)
 {

@@ -10,6 +10,14 @@ namespace Shop;
 /// <summary>The shop's start-up code. AddFaults is the only line added for the tests.</summary>
 public static class ShopHosting
 {
+    private const string FastFailover = """
+        split-brain-resolver.stable-after = 1s
+        # A busy minority can notice a partition seconds late. Its cash desk must stop before the next one starts.
+        down-removal-margin = 5s
+        failure-detector.acceptable-heartbeat-pause = 1s
+        sharding.distributed-data.majority-min-cap = 2
+        """;
+
     public static AkkaConfigurationBuilder AddShop(this AkkaConfigurationBuilder akka, ShopOptions options) => akka
         .AddHocon(
             $$"""
@@ -17,11 +25,7 @@ public static class ShopHosting
               loglevel = WARNING
               cluster {
                 {{(options.GoesOnAlone ? "downing-provider-class = \"Akka.Cluster.AutoDowning, Akka.Cluster\", auto-down-unreachable-after = 1s" : "")}}
-                split-brain-resolver.stable-after = 1s
-                # A busy minority can notice a partition seconds late. Its cash desk must stop before the next one starts.
-                down-removal-margin = 5s
-                failure-detector.acceptable-heartbeat-pause = 1s
-                sharding.distributed-data.majority-min-cap = 2
+                {{(options.DefaultTimeouts ? "" : FastFailover)}}
               }
               persistence {
                 snapshot-store.plugin = "akka.persistence.no-snapshot-store"
@@ -36,7 +40,7 @@ public static class ShopHosting
             """,
             HoconAddMode.Prepend)
         .WithRemoting("127.0.0.1", options.Port)
-        .WithClustering(new ClusterOptions { SeedNodes = [options.Seed] })
+        .WithClustering(new ClusterOptions { SeedNodes = options.Seed.Split(',') })
         .AddFaults()
         .WithShardRegion<Visits>(
             "visits",

@@ -1,6 +1,6 @@
 namespace Shop;
 
-/// <summary>Each switch introduces a bug that the tests detect.</summary>
+/// <summary>The first three switches each introduce a bug that the tests detect. Commas separate several seed nodes.</summary>
 public sealed record ShopOptions(int Port, string Seed, string Database)
 {
     /// <summary>Visits are kept only in memory, so they are lost when their node dies.</summary>
@@ -11,4 +11,7 @@ public sealed record ShopOptions(int Port, string Seed, string Database)
 
     /// <summary>An entry is acknowledged before it is saved.</summary>
     public bool ThanksFirst { get; init; }
+
+    /// <summary>Keeps Akka's default timeouts, with which a failover takes about 50 seconds.</summary>
+    public bool DefaultTimeouts { get; init; }
 }

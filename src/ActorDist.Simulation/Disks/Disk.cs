@@ -12,9 +12,9 @@ internal sealed class Disk(string name)
 
     private static readonly TimeSpan LeastSyncTime = TimeSpan.FromMicroseconds(200);
     private static readonly TimeSpan MostSyncTime = TimeSpan.FromMilliseconds(4);
+    private static int Mounts;
 
     private readonly Dictionary<string, UnsyncedFile> _unsynced = new(StringComparer.Ordinal);
-    private int _mounts;
 
     /// <summary>The folder, which changes with each process. The path is the same in every run, as programs may send it to each other.</summary>
     public string Root { get; private set; } = "";
@@ -41,7 +41,7 @@ internal sealed class Disk(string name)
     public void Remount()
     {
         var (old, detached) = (Root, $"{Root}.old");
-        Root = $"/proc/self/cwd/{name}-{++_mounts}";
+        Root = $"{Simulator.WorkingDirectory}/{name}-{++Mounts}";
         Directory.CreateDirectory(Root);
         if (!Directory.Exists(old))
             return;

@@ -19,10 +19,14 @@ internal static class Network
     /// <summary>Sockets that are open, or that still have packets to send.</summary>
     public static List<TcpSocket> Sockets { get; } = [];
 
+    /// <summary>The first attempt to connect to each port that has never had a listener. The program may expect a real server there.</summary>
+    public static SortedDictionary<int, string> UnknownPorts { get; } = [];
+
     public static Link Between(Machine from, Machine to) =>
         Links.TryGetValue((from, to), out var link) ? link : Links[(from, to)] = new Link(from, to);
 
-    public static TimeSpan ArrivalOver(Link link) => Scheduler.Now + link.Delay + Scheduler.Random.Between(LeastLatency, MostLatency);
+    public static TimeSpan ArrivalOver(Link link, int bytes = 0) =>
+        Scheduler.Now + link.Delay + (link.Shaper?.Invoke(bytes) ?? TimeSpan.Zero) + Scheduler.Random.Between(LeastLatency, MostLatency);
 
     public static int FreePort()
     {

@@ -14,7 +14,6 @@ namespace ActorDist.Simulation.Networking;
 internal static unsafe class SocketHooks
 {
     private const string Sockets = "System.Net.Sockets";
-    private const string Dns = "System.Net.NameResolution";
     private const int PollIn = 1;
     private const int PollOut = 4;
     private const int ReadAndWriteEvents = 3;
@@ -30,12 +29,8 @@ internal static unsafe class SocketHooks
     public static void RequireTcp(AddressFamily family, SocketType type)
     {
         if (type != SocketType.Stream || family is not (AddressFamily.InterNetwork or AddressFamily.InterNetworkV6))
-            throw new NotSupportedException($"new Socket({family}, {type}) is not simulated. Only TCP is.");
+            throw Simulator.Reject($"new Socket({family}, {type}) is not simulated. Only TCP is.");
     }
-
-    [Hook("System.Net.NameResolutionPal::TryGetAddrInfo", Dns, Before = true)]
-    [Hook("System.Net.NameResolutionPal::TryGetNameInfo", Dns, Before = true)]
-    public static void RejectDns(object name) => throw new NotSupportedException($"The DNS lookup of '{name}' is not simulated. Use 127.0.0.1.");
 
     /// <summary>Keeps sockets out of epoll, and makes blocking calls wait for our readiness events as asynchronous ones do.</summary>
     [Hook("System.Net.Sockets.SocketAsyncContext::TryRegister", Sockets)]
@@ -79,7 +74,7 @@ internal static unsafe class SocketHooks
     {
         var remote = Read(new ReadOnlySpan<byte>(address, length));
         if (!IPAddress.IsLoopback(remote.Address))
-            throw new NotSupportedException($"Socket.Connect({remote}) would leave the simulation. Use 127.0.0.1.");
+            throw Simulator.Reject($"Socket.Connect({remote}) would leave the simulation. Use 127.0.0.1.");
         Of(handle).Connect(remote);
         return Errno.InProgress;
     }

@@ -9,7 +9,7 @@ internal sealed class TcpSocket
     // Linux sends a SYN again after 1, 2, 4 ... seconds, and gives up after 127 s.
     private const int ConnectAttempts = 7;
 
-    private readonly Queue<Action<TcpSocket>> _unsent = new();
+    private readonly Queue<(Action<TcpSocket> Arrive, int Length)> _unsent = new();
     private readonly Queue<byte[]> _received = new();
     private readonly Queue<TcpSocket> _backlog = new();
     private TimeSpan _lastArrival;
@@ -51,13 +51,19 @@ internal sealed class TcpSocket
         return Errno.None;
     }
 
-    public void Listen() => Network.Listeners[Local.Port] = this;
+    public void Listen()
+    {
+        Network.Listeners[Local.Port] = this;
+        Network.UnknownPorts.Remove(Local.Port);
+    }
 
     public TcpSocket? Accept() => _backlog.TryDequeue(out var connection) ? connection : null;
 
     public void Connect(IPEndPoint remote)
     {
         Bind(new IPEndPoint(remote.Address, 0));
+        if (!Network.Listeners.ContainsKey(remote.Port))
+            Network.UnknownPorts.TryAdd(remote.Port, $"Socket.Connect({IPAddress.Loopback}:{remote.Port}) on {Owner.Name}");
         SendSyn(remote.Port, attempt: 0);
     }
 
@@ -66,7 +72,7 @@ internal sealed class TcpSocket
         if (Peer is null || _sendEnded || Error != Errno.None)
             return Errno.BrokenPipe;
         if (bytes.Length > 0)
-            Enqueue(peer => peer.Deliver(bytes));
+            Enqueue(peer => peer.Deliver(bytes), bytes.Length);
         return Errno.None;
     }
 
@@ -125,7 +131,8 @@ internal sealed class TcpSocket
     {
         while (_unsent.Count > 0 && Link.IsUp)
         {
-            var (packet, arrival) = (_unsent.Dequeue(), Network.ArrivalOver(Link));
+            var (packet, length) = _unsent.Dequeue();
+            var arrival = Network.ArrivalOver(Link, length);
             _lastArrival = arrival > _lastArrival ? arrival : _lastArrival;
             Scheduler.At(_lastArrival, () => packet(Peer!));
         }
@@ -138,7 +145,7 @@ internal sealed class TcpSocket
     {
         var target = Network.Listeners.GetValueOrDefault(port)?.Owner.Machine ?? Owner.Machine;
         var link = Network.Between(Owner.Machine, target);
-        link.Packets++;
+        link.CountPacket();
         Scheduler.At(Network.ArrivalOver(link), () =>
         {
             if (_closed)
@@ -162,10 +169,10 @@ internal sealed class TcpSocket
         Notify();
     }
 
-    private void Enqueue(Action<TcpSocket> packet)
+    private void Enqueue(Action<TcpSocket> packet, int length = 0)
     {
-        Link.Packets++;
-        _unsent.Enqueue(packet);
+        Link.CountPacket();
+        _unsent.Enqueue((packet, length));
         Transmit();
     }
 

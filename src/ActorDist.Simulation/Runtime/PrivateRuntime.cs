@@ -16,18 +16,20 @@ internal sealed class PrivateRuntime
 
     private PrivateRuntime(string root) => _root = root;
 
+    /// <summary>Why the simulator cannot run on this platform, or null.</summary>
+    public static string? Unsupported =>
+        OperatingSystem.IsLinux() && RuntimeInformation.ProcessArchitecture == Architecture.X64 && Environment.Version.Major == 10
+            ? null
+            : $"The simulator requires .NET 10 on Linux x64. This is .NET {Environment.Version} on {RuntimeInformation.RuntimeIdentifier}.";
+
     /// <summary>Finds the copy in a cache folder, or creates it there.</summary>
     /// <param name="cache">The folder. A copy takes about 110 MB.</param>
     /// <param name="crossgen">The crossgen2 program, to compile the patched assemblies to machine code. Null leaves them as IL.</param>
     /// <exception cref="PlatformNotSupportedException">The message says what is not supported.</exception>
     public static PrivateRuntime Prepare(string cache, string? crossgen = null)
     {
-        if (!OperatingSystem.IsLinux() || RuntimeInformation.ProcessArchitecture != Architecture.X64 || Environment.Version.Major != 10)
-        {
-            throw new PlatformNotSupportedException(
-                $"The simulator requires .NET 10 on Linux x64. This is .NET {Environment.Version} on {RuntimeInformation.RuntimeIdentifier}.");
-        }
-
+        if (Unsupported is { } reason)
+            throw new PlatformNotSupportedException(reason);
         var plain = Path.GetFullPath(Path.Combine(cache, $"{Environment.Version}-{Fingerprint()}"));
         var compiled = $"{plain}-compiled";
         var root = crossgen is not null || Directory.Exists(compiled) ? compiled : plain;
@@ -36,12 +38,45 @@ internal sealed class PrivateRuntime
         return new PrivateRuntime(root);
     }
 
-    /// <summary>Describes a process that runs one simulation. Static fields outlive a run, so each run needs a new process.</summary>
+    /// <summary>Runs one simulation. Static fields outlive a run, so each run needs a new process. Its watchdog bounds the wait.</summary>
     /// <param name="seed">The seed that the program will pass to <see cref="Simulator.Run"/>.</param>
+    /// <param name="folder">The parent of the working directory, which is deleted afterwards.</param>
     /// <param name="arguments">The program's assembly, followed by its arguments.</param>
-    public ProcessStartInfo StartInfo(long seed, params IEnumerable<string> arguments) => new(Path.Combine(_root, "dotnet"), arguments)
+    /// <param name="configure">Changes the environment or fills the working directory.</param>
+    /// <param name="cancellation">Kills the process.</param>
+    /// <returns>The exit code and the standard error.</returns>
+    public async Task<(int ExitCode, string Error)> RunAsync(
+        long seed, string folder, IEnumerable<string> arguments, Action<ProcessStartInfo>? configure, CancellationToken cancellation)
+    {
+        var start = StartInfo(seed, arguments);
+        // Each collection scans the stacks of all simulated threads, so fewer are faster. This is 128 MiB in hexadecimal.
+        start.Environment.TryAdd("DOTNET_GCgen0size", "8000000");
+        // Settings from the caller's environment would make a seed mean different things to different people.
+        foreach (var name in start.Environment.Keys.Where(IsSetting).ToList())
+            start.Environment.Remove(name);
+        start.WorkingDirectory = Directory.CreateDirectory(Path.Combine(folder, $"disks-{Guid.NewGuid():N}")).FullName;
+        try
+        {
+            configure?.Invoke(start);
+            using var process = Process.Start(start)!;
+            await using var kill = cancellation.Register(process.Kill);
+            var error = await process.StandardError.ReadToEndAsync(CancellationToken.None);
+            await process.WaitForExitAsync(CancellationToken.None);
+            cancellation.ThrowIfCancellationRequested();
+            return (process.ExitCode, error);
+        }
+        finally
+        {
+            Directory.Delete(start.WorkingDirectory, recursive: true);
+        }
+
+        static bool IsSetting(string name) => name.Split('_') is ["OTEL", ..] or ["ACTORDIST", not "SIMULATION", ..];
+    }
+
+    private ProcessStartInfo StartInfo(long seed, IEnumerable<string> arguments) => new(Path.Combine(_root, "dotnet"), arguments)
     {
         UseShellExecute = false,
+        RedirectStandardError = true,
         Environment =
         {
             [Patcher.HashSeedVariable] = $"{seed}",
@@ -50,6 +85,9 @@ internal sealed class PrivateRuntime
             ["DOTNET_SYSTEM_IO_DISABLEFILELOCKING"] = "1",
             ["DOTNET_EnableDiagnostics"] = "0",
             ["DOTNET_EnableWriteXorExecute"] = "0",
+            // A run lasts seconds on one thread at a time, so profile-guided compilation and background collection only cost CPU time.
+            ["DOTNET_TieredPGO"] = "0",
+            ["DOTNET_gcConcurrent"] = "0",
             ["TZ"] = "UTC",
         },
     };

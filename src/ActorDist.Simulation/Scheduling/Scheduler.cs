@@ -25,7 +25,7 @@ internal static class Scheduler
 
     public static long Steps { get; private set; }
 
-    public static SimulatedProcess Current { get; private set; } = null!;
+    public static SimulatedProcess Current { get => Ownership.Current ?? field; private set; } = null!;
 
     /// <summary>Decides the order of steps and the latencies of the hardware.</summary>
     public static SplitMix Random { get; set; } = null!;
@@ -99,6 +99,15 @@ internal static class Scheduler
         next.Give();
     }
 
+    /// <summary>Runs a thread pool work item. The thread is null if the caller is in the middle of another one.</summary>
+    public static void RunWorkItem(object work, Thread? poolThread)
+    {
+        if (work is Task task)
+            ExecuteFromThreadPool(task, poolThread);
+        else
+            ((IThreadPoolWorkItem)work).Execute();
+    }
+
     private static Step Add(TimeSpan time, Step step)
     {
         Queue.Enqueue(step, (time.Ticks, Sequence++));
@@ -126,6 +135,8 @@ internal static class Scheduler
 
     private static void Work()
     {
+        // A worker belongs to no process, although it starts like a thread of the current one.
+        Ownership.EndStep(Thread.CurrentThread);
         while (true)
         {
             var work = Take();
@@ -171,13 +182,14 @@ internal static class Scheduler
         Queue.Dequeue();
         Current = step.Process!;
         Steps++;
-        Trace.Step(Now, Current, step.Work!);
+        Trace.Step(Now, step.Process!, step.Work!);
         return step.Work!;
     }
 
     private static void Execute(object work)
     {
         var thread = Thread.CurrentThread;
+        Ownership.BeginStep(thread, Current);
         try
         {
             if (work is Action action)
@@ -187,10 +199,7 @@ internal static class Scheduler
             else
             {
                 Current.QueuedWorkItems--;
-                if (work is Task task)
-                    ExecuteFromThreadPool(task, thread);
-                else
-                    ((IThreadPoolWorkItem)work).Execute();
+                RunWorkItem(work, thread);
             }
         }
         catch (Exception e)
@@ -199,15 +208,12 @@ internal static class Scheduler
         }
 
         // As the real thread pool does between work items.
-        ExecutionContextOf(thread) = null;
+        Ownership.EndStep(thread);
         SynchronizationContext.SetSynchronizationContext(null);
     }
 
     [UnsafeAccessor(UnsafeAccessorKind.Method)]
-    private static extern void ExecuteFromThreadPool(Task task, Thread thread);
-
-    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_executionContext")]
-    private static extern ref ExecutionContext? ExecutionContextOf(Thread thread);
+    private static extern void ExecuteFromThreadPool(Task task, Thread? thread);
 
     private sealed class Waiter(object? on, SimulatedProcess process, Baton baton, Step? timeout)
     {

@@ -1,3 +1,5 @@
+using System.Collections;
+
 namespace ActorDist.Simulation.Scheduling;
 
 /// <summary>One run of a program. Work items, timers, threads and sockets belong to the process that created them.</summary>
@@ -10,6 +12,13 @@ internal sealed class SimulatedProcess(Machine machine)
     public Machine Machine => machine;
 
     public string Name => machine.Name;
+
+    /// <summary>Its environment, which starts as a copy of its parent's.</summary>
+    public Dictionary<string, string> Variables { get; } = Environment.GetEnvironmentVariables().Cast<DictionaryEntry>()
+        .ToDictionary(each => (string)each.Key, each => (string)each.Value!, StringComparer.Ordinal);
+
+    /// <summary>The execution context that its steps start with. See <see cref="Ownership"/>.</summary>
+    public ExecutionContext? Context { get; set; }
 
     public bool HasEnded { get; set; }
 

@@ -13,10 +13,11 @@ internal static class ThreadHooks
 
     [Hook("System.Threading.ThreadPoolWorkQueue::Enqueue", Guarded = true)]
     [Hook("System.Threading.ThreadPoolWorkQueue::EnqueueAtHighPriority", Guarded = true)]
-    public static void Enqueue(object queue, object work)
+    public static void Enqueue(object? queue, object work)
     {
-        Scheduler.Current.QueuedWorkItems++;
-        Scheduler.After(TimeSpan.Zero, Scheduler.Current, work);
+        var owner = Ownership.Of(work);
+        owner.QueuedWorkItems++;
+        Scheduler.After(TimeSpan.Zero, owner, work);
     }
 
     [Hook("System.Threading.ThreadPool::get_PendingWorkItemCount")]
@@ -110,7 +111,7 @@ internal static class ThreadHooks
     [Hook("System.Threading.WaitHandle::WaitMultiple(ReadOnlySpan`1,Boolean,Int32)", Before = true)]
     [Hook("System.Threading.PortableThreadPool::RegisterWaitForSingleObject", Before = true)]
     public static void RejectNativeWait() =>
-        throw new NotSupportedException("WaitHandle.WaitAny, WaitHandle.WaitAll and ThreadPool.RegisterWaitForSingleObject are not simulated.");
+        throw Simulator.Reject("WaitHandle.WaitAny, WaitHandle.WaitAll and ThreadPool.RegisterWaitForSingleObject are not simulated.");
 
     /// <summary>Real signals are meant for the simulator, not for the programs in it.</summary>
     [Hook("System.Runtime.InteropServices.PosixSignalRegistration::Register")]

@@ -32,11 +32,11 @@ public class HostedNode : TestedNode
 
     /// <summary>Its services.</summary>
     /// <exception cref="InvalidOperationException">It was killed.</exception>
-    public virtual IServiceProvider Services => _host?.Services ?? throw new InvalidOperationException($"{Name} was killed. Start it again first.");
+    public IServiceProvider Services => CurrentServices;
 
     /// <summary>Its actor system.</summary>
     /// <exception cref="InvalidOperationException">It was killed.</exception>
-    public virtual ActorSystem System => Services.GetRequiredService<ActorSystem>();
+    public ActorSystem System => CurrentSystem;
 
     /// <inheritdoc/>
     public override bool IsThere => _host is not null && _system is { WhenTerminated.IsCompleted: false };
@@ -47,6 +47,11 @@ public class HostedNode : TestedNode
     internal override IEnumerable<LineSeen> Seen => _seenBefore.Concat(_identity?.Faults.Observe().Select(LineSeen.Of) ?? []);
 
     internal override IReadOnlyList<string> ShutdownCode => _shutdownCode;
+
+    private protected virtual IServiceProvider CurrentServices =>
+        _host?.Services ?? throw new InvalidOperationException($"{Name} was killed. Start it again first.");
+
+    private protected virtual ActorSystem CurrentSystem => Services.GetRequiredService<ActorSystem>();
 
     internal override async Task StartAsync(CancellationToken cancellation)
     {

@@ -7,9 +7,7 @@ public abstract class SimulationTest : IAsyncLifetime
 {
     private protected TemporaryDirectory Folder { get; } = new();
 
-    public async ValueTask InitializeAsync() => await RequireSimulatorAsync();
-
-    internal static async Task RequireSimulatorAsync()
+    public async ValueTask InitializeAsync()
     {
         var prepared = await Script.RunAsync("artifacts/bin/ActorDist.SimulationHost/release/actordist-sim", Path.GetTempPath(), "--prepare");
         Assert.SkipWhen(prepared.ExitCode == 2 && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("CI")), prepared.Error);

@@ -11,7 +11,7 @@ public sealed class SimulatorSpec : SimulationTest
         + "ConnectionRefused; no power: ConnectionReset after 9 s; ")]
     [InlineData("AbortedAccept", "Faulted; standard input is open: True\n")]
     [InlineData("Disk", "exit: b; power loss: a; power loss: ab\n")]
-    [InlineData("Unsupported", "new Socket(InterNetwork, Dgram) is not simulated. Only TCP is.; The DNS lookup of 'localhost' is not simulated.")]
+    [InlineData("Unsupported", "new Socket(InterNetwork, Dgram) is not simulated. Only TCP is.; The DNS lookup of '127.0.0.1' is not simulated.")]
     [InlineData("Deadlock", "Deadlock: every thread is blocked")]
     [InlineData("EndlessLoop", "Step 1 on scenario did not end within 1 s")]
     [InlineData("Crash", "Unhandled exception on scenario: System.InvalidOperationException: broken")]

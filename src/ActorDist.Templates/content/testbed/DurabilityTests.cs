@@ -13,7 +13,8 @@ namespace ClusterTests;
 
 public sealed partial class DurabilityTests
 {
-    [Fact]
+    /// <summary>On Linux x64 this runs in virtual time, and a failing seed replays exactly. Elsewhere it runs once in real time.</summary>
+    [SimulatedFact(Seeds = 2, RealTimeIfUnsupported = true)]
     public async Task Acknowledged_values_survive_a_partition_and_a_crash()
     {
         await using var cluster = await StartAsync(node => Props.Create(() => new Store(Path.Combine(node.Folder, "values"))));

@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.Runtime.InteropServices;
 
-namespace ActorDist.Mutants.Storage;
+namespace ActorDist.Simulation.Disks;
 
 /// <summary>
 /// Whatever this process asks the kernel to sync is said to be on disk and is not: a seccomp filter answers the calls. What is written is in

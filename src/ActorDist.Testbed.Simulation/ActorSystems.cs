@@ -1,0 +1,27 @@
+using System.Reflection;
+using ActorDist.Simulation;
+using ActorDist.Simulation.Scheduling;
+using Akka.Actor;
+using Akka.Dispatch;
+
+namespace ActorDist.Testbed;
+
+/// <summary>Keeps each actor in the process that created its system, even if the test sends it a message directly.</summary>
+internal static class ActorSystems
+{
+    private static readonly Dictionary<ActorSystem, SimulatedProcess> Owners = [];
+    private static readonly FieldInfo Cell =
+        Array.Find(typeof(Mailbox).GetFields(BindingFlags.Instance | BindingFlags.NonPublic), field => field.FieldType == typeof(ActorCell))
+        ?? throw new NotSupportedException($"The simulator does not support Akka.NET {typeof(Mailbox).Assembly.GetName().Version}.");
+
+    public static SimulatedProcess? OwnerOf(object work)
+    {
+        if (work is not Mailbox || Cell.GetValue(work) is not ActorCell cell)
+            return null;
+        // A system schedules its guardians while it is being created.
+        return Owners.TryGetValue(cell.System, out var owner) ? owner : Owners[cell.System] = Scheduler.Current;
+    }
+
+    /// <summary>The first actor system of a machine's running process.</summary>
+    public static ActorSystem? On(Machine machine) => Owners.FirstOrDefault(each => each.Value.Machine == machine && !each.Value.HasEnded).Key;
+}

@@ -1,0 +1,13 @@
+namespace ActorDist.Testbed;
+
+/// <summary>The options that simulated facts and theories share.</summary>
+internal interface ISimulatedTest
+{
+    const int DefaultMinutes = 60;
+
+    int Seeds { get; }
+
+    int MaxSimulatedMinutes { get; }
+
+    bool RealTimeIfUnsupported { get; }
+}

@@ -1,0 +1,181 @@
+using System.Diagnostics;
+using System.Reflection;
+using System.Runtime.ExceptionServices;
+using ActorDist.Cluster.Faults.Links;
+using ActorDist.Faults;
+using ActorDist.Simulation;
+using ActorDist.Testbed.Processes;
+using Akka.Actor;
+using Akka.Remote;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace ActorDist.Testbed;
+
+/// <summary>A node on a simulated machine. The test can reach its services, and yet kills and pauses act as on a real process.</summary>
+internal sealed class SimulatedNode : HostedNode
+{
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(5);
+
+    private readonly Dictionary<string, SimulatedLink> _links = new(StringComparer.Ordinal);
+    private readonly Func<HostedNode, Task> _main;
+    private readonly Machine _machine;
+    private readonly string _files;
+    private IHost? _host;
+    private IHostApplicationLifetime? _lifetime;
+    private Action? _resume;
+    private ExceptionDispatchInfo? _startFailure;
+    private bool _isStarting;
+    private int _starts;
+
+    public SimulatedNode(TestedCluster cluster, string name, string folder, Assembly? program, Func<HostedNode, Task> main)
+        : base(cluster, name, folder, new TestedNames(), configure: (_, _) => { })
+    {
+        (_main, _files) = (main, folder);
+        _machine = new Machine(name) { Program = program, Crashed = OnCrashed, Ended = OnEnded };
+        DiagnosticListener.AllListeners.Subscribe(new HostObserver(OnHostBuilt));
+    }
+
+    private protected override IServiceProvider CurrentServices => _host?.Services ?? throw Missing("host");
+
+    private protected override ActorSystem CurrentSystem => FindSystem() ?? throw Missing("actor system");
+
+    public override bool IsThere => _machine.IsRunning;
+
+    internal override IEnumerable<LineSeen> Seen => _links.Values.Select(link => link.Seen);
+
+    public static SimulatedNode OfServices(TestedCluster cluster, string name, string folder, Action<IServiceCollection, HostedNode> configure) =>
+        new(cluster, name, folder, Assembly.GetEntryAssembly(), async node =>
+        {
+            var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { ApplicationName = name });
+            configure(builder.Services, node);
+            var host = builder.Build();
+            // A system that was registered without Akka.Hosting neither starts with the host nor stops it.
+            var lifetime = host.Services.GetRequiredService<IHostApplicationLifetime>();
+            _ = host.Services.GetService<ActorSystem>()?.WhenTerminated.ContinueWith(_ => lifetime.StopApplication(), TaskScheduler.Default);
+            await host.RunAsync();
+        });
+
+    internal override async Task StartAsync(CancellationToken cancellation)
+    {
+        // Native libraries such as RocksDB remember by path which folders the killed process had locked.
+        if (++_starts > 1)
+            Folder = Directory.CreateSymbolicLink($"{_files}.{_starts}", _files).FullName;
+        await ApplyAsync(Cluster.LinksOf(Name));
+        Console.WriteLine($"starting {Name}");
+        (_isStarting, _startFailure) = (true, null);
+        _machine.Start(RunAsync);
+        try
+        {
+            if (!await Polling.UntilAsync(() => !IsThere || HasStarted(), Timeout, cancellation))
+                throw new InvalidOperationException($"{Name} did not start within {Timeout.TotalMinutes} simulated minutes.");
+        }
+        finally
+        {
+            _isStarting = false;
+        }
+
+        _startFailure?.Throw();
+        if (!IsThere)
+            throw new InvalidOperationException($"{Name} exited while it was starting. See the log.");
+
+        bool HasStarted()
+        {
+            // The cluster starts the next node once this one has an address, as its start-up may wait for other members.
+            var address = ((FindSystem() as ExtendedActorSystem)?.Provider as IRemoteActorRefProvider)?.DefaultAddress;
+            Address = address?.ToString() ?? Address;
+            return _lifetime?.ApplicationStarted.IsCancellationRequested ?? address is not null;
+        }
+    }
+
+    internal override async Task StopAsync(CancellationToken cancellation)
+    {
+        Console.WriteLine($"stopping {Name}");
+        var (lifetime, system) = (_lifetime, FindSystem());
+        _machine.Signal(lifetime is null ? () => _ = ShutDownAsync(system) : lifetime.StopApplication);
+        if (!await Polling.UntilAsync(() => !IsThere || (lifetime is null && system!.WhenTerminated.IsCompleted), Timeout, cancellation))
+            throw new TimeoutException($"{Name} did not stop within {Timeout.TotalMinutes} simulated minutes.");
+    }
+
+    internal override Task<MemberView?> MembersAsync() => Task.FromResult(_resume is null && FindSystem() is { } system ? MemberView.Of(system) : null);
+
+    internal override Task KillAsync()
+    {
+        _machine.Kill();
+        return Task.CompletedTask;
+    }
+
+    internal override Task PauseAsync()
+    {
+        if (IsThere && _resume is null)
+        {
+            Console.WriteLine($"pausing {Name}");
+            _resume = _machine.Pause();
+        }
+
+        return Task.CompletedTask;
+    }
+
+    internal override Task ResumeAsync()
+    {
+        if (Interlocked.Exchange(ref _resume, null) is { } resume)
+        {
+            Console.WriteLine($"resuming {Name}");
+            resume();
+            Cluster.Faults.Recovered();
+        }
+
+        return Task.CompletedTask;
+    }
+
+    internal override Task ApplyAsync(IReadOnlyList<LinkFault> links)
+    {
+        foreach (var (link, rule) in links.Where(each => string.Equals(each.Link.From, Name, StringComparison.Ordinal)))
+        {
+            _links.TryAdd(link.To, new SimulatedLink(_machine, ((SimulatedNode)Cluster[link.To])._machine));
+            _links[link.To].Apply(rule);
+        }
+
+        return Task.CompletedTask;
+    }
+
+    private static Task ShutDownAsync(ActorSystem? system) => system is { WhenTerminated.IsCompleted: false }
+        ? CoordinatedShutdown.Get(system).Run(CoordinatedShutdown.ClrExitReason.Instance)
+        : Task.CompletedTask;
+
+    private async Task RunAsync()
+    {
+        await _main(this);
+        // Akka does this in a handler of ProcessExit, which the simulator does not raise.
+        if (ActorSystems.On(_machine) is { } system && system.Settings.Config.GetBoolean("akka.coordinated-shutdown.run-by-clr-shutdown-hook"))
+            await ShutDownAsync(system);
+    }
+
+    /// <summary>Asking the services any earlier could create the system in the test's process.</summary>
+    private ActorSystem? FindSystem() => ActorSystems.On(_machine)
+        ?? (_lifetime is { ApplicationStarted.IsCancellationRequested: true, ApplicationStopped.IsCancellationRequested: false }
+            ? _host!.Services.GetService<ActorSystem>()
+            : null);
+
+    private InvalidOperationException Missing(string part) => new(IsThere ? $"{Name} has no {part}." : $"{Name} is not running. Start it again first.");
+
+    private void OnHostBuilt(IHost host)
+    {
+        if (Machine.Current == _machine && _host is null)
+            (_host, _lifetime) = (host, host.Services.GetRequiredService<IHostApplicationLifetime>());
+    }
+
+    private void OnEnded()
+    {
+        Console.WriteLine(Machine.Current == _machine ? $"{Name} exited" : $"killed {Name}");
+        (_host, _lifetime, _resume) = (null, null, null);
+        Cluster.OnStopped(this);
+    }
+
+    private void OnCrashed(Exception exception)
+    {
+        if (!_isStarting)
+            Simulator.Stop($"Unhandled exception on {Name}: {exception}");
+        _startFailure = ExceptionDispatchInfo.Capture(exception);
+    }
+}
