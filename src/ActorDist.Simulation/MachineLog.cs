@@ -20,6 +20,7 @@ internal sealed class MachineLog(string folder) : TextWriter
         var log = new MachineLog(folder);
         Console.SetOut(log);
         Console.SetError(log);
+        Console.SetIn(new NoInput());
         if (Environment.GetEnvironmentVariable("ACTORDIST_SIMULATION_TRACE") is "1")
             Trace.Log = new StreamWriter(Path.Combine(folder, "trace.log"));
         return log;
@@ -39,5 +40,16 @@ internal sealed class MachineLog(string folder) : TextWriter
         _lastLines[machine] = _line.ToString();
         _file.WriteLine($"{Scheduler.Now.TotalSeconds,8:0.000} {machine} {_line}");
         _line.Clear();
+    }
+
+    /// <summary>Blocks for ever, as programs often call Console.ReadLine to keep running.</summary>
+    private sealed class NoInput : TextReader
+    {
+        public override int Read()
+        {
+            // The console locks its reader, and other machines read too.
+            Monitor.Wait(Console.In);
+            return -1;
+        }
     }
 }

@@ -40,7 +40,8 @@ internal sealed class SimulatedNode : HostedNode
 
     private protected override ActorSystem CurrentSystem => FindSystem() ?? throw Missing("actor system");
 
-    public override bool IsThere => _machine.IsRunning;
+    /// <summary>Some programs keep running after their actor system has shut down. They need a restart too.</summary>
+    public override bool IsThere => _machine.IsRunning && FindSystem() is not { WhenTerminated.IsCompleted: true };
 
     internal override IEnumerable<LineSeen> Seen => _links.Values.Select(link => link.Seen);
 
@@ -67,7 +68,7 @@ internal sealed class SimulatedNode : HostedNode
         _machine.Start(RunAsync);
         try
         {
-            if (!await Polling.UntilAsync(() => !IsThere || HasStarted(), Timeout, cancellation))
+            if (!await Polling.UntilAsync(() => !_machine.IsRunning || HasStarted(), Timeout, cancellation))
                 throw new InvalidOperationException($"{Name} did not start within {Timeout.TotalMinutes} simulated minutes.");
         }
         finally
@@ -93,7 +94,7 @@ internal sealed class SimulatedNode : HostedNode
         Console.WriteLine($"stopping {Name}");
         var (lifetime, system) = (_lifetime, FindSystem());
         _machine.Signal(lifetime is null ? () => _ = ShutDownAsync(system) : lifetime.StopApplication);
-        if (!await Polling.UntilAsync(() => !IsThere || (lifetime is null && system!.WhenTerminated.IsCompleted), Timeout, cancellation))
+        if (!await Polling.UntilAsync(() => lifetime is null ? !IsThere : !_machine.IsRunning, Timeout, cancellation))
             throw new TimeoutException($"{Name} did not stop within {Timeout.TotalMinutes} simulated minutes.");
     }
 

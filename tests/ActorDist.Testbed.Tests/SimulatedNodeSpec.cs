@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using System.Net;
+using System.Net.Sockets;
 using System.Threading.Channels;
 using ActorDist.Cluster.Faults.Links;
 using Akka.Actor;
@@ -141,6 +143,18 @@ public sealed class SimulatedNodeSpec
     [SimulatedFact]
     public async Task A_failed_start_throws_its_exception() =>
         await Assert.ThrowsAsync<FormatException>(() => TestedCluster.StartAsync(1, (_, _) => throw new FormatException()));
+
+    [SimulatedFact]
+    public async Task A_program_can_listen_on_both_loopback_addresses_and_wait_for_input()
+    {
+        using TcpListener first = new(IPAddress.Loopback, 8080), again = new(IPAddress.Loopback, 8080);
+        using var second = Socket.OSSupportsIPv6 ? new TcpListener(IPAddress.IPv6Loopback, 8080) : null;
+        first.Start();
+        second?.Start();
+        Assert.Throws<SocketException>(again.Start);
+
+        await Assert.ThrowsAsync<TimeoutException>(() => Task.WhenAny(Task.Run(Console.ReadLine), Task.Run(Console.ReadLine)).WaitAsync(Second));
+    }
 
     private static void Echo(IActorDsl actor) => actor.ReceiveAny((message, context) => context.Sender.Tell(message));
 }

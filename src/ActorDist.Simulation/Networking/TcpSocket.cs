@@ -45,15 +45,21 @@ internal sealed class TcpSocket
 
     public Errno Bind(IPEndPoint address)
     {
-        if (Network.Listeners.GetValueOrDefault(address.Port) is { _closed: false })
+        // Kestrel listens on localhost with an IPv4 and an IPv6 socket. The first one gets all connections.
+        if (Network.Listeners.GetValueOrDefault(address.Port) is { _closed: false } other
+            && (other.Owner != Owner || other.Local.AddressFamily == address.AddressFamily))
+        {
             return Errno.AddressInUse;
+        }
+
         Local = new IPEndPoint(address.Address, address.Port == 0 ? Network.FreePort() : address.Port);
         return Errno.None;
     }
 
     public void Listen()
     {
-        Network.Listeners[Local.Port] = this;
+        if (Network.Listeners.GetValueOrDefault(Local.Port) is not { _closed: false })
+            Network.Listeners[Local.Port] = this;
         Network.UnknownPorts.Remove(Local.Port);
     }
 
