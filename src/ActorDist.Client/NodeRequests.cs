@@ -55,10 +55,14 @@ internal sealed class NodeRequests : IDisposable
     }
 
     /// <summary>Posts to one node, once and without an idempotency key. A node that succeeds becomes the preferred one.</summary>
-    public async Task<Reply> PostOnceAsync(Uri node, string route, ReadOnlyMemory<byte> body, CancellationToken cancellation)
+    public Task<Reply> PostOnceAsync(Uri node, string route, ReadOnlyMemory<byte> body, CancellationToken cancellation) =>
+        SendOnceAsync(node, HttpMethod.Post, route, body, cancellation);
+
+    /// <summary>The same with any method.</summary>
+    public async Task<Reply> SendOnceAsync(Uri node, HttpMethod method, string route, ReadOnlyMemory<byte> body, CancellationToken cancellation)
     {
-        using var request = Request(HttpMethod.Post, new Uri(node, route));
-        request.Content = new ReadOnlyMemoryContent(body);
+        using var request = Request(method, new Uri(node, route));
+        request.Content = body.IsEmpty ? null : new ReadOnlyMemoryContent(body);
         var reply = await _http.SendAsync(request, _options.Timeout, cancellation);
         if (reply.IsDone)
         {
