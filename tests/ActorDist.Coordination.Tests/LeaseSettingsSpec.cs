@@ -10,6 +10,10 @@ namespace ActorDist.Coordination.Tests;
 public sealed class LeaseSettingsSpec
 {
     [Fact]
+    public void Should_need_only_the_client_and_no_storage() => Assert.Equal("ActorDist.Client", Assert.Single(
+        typeof(ActorDistLease).Assembly.GetReferencedAssemblies(), other => other.Name!.Split('.')[0] is "ActorDist" or "RocksDbSharp").Name);
+
+    [Fact]
     public void Should_pass_options_through_HOCON_without_the_secret()
     {
         using var folder = new TemporaryDirectory();
