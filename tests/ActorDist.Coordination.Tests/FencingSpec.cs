@@ -11,7 +11,7 @@ namespace ActorDist.Coordination.Tests;
 [FullTier]
 public sealed class FencingSpec
 {
-    private static int Shards => int.TryParse(Environment.GetEnvironmentVariable("ACTORDIST_LEASE_SHARDS"), out var count) ? count : 12;
+    private static int Shards => int.TryParse(Environment.GetEnvironmentVariable("LEASE_TEST_SHARDS"), out var count) ? count : 12;
 
     [SimulatedFact]
     public Task Should_accept_one_owner_at_a_time_with_embedded_locks() => SplitAndPauseAsync(isEmbedded: true);
