@@ -10,12 +10,13 @@ public sealed class DocumentationSpec(ReaderShell shared) : IClassFixture<Reader
 {
     /// <summary>
     /// <see cref="Machines.ThreeMachinesSpec"/> runs docs/production.md, and <see cref="ForeignNodes.LearnSpec"/> runs docs/learn.
+    /// <see cref="PackagesScriptSpec"/> runs the guide that uses the packages.
     /// </summary>
     public static TheoryData<string> Pages =>
     [
         .. Directory.GetFiles(Script.Root, "*.md").Concat(Directory.GetFiles(Path.Combine(Script.Root, "docs"), "*.md"))
             .Select(path => Path.GetRelativePath(Script.Root, path))
-            .Where(page => page is not "docs/production.md" && Examples(page).Length > 0)
+            .Where(page => page is not ("docs/production.md" or PackageGuide.Page) && Examples(page).Length > 0)
             .Order(StringComparer.Ordinal),
     ];
 

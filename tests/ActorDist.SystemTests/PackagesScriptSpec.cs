@@ -1,3 +1,4 @@
+using ActorDist.SystemTests.Documentation;
 using Xunit;
 
 namespace ActorDist.SystemTests;
@@ -15,11 +16,15 @@ public sealed class PackagesScriptSpec : IDisposable
     public async Task Should_install_and_run_what_was_packed()
     {
         Assert.SkipUnless(Path.Exists(Path.Combine(Root, ".git")), "These sources are no clone.");
-        using var script = Script.Start("scripts/try-packages.sh", _home, "--quick", "--from", $"file://{Root}");
-        var result = await script.EndAsync(TimeSpan.FromMinutes(6));
+        var feed = Path.Combine(_home, "feed");
+        using var script = Script.Start("scripts/try-packages.sh", _home, "--quick", "--from", $"file://{Root}", feed);
+        var result = await script.EndAsync(TimeSpan.FromMinutes(10));
         Assert.True(result.ExitCode == 0, $"{result}");
         var commits = await Script.RunAsync("/usr/bin/env", _home, "git", "-C", Root, "rev-list", "--count", "HEAD");
         Assert.Contains($"ActorDist.Client.0.1.{commits.LastLine}.nupkg", result.Output, StringComparison.Ordinal);
         Assert.Contains("the packages work", result.LastLine, StringComparison.Ordinal);
+
+        using var guide = new PackageGuide(_home, feed);
+        await guide.FollowAsync();
     }
 }
