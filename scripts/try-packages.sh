@@ -56,11 +56,11 @@ mkdir -p "$sources/artifacts"
 projects=''
 for project in "$sources"/src/*/*.csproj; do
   if grep -q Package.props "$project" && ! grep -q '<OutputType>Exe' "$project"; then
-    projects+="${projects:+,}\"${project#"$sources"/}\""
+    projects+="<Project Path=\"../${project#"$sources"/}\" />"
   fi
 done
-echo "{ \"solution\": { \"path\": \"../ActorDist.sln\", \"projects\": [$projects] } }" >"$sources/artifacts/libraries.slnf"
-pack artifacts/libraries.slnf
+echo "<Solution>$projects</Solution>" >"$sources/artifacts/libraries.slnx"
+pack artifacts/libraries.slnx
 ls "$feed"
 [[ -z $pack_only ]] || exit 0
 

@@ -70,6 +70,7 @@ internal sealed partial class PackageGuide(string home, string feed) : IDisposab
         {
             ["FEED"] = feed,
             ["NUGET_PACKAGES"] = Path.Combine(home, "cache"),
+            ["XDG_DATA_HOME"] = Directory.CreateDirectory(Path.Combine(home, "data")).FullName,
             ["NuGetAudit"] = "false",
             ["MSBUILDDISABLENODEREUSE"] = "1",
             ["DOTNET_CLI_TELEMETRY_OPTOUT"] = "1",
