@@ -51,6 +51,22 @@ public sealed class ClusterDashboardSpec(ClusterDashboardSpec.Shop shop) : IClas
         Assert.Null(ClusterDashboard.Find(second.System)!.PbmEndPoint);
     }
 
+    [Fact]
+    [FullTier]
+    public async Task A_dead_member_is_not_mistaken_for_one_without_a_region()
+    {
+        await using var worker = await ShopMember.StartAsync("worker", seed: null, dashboard: null);
+        await using var web = await ShopMember.StartAsync("web", worker, new() { PbmPort = 0 });
+        await worker.System.Terminate();
+
+        // The first query may time out. The next one meets a gated connection, and Akka answers it locally.
+        for (var i = 0; i < 2; i++)
+        {
+            var (_, text) = await PbmAsync(web, "cluster-sharding", "list-shards", "-r", "cart");
+            Assert.Contains($"{worker.Name} | no answer", text, StringComparison.Ordinal);
+        }
+    }
+
     [Theory]
     [InlineData("Count: 2 nodes", "cluster", "show")]
     [InlineData("cart\norder line", "cluster-sharding", "list-regions")]

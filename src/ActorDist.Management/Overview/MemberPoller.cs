@@ -11,6 +11,7 @@ namespace ActorDist.Cluster.Overview;
 internal sealed class MemberPoller : ReceiveActor
 {
     private const string ReporterQuery = "reporter";
+    private const string AliveQuery = "alive";
     private const string CoordinatorQuery = "coordinator";
     private const string RegionQuery = "region";
     private const string SingletonQuery = "singleton";
@@ -52,6 +53,10 @@ internal sealed class MemberPoller : ReceiveActor
                 reporter.Tell(OverviewProtocol.Ask.Instance);
                 break;
             case (ReporterQuery, null):
+                // The local system gives the same reply if it cannot deliver the query. Only a live member identifies its guardian.
+                Identify("/user", AliveQuery);
+                break;
+            case (AliveQuery, not null) when _reporter is null:
                 ReportIndirectly();
                 break;
             case (CoordinatorQuery, { Path: var manager }):

@@ -21,6 +21,7 @@ public sealed class RegionSurvey : ReceiveActor, IWithTimers
     private readonly Dictionary<Address, Akka.Cluster.Member> _waitingForRegion = [];
     private readonly HashSet<Address> _waitingForCoordinator = [];
     private readonly List<Answer> _answers = [];
+    private readonly List<Akka.Cluster.Member> _undeliverable = [];
     private Address? _coordinator;
 
     /// <summary>Made by <see cref="Props"/>.</summary>
@@ -67,13 +68,19 @@ public sealed class RegionSurvey : ReceiveActor, IWithTimers
             if (identity.Subject is not null)
                 _coordinator = address;
         }
+        else if (kind is "alive")
+        {
+            if (_waitingForRegion.Remove(address, out var member) && identity.Subject is null)
+                _undeliverable.Add(member);
+        }
         else if (identity.Subject is { } region)
         {
             Context.ActorOf(Question.Props(region, address));
         }
         else
         {
-            _waitingForRegion.Remove(address); // a node without a region of this type
+            // Either the member has no such region, or the local system replied because it could not deliver the query.
+            Context.ActorSelection($"{address}/system").Tell(new Identify($"alive {address}"));
         }
 
         FinishWhenAllAnswered();
@@ -96,7 +103,7 @@ public sealed class RegionSurvey : ReceiveActor, IWithTimers
     {
         Context.Parent.Tell(new Result(
             [.. _answers.OrderBy(a => a.Member.Address, Akka.Cluster.Member.AddressOrdering)],
-            [.. _waitingForRegion.Values.OrderBy(m => m.Address, Akka.Cluster.Member.AddressOrdering)],
+            [.. _waitingForRegion.Values.Concat(_undeliverable).OrderBy(m => m.Address, Akka.Cluster.Member.AddressOrdering)],
             _coordinator));
         Context.Stop(Self);
     }

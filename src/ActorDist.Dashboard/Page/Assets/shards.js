@@ -29,7 +29,7 @@ export function drawShards(model, place = byId('shards')) {
   place.dataset.owned = String(all.size - without);
 
   const cells = place.cells ??= new Map();
-  const moves = [...all].filter(shard => cells.has(shard) && cells.get(shard).dataset.owner !== homes.get(shard));
+  const moves = [...all].filter(shard => cells.get(shard)?.isConnected && cells.get(shard).dataset.owner !== homes.get(shard));
   const before = new Map(still.matches ? [] : moves.slice(0, mostAnimated).map(shard => [shard, cells.get(shard).getBoundingClientRect()]));
 
   keyed(place, [...lanes.keys()], name => element('div', { className: 'lane' },
