@@ -19,7 +19,7 @@ public sealed class DependencySpec
     private const string Dashboard = "ActorDist.Dashboard";
 
     private static readonly string[] All = [Core, Faults, Verification, Testbed, Bench, Cluster, Autoscale, Client, "actordist", "pbm", "lab", "actordist-mutant",
-        "ActorDist.Simulation", "actordist-sim", Management, Dashboard];
+        "ActorDist.Simulation", "actordist-sim", "ActorDist.Testbed.Simulation", Management, Dashboard];
 
     /// <summary>A project's assembly, and those that it may see.</summary>
     public static TheoryData<string, string[]> Allowed => new()

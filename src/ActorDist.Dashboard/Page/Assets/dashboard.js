@@ -37,7 +37,8 @@ async function poll() {
 
 /** @returns {Promise<Overview | null>} null after a failure, which the header then shows */
 async function load() {
-  let [overview, failure] = [null, ''];
+  let overview = null;
+  let failure = '';
   try {
     const reply = await fetch('overview', { signal: AbortSignal.timeout(5000), redirect: 'manual' });
     if (reply.ok) overview = await reply.json();
