@@ -132,7 +132,8 @@ public sealed class SimulatedNodeSpec
         await cluster.AddNodeAsync();
         await cluster.WaitUntilUpAsync();
 
-        Assert.Equal(["n1", "n2"], cluster.Nodes.Cast<HostedNode>().Select(node => node.Services.GetRequiredService<IConfiguration>()["BRANCH"]));
+        var branches = cluster.Nodes.Cast<HostedNode>().Select(node => node.Services.GetRequiredService<IConfiguration>()["BRANCH"]);
+        Assert.Equal(["n1", "n2"], branches, StringComparer.Ordinal);
         Assert.Null(Environment.GetEnvironmentVariable("BRANCH"));
 
         var leaving = ((HostedNode)cluster["n2"]).System;

@@ -7,7 +7,6 @@ using Akka.Actor;
 using Akka.Cluster.Hosting;
 using Akka.Hosting;
 using Akka.Remote.Hosting;
-using Xunit;
 
 namespace ClusterTests;
 
