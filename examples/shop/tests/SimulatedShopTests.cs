@@ -65,6 +65,8 @@ public sealed class SimulatedShopTests
         isOpen = false;
         await customers;
 
+        // The split-brain resolver may have downed a node since the last restart.
+        await shop.RecoverAsync();
         await RetryAsync(() => BillAsync(victim));
         await RetryAsync(() => ReadAsync(visits, Pages.Select(page => AskAsync<Visits, long[]>(victim, new Visits.Read(page)))));
         await RetryAsync(() => ReadAsync(guests, shop.Nodes.Select(async node =>
@@ -86,10 +88,11 @@ public sealed class SimulatedShopTests
         }
     }
 
-    /// <summary>Only the first start of n1 may form a cluster. After a restart it must join the others.</summary>
+    /// <summary>n1 forms a cluster only if no other node is running. Otherwise a restart would create a second cluster.</summary>
     private static ShopOptions OptionsOf(TestedNode node)
     {
-        var seeds = node == node.Cluster.First && node.Address is null ? [node] : node.Cluster.Nodes.Except([node]);
+        var others = node.Cluster.Nodes.Except([node]).ToArray();
+        var seeds = node == node.Cluster.First && !others.Any(other => other.IsThere) ? [node] : others;
         var database = Path.Combine(node.Cluster.First.Folder, "journal.db");
         return new ShopOptions(node.Port, string.Join(',', seeds.Select(seed => TestedNode.AddressOf("shop", seed))), database)
         {
