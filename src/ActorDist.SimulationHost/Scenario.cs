@@ -33,11 +33,13 @@ internal sealed class Scenario
     private readonly BackupOperator _backups;
     private readonly List<(string Name, ISoakWorkload Clients)> _workloads;
 
-    public Scenario(ClusterPlan plan, string folder, MachineLog log)
+    public Scenario(ClusterPlan plan, string folder, MachineLog log, int portOffset)
     {
         (_plan, _folder) = (plan, folder);
+        var cluster = ClusterSpec.Of(plan.Nodes, plan.Profile, freePorts: false, plan.Settings);
+        var nodes = cluster.Nodes.Select(node => node with { HttpPort = node.HttpPort + portOffset, Http2Port = node.Http2Port + portOffset });
         // The workloads take their addresses from a cluster home. Nothing is started through it.
-        _home.Save(ClusterSpec.Of(plan.Nodes, plan.Profile, freePorts: false, plan.Settings) with { Cloud = CloudSpec.Of(freePort: false) });
+        _home.Save(cluster with { Nodes = [.. nodes], Cloud = new CloudSpec(CloudSpec.DefaultPort + portOffset, CloudSpec.UsualBuildTime) });
         _nodes = [.. _home.Spec.Nodes.Select(node => new SimulatedNode(node, _home.Spec, plan))];
         _operator = new Operator(_nodes, log);
         _backups = new BackupOperator(_nodes, _operator, _run);
@@ -49,9 +51,11 @@ internal sealed class Scenario
         _workloads = [.. plan.Workloads.Select(name => (name, SoakWorkloads.All[name](place with { Name = name })))];
     }
 
-    public async Task<ClusterOutcome> RunAsync()
+    public async Task<ClusterOutcome> RunAsync(bool reportIfHeld)
     {
-        new Machine(CloudSpec.Name).Start(RunCloudAsync);
+        Console.WriteLine($"SEED {_plan.Seed}");
+        var cloud = new Machine(CloudSpec.Name);
+        cloud.Start(RunCloudAsync);
         var exercise = ExerciseAsync();
         // Supervisors and observers end only by throwing.
         await await Task.WhenAny([exercise, .. _nodes.Select(node => node.SuperviseAsync()), .. _nodes.Select(ObserveAsync)]);
@@ -60,8 +64,20 @@ internal sealed class Scenario
         _run.Phase(RunRecorder.Judging);
         _nodes.ForEach(node => node.HeldDown++);
         _nodes.ForEach(node => node.Machine.Kill());
+        cloud.Kill();
         var results = _workloads.ConvertAll(each => WorkloadResult.Of(each.Name, each.Clients, _run));
         var (verdict, reason) = Decide(results, problem);
+        return new ClusterOutcome(_plan.Seed, verdict, reason)
+        {
+            TraceHash = traceHash,
+            Operations = results.Sum(each => each.Operations.Count),
+            Faults = _run.Faults.Count(fault => fault.Evidence.Count > 0),
+            Report = reportIfHeld || verdict != Verdict.Held ? WriteReport(results, verdict, reason) : null,
+        };
+    }
+
+    private string WriteReport(List<WorkloadResult> results, Verdict verdict, string? reason)
+    {
         var report = new RunFolder(_folder);
         report.Write(
             new RunRecord(
@@ -73,19 +89,13 @@ internal sealed class Scenario
                 Marks = _run.Timeline.After(0),
             },
             [.. results.Select(each => each.History!)]);
-        return new ClusterOutcome(_plan.Seed, verdict, reason)
-        {
-            TraceHash = traceHash,
-            Operations = results.Sum(each => each.Operations.Count),
-            Faults = _run.Faults.Count(fault => fault.Evidence.Count > 0),
-            Report = report.Report,
-        };
+        return report.Report;
     }
 
-    private static async Task RunCloudAsync()
+    private async Task RunCloudAsync()
     {
         var options = new CloudOptions(
-            CloudSpec.DefaultPort, Path.Combine(Machine.Current.Disk.Root, "cloud.db"), TimeSpan.FromMilliseconds(200), CloudOptions.UsualQuota);
+            _home.Spec.Cloud!.Port, Path.Combine(Machine.Current.Disk.Root, "cloud.db"), TimeSpan.FromMilliseconds(200), CloudOptions.UsualQuota);
         await using var cloud = await CloudHost.StartAsync(options, TimeProvider.System, CancellationToken.None);
         await cloud.WaitAsync(CancellationToken.None);
     }

@@ -27,7 +27,7 @@ public sealed class SimulatedClusterSpec : SimulationTest
     [Fact]
     public async Task A_sweep_reports_each_seed()
     {
-        var runs = (await SimulateAsync([], 0, "--seed", "3", "--count", "2"))["runs"]!.AsArray();
+        var runs = (await SimulateAsync([], 0, "--seed", "3", "--count", "2", "--batch", "2"))["runs"]!.AsArray();
 
         Assert.Equal([(3, "held"), (4, "held")], runs.Select(run => ((int)run!["seed"]!, (string?)run["verdict"])));
         Assert.NotEqual((string?)runs[0]!["traceHash"], (string?)runs[1]!["traceHash"]);
@@ -55,6 +55,20 @@ public sealed class SimulatedClusterSpec : SimulationTest
         Assert.Equal(["held", "violated"], runs.Select(run => (string?)run["verdict"]));
         Assert.Contains("--plan", (string?)runs[1]["replay"], StringComparison.Ordinal);
         Assert.True(File.Exists((string?)runs[1]["report"]));
+    }
+
+    [Fact]
+    [FullTier]
+    public async Task A_violation_in_a_batch_replays_and_hides_no_later_seed()
+    {
+        var calm = Blackout with { Faults = [Blackout.Faults[1]] };
+        var plan = await SaveAsync(calm with { Then = [Blackout with { Seed = 2, Mutant = "syncs-ignored" }, calm with { Seed = 3 }] });
+
+        var runs = (await SimulateAsync([], 1, "--plan", plan, "--keep-going"))["runs"]!.AsArray();
+        var replay = await SimulateAsync([], 1, "--plan", (string)runs[1]!["plan"]!);
+
+        Assert.Equal(["held", "violated", "held"], runs.Select(run => (string?)run!["verdict"]));
+        Assert.Equal((2, (string?)runs[1]!["traceHash"]), ((int)replay["seed"]!, (string?)replay["traceHash"]));
     }
 
     [Fact]

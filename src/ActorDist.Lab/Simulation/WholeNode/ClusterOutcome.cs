@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using ActorDist.Lab.Demo;
 
 namespace ActorDist.Lab.Simulation.WholeNode;
@@ -24,6 +25,13 @@ internal sealed record ClusterOutcome(int Seed, Verdict Verdict, string? Reason)
 
     /// <summary>The HTML report, if the run's folder was kept.</summary>
     public string? Report { get; init; }
+
+    /// <summary>The plan file that replays the run, if the run's folder was kept.</summary>
+    public string? Plan { get; init; }
+
+    /// <summary>The runs that held before this one in the same process.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<ClusterOutcome>? Earlier { get; init; }
 
     public bool FailsLike(ClusterOutcome other) =>
         Verdict == other.Verdict && string.Equals(Reason?.Split(':')[0], other.Reason?.Split(':')[0], StringComparison.Ordinal);

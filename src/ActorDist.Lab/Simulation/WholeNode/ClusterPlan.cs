@@ -24,6 +24,9 @@ internal sealed record ClusterPlan(
     IReadOnlyList<ScheduledFault> Faults,
     string? Mutant = null)
 {
+    /// <summary>The threads and memory of killed nodes stay until the process ends.</summary>
+    public const int MostPerProcess = 25;
+
     private const double FaultWindowSeconds = 8;
     private const string NoJournal = "actordist.storage.journal=off";
 
@@ -67,6 +70,9 @@ internal sealed record ClusterPlan(
 
     /// <summary>The seconds between two steps of a client. Null keeps the soak's pace.</summary>
     public double? Think { get; init; }
+
+    /// <summary>Plans that run after this one in the same process, until one does not hold.</summary>
+    public IReadOnlyList<ClusterPlan> Then { get; init; } = [];
 
     /// <summary>Draws the plan of a seed.</summary>
     public static ClusterPlan Of(int seed)
@@ -126,7 +132,9 @@ internal sealed record ClusterPlan(
         : Faults.FirstOrDefault(fault => fault is not { At: >= 0, For: >= 0, Nodes.Count: > 0 }
             || fault.Nodes.Except(NamesOf(Nodes), StringComparer.Ordinal).Any()) is { } wrong
             ? $"the fault '{wrong}' requires times of at least 0 and nodes from n1 to n{Nodes}"
-        : null;
+        : Then.Count >= MostPerProcess || Then.Any(plan => plan is not { Then.Count: 0 })
+            ? $"'then' must list fewer than {MostPerProcess} plans, none of which has a 'then'"
+        : Then.Select(plan => plan.Problem()).FirstOrDefault(problem => problem is not null);
 
     private static IEnumerable<string> NamesOf(int nodes) => Enumerable.Range(1, nodes).Select(number => $"n{number}");
 

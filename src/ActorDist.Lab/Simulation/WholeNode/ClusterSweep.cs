@@ -7,8 +7,8 @@ namespace ActorDist.Lab.Simulation.WholeNode;
 /// <param name="progress">Gets a line for each run.</param>
 internal sealed class ClusterSweep(string folder, TextWriter progress)
 {
-    /// <summary>The plan that <see cref="MinimizeAsync"/> found.</summary>
-    public string MinimizedPlan => Path.Combine(Minimized, ClusterOutcome.PlanFile);
+    /// <summary>The number of plans that share a process.</summary>
+    public int BatchSize { get; init; } = 1;
 
     private string Minimized => Path.Combine(folder, "minimized");
 
@@ -19,25 +19,29 @@ internal sealed class ClusterSweep(string folder, TextWriter progress)
         List<ClusterOutcome> outcomes = [];
         var violated = false;
         await Parallel.ForEachAsync(
-            plans.TakeWhile(_ => keepGoing || !Volatile.Read(ref violated)),
+            plans.Chunk(BatchSize).TakeWhile(_ => GoesOn()),
             new ParallelOptions { MaxDegreeOfParallelism = jobs, CancellationToken = cancellation },
-            async (plan, token) =>
+            async (batch, token) =>
             {
-                var outcome = await SimulationHostProcess.RunAsync(plan, FolderOf(plan), token);
-                if (outcome.Verdict == Verdict.Held && count > 1)
+                for (List<ClusterPlan> left = [.. batch]; left.Count > 0 && GoesOn();)
                 {
-                    Directory.Delete(FolderOf(plan), recursive: true);
-                    outcome = outcome with { Report = null };
-                }
+                    var ended = await RunBatchAsync(left, keepIfHeld: count == 1, token);
+                    lock (outcomes)
+                    {
+                        foreach (var (plan, outcome) in left.Zip(ended))
+                        {
+                            outcomes.Add(outcome);
+                            violated |= outcome.Verdict == Verdict.Violated;
+                            progress.WriteLine($"[{outcomes.Count}/{count}] {Describe(plan, outcome)}");
+                        }
+                    }
 
-                lock (outcomes)
-                {
-                    outcomes.Add(outcome);
-                    violated |= outcome.Verdict == Verdict.Violated;
-                    progress.WriteLine($"[{outcomes.Count}/{count}] {Describe(plan, outcome)}");
+                    left.RemoveRange(0, ended.Count);
                 }
             });
         return [.. outcomes.OrderBy(outcome => outcome.Seed)];
+
+        bool GoesOn() => keepGoing || !Volatile.Read(ref violated);
     }
 
     /// <summary>Drops each fault without which the same check still fails. Later faults go first, as they cannot change earlier events.</summary>
@@ -46,15 +50,30 @@ internal sealed class ClusterSweep(string folder, TextWriter progress)
         foreach (var fault in plan.Faults.Reverse())
         {
             var smaller = plan with { Faults = [.. plan.Faults.Where(other => !ReferenceEquals(other, fault))] };
-            var stillFails = (await SimulationHostProcess.RunAsync(smaller, Minimized, cancellation)).FailsLike(failure);
+            var stillFails = (await RunAsync(smaller, Minimized, cancellation)).FailsLike(failure);
             await progress.WriteLineAsync($"minimizing: {(stillFails ? "dropped" : "kept")} the fault {fault}");
             plan = stillFails ? smaller : plan;
         }
 
-        return (plan, await SimulationHostProcess.RunAsync(plan, Minimized, cancellation));
+        return (plan, await RunAsync(plan, Minimized, cancellation));
     }
 
-    public string FolderOf(ClusterPlan plan) => Path.Combine(folder, $"seed-{plan.Seed}");
+    private static async Task<ClusterOutcome> RunAsync(ClusterPlan plan, string own, CancellationToken cancellation) =>
+        await SimulationHostProcess.RunAsync(plan, own, cancellation) with { Plan = Path.Combine(own, ClusterOutcome.PlanFile) };
+
+    /// <summary>Returns the outcomes up to the first that did not hold.</summary>
+    private async Task<List<ClusterOutcome>> RunBatchAsync(List<ClusterPlan> plans, bool keepIfHeld, CancellationToken cancellation)
+    {
+        var own = Path.Combine(folder, $"seed-{plans[0].Seed}");
+        var last = await RunAsync(plans[0] with { Then = plans[1..] }, own, cancellation);
+        if (last.Verdict == Verdict.Held && !keepIfHeld)
+        {
+            Directory.Delete(own, recursive: true);
+            last = last with { Report = null, Plan = null };
+        }
+
+        return [.. last.Earlier ?? [], last with { Earlier = null }];
+    }
 
     private static string Describe(ClusterPlan plan, ClusterOutcome outcome) =>
         $"seed {plan.Seed}: {outcome.Verdict.ToString().ToLowerInvariant()}; {plan.Nodes} nodes, {string.Join(", ", plan.Workloads)}; "

@@ -17,6 +17,8 @@ internal sealed class SimulateClusterCommand
     private readonly Option<int> _seed = Number("--seed", "The first seed.", 1, 0, int.MaxValue - MostSeeds);
     private readonly Option<int> _count = Number("--count", "The number of consecutive seeds.", 1, 1, MostSeeds);
     private readonly Option<int> _jobs = Number("--jobs", "The number of seeds to run at a time. 0 is one per core.", 0, 0, 1024);
+    private readonly Option<int> _batch = Number(
+        "--batch", "The number of seeds per process. More are faster, but a replay then repeats the earlier seeds of the batch.", 1, 1, ClusterPlan.MostPerProcess);
     private readonly Option<bool> _keepGoing = new("--keep-going") { Description = "Run all seeds, instead of stopping to minimize the first violation." };
     private readonly Option<string[]> _workloads = new("--workload") { Description = "Run this workload instead of those that the seed draws. Repeatable.", HelpName = "NAME" };
     private readonly Option<string[]> _settings = new("--set") { Description = "A setting for every node, as path=value. Repeatable." };
@@ -35,7 +37,7 @@ internal sealed class SimulateClusterCommand
             + "A seed replays exactly on the same build. Exit code 0: held, 1: violated, 2: bad options, 3: unknown. "
             + "Examples: lab.sh simulate cluster --seed 7; lab.sh simulate cluster --count 100 --mutant syncs-ignored")
         {
-            _seed, _count, _jobs, _keepGoing, _workloads, _settings, _mutant, _plan, _report, _json,
+            _seed, _count, _jobs, _batch, _keepGoing, _workloads, _settings, _mutant, _plan, _report, _json,
         };
         command.Validators.Add(result =>
         {
@@ -81,41 +83,43 @@ internal sealed class SimulateClusterCommand
             return CommandAction.BadUsage;
         }
 
-        var (count, keepGoing) = (parsed.GetValue(_count), parsed.GetValue(_keepGoing));
+        var plans = saved?.Then.Prepend(saved) ?? Enumerable.Range(parsed.GetValue(_seed), parsed.GetValue(_count)).Select(ClusterPlan.Of);
+        var (count, keepGoing) = (saved?.Then.Count + 1 ?? parsed.GetValue(_count), parsed.GetValue(_keepGoing));
         var progress = parsed.GetValue(_json) ? Console.Error : Console.Out;
         await progress.WriteLineAsync("Preparing the simulator's private copy of the .NET runtime. The first time can take a minute.");
         if (await SimulationHostProcess.PrepareAsync(count >= SeedsWorthCompiling, cancellation) is { } unsupported)
-            return Conclude(parsed, new ClusterOutcome(parsed.GetValue(_seed), Verdict.Unknown, unsupported), [], [], planFile: null);
+            return Conclude(parsed, new ClusterOutcome(parsed.GetValue(_seed), Verdict.Unknown, unsupported), [], []);
 
-        var sweep = new ClusterSweep(parsed.GetValue(_report)?.FullName ?? Directory.CreateTempSubdirectory("actordist-simulation-").FullName, progress);
+        var sweep = new ClusterSweep(parsed.GetValue(_report)?.FullName ?? Directory.CreateTempSubdirectory("actordist-simulation-").FullName, progress)
+        {
+            BatchSize = saved is null ? parsed.GetValue(_batch) : count,
+        };
         var jobs = parsed.GetValue(_jobs) is > 0 and var asked ? asked : Environment.ProcessorCount;
         await progress.WriteLineAsync("Simulating ...");
-        var outcomes = await sweep.RunAsync(Enumerable.Range(parsed.GetValue(_seed), count).Select(PlanOf), count, jobs, keepGoing, cancellation);
+        var outcomes = await sweep.RunAsync(plans.Select(WithOptions), count, jobs, keepGoing, cancellation);
         var worst = outcomes.OrderBy(each => each.Verdict != Verdict.Violated).ThenBy(each => each.Verdict == Verdict.Held).First();
-        var plan = PlanOf(worst.Seed);
         if (worst.Verdict == Verdict.Held)
-            return Conclude(parsed, worst, outcomes, [], planFile: null);
-        if (worst.Verdict == Verdict.Unknown || keepGoing || saved is not null)
-            return Conclude(parsed, worst, outcomes, plan.Faults, Path.Combine(sweep.FolderOf(plan), ClusterOutcome.PlanFile));
-        var minimized = await sweep.MinimizeAsync(plan, worst, cancellation);
-        return Conclude(parsed, minimized.Outcome.FailsLike(worst) ? minimized.Outcome : worst, outcomes, minimized.Plan.Faults, sweep.MinimizedPlan);
-
-        ClusterPlan PlanOf(int seed)
+            return Conclude(parsed, worst, outcomes, []);
+        var plan = WithOptions(plans.First(each => each.Seed == worst.Seed));
+        if (worst.Verdict == Verdict.Violated && !keepGoing && saved is null
+            && await sweep.MinimizeAsync(plan, worst, cancellation) is var minimized && minimized.Outcome.FailsLike(worst))
         {
-            var drawn = saved ?? ClusterPlan.Of(seed);
-            return drawn with
-            {
-                Workloads = parsed.GetValue(_workloads) is { Length: > 0 } names ? [.. names.Distinct(StringComparer.Ordinal)] : drawn.Workloads,
-                Settings = [.. drawn.Settings, .. parsed.GetValue(_settings) ?? []],
-                Mutant = parsed.GetValue(_mutant) ?? drawn.Mutant,
-            };
+            (plan, worst) = minimized;
         }
+
+        return Conclude(parsed, worst, outcomes, plan.Faults);
+
+        ClusterPlan WithOptions(ClusterPlan drawn) => drawn with
+        {
+            Workloads = parsed.GetValue(_workloads) is { Length: > 0 } names ? [.. names.Distinct(StringComparer.Ordinal)] : drawn.Workloads,
+            Settings = [.. drawn.Settings, .. parsed.GetValue(_settings) ?? []],
+            Mutant = parsed.GetValue(_mutant) ?? drawn.Mutant,
+        };
     }
 
-    private int Conclude(
-        ParseResult parsed, ClusterOutcome worst, IReadOnlyList<ClusterOutcome> runs, IReadOnlyList<ScheduledFault> faults, string? planFile)
+    private int Conclude(ParseResult parsed, ClusterOutcome worst, IReadOnlyList<ClusterOutcome> runs, IReadOnlyList<ScheduledFault> faults)
     {
-        var replay = planFile is null ? null : ClusterPlan.ReplayCommand(planFile);
+        var replay = worst.Verdict == Verdict.Held || worst.Plan is null ? null : ClusterPlan.ReplayCommand(worst.Plan);
         if (parsed.GetValue(_json))
         {
             Console.WriteLine(JsonSerializer.Serialize(

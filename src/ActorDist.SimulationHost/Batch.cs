@@ -1,0 +1,45 @@
+using ActorDist.Lab.Demo;
+using ActorDist.Lab.Simulation.WholeNode;
+using ActorDist.Simulation;
+using ActorDist.Simulation.Scheduling;
+
+namespace ActorDist.SimulationHost;
+
+/// <summary>Runs a plan and those that follow it, each on new machines, until one does not hold.</summary>
+internal static class Batch
+{
+    /// <summary>Static HTTP clients keep their connections, so each cluster gets its own ports.</summary>
+    private const int PortsPerPlan = 400;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+
+    public static async Task<ClusterOutcome> RunAsync(ClusterPlan first, string folder, MachineLog log)
+    {
+        List<ClusterOutcome> earlier = [];
+        for (var plan = first; ; plan = first.Then[earlier.Count - 1])
+        {
+            var isLast = earlier.Count == first.Then.Count;
+            var outcome = await RunAsync(() => new Scenario(plan, folder, log, earlier.Count * PortsPerPlan).RunAsync(reportIfHeld: isLast));
+            if (isLast || outcome.Verdict != Verdict.Held)
+                return outcome with { Earlier = earlier };
+            earlier.Add(outcome);
+        }
+    }
+
+    /// <summary>The clients run in a process of their own, so that their timers and connections end with the scenario.</summary>
+    private static async Task<ClusterOutcome> RunAsync(Func<Task<ClusterOutcome>> scenario)
+    {
+        var (began, cpu) = (Scheduler.Now, Environment.CpuUsage.TotalTime);
+        ClusterOutcome? outcome = null;
+        var clients = new Machine("clients");
+        clients.Start(async () => outcome = await scenario());
+        // The watchdog bounds this wait.
+        while (clients.IsRunning)
+            await Task.Delay(Interval, CancellationToken.None);
+        return outcome! with
+        {
+            SimulatedSeconds = Math.Round((Scheduler.Now - began).TotalSeconds, 1),
+            CpuSeconds = Math.Round((Environment.CpuUsage.TotalTime - cpu).TotalSeconds, 1),
+        };
+    }
+}
