@@ -12,6 +12,7 @@ internal sealed class StateWatcher(string name, RunRecorder run, Action heard)
     private readonly Lock _lock = new();
     private readonly List<ShownState> _shown = [];
     private bool _mayBeOlder;
+    private long? _resumesFrom;
 
     /// <summary>What it was shown.</summary>
     public WatchedStates States
@@ -38,11 +39,18 @@ internal sealed class StateWatcher(string name, RunRecorder run, Action heard)
     {
         lock (_lock)
         {
-            _shown.Add(new ShownState(run.Now, state, _mayBeOlder));
-            _mayBeOlder = false;
+            _shown.Add(new ShownState(run.Now, state, _mayBeOlder || state >= _resumesFrom));
+            (_mayBeOlder, _resumesFrom) = (false, null);
         }
 
         heard();
+    }
+
+    /// <summary>The next node must have the writes acknowledged so far, but may lack one in flight that the previous node showed.</summary>
+    public void Reconnect(long newestAcknowledged)
+    {
+        lock (_lock)
+            _resumesFrom = newestAcknowledged;
     }
 
     /// <summary>It was told that the next state may be older than what it had.</summary>

@@ -55,7 +55,10 @@ internal sealed class StreamClients : ISoakWorkload
         _ofObject = Each(1, (client, random) =>
         {
             var states = new StateWatcher(NameOf(client), place.Run, () => Heard(client));
-            return (states, new StreamWatcher(place.Nodes, $"v1/crdts/{Type}/{place.Prefix}/changes", random, item => Take(states, item)));
+            return (states, new StreamWatcher(place.Nodes, $"v1/crdts/{Type}/{place.Prefix}/changes", random, item => Take(states, item))
+            {
+                Connecting = () => states.Reconnect(NewestSet()),
+            });
         });
         _ofRecipe = Each(2, (client, _) => new StateWatcher(NameOf(client), place.Run, () => Heard(client)));
     }
@@ -170,6 +173,12 @@ internal sealed class StreamClients : ISoakWorkload
             return;
         lock (_lock)
             states.Add(state);
+    }
+
+    private long NewestSet()
+    {
+        lock (_lock)
+            return _set.DefaultIfEmpty().Max();
     }
 
     private static void Take(StateWatcher states, SseItem<string> item)

@@ -21,6 +21,9 @@ internal sealed class StreamWatcher(IReadOnlyList<NodeProcess> nodes, string pat
     /// <summary>The ID of the last event that it has; empty for none.</summary>
     public string Seen { get; private set; } = "";
 
+    /// <summary>Called before each connection is opened.</summary>
+    public Action? Connecting { get; init; }
+
     /// <summary>Follows it until told to stop.</summary>
     public async Task FollowAsync(CancellationToken stop)
     {
@@ -43,6 +46,7 @@ internal sealed class StreamWatcher(IReadOnlyList<NodeProcess> nodes, string pat
 
     private async Task ReadAsync(NodeProcess node, CancellationToken stay)
     {
+        Connecting?.Invoke();
         using var reply = await NodeHttp.OpenAsync(new Uri(node.Spec.Http, path), Seen, stay);
         await foreach (var item in SseParser.Create(await reply.Content.ReadAsStreamAsync(stay)).EnumerateAsync(stay))
         {
