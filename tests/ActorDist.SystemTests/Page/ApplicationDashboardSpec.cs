@@ -1,0 +1,48 @@
+using ActorDist.Dashboard;
+using Xunit;
+
+namespace ActorDist.SystemTests.Page;
+
+/// <summary>The dashboard package in a browser, on a cluster that has nothing else of ActorDist.</summary>
+[FullTier]
+public sealed class ApplicationDashboardSpec
+{
+    [Fact]
+    public async Task It_shows_regions_singletons_rebalancing_and_a_lost_member()
+    {
+        await using var browser = await Browser.StartAsync();
+        await using var plain = await ShopMember.StartAsync("worker", seed: null, dashboard: null);
+        await using var web = await ShopMember.StartAsync("web", plain, new() { PbmPort = 0 }, app => app.MapClusterDashboard("/ops/akka"));
+        await web.StartEntitiesAsync();
+        var page = await browser.OpenAsync(new Uri(web.Url, "ops/akka"));
+        await ShowsAsync("#regions", "cart: 6 shards, 6 entities");
+        await ShowsAsync("#regions", "order line: 6 shards, 6 entities");
+        await ShowsAsync("#singletons", $"/user/billing{plain.Name}");
+        await ShowsAsync("#story", $"need AddClusterDashboard on {plain.Name}.");
+
+        await using var added = await ShopMember.StartAsync("worker", plain, new() { PbmEnabled = false });
+        await Eventually.HoldsAsync(
+            async () =>
+            {
+                web.PokeEntities();
+                return await page.Locator($"#regions [data-owner='{added.Name}']").CountAsync() == ShopMember.ShardsPerRegion;
+            },
+            "half of the shards on the new member");
+        await ShowsAsync("#moves", $"{plain.Name}{added.Name}");
+        await ShowsAsync("#story", "3 of 3 members are up and reachable.");
+        await Browser.ShowsAsync(page, "shards at rest", "() => !document.getAnimations().some(a => a.effect.target.matches('.cell, .bead'))");
+        await Browser.PictureAsync(page, "application-dashboard");
+        Assert.Empty(await Browser.AccessibilityFaultsAsync(page, TestContext.Current.CancellationToken));
+
+        await plain.System.Terminate();
+        await ShowsAsync("#regions-note", $"Shards on {plain.Name} are missing");
+        await ShowsAsync("#singletons", "/user/billingno instance found");
+        Assert.Empty(browser.Complaints);
+
+        await web.DisposeAsync();
+        await ShowsAsync("#connection", "Not up to date");
+
+        Task ShowsAsync(string selector, string text) =>
+            Browser.ShowsAsync(page, text, $"() => document.querySelector('{selector}').textContent.includes('{text}')");
+    }
+}
