@@ -53,7 +53,7 @@ public interface IRecipes
 
     /// <summary>
     /// Acquires for somebody who asks again: one that is not served by then keeps its place, until it is released or its session ends. One that was
-    /// served between two calls is answered as if it had been in the second. Later calls get <see cref="RecipeStatus.AlreadyHeld"/>.
+    /// served between two calls is answered as if it had been in the second.
     /// </summary>
     /// <param name="kind">A lock, a semaphore, an election.</param>
     /// <param name="name">The name of the one meant.</param>

@@ -145,7 +145,12 @@ internal sealed class RecipeClient(
     {
         if (command.Operation != RecipeOperation.Acquire || command.Reentrant || command.NoWait)
             throw new FormatException("keepPlace requires an acquire without noWait or reentrant");
-        return await ExecuteAsync(kind, name, command, idempotencyKey, patience, keepsPlace: true, cancellation);
+        var result = await ExecuteAsync(kind, name, command, idempotencyKey, patience, keepsPlace: true, cancellation);
+
+        // Each such call continues the contender's one wait, so a caller that lost the reply must get the grant again.
+        return result.Reply.Status == RecipeStatus.AlreadyHeld
+            ? new RecipeResult(OutcomeKind.Done, result.Reply with { Status = RecipeStatus.Ok }, result.Version)
+            : result;
     }
 
     private async Task<RecipeResult> ExecuteAsync(

@@ -280,7 +280,7 @@ public sealed class SharedSessionSpec(RecipeNodes shared) : IClassFixture<Recipe
         new LockModel(shared.Nodes, seed, percentLost).RunCommandsAsync();
 
     [Fact]
-    public async Task Of_the_calls_that_keep_one_place_one_gets_the_grant()
+    public async Task Calls_that_keep_one_place_are_retries_and_get_the_same_grant()
     {
         await using var session = await StartAsync();
         var held = await session.LockAsync("polled", Long, Cancel, "holder");
@@ -290,8 +290,9 @@ public sealed class SharedSessionSpec(RecipeNodes shared) : IClassFixture<Recipe
 
         await held!.DisposeAsync();
 
-        Assert.Single(await calls, result => result.IsOk);
-        Assert.True((await Recipes.QueueAsync("lock", "polled", acquire, Long, Cancel)).Is(RecipeStatus.AlreadyHeld));
+        RecipeResult[] results = [.. await calls, await Recipes.QueueAsync("lock", "polled", acquire, Long, Cancel)];
+        var token = Assert.Single((await StateAsync("lock", "polled")).Holders).Token;
+        Assert.All(results, result => Assert.Equal((true, token), (result.IsOk, result.Reply.Token)));
     }
 
     [Theory]
