@@ -217,7 +217,7 @@ public sealed class DurableDeltasSpec : TestKit
 
     protected override void AfterAll()
     {
-        Shutdown(verifySystemShutdown: true);
+        Shutdown(Deadline, verifySystemShutdown: true);
         _storage.Dispose();
         _directory.Dispose();
     }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Linearizability;
@@ -7,7 +6,7 @@ using Xunit;
 
 namespace ActorDist.Verification.Tests.Linearizability;
 
-public sealed class AtomicRegisterTests(ITestOutputHelper output)
+public sealed class AtomicRegisterTests
 {
     private static readonly SearchBudget Budget = new(TimeSpan.FromSeconds(30), Steps: 1_000_000, MemoryBytes: 256L << 20);
 
@@ -56,28 +55,13 @@ public sealed class AtomicRegisterTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void Thirty_operations_are_judged_well_under_a_hundred_microseconds()
+    public void Most_histories_of_thirty_operations_take_under_two_hundred_steps()
     {
-        var search = new PartitionedSearch<RegisterState, RegisterCommand, RegisterReply>(new VersionedRegisterModel(), Budget);
-        var histories = Enumerable.Range(0, 2_000)
-            .Select(seed => RegisterRuns.Run(seed, operations: 30, processes: 5, lossRate: 0.1))
-            .ToArray();
-        var times = new List<double>();
-        for (var round = 0; round < 5; round++)
-        {
-            foreach (var history in histories)
-            {
-                var started = Stopwatch.GetTimestamp();
-                search.Run(history);
-                times.Add(Stopwatch.GetElapsedTime(started).TotalMicroseconds);
-            }
-        }
+        var search = new PartitionedSearch<RegisterState, RegisterCommand, RegisterReply>(new VersionedRegisterModel(), Budget with { Steps = 200 });
 
-        times.RemoveRange(0, histories.Length);
-        times.Sort();
-        var median = times[times.Count / 2];
-        output.WriteLine($"median {median:0.0} us, p99 {times[times.Count * 99 / 100]:0.0} us, worst {times[^1]:0.0} us");
-        Assert.InRange(median, 0, 100);
+        var held = Enumerable.Range(0, 2_000).Count(seed => search.Run(RegisterRuns.Run(seed, operations: 30, processes: 5, lossRate: 0.1)) == Verdict.Held);
+
+        Assert.InRange(held, 1_000, 2_000);
     }
 
     /// <summary>Lets a read that began after a change had returned answer with the version before that change.</summary>

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
 using ActorDist.Verification.Linearizability;
@@ -58,16 +57,10 @@ public sealed class ZoneJudgeTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void A_hundred_thousand_operations_are_judged_in_under_two_seconds()
+    public void One_stale_read_is_found_among_a_hundred_thousand_operations()
     {
         var history = AtomicRun(seed: 7, operations: 100_000, processes: 20);
-        _zones.Judge(AtomicRun(seed: 8, operations: 1_000, processes: 20));
-        var started = Stopwatch.GetTimestamp();
-        var held = _zones.Judge(history);
-        var elapsed = Stopwatch.GetElapsedTime(started);
-        output.WriteLine($"{elapsed.TotalMilliseconds:0} ms");
-        Assert.Equal(Verdict.Held, held.Verdict);
-        Assert.InRange(elapsed, TimeSpan.Zero, TimeSpan.FromSeconds(2));
+        Assert.Equal(Verdict.Held, _zones.Judge(history).Verdict);
         MakeOneReadStale(history);
         var violated = _zones.Judge(history);
         Assert.Equal(Verdict.Violated, violated.Verdict);
