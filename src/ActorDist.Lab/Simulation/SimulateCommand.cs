@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Diagnostics;
 using ActorDist.Bench.Commands;
 using ActorDist.Lab.Simulation.World;
+using ActorDist.Testbed.Processes;
 using Spectre.Console;
 
 namespace ActorDist.Lab.Simulation;
@@ -110,6 +111,6 @@ internal static class SimulateCommand
         SimulatedRun.Of(shrunk.Plan, ReplicaFactory.Correct, stopsAtViolation: true, Console.WriteLine);
         foreach (var violation in shrunk.Violations)
             Console.WriteLine(violation);
-        Console.WriteLine($"replay: ./scripts/lab.sh simulate --seed {found.Plan.Seed}");
+        Console.WriteLine(Installation.Current.Hint($"replay: ./scripts/lab.sh simulate --seed {found.Plan.Seed}"));
     }
 }

@@ -60,7 +60,8 @@ internal sealed class SoakRun(SoakOptions options, string folder, SoakProgress p
     /// <summary>What does a round again.</summary>
     public string Again(int seed) => string.Join(' ', (string[])
     [
-        $"./scripts/lab.sh soak --rounds 1 --seed {seed} --nodes {options.Nodes} --fault-seconds {options.FaultTime.TotalSeconds:0}",
+        Installation.Current.Hint("./scripts/lab.sh soak"),
+        $"--rounds 1 --seed {seed} --nodes {options.Nodes} --fault-seconds {options.FaultTime.TotalSeconds:0}",
         .. options.Workloads.Count < Workloads.SoakWorkloads.Names.Count ? options.Workloads.Select(name => $"--workload {name}") : [],
         .. options.Nemeses.Count < KnownNemeses.All.Count ? options.Nemeses.Select(name => $"--nemesis {name}") : [],
         .. string.Equals(options.World, Worlds.Processes, StringComparison.Ordinal) ? [] : (string[])[$"--world {options.World}"],
