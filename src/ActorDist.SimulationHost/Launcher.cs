@@ -4,7 +4,6 @@ using ActorDist.Lab.Simulation.WholeNode;
 using ActorDist.Mutants;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Runtime;
-using ActorDist.Simulation.Scheduling;
 
 namespace ActorDist.SimulationHost;
 
@@ -58,14 +57,9 @@ internal static class Launcher
         StartupHook.Initialize();
         var (plan, log) = (ReadPlan(folder), MachineLog.Capture(folder));
         ClusterOutcome? outcome = null;
-        var failure = Simulator.Run(plan.Seed, async () => outcome = await new Scenario(plan, folder, log).RunAsync());
+        var failure = Simulator.Run(plan.Seed, async () => outcome = await Batch.RunAsync(plan, folder, log));
         if (failure is not null && outcome?.Verdict != Verdict.Violated)
             outcome = new ClusterOutcome(plan.Seed, Verdict.Unknown, $"simulator: {failure}");
-        outcome = outcome! with
-        {
-            SimulatedSeconds = Math.Round(Scheduler.Now.TotalSeconds, 1),
-            CpuSeconds = Math.Round(Environment.CpuUsage.TotalTime.TotalSeconds, 1),
-        };
         File.WriteAllText(Path.Combine(folder, ClusterOutcome.OutcomeFile), JsonSerializer.Serialize(outcome, ClusterPlan.Json));
         SaveCoverage();
         Simulator.Exit(0);

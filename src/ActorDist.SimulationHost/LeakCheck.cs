@@ -42,7 +42,7 @@ internal sealed class LeakCheck(IReadOnlyList<SimulatedNode> nodes, Operator @op
 
     private static string? Garbage(RegisterKey key, RegisterState state) =>
         !state.Exists ? "the tombstone"
-        : key.Kind is SessionMachine.KindName && !SessionGroupState.Decode(state.Content).IsEmpty ? "an abandoned session in"
+        : key.Kind is SessionMachine.KindName && !SessionMachine.StateOf(state.Content).IsEmpty ? "an abandoned session in"
         : Expiring(key, state);
 
     private static Task<string?> FindAsync(SimulatedNode node, Func<RegisterKey, RegisterState, string?> describe) =>

@@ -71,6 +71,9 @@ internal sealed record ClusterPlan(
     /// <summary>The seconds between two steps of a client. Null keeps the soak's pace.</summary>
     public double? Think { get; init; }
 
+    /// <summary>How many keys the register workloads share. Few keys overflow the limits of each register. Null keeps the soak's number.</summary>
+    public int? Registers { get; init; }
+
     /// <summary>Plans that run after this one in the same process, until one does not hold.</summary>
     public IReadOnlyList<ClusterPlan> Then { get; init; } = [];
 
@@ -105,6 +108,7 @@ internal sealed record ClusterPlan(
             [
                 .. Variations.Where(setting => random.Next(3) == 0 && !(needsJournal && setting is NoJournal)),
                 .. Costs.Select(choice => random.Next(16) == 0 ? choice.Costly : choice.Usual),
+                $"actordist.requests.single-record={(seed % 2 == 0 ? "on" : "off")}",
             ],
             [.. Some(SoakWorkloads.Names, 2, random).Union(sensitive, StringComparer.Ordinal)],
             [.. faults.OrderBy(fault => fault.At)])
@@ -112,10 +116,16 @@ internal sealed record ClusterPlan(
             TinyLimit = random.Next(4) == 0 ? null : random.Next(2, 5),
             ShortRetention = shortRetention,
             Think = random.Next(1, 9) / 10.0,
+            Registers = random.Next(3) == 0 ? null : 1,
         };
 
         // The workload that notices if such an action goes wrong.
-        static string[] SensitiveTo(ClusterFault kind) => kind == ClusterFault.Backup ? ["bank"] : LosesDisk(kind) ? ["quorum-objects"] : [];
+        static string[] SensitiveTo(ClusterFault kind) => kind switch
+        {
+            ClusterFault.Backup => ["bank"],
+            ClusterFault.Pause or ClusterFault.Partition => ["registers"],
+            _ => LosesDisk(kind) ? ["quorum-objects"] : [],
+        };
 
         static bool LosesDisk(ClusterFault kind) => kind is ClusterFault.LoseDisk or ClusterFault.RemoveWrongReplica or ClusterFault.ReplaceMachines;
     }
@@ -127,6 +137,7 @@ internal sealed record ClusterPlan(
     public string? Problem() =>
         Nodes is < 3 or > 9 ? $"nodes must be from 3 to 9, but is {Nodes}"
         : TinyLimit is < 2 or > 64 ? $"tinyLimit must be from 2 to 64, but is {TinyLimit}"
+        : Registers < 1 ? $"registers must be at least 1, but is {Registers}"
         : Think is <= 0 or > 60 ? $"think must be above 0 and at most 60 seconds, but is {Think}"
         : Workloads.Except(SoakWorkloads.Names, StringComparer.Ordinal).FirstOrDefault() is { } name ? $"'{name}' is not a workload"
         : Faults.FirstOrDefault(fault => fault is not { At: >= 0, For: >= 0, Nodes.Count: > 0 }

@@ -16,12 +16,11 @@ internal static class SimulationHostProcess
         : "The simulator is not part of the packages. Run ./scripts/lab.sh simulate cluster in a source checkout.";
 
     /// <summary>Runs a plan, and leaves the plan, the nodes' logs and the report in a folder.</summary>
-    /// <remarks>Given the assembly, class and method of a test, it runs that test with the plan's seed instead.</remarks>
-    public static async Task<ClusterOutcome> RunAsync(ClusterPlan plan, string folder, CancellationToken cancellation, params string[] test)
+    public static async Task<ClusterOutcome> RunAsync(ClusterPlan plan, string folder, CancellationToken cancellation)
     {
         Directory.CreateDirectory(folder);
         await File.WriteAllTextAsync(Path.Combine(folder, ClusterOutcome.PlanFile), JsonSerializer.Serialize(plan, ClusterPlan.Json), cancellation);
-        return await ErrorOfAsync([folder, .. test], cancellation) is { } error
+        return await ErrorOfAsync([folder], cancellation) is { } error
             ? new ClusterOutcome(plan.Seed, Verdict.Unknown, $"simulator: {error}")
             : JsonSerializer.Deserialize<ClusterOutcome>(
                 await File.ReadAllTextAsync(Path.Combine(folder, ClusterOutcome.OutcomeFile), cancellation), ClusterPlan.Json)!;

@@ -20,6 +20,9 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
     /// <summary>How long clients think between two steps, where that is not left to the workload.</summary>
     public TimeSpan? Think { get; init; }
 
+    /// <summary>How many keys the register workloads share. Null leaves that to the workload.</summary>
+    public int? Registers { get; init; }
+
     /// <summary>How long a client resends a request under one idempotency key. It must be below the nodes' retention.</summary>
     public TimeSpan RetryFor { get; init; } = Convergence;
 
