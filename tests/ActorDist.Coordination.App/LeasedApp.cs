@@ -101,6 +101,8 @@ public sealed record LeasedApp
             .WithShardRegion<Writer>(
                 "cart", id => Props.Create(() => new Writer(id, database)), new Extractor(),
                 new ShardOptions { LeaseImplementation = lease, StateStoreMode = StateStoreMode.DData, ShouldPassivateIdleEntities = false })
+            // If two nodes dial each other at once, Akka can leave one connection unread.
+            .AddHocon("akka.remote.use-passive-connections = off", HoconAddMode.Prepend)
             .AddHocon(Hocon, HoconAddMode.Prepend);
         if (LockNodes is [])
             akka.AddActorDist(services);

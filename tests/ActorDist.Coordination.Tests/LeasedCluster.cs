@@ -73,10 +73,6 @@ internal sealed class LeasedCluster(LeasedApp app) : IAsyncDisposable
         await Nodes.KillAsync(node);
         await UntilAsync(() => !Database.Ready.ContainsKey(node), $"{node} disconnects");
         await Nodes.HealAsync();
-
-        // Lets connection attempts to the old process time out. Akka.Remote can stay silent towards a node that restarts sooner.
-        if (SimulatedCluster.IsActive)
-            await Task.Delay(TimeSpan.FromSeconds(20));
         await Nodes.RecoverAsync();
         await UntilAsync(() => Database.Ready.Count == 3, $"{node} is Up again");
     }

@@ -40,6 +40,7 @@ public sealed class SimulatedFailureSpec
         Expect("udp", "n1: new Socket(InterNetwork, Dgram) is not simulated");
         Expect("udp", "SimulatedFailureSpec.cs:line");
         Expect("server", $"Socket.Connect({server.LocalEndpoint}) on scenario was refused");
+        Expect("outside", "would leave the simulation. Use 127.0.0.1");
         Expect("process", "Process.Start(true) would leave the simulation");
         Expect("crash", "Unhandled exception on n1: System.FormatException");
         Expect("hang", "did not end within 2 simulated minutes");
@@ -94,6 +95,8 @@ public sealed class SimulatedFailureSpec
     [FullTier]
     public sealed class Broken(ITestOutputHelper output) : IDisposable
     {
+        private static IPEndPoint RealServer => IPEndPoint.Parse(Environment.GetEnvironmentVariable("REAL_SERVER")!);
+
         [SimulatedFact(Seeds = 3, Explicit = true)]
         public async Task Second_seed()
         {
@@ -108,6 +111,7 @@ public sealed class SimulatedFailureSpec
         [SimulatedTheory(MaxSimulatedMinutes = 2, Explicit = true)]
         [InlineData("udp")]
         [InlineData("server")]
+        [InlineData("outside")]
         [InlineData("process")]
         [InlineData("crash")]
         [InlineData("hang")]
@@ -117,7 +121,9 @@ public sealed class SimulatedFailureSpec
         public Task Mistake(string kind) => kind switch
         {
             "udp" => OnNodeAsync(() => Record.Exception(() => new UdpClient())),
-            "server" => new TcpClient().ConnectAsync(IPEndPoint.Parse(Environment.GetEnvironmentVariable("REAL_SERVER")!)),
+            "server" => new TcpClient().ConnectAsync(RealServer),
+            // Not a loopback address, but Linux would deliver it to the test's own listener.
+            "outside" => new TcpClient(AddressFamily.InterNetwork).ConnectAsync(new IPEndPoint(IPAddress.Any, RealServer.Port)),
             "process" => Task.Run(() => Process.Start(new ProcessStartInfo("true") { UseShellExecute = false })),
             "crash" => OnNodeAsync(() => throw new FormatException()),
             "hang" => Task.Delay(Timeout.Infinite),
