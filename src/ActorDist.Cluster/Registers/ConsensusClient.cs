@@ -83,7 +83,8 @@ internal sealed class ConsensusClient(ReplicaEngine engine, ReplicaAdministratio
         if (!configuration.IsMajority(votes))
         {
             throw new QuorumUnavailableException(
-                $"{answers.Count} of {configuration.Members.Length} replicas answered, which is no majority; try again.");
+                $"{answers.Count} of {configuration.Members.Length} replicas answered, which is no majority"
+                + $"{(configuration.IsJoint ? " of both the old and the new replica set" : "")}; try again.");
         }
 
         // Past the last name of a disk that had more, nothing is known of that disk.

@@ -11,15 +11,17 @@ internal sealed record QuorumPlacement(IReadOnlyList<PlaceView> PreferenceList, 
     /// <summary>The names of the key's primaries.</summary>
     public IEnumerable<string> Primaries => PreferenceList.Where(place => place.IsPrimary).Select(place => place.Node);
 
-    /// <summary>Whether all primaries have answered and hold the same.</summary>
-    public bool IsWhole
+    /// <summary>Whether all primaries have answered and hold the same values.</summary>
+    public bool IsWhole => HasConverged && Inspections.Any(holding => holding.Siblings > 0 && Primaries.Contains(holding.Node, StringComparer.Ordinal));
+
+    /// <summary>Whether all primaries have answered and agree, even if the key was never written.</summary>
+    public bool HasConverged
     {
         get
         {
             var primaries = Primaries.ToHashSet(StringComparer.Ordinal);
             var held = Inspections.Where(holding => primaries.Contains(holding.Node)).ToList();
-            return held.Count == primaries.Count && held.TrueForAll(holding =>
-                holding.Siblings > 0 && string.Equals(holding.Digest, held[0].Digest, StringComparison.Ordinal));
+            return held.Count == primaries.Count && held.TrueForAll(holding => string.Equals(holding.Digest, held[0].Digest, StringComparison.Ordinal));
         }
     }
 }

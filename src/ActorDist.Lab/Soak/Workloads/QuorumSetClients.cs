@@ -45,7 +45,7 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
                 try
                 {
                     var placements = await Task.WhenAll(Enumerable.Range(0, Keys).Select(key => _doors[0].PlacementAsync(Key(key), token)));
-                    torn = placements.Count(placement => !placement.IsWhole);
+                    torn = placements.Count(placement => !placement.HasConverged);
                 }
                 catch (HttpRequestException)
                 {
