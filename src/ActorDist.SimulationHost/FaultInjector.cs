@@ -94,6 +94,18 @@ internal sealed class FaultInjector(IReadOnlyList<SimulatedNode> nodes, Operator
     private static Task<string?> HoldDownAsync(ScheduledFault fault, List<SimulatedNode> targets, Action<SimulatedNode> end) => HoldAsync(
         fault, targets, end + (node => node.HeldDown++), node => node.HeldDown--, node => node.Machine.IsRunning ? 0 : 1, "processes ended");
 
+    private static async Task<string> StutterAsync(ScheduledFault fault, List<Machine> machines)
+    {
+        var (period, pauses) = (fault.Amount + Interval.TotalSeconds, 0);
+        for (; pauses * period <= fault.For && machines.Shuffle().FirstOrDefault(machine => machine.IsRunning) is { } next; pauses++)
+        {
+            next.Pause(TimeSpan.FromSeconds(fault.Amount));
+            await SleepAsync(period);
+        }
+
+        return $"{pauses} pauses";
+    }
+
     private async Task<string?> ApplyAsync(ScheduledFault fault, List<SimulatedNode> targets)
     {
         var amount = TimeSpan.FromSeconds(fault.Amount);
@@ -112,6 +124,8 @@ internal sealed class FaultInjector(IReadOnlyList<SimulatedNode> nodes, Operator
                 machines.ForEach(machine => machine.Pause(TimeSpan.FromSeconds(fault.For)));
                 await SleepAsync(fault.For);
                 return "the scheduler ran no step of the paused processes";
+            case ClusterFault.Stutter:
+                return await StutterAsync(fault, machines);
             case ClusterFault.Kill:
                 return await HoldDownAsync(fault, targets, node => node.Machine.Kill());
             case ClusterFault.Stop:

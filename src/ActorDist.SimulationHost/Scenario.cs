@@ -46,7 +46,7 @@ internal sealed class Scenario
         var place = new WorkloadPlace(_home.Nodes, _home.Cloud, _run, "", plan.Seed)
         {
             Think = plan.Think is { } seconds ? TimeSpan.FromSeconds(seconds) : null,
-            Registers = plan.Registers,
+            HotKeys = plan.HotKeys,
             RetryFor = plan.ShortRetention ? LeakCheck.RetryFor : WorkloadPlace.Convergence,
         };
         _workloads = [.. plan.Workloads.Select(name => (name, SoakWorkloads.All[name](place with { Name = name })))];

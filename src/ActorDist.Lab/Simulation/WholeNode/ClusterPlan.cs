@@ -71,8 +71,8 @@ internal sealed record ClusterPlan(
     /// <summary>The seconds between two steps of a client. Null keeps the soak's pace.</summary>
     public double? Think { get; init; }
 
-    /// <summary>How many keys the register workloads share. Few keys overflow the limits of each register. Null keeps the soak's number.</summary>
-    public int? Registers { get; init; }
+    /// <inheritdoc cref="WorkloadPlace.HotKeys"/>
+    public bool HotKeys { get; init; }
 
     /// <summary>Plans that run after this one in the same process, until one does not hold.</summary>
     public IReadOnlyList<ClusterPlan> Then { get; init; } = [];
@@ -116,14 +116,14 @@ internal sealed record ClusterPlan(
             TinyLimit = random.Next(4) == 0 ? null : random.Next(2, 5),
             ShortRetention = shortRetention,
             Think = random.Next(1, 9) / 10.0,
-            Registers = random.Next(3) == 0 ? null : 1,
+            HotKeys = random.Next(4) > 0,
         };
 
         // The workload that notices if such an action goes wrong.
         static string[] SensitiveTo(ClusterFault kind) => kind switch
         {
             ClusterFault.Backup => ["bank"],
-            ClusterFault.Pause or ClusterFault.Partition => ["registers"],
+            ClusterFault.Stutter => ["txn-lists"],
             _ => LosesDisk(kind) ? ["quorum-objects"] : [],
         };
 
@@ -137,7 +137,6 @@ internal sealed record ClusterPlan(
     public string? Problem() =>
         Nodes is < 3 or > 9 ? $"nodes must be from 3 to 9, but is {Nodes}"
         : TinyLimit is < 2 or > 64 ? $"tinyLimit must be from 2 to 64, but is {TinyLimit}"
-        : Registers < 1 ? $"registers must be at least 1, but is {Registers}"
         : Think is <= 0 or > 60 ? $"think must be above 0 and at most 60 seconds, but is {Think}"
         : Workloads.Except(SoakWorkloads.Names, StringComparer.Ordinal).FirstOrDefault() is { } name ? $"'{name}' is not a workload"
         : Faults.FirstOrDefault(fault => fault is not { At: >= 0, For: >= 0, Nodes.Count: > 0 }
@@ -155,12 +154,14 @@ internal sealed record ClusterPlan(
         {
             ClusterFault.ReplaceMachines => random.Next(3) == 0 ? 1 : nodes,
             >= ClusterFault.RemoveReplica => 1,
+            ClusterFault.Stutter => nodes,
             ClusterFault.Kill or ClusterFault.PowerLoss when random.Next(3) == 0 => nodes,
             _ => random.Next(1, (nodes / 2) + 1),
         };
         var amount = kind switch
         {
             ClusterFault.Delay => LogUniform(0.02, 5),
+            ClusterFault.Stutter => LogUniform(0.5, 2.5),
             ClusterFault.SlowDisk => LogUniform(0.01, 1),
             ClusterFault.ClockStep or ClusterFault.ReplaceMachines => LogUniform(0.1, 100_000) * (random.Next(2) == 0 ? 1 : -1),
             _ => 0,

@@ -7,7 +7,7 @@ namespace ActorDist.Lab.Simulation.WholeNode;
 /// <param name="At">Seconds after the workloads start.</param>
 /// <param name="For">Its duration in seconds.</param>
 /// <param name="Nodes">The affected nodes. For a partition, one side.</param>
-/// <param name="Amount">Seconds of delay or of clock error, for the kinds that have one.</param>
+/// <param name="Amount">Seconds of delay, of each pause or of clock error, for the kinds that have one.</param>
 internal sealed record ScheduledFault(ClusterFault Kind, double At, double For, IReadOnlyList<string> Nodes, double Amount = 0)
 {
     internal string KindName => JsonNamingPolicy.KebabCaseLower.ConvertName($"{Kind}");
@@ -29,6 +29,9 @@ internal enum ClusterFault
     FullDisk,
     SlowDisk,
     ClockStep,
+
+    /// <summary>Short pauses of one random node after another, too short for a failover.</summary>
+    Stutter,
 
     /// <summary>The operator removes a replica, and adds it again later.</summary>
     RemoveReplica,

@@ -44,7 +44,7 @@ internal class RegisterClients(WorkloadPlace place) : ISoakWorkload
 
     private async Task StepAsync(int client, ClientChance random)
     {
-        var register = random.Next(place.Registers ?? Registers);
+        var register = random.Next(Registers);
         var (name, seen) = ($"{place.Prefix}-{register}", _seen[client]);
         var command = RegisterWorkload.Next(random, seen.GetValueOrDefault(register), $"{client}.{_written[client]++}");
         var (function, value) = Codec.WriteInput(command);

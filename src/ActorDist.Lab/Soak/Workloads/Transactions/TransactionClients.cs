@@ -17,6 +17,7 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
     private const string Judged = "strict-serializable";
     private const string Function = "txn";
     private const int AtOnce = 4;
+    private const int HotSlots = 2;
     private const int MostSteps = 4;
 
     /// <summary>A register is left alone after so many writes: lists grow with each.</summary>
@@ -78,19 +79,29 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
 
     private async Task StepAsync(int client, ClientChance random)
     {
+        if (place.HotKeys && random.Next(2) == 0)
+        {
+            var write = NextWrite(random.Next(HotSlots));
+            await DoAsync(client, new Transaction(write), () => PlainAsync(_plain[client], write));
+            return;
+        }
+
         // A register is written once at most: its version rises once, and what stood in between has none.
         var steps = new Transaction([.. Enumerable.Range(0, random.Next(1, MostSteps + 1)).Select(_ => Draw(random)).DistinctBy(step => (step.Key, step.Function))]);
-        var node = random.NextNode(_doors.Length);
+        var node = place.HotKeys ? client : random.NextNode(_doors.Length);
         await DoAsync(client, steps, () => steps.Count == 1 && random.Next(Plain) == 0 ? PlainAsync(_plain[node], steps[0]) : TransactAsync(_doors[node], steps));
     }
 
     private MicroOperation Draw(Random random)
     {
-        var slot = random.Next(AtOnce);
+        var slot = random.Next(place.HotKeys ? HotSlots : AtOnce);
         return random.Next(2) == 0
             ? MicroOperation.Read(Key(slot, Volatile.Read(ref _writes[slot]) / MostWrites))
-            : Write(Key(slot, (Interlocked.Increment(ref _writes[slot]) - 1) / MostWrites), Interlocked.Increment(ref _number));
+            : NextWrite(slot);
     }
+
+    private MicroOperation NextWrite(int slot) =>
+        Write(Key(slot, (Interlocked.Increment(ref _writes[slot]) - 1) / MostWrites), Interlocked.Increment(ref _number));
 
     private string Key(int slot, int turn) => $"{place.Prefix}-{slot}-{turn}";
 
