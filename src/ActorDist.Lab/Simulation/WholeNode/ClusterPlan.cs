@@ -116,7 +116,7 @@ internal sealed record ClusterPlan(
             TinyLimit = random.Next(4) == 0 ? null : random.Next(2, 5),
             ShortRetention = shortRetention,
             Think = random.Next(1, 9) / 10.0,
-            HotKeys = random.Next(4) > 0,
+            HotKeys = faults.Exists(fault => fault.Kind == ClusterFault.Stutter),
         };
 
         // The workload that notices if such an action goes wrong.
@@ -166,8 +166,8 @@ internal sealed record ClusterPlan(
             ClusterFault.ClockStep or ClusterFault.ReplaceMachines => LogUniform(0.1, 100_000) * (random.Next(2) == 0 ? 1 : -1),
             _ => 0,
         };
-        return new ScheduledFault(
-            kind, Math.Round(1 + (random.NextDouble() * FaultWindowSeconds), 3), LogUniform(0.3, 25), Some(NamesOf(nodes), count, random), amount);
+        var at = Math.Round(1 + (random.NextDouble() * FaultWindowSeconds), 3);
+        return new ScheduledFault(kind, at, LogUniform(kind == ClusterFault.Stutter ? 10 : 0.3, 25), Some(NamesOf(nodes), count, random), amount);
 
         double LogUniform(double least, double most) => Math.Round(least * Math.Pow(most / least, random.NextDouble()), 3);
     }

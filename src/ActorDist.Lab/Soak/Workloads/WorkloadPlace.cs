@@ -20,7 +20,7 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
     /// <summary>How long clients think between two steps, where that is not left to the workload.</summary>
     public TimeSpan? Think { get; init; }
 
-    /// <summary>Transaction clients share two keys and mix in many plain writes. Each stays with one node, so a pause stops only one.</summary>
+    /// <summary>Transaction clients share two keys and mix in many plain writes. Two stay with each node, so a pause stops only those.</summary>
     public bool HotKeys { get; init; }
 
     /// <summary>How long a client resends a request under one idempotency key. It must be below the nodes' retention.</summary>

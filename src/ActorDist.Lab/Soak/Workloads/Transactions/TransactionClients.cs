@@ -29,6 +29,7 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
     private const int ReadAtOnce = 16;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(7);
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(60);
+    private static readonly TimeSpan HotThink = TimeSpan.FromMilliseconds(200);
     private static readonly TransactionCodec Codec = new();
     private readonly TransactionHttpClient[] _doors = [.. place.Nodes.Select(node => new TransactionHttpClient(node.Spec.Http, Patience))];
     private readonly RegisterHttpClient[] _plain = [.. place.Nodes.Select(node => new RegisterHttpClient(node.Spec.Http, Patience))];
@@ -36,7 +37,7 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
     private long _number;
 
     /// <inheritdoc/>
-    public ClientHistory History { get; } = place.History(place.Nodes.Count);
+    public ClientHistory History { get; } = place.History(place.Nodes.Count * (place.HotKeys ? 2 : 1));
 
     /// <inheritdoc/>
     public IReadOnlyList<string> Kinds { get; } = [Function];
@@ -45,7 +46,8 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
     public IReadOnlyList<string> Judges { get; } = [Judged];
 
     /// <inheritdoc/>
-    public Task RunAsync(CancellationToken stop) => place.EachAsync(History.Clients, Think, StepAsync, stop);
+    public Task RunAsync(CancellationToken stop) =>
+        (place.HotKeys ? place with { Think = HotThink } : place).EachAsync(History.Clients, Think, StepAsync, stop);
 
     /// <inheritdoc/>
     public async Task FinishAsync(CancellationToken cancellation)
@@ -82,13 +84,13 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
         if (place.HotKeys && random.Next(2) == 0)
         {
             var write = NextWrite(random.Next(HotSlots));
-            await DoAsync(client, new Transaction(write), () => PlainAsync(_plain[client], write));
+            await DoAsync(client, new Transaction(write), () => PlainAsync(_plain[client / 2], write));
             return;
         }
 
         // A register is written once at most: its version rises once, and what stood in between has none.
         var steps = new Transaction([.. Enumerable.Range(0, random.Next(1, MostSteps + 1)).Select(_ => Draw(random)).DistinctBy(step => (step.Key, step.Function))]);
-        var node = place.HotKeys ? client : random.NextNode(_doors.Length);
+        var node = place.HotKeys ? client / 2 : random.NextNode(_doors.Length);
         await DoAsync(client, steps, () => steps.Count == 1 && random.Next(Plain) == 0 ? PlainAsync(_plain[node], steps[0]) : TransactAsync(_doors[node], steps));
     }
 
