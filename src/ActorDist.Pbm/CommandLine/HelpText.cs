@@ -17,7 +17,7 @@ internal static class HelpText
           pbm help [PALETTE [COMMAND]]                show this text, or help for the node's commands
 
         The node is host:port, else the environment's PBM_ADDRESS, else 127.0.0.1:9110.
-        If you give no address and 127.0.0.1:9110 does not answer, pbm uses another node that cluster.sh started
+        If you give no address and 127.0.0.1:9110 does not answer, pbm uses another node of the local cluster
         (listed in $ACTORDIST_HOME, else .actordist) and names it. It never sends a command twice.
         pbm downloads the list of commands from the node.
 
