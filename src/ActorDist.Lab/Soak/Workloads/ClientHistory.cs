@@ -13,6 +13,7 @@ internal sealed class ClientHistory(RunRecorder run, int clients)
     private readonly List<ClientOperation> _operations = [];
     private readonly int[] _processOf = [.. Enumerable.Range(0, clients)];
     private readonly Dictionary<string, long> _answeredOf = new(StringComparer.Ordinal);
+    private long _lastTime = -1;
 
     /// <summary>How many clients there are.</summary>
     public int Clients => clients;
@@ -65,7 +66,7 @@ internal sealed class ClientHistory(RunRecorder run, int clients)
     {
         lock (_lock)
         {
-            _operations.Add(new ClientOperation(_processOf[client], function, key, input, run.Now));
+            _operations.Add(new ClientOperation(_processOf[client], function, key, input, NextTime()));
             return _operations.Count - 1;
         }
     }
@@ -75,7 +76,7 @@ internal sealed class ClientHistory(RunRecorder run, int clients)
     {
         lock (_lock)
         {
-            _operations[operation] = _operations[operation] with { Output = output, Return = run.Now, Outcome = outcome };
+            _operations[operation] = _operations[operation] with { Output = output, Return = NextTime(), Outcome = outcome };
             if (outcome == OperationOutcome.Unknown)
                 _processOf[client] += clients;
             if (outcome == OperationOutcome.Ok)
@@ -109,6 +110,9 @@ internal sealed class ClientHistory(RunRecorder run, int clients)
                 Error: null)),
         ];
     }
+
+    /// <summary>In virtual time, a return and the client's next call can read the same time. They must keep their order.</summary>
+    private long NextTime() => _lastTime = Math.Max(_lastTime + 1, run.Now);
 
     private static EventType TypeOf(OperationOutcome outcome) => outcome switch
     {
