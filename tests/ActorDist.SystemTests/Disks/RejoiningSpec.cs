@@ -1,3 +1,4 @@
+using System.Net.Http.Json;
 using System.Text.Json;
 using ActorDist.Testbed.Links;
 using ActorDist.Testbed.Processes;
@@ -65,6 +66,22 @@ public sealed class RejoiningSpec() : ClusterTest(RealCluster.Of(3, Downing.OnCr
         N1.WipeDisk();
         // Its own seed and nobody else's: it can't know that there is a cluster.
         Start(N1);
+        await UpAsync();
+    }
+
+    [SimulatedFact]
+    public async Task Should_join_its_seeds_if_it_started_before_them_with_an_empty_disk_and_is_no_replica()
+    {
+        using var removed = await _http.PostAsJsonAsync(
+            new Uri(Home.Node("n2").Spec.Http, "v1/replicas"), new { Remove = (string[])["n1"] }, Cancellation);
+        removed.EnsureSuccessStatusCode();
+        await Task.WhenAll(Home.Nodes.Select(node => node.KillAsync(Cancellation)));
+        N1.WipeDisk();
+        N1.Start(Home.Spec, Home.Spec.Nodes);
+        await Eventually.HoldsAsync(async () => (await N1.Client.MembersAsync(Cancellation)).Member("n1") is { IsUp: true });
+
+        Start(Home.Node("n2"), Home.Node("n3"));
+
         await UpAsync();
     }
 

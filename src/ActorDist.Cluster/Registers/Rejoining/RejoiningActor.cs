@@ -154,6 +154,8 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         var (other, now) = (here.Whereabouts, Environment.TickCount64);
         _heard[other.Standing.Self.Id] = Sender.Path.Address;
         _ = other.HasMajority ? _withMajority.Add(other.Standing.Self.Id) : _withMajority.Remove(other.Standing.Self.Id);
+        if (_parts.Seeds.Concat(_board.Seeds).Contains(Sender.Path.Address))
+            _rejoining.AddSeed(other.Standing.Self.Id);
         var isNews = _rejoining.Hear(other, now);
         var together = Together();
         var step = Look(together);

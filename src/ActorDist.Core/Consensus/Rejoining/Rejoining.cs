@@ -16,6 +16,7 @@ public sealed class Rejoining
     public const long Settle = 3_000;
 
     private readonly Dictionary<ReplicaId, (Whereabouts Said, long At)> _heard = [];
+    private readonly HashSet<ReplicaId> _seeds = [];
     private long? _followedSince;
     private long? _apartSince;
 
@@ -29,6 +30,9 @@ public sealed class Rejoining
         _heard[other.Standing.Self.Id] = (other, now);
         return isNews;
     }
+
+    /// <summary>Notes that a disk's node is one of this node's seeds. A node with an empty disk belongs to the cluster of its seeds.</summary>
+    public void AddSeed(ReplicaId disk) => _seeds.Add(disk);
 
     /// <summary>Time has passed, or somebody was heard.</summary>
     /// <param name="self">What this node's disk knows.</param>
@@ -46,9 +50,10 @@ public sealed class Rejoining
             : new RejoiningStep(new Whereabouts(self, IsMember: false, HasMajority: false, Follows: null));
     }
 
-    /// <summary>Whether this node belongs where the other is: to the same cluster, or, with a new disk, in the place of a replica of its name.</summary>
-    private static bool BelongsTo(Standing self, Standing other) => self.Configuration.Epoch == 0
-        ? other.Configuration.Members.Any(member => string.Equals(member.Name, self.Self.Name, StringComparison.Ordinal))
+    /// <summary>Whether this node belongs to the other's cluster. An empty disk does if the other is a seed, or has a replica of this name.</summary>
+    private bool BelongsTo(Standing self, Standing other) => self.Configuration.Epoch == 0
+        ? _seeds.Contains(other.Self.Id)
+            || other.Configuration.Members.Any(member => string.Equals(member.Name, self.Self.Name, StringComparison.Ordinal))
         : string.Equals(self.Cluster, other.Cluster, StringComparison.Ordinal) && other.Configuration.Epoch >= self.Configuration.Epoch;
 
     private static bool IsMajority(Configuration configuration, IEnumerable<ReplicaId> replicas) => configuration.IsMajority(
