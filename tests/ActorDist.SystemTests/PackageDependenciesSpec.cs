@@ -12,7 +12,7 @@ public sealed class PackageDependenciesSpec
     {
         using var folder = new TemporaryDirectory();
         var packed = await Script.RunAsync(
-            "/usr/bin/env", folder["home"], "dotnet", "pack", Path.Combine(Script.Root, "src/ActorDist.Cluster"), "--no-build", "-o", folder["feed"]);
+            "/usr/bin/env", folder.Path, "dotnet", "pack", Path.Combine(Script.Root, "src/ActorDist.Cluster"), "--no-build", "-o", folder["feed"]);
         Assert.True(packed.ExitCode == 0, $"{packed}");
 
         var dependencies = DependenciesOf(Directory.GetFiles(folder["feed"], "*.nupkg").Single());

@@ -97,7 +97,8 @@ internal sealed class PageFeed : IAsyncDisposable
     private static string? FileOf(string path)
     {
         var name = path is "/" ? "index.html" : path[1..];
-        return ((string[])["Assets", "Vendor"]).Select(folder => Path.Combine(Assets, folder, name)).FirstOrDefault(File.Exists);
+        string[] folders = ["Assets", "Vendor", "../../ActorDist.Dashboard/Page/Assets"];
+        return folders.Select(folder => Path.Combine(Assets, folder, name)).FirstOrDefault(File.Exists);
     }
 
     private static string TypeOf(string file) => Path.GetExtension(file) switch
