@@ -119,9 +119,7 @@ internal sealed class RecipeClient(
         var isRead = RecipeMachines.Of(kind).IsRead(body);
         var options = new OperationOptions(isRead ? ReadMode.Linearizable : null, idempotencyKey)
         {
-            // Who comes again after a crash has another session, and asks for the same.
-            // Earlier releases stored withdrawals without a token.
-            Request = idempotencyKey is null ? null : (command with { Session = "", Token = Math.Max(command.Token, 0) }).Encode(),
+            Request = idempotencyKey is null ? null : RequestOf(command),
             HasSteps = !isStep && MayHold(command),
         };
         var answer = command.Session.Length > 0 && MayHold(command)
@@ -169,9 +167,11 @@ internal sealed class RecipeClient(
         {
             var ticket = keepsPlace ? GrantTicket.None : command.NoWait ? 0 : GrantTicket.Draw;
             var result = await DoAsync(kind, name, WithTicket(command, ticket), idempotencyKey);
+            var key = new RegisterKey(kind, name);
+            if (idempotencyKey is not null && patience != TimeSpan.Zero && result.Is(RecipeStatus.Empty))
+                result = await WithOriginalStepKeysAsync(key, command, idempotencyKey, result);
             if (result.Outcome == OutcomeKind.Done && RecipeWait.CanEnd(kind, command, result.Reply))
             {
-                var key = new RegisterKey(kind, name);
                 var waiter = new RecipeWaiter(
                     key,
                     WithTicket(command, GrantTicket.Present(result.Reply.Token)),
@@ -204,6 +204,22 @@ internal sealed class RecipeClient(
             ? new RecipeChange(now.Version, now.Exists, now.Content)
             : null;
     }
+
+    /// <summary>
+    /// The first release stored no fingerprints, so its record of a take also passes for one with reserved step keys. It is the only
+    /// record that matches both fingerprints. Under other step keys than its own, a retry would take a second item.
+    /// </summary>
+    private async Task<RecipeResult> WithOriginalStepKeysAsync(RegisterKey queue, RecipeCommand take, string key, RecipeResult first)
+    {
+        var oldPrefix = NamedOperations.OldStepKeyPrefix(key);
+        if (string.Equals(first.StepKeyPrefix, oldPrefix, StringComparison.Ordinal))
+            return first;
+        var replay = await SendOnceAsync(queue, take.Encode(), new OperationOptions(IdempotencyKey: key) { Request = RequestOf(take) });
+        return replay.IsKeyReused ? first : NotSent(replay, key) with { StepKeyPrefix = oldPrefix };
+    }
+
+    /// <summary>What a retry must repeat. After a crash it has another session. Earlier releases stored withdrawals without a token.</summary>
+    private static byte[] RequestOf(RecipeCommand command) => (command with { Session = "", Token = Math.Max(command.Token, 0) }).Encode();
 
     private RecipeResult Recorded(string kind, string name, RecipeCommand command, RecipeResult result)
     {

@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Recipes;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Tests.Registers;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes;
@@ -58,6 +59,26 @@ public sealed class StepKeySpec : IAsyncLifetime
         await SpeakAsync(int.MaxValue);
 
         Assert.Equal((1, 2, 3), (await TakeAsync("old"), await TakeAsync("mixed"), await TakeAsync("new")));
+    }
+
+    [Fact]
+    public async Task A_wait_of_the_first_release_is_replayed()
+    {
+        await TakeWithoutFingerprintAsync("served");
+        await TakeWithoutFingerprintAsync("interrupted");
+        await FillAsync();
+        await TakeWithoutFingerprintAsync("served#1");
+
+        for (var retry = 0; retry < 2; retry++)
+            Assert.Equal((1, 2, 3), (await TakeAsync("served"), await TakeAsync("interrupted"), await TakeAsync("new")));
+    }
+
+    private async Task TakeWithoutFingerprintAsync(string key)
+    {
+        var named = new NamedOperation(NamedOperations.Identity("queue/jobs", key), Request: 0, Releases: null);
+        var answer = await _nodes["n1"].Part<ConsensusClient>()
+            .PresentAsync(new RegisterKey("queue/jobs"), Take.Encode(), default, named, Eventually.Patience);
+        Assert.Equal(OutcomeKind.Done, answer.Outcome.Kind);
     }
 
     private Task SpeakAsync(int wire)

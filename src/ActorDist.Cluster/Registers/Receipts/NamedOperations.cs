@@ -33,6 +33,9 @@ internal sealed class NamedOperations(ConsensusClient registers, ReceiptBook boo
     /// <inheritdoc/>
     public Task<IReadOnlyList<RegisterKey>> ListAsync(string kind, string after, int limit) => registers.ListAsync(kind, after, limit);
 
+    /// <summary>The prefix of a request's step keys on older nodes.</summary>
+    internal static string OldStepKeyPrefix(string name) => $"{name}#";
+
     /// <summary>
     /// Older nodes give the steps of request K the keys K#1, K#2 and K#out, which a user can also choose. A request must keep the step
     /// keys that it began with, so its own record says which it uses: a request with reserved step keys has a different fingerprint.
@@ -49,7 +52,7 @@ internal sealed class NamedOperations(ConsensusClient registers, ReceiptBook boo
         async Task<ConsensusAnswer> TryAsync(bool isReserved)
         {
             var marked = isReserved ? options with { Request = (byte[])[.. "steps"u8, .. (options.Request ?? body).Span] } : options;
-            return await ExecuteAsync(key, body, marked, name) with { StepKeyPrefix = name + (isReserved ? "\0step " : "#") };
+            return await ExecuteAsync(key, body, marked, name) with { StepKeyPrefix = isReserved ? $"{name}\0step " : OldStepKeyPrefix(name) };
         }
     }
 

@@ -22,7 +22,8 @@ internal static class RegisterMetrics
     /// <summary>An answer that only asks for another try is no end of the operation.</summary>
     public static void Answered(Operation operation, in Outcome outcome)
     {
-        if (outcome.Name is not (NameVerdict.LookAgain or NameVerdict.NoRoom or NameVerdict.Locked))
+        // A fingerprint mismatch is no failure of the cluster: nodes provoke it to learn which release stored a record.
+        if (outcome.Name is not (NameVerdict.LookAgain or NameVerdict.NoRoom or NameVerdict.Locked or NameVerdict.Reused))
             Record(operation.TakenAt, outcome.Kind, operation.Read is not null);
     }
 
