@@ -86,7 +86,7 @@ public sealed class SimulatedClusterSpec : SimulationTest
     }
 
     [Theory]
-    [InlineData("cluster --count 0", "--count must be from 1")]
+    [InlineData("cluster --count 0", "--count must be 1 to")]
     [InlineData("cluster --seed x", "but is 'x'")]
     [InlineData("--seed 7 cluster", "Put the options after 'cluster'")]
     [InlineData("cluster --plan PLAN", "nodes must be from 3 to 9")]

@@ -14,10 +14,10 @@ internal sealed class SimulateClusterCommand
     /// <summary>From this many seeds on, compiling the patched runtime saves more time than it takes.</summary>
     private const int SeedsWorthCompiling = 10;
 
-    private readonly Option<int> _seed = Number("--seed", "The first seed.", 1, 0, int.MaxValue - MostSeeds);
-    private readonly Option<int> _count = Number("--count", "The number of consecutive seeds.", 1, 1, MostSeeds);
-    private readonly Option<int> _jobs = Number("--jobs", "The number of seeds to run at a time. 0 is one per core.", 0, 0, 1024);
-    private readonly Option<int> _batch = Number(
+    private readonly Option<int> _seed = BoundedOption.Number("--seed", "The first seed.", 1, 0, int.MaxValue - MostSeeds);
+    private readonly Option<int> _count = BoundedOption.Number("--count", "The number of consecutive seeds.", 1, 1, MostSeeds);
+    private readonly Option<int> _jobs = BoundedOption.Number("--jobs", "The number of seeds to run at a time. 0 is one per core.", 0, 0, 1024);
+    private readonly Option<int> _batch = BoundedOption.Number(
         "--batch", "The number of seeds per process. More are faster, but a replay then repeats the earlier seeds of the batch.", 1, 1, ClusterPlan.MostPerProcess);
     private readonly Option<bool> _keepGoing = new("--keep-going") { Description = "Run all seeds, instead of stopping to minimize the first violation." };
     private readonly Option<string[]> _workloads = new("--workload") { Description = "Run this workload instead of those that the seed draws. Repeatable.", HelpName = "NAME" };
@@ -51,18 +51,6 @@ internal sealed class SimulateClusterCommand
         });
         return command.WithAction(RunAsync);
     }
-
-    private static Option<int> Number(string name, string description, int usual, int least, int most) => new(name)
-    {
-        Description = description,
-        DefaultValueFactory = _ => usual,
-        CustomParser = result =>
-        {
-            if (!int.TryParse(result.Tokens[0].Value, out var number) || number < least || number > most)
-                result.AddError($"{name} must be from {least} to {most}, but is '{result.Tokens[0].Value}'.");
-            return number;
-        },
-    };
 
     private static ClusterPlan Read(FileInfo file)
     {
