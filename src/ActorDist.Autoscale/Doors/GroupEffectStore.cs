@@ -49,7 +49,14 @@ public sealed class GroupEffectStore(
     {
         try
         {
-            return new EffectRead(await _registers.FindAsync(requestId));
+            if (await _registers.ReadEffectAsync(requestId) is { } effect)
+                return new EffectRead(effect);
+
+            // An owner may have crashed after it changed the group, and before it recorded the effect.
+            var content = await _registers.ReadTargetAsync(requestId);
+            return content.IsEmpty ? EffectRead.Absent
+                : RequestClaim.Decode(requestId, content.Span) is { } claim ? await Claimed.ReadAsync(claim)
+                : await ReadKeyedAsync(RequestTarget.Decode(requestId, content.Span));
         }
         catch (QuorumUnavailableException e)
         {
@@ -133,6 +140,19 @@ public sealed class GroupEffectStore(
             return (EffectWrite.RejectedBy(target.Group, reply.Outcome), answer);
         var write = await effects.WriteAsync(effect);
         return (write.Status == EffectWriteStatus.Failed ? write with { Status = EffectWriteStatus.Unknown } : write, answer);
+    }
+
+    /// <summary>Records the effect if the group has applied the request. It never applies the request.</summary>
+    private async Task<EffectRead> ReadKeyedAsync(RequestTarget target)
+    {
+        var effect = target.Effect;
+        var outcome = await new GroupReads(consensus).FindOutcomeAsync(target.Group, effect.RequestId, effect.Change);
+        if (outcome is not (GroupOutcome.Done or GroupOutcome.NoChange))
+            return EffectRead.Absent;
+        var write = await effects.WriteAsync(effect);
+        return write.Status is EffectWriteStatus.Failed or EffectWriteStatus.Unknown
+            ? new EffectRead(null, write.Error)
+            : new EffectRead(write.Standing ?? effect);
     }
 
     /// <summary>Stands in for the answer to an executed request if the original was not kept.</summary>

@@ -24,6 +24,14 @@ internal sealed class GroupReads(IConsensus consensus)
     public async Task<GroupState?> PeekAsync(string group) =>
         await AskAsync(group, ReadMode.Stale) is { Kind: OutcomeKind.Done, Reply: { IsEmpty: false } known } ? GroupStateEncoding.Decode(known) : await ReadAsync(group);
 
+    /// <summary>The group's recorded answer to a change under an idempotency key, or null if it has none.</summary>
+    public async Task<GroupOutcome?> FindOutcomeAsync(string group, string key, int change)
+    {
+        var request = GroupCommandEncoding.Encode(new GroupCommand.Scale(default, change));
+        var reply = await consensus.FindReplyAsync(new RegisterKey(ScalingGroupStateMachine.KindName, group), Get, key, request);
+        return reply is null ? null : GroupReply.Decode(reply).Outcome;
+    }
+
     /// <summary>The version and binary form of a <see cref="TenantState"/> as a quorum knows it.</summary>
     public async Task<(long Version, ReadOnlyMemory<byte> Listing)> ReadTenantAsync(string tenant)
     {

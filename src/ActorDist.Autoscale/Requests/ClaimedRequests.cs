@@ -57,6 +57,28 @@ internal sealed class ClaimedRequests(RegisterEffectStore effects, ScalingGroups
         var shared => shared.Replay ?? await ExecuteAsync(shared),
     };
 
+    /// <summary>Finds out whether the group has applied a request, and records its decision. It never applies the request.</summary>
+    public async Task<EffectRead> ReadAsync(RequestClaim claim)
+    {
+        var (group, outcome) = (claim.Target.Group, claim.Replay);
+        if (outcome is null)
+        {
+            // An entry closes only after its outcome is recorded, so the ledger is read first.
+            var state = await groups.ReadAsync(group);
+            var entry = RequestLedger.Decode(state?.Keys.Ledger ?? default).Open.FirstOrDefault(each => each.Token == claim.Token);
+            outcome = entry is { Result.Status: ScaleStatus.Decided }
+                ? await RecordAsync(claim, entry.Result.Outcome, BatcherOf(group))
+                : await FindOutcomeAsync(claim) ?? (state is null ? Orphaned(claim) : null);
+        }
+
+        return outcome?.Status switch
+        {
+            EffectWriteStatus.Written or EffectWriteStatus.Conflict => new EffectRead(outcome.Standing ?? claim.Target.Effect),
+            EffectWriteStatus.Unknown => new EffectRead(null, outcome.Error),
+            _ => EffectRead.Absent,
+        };
+    }
+
     /// <summary>Records the outcome of every request that a group has decided. It never applies a request.</summary>
     /// <exception cref="QuorumUnavailableException">Some outcomes may still be missing.</exception>
     public async Task RecordDecidedAsync()
@@ -106,6 +128,9 @@ internal sealed class ClaimedRequests(RegisterEffectStore effects, ScalingGroups
 
     private static EffectWrite Expired => new(EffectWriteStatus.Unknown, "its record expired during this attempt");
 
+    private static EffectWrite Orphaned(RequestClaim claim) =>
+        new(EffectWriteStatus.Unknown, $"an earlier attempt was interrupted, and group {claim.Target.Group} no longer exists");
+
     private async Task<EffectWrite> RecordAsync(RequestClaim claim, GroupOutcome outcome, GroupBatcher batcher)
     {
         var isApplied = outcome is GroupOutcome.Done or GroupOutcome.NoChange;
@@ -135,8 +160,7 @@ internal sealed class ClaimedRequests(RegisterEffectStore effects, ScalingGroups
     {
         if (!claim.IsShared)
             await _registers.UpdateAsync(claim with { Rejection = GroupOutcome.NoSuchGroup });
-        return await FindOutcomeAsync(claim) ?? new EffectWrite(
-            EffectWriteStatus.Unknown, $"an earlier attempt was interrupted, and group {claim.Target.Group} no longer exists");
+        return await FindOutcomeAsync(claim) ?? Orphaned(claim);
     }
 
     /// <summary>Frees the entries that crashed or slow owners left open. It never applies a request.</summary>

@@ -28,7 +28,7 @@ internal sealed class RequestRegisters(IConsensus consensus)
         ClaimIn(await WriteTargetAsync(claim.Id, RequestTargetStateMachine.Update(claim)), claim.Id, claim.Token);
 
     /// <summary>The effect of an executed request, whichever register holds it.</summary>
-    public async Task<ScalingEffect?> FindAsync(string id) => await ReadEffectAsync(id) ?? await ReadClaimedEffectAsync(id);
+    private async Task<ScalingEffect?> FindAsync(string id) => await ReadEffectAsync(id) ?? await ReadClaimedEffectAsync(id);
 
     /// <inheritdoc cref="IEffectStore.ListAsync"/>
     public async Task<EffectPage> ListAsync(string after, int limit)

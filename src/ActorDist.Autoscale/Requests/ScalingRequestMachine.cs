@@ -81,8 +81,8 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
     public IReadOnlyList<Output> Show(TWaiter waiter) => _state switch
     {
         State.Executed => [new Output.Answer(waiter, Settled!)],
-        State.Absent => [new Output.Answer(waiter, AbsentReply())],
-        State.InDoubt => Reread(waiter),
+        // An earlier owner or pbm may have executed the request since the last read.
+        State.Absent or State.InDoubt => Reread(waiter),
         _ => Wait(waiter, request: null),
     };
 
@@ -92,7 +92,7 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
         if (read.Error is not null)
         {
             _state = IsInDoubt ? State.InDoubt : State.Unread;
-            return AnswerAll(_ => Doubtful($"no quorum could be read ({read.Error})"));
+            return AnswerAll(_ => Doubtful($"its outcome could not be read ({read.Error})"));
         }
 
         if (read.Effect is not null)
@@ -105,7 +105,7 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
             _state = IsInDoubt ? State.InDoubt : State.Absent;
         }
 
-        return Replay();
+        return Replay(hasRead: true);
     }
 
     /// <summary>The quorum write ended.</summary>
@@ -134,7 +134,7 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
         _state = IsInDoubt ? State.InDoubt : State.Absent;
         var rejected = _waiting.FindAll(IsRejected);
         _waiting.RemoveAll(IsRejected);
-        return [.. rejected.Select(one => new Output.Answer(one.Waiter, Fail(cause, error))), .. Replay()];
+        return [.. rejected.Select(one => new Output.Answer(one.Waiter, Fail(cause, error))), .. Replay(hasRead: false)];
 
         bool IsRejected((TWaiter Waiter, ScalingRequest? Request) one) =>
             one.Request is { } request && (cause == FailureCause.Unavailable || _effect!.IsOf(request));
@@ -187,7 +187,7 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
     }
 
     /// <summary>Treats those who waited for a read as if they came now, in their order.</summary>
-    private List<Output> Replay()
+    private List<Output> Replay(bool hasRead)
     {
         var waiting = _waiting.ToArray();
         _waiting.Clear();
@@ -201,6 +201,10 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
             else if (_state == State.InDoubt)
             {
                 outputs.Add(new Output.Answer(waiter, Doubtful("an earlier write has not reached a majority")));
+            }
+            else if (_state == State.Absent && hasRead)
+            {
+                outputs.Add(new Output.Answer(waiter, AbsentReply()));
             }
             else
             {

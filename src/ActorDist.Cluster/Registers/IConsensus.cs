@@ -24,6 +24,16 @@ public interface IConsensus
     /// <exception cref="FormatException">The kind or the name is not allowed.</exception>
     /// <exception cref="QuorumUnavailableException">No majority answered within the operation timeout.</exception>
     Task<IReadOnlyList<RegisterKey>> ListAsync(string kind, string after, int limit);
+
+    /// <summary>Looks up the reply to a command with an idempotency key, without executing it.</summary>
+    /// <param name="key">The register.</param>
+    /// <param name="read">Any command of the key's kind that only reads.</param>
+    /// <param name="idempotencyKey">The command's idempotency key.</param>
+    /// <param name="request">The command's <see cref="OperationOptions.Request"/>.</param>
+    /// <returns>Null if this request has no record. That is also the default, for implementations that keep none.</returns>
+    /// <exception cref="QuorumUnavailableException">No majority answered within the operation timeout.</exception>
+    Task<byte[]?> FindReplyAsync(RegisterKey key, ReadOnlyMemory<byte> read, string idempotencyKey, ReadOnlyMemory<byte> request) =>
+        Task.FromResult<byte[]?>(null);
 }
 
 /// <summary>What a caller knows of a command.</summary>

@@ -23,6 +23,10 @@ internal sealed class PatientConsensus(NamedOperations operations, TransactionLo
     public Task<IReadOnlyList<RegisterKey>> ListAsync(string kind, string after, int limit) => operations.ListAsync(kind, after, limit);
 
     /// <inheritdoc/>
+    public Task<byte[]?> FindReplyAsync(RegisterKey key, ReadOnlyMemory<byte> read, string idempotencyKey, ReadOnlyMemory<byte> request) =>
+        operations.FindReplyAsync(key, read, idempotencyKey, request);
+
+    /// <inheritdoc/>
     public async Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options)
     {
         if (options.Read is null)

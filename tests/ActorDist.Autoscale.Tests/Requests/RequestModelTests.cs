@@ -96,13 +96,7 @@ public sealed class RequestModelTests
     {
         var cluster = new ModelCluster(1);
         var survivor = new ModelNode(cluster);
-        for (var crashAt = 0; crashAt < 24; crashAt++)
-        {
-            var (owner, effect) = (new ModelNode(cluster), new ScalingEffect($"r{crashAt:00}", Create(cluster, "acme", $"g{crashAt}"), 1));
-            cluster.After(0, () => _ = owner.Store.WriteAsync(effect));
-            cluster.After(crashAt, () => owner.IsCrashed = true);
-            cluster.Run();
-        }
+        CrashOwnersAtEveryStep(cluster);
 
         var applied = cluster.Applied.ToList();
         Assert.InRange(applied.Count, KnownToOlderNodes().Count + 1, 23);
@@ -115,6 +109,48 @@ public sealed class RequestModelTests
 
         IReadOnlyList<ScalingEffect> KnownToOlderNodes() => cluster.Run(() => new RegisterEffectStore(survivor).ListAsync("", 100)).Effects;
     }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Should_find_exactly_the_applied_requests_of_crashed_owners(bool singleRecord)
+    {
+        var cluster = new ModelCluster(1);
+        var (survivor, effects) = (new ModelNode(cluster) { SingleRecord = singleRecord }, CrashOwnersAtEveryStep(cluster));
+        var applied = cluster.Applied.ToList();
+
+        var reads = effects.ConvertAll(effect => cluster.Run(() => survivor.Store.ReadAsync(effect.RequestId)));
+
+        Assert.Equal(effects.Select(effect => new EffectRead(applied.Contains((effect.RequestId, 1)) ? effect : null)), reads);
+        Assert.Equal(applied, cluster.Applied);
+    }
+
+    [Fact]
+    public void Should_not_call_an_applied_request_absent_after_its_group_is_deleted()
+    {
+        var cluster = new ModelCluster(1);
+        var survivor = new ModelNode(cluster);
+        foreach (var effect in CrashOwnersAtEveryStep(cluster))
+            cluster.After(0, () => _ = DeleteAsync(survivor, effect.GroupId));
+        cluster.Run();
+
+        var reads = cluster.Applied.ConvertAll(one => cluster.Run(() => survivor.Store.ReadAsync(one.Id)));
+
+        Assert.DoesNotContain(EffectRead.Absent, reads);
+        Assert.Contains(reads, read => read.Error is not null);
+    }
+
+    private static List<ScalingEffect> CrashOwnersAtEveryStep(ModelCluster cluster) =>
+    [
+        .. Enumerable.Range(0, 24).Select(crashAt =>
+        {
+            var (owner, effect) = (new ModelNode(cluster), new ScalingEffect($"r{crashAt:00}", Create(cluster, "acme", $"g{crashAt}"), 1));
+            cluster.After(0, () => _ = owner.Store.WriteAsync(effect));
+            cluster.After(crashAt, () => owner.IsCrashed = true);
+            cluster.Run();
+            return effect;
+        }),
+    ];
 
     private static List<ScalingEffect> List(ModelCluster cluster)
     {

@@ -146,12 +146,23 @@ public sealed class ScalingRequestMachineTests
     }
 
     [Fact]
+    public void Should_notice_that_another_node_executed_an_absent_request()
+    {
+        _machine.Show(1);
+        Assert.Equal(Outcome.Absent, Answered(_machine.OnRead(NothingRead), 1).Outcome);
+
+        Assert.IsType<Output.Read>(Assert.Single(_machine.Show(2)));
+        Assert.Equal(Outcome.Executed, Answered(_machine.OnRead(new EffectRead(ScalingEffect.Of(PlusTwo))), 2).Outcome);
+    }
+
+    [Fact]
     public void Should_be_absent_again_after_a_write_that_certainly_failed()
     {
         _machine.Submit(PlusTwo, 1);
         _machine.OnRead(NothingRead);
         Assert.Equal(Outcome.Failed, Answered(_machine.OnWritten(new EffectWrite(EffectWriteStatus.Failed, "full")), 1).Outcome);
-        Assert.Equal(Outcome.Absent, Answered(_machine.Show(2), 2).Outcome);
+        _machine.Show(2);
+        Assert.Equal(Outcome.Absent, Answered(_machine.OnRead(NothingRead), 2).Outcome);
         Assert.IsType<Output.Write>(Assert.Single(_machine.Submit(PlusThree, 3)));
     }
 

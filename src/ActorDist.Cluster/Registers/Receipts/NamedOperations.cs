@@ -33,6 +33,29 @@ internal sealed class NamedOperations(ConsensusClient registers, ReceiptBook boo
     /// <inheritdoc/>
     public Task<IReadOnlyList<RegisterKey>> ListAsync(string kind, string after, int limit) => registers.ListAsync(kind, after, limit);
 
+    /// <inheritdoc/>
+    public async Task<byte[]?> FindReplyAsync(RegisterKey key, ReadOnlyMemory<byte> read, string idempotencyKey, ReadOnlyMemory<byte> request)
+    {
+        var (id, fingerprint) = (Identity(key.Text, idempotencyKey), GeneratedKey.Fingerprint(idempotencyKey, request.Span));
+
+        // A record leaves its register only after its receipt is written, so the register is read first.
+        var current = (await registers.ExecuteAsync(key, read, new OperationOptions(ReadMode.Linearizable, ProposeHere: true))).Outcome;
+        if (current.Kind != OutcomeKind.Done)
+            throw new QuorumUnavailableException($"{key}: {current.Reason}");
+        foreach (var record in (current.State?.Operations ?? default).Span)
+        {
+            if (record.Id == id)
+                return KeyedRequest.IsSame(record.Settled, fingerprint) ? record.Reply.ToArray() : null;
+        }
+
+        return await book.FindAsync(id) switch
+        {
+            ({ } receipt, _) => KeyedRequest.IsSame(receipt.Request, fingerprint) ? receipt.Reply.ToArray() : null,
+            (_, { Kind: OutcomeKind.Done }) => null,
+            var (_, lookup) => throw new QuorumUnavailableException($"{key}: {lookup.Reason}"),
+        };
+    }
+
     /// <summary>The prefix of a request's step keys on older nodes.</summary>
     internal static string OldStepKeyPrefix(string name) => $"{name}#";
 
