@@ -82,6 +82,21 @@ public sealed class RegisterPartSpec
         Assert.Equal((key, $"{live}"), Assert.Single(part.LeasesIn(key, await states.ReadAsync(key))));
     }
 
+    [Fact]
+    public async Task Freeing_many_locks_does_not_overflow_the_queue_of_their_session_register()
+    {
+        await using var nodes = await RegisterNodes.StartAsync(
+            3, Cancellation, RegisterNodes.Settings with { MaxWaiting = 2 }, [.. RecipeMachines.All]);
+        var (node, leases) = (nodes["n1"], Enumerable.Range(1, 200).Select(i => (Key: new RegisterKey($"lock/{i}"), $"lost.{i}")).ToList());
+        foreach (var (key, session) in leases)
+            await node.Consensus.ExecuteAsync(key, new RecipeCommand(RecipeOperation.Acquire) { Session = session }.Encode(), default);
+        var (part, states) = (PartOf(node), new RegisterStates(node.Part<ReplicaEngine>(), RegisterNodes.Settings.OperationTimeout));
+
+        await part.EvictOrphansAsync(leases, Cancellation);
+
+        await Assert.AllAsync(leases, async lease => Assert.Empty(part.LeasesIn(lease.Key, await states.ReadAsync(lease.Key))));
+    }
+
     [Theory]
     [InlineData(7, 1_800_000_000, 1_800_000_000_000_000)]
     [InlineData(7, 60, 7 + (1L << 40))]

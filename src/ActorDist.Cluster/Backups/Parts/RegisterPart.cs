@@ -119,7 +119,12 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     public Task EvictOrphansAsync(IEnumerable<(RegisterKey Recipe, string Session)> leases, CancellationToken cancellation) =>
         Parallel.ForEachAsync(
             leases,
-            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellation },
+            new ParallelOptions
+            {
+                // Many sessions share one register, whose queue must also have space for clients.
+                MaxDegreeOfParallelism = Math.Clamp(options.Settings.MaxWaiting / 2, 1, AtOnce),
+                CancellationToken = cancellation,
+            },
             async (lease, _) => await RestoredLeases.EvictIfOrphanedAsync(consensus, _states, lease.Recipe, lease.Session));
 
     private static bool HasSameValue(RegisterState left, RegisterState right) =>
