@@ -64,4 +64,7 @@ public sealed record NodeDescription(string Name, string Address, string Http, s
 
     /// <summary>Its HTTP as a base address.</summary>
     public Uri HttpAddress => new($"{Scheme}://{Http}");
+
+    /// <summary>The generated text would include <see cref="HttpAddress"/>, which throws on an embedded node.</summary>
+    public override string ToString() => $"{Name} at {Address}, incarnation {Incarnation}";
 }

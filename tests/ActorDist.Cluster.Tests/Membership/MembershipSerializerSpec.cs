@@ -30,6 +30,10 @@ public sealed class MembershipSerializerSpec(ITestOutputHelper output) : TestKit
         new EvidenceMessages.Decision(One, Other),
     ];
 
+    [Fact]
+    public void A_node_without_HTTP_can_be_logged() => Assert.Equal(
+        "n1 at akka://app, incarnation 2", $"{new NodeDescription("n1", "akka://app", Http: "", Http2: "", Pbm: "", "disk", Incarnation: 2)}");
+
     [Theory]
     [MemberData(nameof(Messages))]
     public void Should_read_back_what_it_wrote(object message)
