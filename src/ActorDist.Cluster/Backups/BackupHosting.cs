@@ -40,7 +40,7 @@ public static class BackupHosting
                 provider.GetRequiredService<QuorumSettings>().Buckets,
                 provider.GetService<NodeClock>() ?? time),
             [
-                new ReplicatedPart(system, provider.GetRequiredService<CrdtSettings>()),
+                new ReplicatedPart(system, provider.GetRequiredService<CrdtSettings>(), provider.GetRequiredService<ReplicaEngine>()),
                 new OperationPart(provider.GetRequiredService<ICrdts>(), notes),
             ],
             new VersionFloor(engine, options.Settings.OperationTimeout),

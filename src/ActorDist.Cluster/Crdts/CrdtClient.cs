@@ -7,6 +7,7 @@ using ActorDist.Cluster.Crdts.Replication;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Crdts.Watching;
 using ActorDist.Cluster.Events;
+using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Telemetry;
 using ActorDist.Core.Clocks;
@@ -22,7 +23,10 @@ namespace ActorDist.Cluster.Crdts;
 /// <param name="clock">The node's clock, which last-write-wins goes by.</param>
 /// <param name="events">The node's events.</param>
 /// <param name="settings">Limits.</param>
-internal sealed class CrdtClient(ActorSystem system, CrdtCatalogue catalogue, NodeClock clock, NodeEventLog events, CrdtSettings settings) : ICrdts
+/// <param name="registers">Has the replica set, if the node runs registers.</param>
+internal sealed class CrdtClient(
+    ActorSystem system, CrdtCatalogue catalogue, NodeClock clock, NodeEventLog events, CrdtSettings settings, ReplicaEngine? registers = null)
+    : ICrdts
 {
     /// <summary>The replicator keeps its own time; what is asked of it is given up a little later.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
@@ -33,6 +37,7 @@ internal sealed class CrdtClient(ActorSystem system, CrdtCatalogue catalogue, No
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(system);
     private readonly IActorRef _replicator = DistributedData.Get(system).Replicator;
     private readonly KnownMembers _members = new(system);
+    private readonly CrdtQuorums _quorums = new(system, registers, settings.Timeout);
     private readonly OperationClient _operations = new(system, settings);
     private HybridTimestamp _last;
 
@@ -121,7 +126,7 @@ internal sealed class CrdtClient(ActorSystem system, CrdtCatalogue catalogue, No
         if (!await MayAskAsync(level, cancellation))
             return NotJoined;
         var answers = await Task.WhenAll(Enumerable.Range(0, type.Parts).Select(part => AskAsync(
-            new Delete(new ReplicatorKey(type.KeyOf(name.Name, part)), level.Writing(settings.Timeout)), cancellation)));
+            new Delete(new ReplicatorKey(type.KeyOf(name.Name, part)), _quorums.Writing(level)), cancellation)));
         if (answers.Any(answer => answer is DataDeleted))
             throw CrdtRefusedException.Deleted(name);
         catalogue.Remove(name);
@@ -166,7 +171,7 @@ internal sealed class CrdtClient(ActorSystem system, CrdtCatalogue catalogue, No
         var answer = await AskAsync(
             new Update(
                 new ReplicatorKey(type.KeyOf(name.Name, part)),
-                level.Writing(settings.Timeout),
+                _quorums.Writing(level),
                 state => change(state ?? type.Empty(_cluster.SelfUniqueAddress)),
                 request: null),
             cancellation);
@@ -210,7 +215,7 @@ internal sealed class CrdtClient(ActorSystem system, CrdtCatalogue catalogue, No
         if (!await MayAskAsync(level, cancellation))
             throw new CrdtUnansweredException(KnownMembers.Unknown);
         var answers = await Task.WhenAll(Enumerable.Range(0, type.Parts).Select(part => AskAsync(
-            new Get(new ReplicatorKey(type.KeyOf(name.Name, part)), level.Reading(settings.Timeout)), cancellation)));
+            new Get(new ReplicatorKey(type.KeyOf(name.Name, part)), _quorums.Reading(level)), cancellation)));
         if (answers.Any(answer => answer is DataDeleted))
             throw CrdtRefusedException.Deleted(name);
         if (answers.Any(answer => answer is Unanswered))

@@ -1,5 +1,3 @@
-using Akka.DistributedData;
-
 namespace ActorDist.Cluster.Crdts;
 
 /// <summary>Who must have a change before it is answered, or is asked for a value.</summary>
@@ -8,10 +6,10 @@ public enum CrdtLevel
     /// <summary>This node, where it is on disk.</summary>
     Local,
 
-    /// <summary>More than half of the members, this node among them; each has it on disk.</summary>
+    /// <summary>More than half of the members or of the replica set, whichever is larger. This node is among them.</summary>
     Majority,
 
-    /// <summary>All members.</summary>
+    /// <summary>All members, which must be at least a <see cref="Majority"/>.</summary>
     All,
 }
 
@@ -26,19 +24,5 @@ public static class CrdtLevels
         "majority" => CrdtLevel.Majority,
         "all" => CrdtLevel.All,
         _ => throw new CrdtRefusedException(CrdtRefusal.Malformed, $"the level must be local, majority or all; it is '{name}'"),
-    };
-
-    internal static IWriteConsistency Writing(this CrdtLevel level, TimeSpan timeout) => level switch
-    {
-        CrdtLevel.Local => WriteLocal.Instance,
-        CrdtLevel.Majority => new WriteMajority(timeout),
-        _ => new WriteAll(timeout),
-    };
-
-    internal static IReadConsistency Reading(this CrdtLevel level, TimeSpan timeout) => level switch
-    {
-        CrdtLevel.Local => ReadLocal.Instance,
-        CrdtLevel.Majority => new ReadMajority(timeout),
-        _ => new ReadAll(timeout),
     };
 }

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.Replication;
+using ActorDist.Cluster.Registers.Replication;
 using Akka.Actor;
 using Akka.DistributedData;
 using Google.Protobuf;
@@ -13,13 +14,15 @@ namespace ActorDist.Cluster.Backups.Parts;
 /// </summary>
 /// <param name="system">The node's actor system.</param>
 /// <param name="settings">How long a majority may take.</param>
-internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings) : IBackupPart
+/// <param name="registers">Has the replica set.</param>
+internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings, ReplicaEngine registers) : IBackupPart
 {
     private const int AtOnce = 16;
     private const int Attempts = 3;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     private readonly KnownMembers _members = new(system);
+    private readonly CrdtQuorums _quorums = new(system, registers, settings.Timeout);
 
     private IActorRef Replicator => DistributedData.Get(system).Replicator;
 
@@ -74,7 +77,7 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings) 
             key,
             new Update(
                 new ReplicatorKey(key),
-                new WriteMajority(settings.Timeout),
+                _quorums.Writing(CrdtLevel.Majority),
                 state =>
                 {
                     isKept = state is not null && !ReferenceEquals(state, restored);
@@ -88,7 +91,7 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings) 
 
     private Task<object> GetAsync(string key, CancellationToken cancellation) => AskAsync(
         key,
-        new Get(new ReplicatorKey(key), new ReadMajority(settings.Timeout)),
+        new Get(new ReplicatorKey(key), _quorums.Reading(CrdtLevel.Majority)),
         static answer => answer is GetSuccess or NotFound or DataDeleted,
         cancellation);
 
