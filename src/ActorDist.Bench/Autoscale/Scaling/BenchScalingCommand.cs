@@ -21,7 +21,7 @@ internal static class BenchScalingCommand
     private static readonly Option<int> Stored = Number("--stored", "Requests to execute before measuring.", 0, 0, 100_000_000);
     private static readonly Option<int> Rounds = Number("--rounds", "Rounds. The table shows their medians.", 5, 1, 100);
     private static readonly Option<int> Seconds = Number("--seconds", "Length of a round, per system.", 3, 1, 600);
-    private static readonly Option<int> WarmUp = Number("--warm-up", "Seconds of load on the nodes before the first round.", 40, 0, 600);
+    private static readonly Option<int> WarmUp = Number("--warm-up", "Seconds of load on the nodes before the first round.", 150, 0, 600);
     private static readonly Option<bool> NoCloud = new("--no-cloud") { Description = "Run without the simulated cloud and convergence." };
     private static readonly Option<bool> NoEtcd = new("--no-etcd") { Description = "Do not compare with etcd." };
     private static readonly Option<bool> Json = new("--json") { Description = "Print one JSON object instead of a table." };
