@@ -23,13 +23,15 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
     private readonly DiskRoom _room;
     private readonly SyncTimes _times = new();
 
-    private NodeStorage(string path, RocksDbDatabase db, SyncedMark mark, JournalRemains remains, NodeStorageOptions options, Action<StorageFailedException> onFatal)
+    private NodeStorage(
+        string path, RocksDbDatabase db, SyncedMark mark, JournalRemains remains, ulong logged, NodeStorageOptions options,
+        Action<StorageFailedException> onFatal)
     {
         _room = new DiskRoom(path, options.KeepFree);
         _path = path;
         _db = db;
         _mark = mark;
-        Journal.Replay(path, remains, db, name => _families.GetOrAdd(name, Family));
+        Journal.Replay(path, remains, db, logged, mark.Sequence, name => _families.GetOrAdd(name, Family));
         mark.SetJournaled(options.Journal);
         mark.Raise(db.Sequence);
         _committer = new GroupCommitter(path, options.CommitQueueSize, group => WriteSynced(group.SelectMany(pending => pending.Batch.Writes)), onFatal);
@@ -63,11 +65,11 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
             mark = SyncedMark.Open(path + MarkExtension);
             var settings = RocksDbSettings.From(options);
             var remains = new JournalRemains(path);
-            StorageCheck.Verify(path, settings, mark, remains, options.AcceptLoss);
+            var logged = StorageCheck.Verify(path, settings, mark, remains, options.AcceptLoss);
             db = RocksDbDatabase.Open(path, settings);
             if (db.TableFilesSize() <= options.VerifyChecksumsLimit)
                 db.VerifyChecksums();
-            return new NodeStorage(path, db, mark, remains, options, onFatal);
+            return new NodeStorage(path, db, mark, remains, logged, options, onFatal);
         }
         catch (Exception fault)
         {

@@ -16,8 +16,9 @@ internal static class StorageCheck
     /// <param name="mark">How far it was synced.</param>
     /// <param name="journal">What its journal holds.</param>
     /// <param name="acceptsLoss">Whether what is left is all that there is from now on.</param>
+    /// <returns>The sequence number of the last change in the write-ahead logs, or 0 if they hold none.</returns>
     /// <exception cref="DataDirectoryException">It is damaged, or something is missing; the message says what.</exception>
-    public static void Verify(string path, string settings, SyncedMark mark, JournalRemains journal, bool acceptsLoss)
+    public static ulong Verify(string path, string settings, SyncedMark mark, JournalRemains journal, bool acceptsLoss)
     {
         var isMade = File.Exists(Path.Combine(path, Current));
         var synced = Math.Max(mark.Sequence, journal.Last);
@@ -28,7 +29,8 @@ internal static class StorageCheck
         }
 
         // Usually the last change is still in the log. Where it is in a table file, RocksDB itself must say how far it comes.
-        var (last, damage) = LogFileCheck.Verify(path);
+        var (logged, damage) = LogFileCheck.Verify(path);
+        var last = logged;
         if (damage is not null)
         {
             // Where the journal goes on from what stands before it, that write was settling the journal, which still has all of it.
@@ -39,14 +41,14 @@ internal static class StorageCheck
         }
 
         if (journal.Reach(last) >= synced || !isMade)
-            return;
+            return logged;
         last = journal.Reach(Math.Max(last, RocksDbDatabase.LastSequence(path, settings)));
         if (last >= synced)
-            return;
+            return logged;
         if (acceptsLoss)
         {
             mark.Reset(last);
-            return;
+            return logged;
         }
 
         var cause = journal.Broken ?? "a log file was deleted or truncated (*.log, *.journal), or the files are an older copy";

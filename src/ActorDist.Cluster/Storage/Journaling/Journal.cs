@@ -49,8 +49,25 @@ internal sealed class Journal
     public static string[] Paths(string directory) => [Path.Combine(directory, "0.journal"), Path.Combine(directory, "1.journal")];
 
     /// <summary>Gives a database what it lacks of the journal that was left in its directory, as one write, and removes that journal.</summary>
-    public static void Replay(string directory, JournalRemains remains, RocksDbDatabase db, Func<string, IColumnFamily> familyOf)
+    /// <param name="directory">The storage's directory.</param>
+    /// <param name="remains">The journal that was left there.</param>
+    /// <param name="db">The recovered database.</param>
+    /// <param name="logged">The last sequence number in its write-ahead logs before the recovery.</param>
+    /// <param name="synced">The sequence number that was acknowledged.</param>
+    /// <param name="familyOf">Opens a column family.</param>
+    /// <exception cref="DataDirectoryException">The journal does not continue from the database. It is kept.</exception>
+    public static void Replay(
+        string directory, JournalRemains remains, RocksDbDatabase db, ulong logged, ulong synced, Func<string, IColumnFamily> familyOf)
     {
+        // Older releases logged deletions of empty ranges, which RocksDB's recovery does not count. No store has a family of this name.
+        if (logged > db.Sequence)
+            WriteUpTo(db, [new StorageWrite(familyOf("default"), "sequence-padding"u8.ToArray(), Value: null)], logged);
+        if (remains.Reach(db.Sequence) < synced)
+        {
+            throw new DataDirectoryException(
+                $"The journal of {directory} does not lead from change {db.Sequence} to the acknowledged change {synced}: {DiskAdvice.StartEmpty}.");
+        }
+
         if (remains.After(db.Sequence).ToList() is [.., var last] records)
         {
             var writes = records.SelectMany(record => JournalFormat.WritesOf(record, familyOf));
