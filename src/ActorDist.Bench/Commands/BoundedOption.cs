@@ -24,7 +24,7 @@ internal static class BoundedOption
 
     private static Action<OptionResult> Within(string name, int least, int most) => result =>
     {
-        if (result.Tokens is [{ Value: var text }] && (!int.TryParse(text, out var value) || value < least || value > most))
-            result.AddError($"{name} must be {least} to {most}; it is {text}.");
+        if (result.GetValueOrDefault<int?>() is { } value && (value < least || value > most))
+            result.AddError($"{name} must be {least} to {most}; it is {value}.");
     };
 }
