@@ -6,7 +6,7 @@ namespace ActorDist.SystemTests;
 [FullTier]
 public sealed class UpgradeScriptSpec : IDisposable
 {
-    private const string LastRelease = "be13fe2";
+    private const string LastRelease = "1d6f1c0a";
 
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-upgrade-spec-").FullName;
 

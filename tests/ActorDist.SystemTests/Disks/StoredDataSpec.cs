@@ -13,6 +13,7 @@ public sealed class StoredDataSpec() : ClusterTest(RealCluster.Of(1))
     [Theory]
     [InlineData("786902d")]
     [InlineData("be13fe2")]
+    [InlineData("1d6f1c0a")]
     public async Task Should_open_whole(string release)
     {
         await StartAsync(release);
@@ -38,9 +39,30 @@ public sealed class StoredDataSpec() : ClusterTest(RealCluster.Of(1))
     }
 
     [Fact]
-    public async Task Should_keep_the_idempotency_records_and_queues_of_be13fe2()
+    public async Task Should_keep_the_maps_and_scaling_requests_of_1d6f1c0a()
     {
-        await StartAsync("be13fe2");
+        await StartAsync("1d6f1c0a");
+        var node = Home.Nodes[0];
+        using var http = new HttpClient { BaseAddress = node.Spec.Http };
+
+        // The group grew from 2 by these two requests. Only the third is new.
+        await Cluster.PbmAsync(node, "autoscale", "submit", "-i", "keyed", "-g", "acme/shop", "-c", "3");
+        await Cluster.PbmAsync(node, "autoscale", "submit", "-i", "batched", "-g", "shop", "-c", "10");
+        await Cluster.PbmAsync(node, "autoscale", "submit", "-i", "new", "-g", "shop", "-c", "1");
+
+        Assert.Contains("\"desiredCapacity\":16", await ReadAsync(http, "../v1.0/acme/groups/shop/state"), StringComparison.Ordinal);
+        Assert.Contains("""{"milk":"2"}""", await ReadAsync(http, "crdts/lww-map/prices"), StringComparison.Ordinal);
+        Assert.Contains("""{"milk":4}""", await ReadAsync(http, "crdts/pncounter-map/stock"), StringComparison.Ordinal);
+        Assert.Contains("""{"admins":["ada"]}""", await ReadAsync(http, "crdts/multimap/roles"), StringComparison.Ordinal);
+        Assert.Contains("\"value\":10", await ReadAsync(http, "crdts/bounded-counter/seats"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("be13fe2")]
+    [InlineData("1d6f1c0a")]
+    public async Task Should_keep_idempotency_records_and_queues(string release)
+    {
+        await StartAsync(release);
         var node = Home.Nodes[0];
         using var http = new HttpClient { BaseAddress = node.Spec.Http };
         using var retry = new HttpRequestMessage(HttpMethod.Post, "v1/registers/visits/increment")
