@@ -26,6 +26,7 @@ public sealed class PackageDependenciesSpec
         Assert.All(
             ["Akka", "Akka.Remote", "Akka.Cluster", "Akka.Cluster.Sharding", "Akka.DistributedData"],
             id => Assert.EndsWith("1.6.0)", dependencies[id], StringComparison.Ordinal));
+        Assert.All(["ActorDist.Core", "ActorDist.Faults", "ActorDist.Management"], id => Assert.Matches(@"^\[[\d.]+\]$", dependencies[id]));
     }
 
     private static Dictionary<string, string> DependenciesOf(string path)
