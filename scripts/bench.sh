@@ -16,6 +16,7 @@
 #   bench.sh transactions [options]  transactions on 1, 2 and 5 keys, against etcd's Txn
 #   bench.sh curves [options]        CPU time per operation by item count, node count and value size; --svg FILE writes a chart
 #   bench.sh upkeep [options]        the cost of backup, hand-off, disk replacement and idling with large values
+#   bench.sh repair [options]        how fast a register replica catches up under load
 #   bench.sh start [options]         start-up CPU time, and cold and warm throughput
 #   bench.sh takeover [options]      failover time after SIGKILL, with crash evidence, tuned timeouts and Akka's defaults
 #   bench.sh recipes [options]       acquiring and releasing a lock, against etcd and ZooKeeper
@@ -49,7 +50,7 @@ case "${1:-}" in
     shift
     exec "$root/scripts/bench-crdt.sh" "$@"
     ;;
-  registers | transactions | curves | upkeep | start | takeover | recipes | quorum | autoscale | scaling | judge | telemetry)
+  registers | transactions | curves | upkeep | repair | start | takeover | recipes | quorum | autoscale | scaling | judge | telemetry)
     what=$1
     shift
     "$root/scripts/build-lab.sh"

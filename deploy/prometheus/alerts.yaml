@@ -30,6 +30,13 @@ groups:
         annotations:
           summary: "Not every replica of the {{ $labels.actordist_store }} answers"
           description: Another failure may cost the majority. pbm replicas show names the replica.
+      - alert: ActorDistReplicaBehind
+        expr: actordist_register_repair_lag_seconds{job="actordist"} > 600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} may lack register writes"
+          description: pbm cluster doctor names the replicas that differ or cannot be compared.
       - alert: ActorDistRegistersFail
         expr: >-
           sum(rate(actordist_register_operation_duration_seconds_count{job="actordist", actordist_register_outcome!="done"}[5m]))

@@ -56,6 +56,7 @@ public static class LabCommand
                 BenchCurvesCommand.Create(),
                 BenchStartCommand.Create(),
                 BenchUpkeepCommand.Create(),
+                BenchRepairCommand.Create(),
                 BenchJudgeCommand.Create(),
                 BenchTelemetryCommand.Create(),
                 .. BenchCrdtCommand.Create(),

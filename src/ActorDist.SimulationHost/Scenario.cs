@@ -144,7 +144,7 @@ internal sealed class Scenario
 
             _run.Phase("final reads");
             await Task.WhenAll(_workloads.Select(each => each.Clients.FinishAsync(CancellationToken.None))).WaitAsync(RecoveryTimeout, CancellationToken.None);
-            return (await CheckLeaksAsync() ?? await CheckBackupAsync()) is { } violation ? (Verdict.Violated, violation) : null;
+            return (await ReplicaCheck.RunAsync(_nodes) ?? await CheckLeaksAsync() ?? await CheckBackupAsync()) is { } violation ? (Verdict.Violated, violation) : null;
         }
         catch (Exception e) when (e is HttpRequestException or ClusterException or TimeoutException)
         {

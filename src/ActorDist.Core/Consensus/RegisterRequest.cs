@@ -13,6 +13,12 @@ public sealed record RegisterRequest(RegisterKey Key, RequestPurpose Purpose, Co
     /// <summary>The replica that handed it over and waits for the answer, if another did. Only speed hangs on it.</summary>
     public ReplicaId? HandedOverBy { get; init; }
 
+    /// <summary>
+    /// For a repair: the replicas that reported the newest state, as bits by position. The round needs the promise of one of them. If
+    /// another disk has lost an acknowledged write, a quorum without them would overwrite its last copy.
+    /// </summary>
+    internal uint Holders { get; init; }
+
     /// <summary>For <see cref="RequestPurpose.Release"/>: the operations.</summary>
     public IReadOnlyList<OpId> Receipted { get; init; } = [];
 

@@ -70,6 +70,12 @@ public sealed record ReplicaOptions(ReplicaId Self, long Incarnation, string Clu
     /// </summary>
     public long? RepairAfter { get; init; }
 
+    /// <summary>Milliseconds between two comparisons with the other replicas, which find and repair missed writes. Null turns that off.</summary>
+    public long? CompareEvery { get; init; }
+
+    /// <summary>The number of hashes in such a comparison. It must be the same on all replicas.</summary>
+    public int DigestBuckets { get; init; } = 1024;
+
     /// <summary>Milliseconds that a notice of a chosen ballot may wait for others to share its message.</summary>
     public long NoticeAfter { get; init; } = 20;
 

@@ -94,6 +94,7 @@ public static class NodeTelemetry
         _ = routes.ServiceProvider.GetRequiredService<ClusterMetrics>();
         _ = routes.ServiceProvider.GetRequiredService<StoreMetrics>();
         _ = routes.ServiceProvider.GetService<MachineMetrics>();
+        _ = routes.ServiceProvider.GetService<Cluster.Health.RepairHealth>();
         routes.MapPrometheusScrapingEndpoint("/metrics");
     }
 

@@ -150,7 +150,7 @@ internal static class FrameCodec
         return encoded;
     }
 
-    private static Schema.Page EncodePage(Page page)
+    public static Schema.Page EncodePage(Page page)
     {
         var encoded = new Schema.Page { Floor = Encode(page.Floor) };
         if (page.After is { } after)
@@ -170,7 +170,7 @@ internal static class FrameCodec
         return encoded;
     }
 
-    private static Page DecodePage(Schema.Page page) => new(
+    public static Page DecodePage(Schema.Page page) => new(
         Optional(page.HasAfter, page.After),
         [.. page.Registers.Select(register => new PagedRegister(
             new RegisterKey(register.Key), Decode(register.Accepted), register.State.Memory))],
@@ -185,5 +185,5 @@ internal static class FrameCodec
         return encoded;
     }
 
-    private static RegisterKey? Optional(bool has, string text) => has ? new RegisterKey(text) : null;
+    public static RegisterKey? Optional(bool has, string text) => has ? new RegisterKey(text) : null;
 }

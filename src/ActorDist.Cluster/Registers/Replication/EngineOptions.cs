@@ -33,6 +33,9 @@ internal sealed record EngineOptions(
     /// <summary>Milliseconds in which a client nearby has its answer and asks again.</summary>
     private const long GatherFor = 2;
 
+    /// <summary>Milliseconds between two comparisons with each other replica.</summary>
+    private const long CompareEvery = 1000;
+
     /// <summary>Identity of the disk.</summary>
     public ReplicaId Self => Node.Id;
 
@@ -59,6 +62,7 @@ internal sealed record EngineOptions(
         ChosenMarks = ChosenMarks,
         SaveChosenAfter = SaveChosenAfter,
         RepairAfter = RepairAfter,
+        CompareEvery = CompareEvery,
         GatherFor = GatherFor,
         PreparedBytes = Settings.PreparedBytes,
     });

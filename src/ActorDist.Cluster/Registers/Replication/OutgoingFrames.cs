@@ -30,11 +30,14 @@ internal sealed class OutgoingFrames(ReplicaId self, IReplicaChannel channel)
     public void Add(in Envelope envelope)
     {
         ref var gathering = ref At(envelope.To);
-        if (gathering.Frame is { Messages.Count: > 0 } && gathering.Frame.Epoch != envelope.Epoch)
+        if (gathering.Frame is { Messages.Count: > 0 } or { Repairs.Count: > 0 } && gathering.Frame.Epoch != envelope.Epoch)
             Send(envelope.To, ref gathering);
         var frame = Open(envelope.To, ref gathering, envelope.MayWait);
         frame.Epoch = envelope.Epoch;
-        frame.Messages.Add(FrameCodec.Encode(envelope.Message));
+        if (envelope.Message is RepairProtocol.RepairMessage repair)
+            frame.Repairs.Add(RepairCodec.Encode(repair));
+        else
+            frame.Messages.Add(FrameCodec.Encode(envelope.Message));
         Grow(envelope.To, ref gathering, SizeOf(envelope.Message));
     }
 
@@ -83,6 +86,7 @@ internal sealed class OutgoingFrames(ReplicaId self, IReplicaChannel channel)
         RegisterProtocol.ChosenSample sample => sample.State.Length,
         RegisterProtocol.Page page => page.Registers.Sum(register => register.State.Length + MessageBytes),
         RegisterProtocol.ChosenNotice notice => notice.Registers.Count * MessageBytes,
+        RepairProtocol.Difference difference => SizeOf(difference.Page),
         _ => 0,
     };
 

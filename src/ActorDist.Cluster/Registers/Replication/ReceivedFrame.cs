@@ -29,9 +29,14 @@ internal sealed record ReceivedFrame(
     {
         var from = ReplicaWire.Decode(frame.From);
         var to = ReplicaWire.Decode(frame.To);
-        var messages = frame.Messages.Count == 0 ? [] : new Envelope[frame.Messages.Count];
+        var count = frame.Messages.Count;
+        var messages = count + frame.Repairs.Count == 0 ? [] : new Envelope[count + frame.Repairs.Count];
         for (var i = 0; i < messages.Length; i++)
-            messages[i] = new Envelope(from, to, frame.Cluster, frame.Epoch, FrameCodec.Decode(frame.Messages[i]));
+        {
+            var message = i < count ? FrameCodec.Decode(frame.Messages[i]) : RepairCodec.Decode(frame.Repairs[i - count]);
+            messages[i] = new Envelope(from, to, frame.Cluster, frame.Epoch, message);
+        }
+
         return new ReceivedFrame(from, frame.Cluster, to, messages, frame.Forwards, frame.Replies, frame.Changes.Count == 0 ? [] : [.. frame.Changes.Select(WatchWire.Decode)]);
     }
 

@@ -33,6 +33,18 @@ internal sealed class RoundBatch(int remembered)
 
     public long EarliestDeadline => Earliest(_items);
 
+    /// <summary>Whether a repair still needs a promise: that of a holder, or of a replica that answers and may have an even newer state.</summary>
+    public bool AwaitsPromise(uint heard, uint answering)
+    {
+        foreach (var item in _items)
+        {
+            if (item.Request.Holders is not 0 and var holders && ((heard & holders) == 0 || (answering & ~heard) != 0))
+                return true;
+        }
+
+        return false;
+    }
+
     public static long Earliest(List<Pending> items)
     {
         var earliest = long.MaxValue;

@@ -65,8 +65,9 @@ internal static class Duel
 
     private sealed class Replicas(Func<Func<double>, IBackoff> backoff) : ReplicaFactory
     {
+        /// <summary>Repair is off, because it would join the duel as a third proposer.</summary>
         protected override ReplicaOptions Options(ReplicaOptions options, SimulatedWorld world) =>
-            options with { Backoff = backoff(world.Random.Unit) };
+            options with { Backoff = backoff(world.Random.Unit), CompareEvery = null };
     }
 }
 

@@ -31,6 +31,8 @@ internal class ReplicaFactory
             ChosenMarks = 8,
             SaveChosenAfter = 50,
             RepairAfter = 50,
+            CompareEvery = 100,
+            DigestBuckets = 4,
             GatherFor = 2,
             PageRegisters = 2,
         };

@@ -29,6 +29,7 @@ internal sealed class ClusterCapability(Config config) : Capability
         .AddSingleton(provider => new PhiReadings(provider.GetRequiredService<ActorSystem>()))
         .AddSingleton<QuorumProbe>()
         .AddSingleton<NodeHealth>()
+        .AddSingleton<RepairHealth>()
         .AddSingleton<ClusterDoctor>();
 
     /// <inheritdoc/>

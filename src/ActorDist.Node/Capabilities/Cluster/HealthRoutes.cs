@@ -41,6 +41,7 @@ public static class HealthRoutes
             ? new HealthFinding("ready", HealthStatus.Critical, reason, "Fix the other findings first, then read this node's log.")
             : new HealthFinding("ready", HealthStatus.Ok, "Requests are served."),
         .. services.GetRequiredService<NodeHealth>().Check(),
+        .. services.GetRequiredService<RepairHealth>().Check(),
     ];
 
     private static async Task ReadyAsync(HttpContext http)

@@ -1,0 +1,54 @@
+using static ActorDist.Core.Consensus.RepairProtocol;
+
+namespace ActorDist.Core.Consensus;
+
+/// <summary>The evidence that this replica has everything that one peer had. Buckets may match in different comparisons.</summary>
+internal sealed class PeerComparison(RegisterDigest own)
+{
+    private const long Never = long.MinValue;
+
+    /// <summary>A write in flight explains one mismatch of a bucket, but hardly this many in a row.</summary>
+    private const int MismatchesTolerated = 2;
+
+    private readonly long[] _coveredAt = [.. Enumerable.Repeat(Never, own.Buckets.Count)];
+    private readonly int[] _mismatches = new int[own.Buckets.Count];
+    private Digest? _last;
+
+    public long? AnsweredAt { get; private set; }
+
+    /// <summary>This replica has every state that the peer had at this time, or a newer one.</summary>
+    public long? CompleteAt => _coveredAt.Min() is not Never and var at ? at : null;
+
+    /// <summary>A lower bound on the number of registers that differ.</summary>
+    public long Backlog => _mismatches.Count(count => count > MismatchesTolerated) is > 0 and var buckets
+        ? Math.Max(buckets, _last!.Registers - own.Registers)
+        : 0;
+
+    public void OnDigest(Digest digest, long now)
+    {
+        if (digest.Asked.At <= _last?.Asked.At || digest.Buckets.Count != 0 && digest.Buckets.Count != _coveredAt.Length)
+            return;
+        (_last, AnsweredAt) = (digest, now);
+        for (var bucket = 0; bucket < _mismatches.Length; bucket++)
+            _mismatches[bucket]++;
+        Compare();
+    }
+
+    /// <summary>Compares with the last digest again, because its newest writes may have arrived here since.</summary>
+    public void Compare()
+    {
+        for (var bucket = 0; _last is not null && bucket < _coveredAt.Length; bucket++)
+        {
+            if (_mismatches[bucket] > 0 && (_last.Buckets.Count == 0 || own.Covers(bucket, _last.Buckets[bucket])))
+                Cover(bucket, _last.Asked.At);
+        }
+    }
+
+    public void OnScanned(long startedAt)
+    {
+        for (var bucket = 0; bucket < _coveredAt.Length; bucket++)
+            Cover(bucket, startedAt);
+    }
+
+    private void Cover(int bucket, long at) => (_coveredAt[bucket], _mismatches[bucket]) = (Math.Max(_coveredAt[bucket], at), 0);
+}

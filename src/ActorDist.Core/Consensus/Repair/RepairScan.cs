@@ -1,0 +1,112 @@
+using static ActorDist.Core.Consensus.RegisterProtocol;
+using static ActorDist.Core.Consensus.RepairProtocol;
+
+namespace ActorDist.Core.Consensus;
+
+/// <summary>
+/// One pass over all keys that fetches the states which this replica lacks. A state that a majority reports is chosen, so it is stored
+/// directly. Any other state may be the leftover of a failed round. Copying it could make it look chosen, so it is written back by consensus.
+/// </summary>
+internal sealed class RepairScan(IReplicaPort port, Acceptor acceptor, RepairPages disk, ReplicaOptions options, uint peers) : IInternalClient
+{
+    /// <summary>The pause after a page leaves most of the time to clients. It grows with the work that the page caused.</summary>
+    private const int ShortestPause = 10, CopiesPerMillisecond = 12, WriteBacksPerMillisecond = 4;
+
+    private readonly Dictionary<int, Page> _pages = [];
+    private readonly HashSet<RegisterKey> _collected = [];
+    private AskDifference? _question;
+    private RegisterKey? _cursor;
+    private uint _answered;
+    private int _writingBack;
+    private long _pause;
+
+    public long StartedAt { get; } = port.Now;
+
+    public long NextWake { get; private set; } = port.Now;
+
+    /// <summary>The peers that have answered every page so far, as bits by position.</summary>
+    public uint Peers { get; private set; } = peers;
+
+    public bool IsOver { get; private set; }
+
+    /// <summary>Whether a register could not be repaired, so that the pass proves nothing.</summary>
+    public bool HasGaps { get; private set; }
+
+    public long Repaired { get; private set; }
+
+    private long Timeout => 10 * options.ResendAfter;
+
+    public void Abort() => (IsOver, HasGaps, NextWake) = (true, true, long.MaxValue);
+
+    /// <summary>Asks for the next page, or repeats the question to the peers that still answer comparisons.</summary>
+    public void Wake(uint answering)
+    {
+        if (port.Now < NextWake)
+            return;
+        Peers &= answering;
+        if (_question is null)
+        {
+            _pages.Clear();
+            _collected.Clear();
+            (_question, _answered) = (disk.Question(new Stamp(options.Incarnation, port.Now), _cursor), 0);
+        }
+
+        NextWake = port.Now + Timeout;
+        port.Send(Peers & ~_answered, _question);
+        MergeIfComplete();
+    }
+
+    public void OnDifference(int member, Difference difference)
+    {
+        if (difference.Asked != _question?.Asked)
+            return;
+        _pages[member] = difference.Page;
+        _answered |= 1u << member;
+        MergeIfComplete();
+    }
+
+    /// <summary>
+    /// An answer in flight may show the register from before its deletion. An answer to a later question cannot, because a tombstone is
+    /// collected only after every replica has it.
+    /// </summary>
+    public void OnCollected(RegisterKey key) => _collected.Add(key);
+
+    public void Completed(RegisterRequest request, in Outcome outcome)
+    {
+        if (IsOver)
+            return;
+        if (outcome is { Kind: OutcomeKind.Done, State: { } state })
+            Store(new PagedRegister(request.Key, outcome.Ballot, state.Encode()));
+        else
+            HasGaps = true;
+        if (--_writingBack == 0)
+            EndPage();
+    }
+
+    private void MergeIfComplete()
+    {
+        if ((Peers & ~_answered) != 0)
+            return;
+        var merged = new MergedPages(_pages);
+        var lacking = merged.Highest.Where(each => Lacks(each.Register)).ToLookup(each => port.Configuration.IsMajority(each.Holders));
+        (_question, _cursor, _writingBack, NextWake) = (null, merged.Through, lacking[false].Count(), long.MaxValue);
+        _pause = ShortestPause + (lacking[true].Count() / CopiesPerMillisecond) + (_writingBack / WriteBacksPerMillisecond);
+        foreach (var (register, _) in lacking[true])
+            Store(register);
+        if (_writingBack == 0)
+            EndPage();
+        foreach (var (register, holders) in lacking[false])
+            port.Submit(new RegisterRequest(register.Key, RequestPurpose.WriteBack, Command: null, port.Now + (3 * Timeout), this) { Holders = holders });
+    }
+
+    private bool Lacks(PagedRegister register) => !_collected.Contains(register.Key) && register.Accepted > acceptor.Peek(register.Key).Accepted;
+
+    private void Store(PagedRegister chosen)
+    {
+        Repaired++;
+        if (Lacks(chosen))
+            acceptor.Learn(chosen);
+    }
+
+    private void EndPage() => (IsOver, NextWake) = (_cursor is null, port.Now + _pause);
+}
