@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Crdts.CatchUp;
+using ActorDist.Cluster.Crdts.Merging;
 using ActorDist.Cluster.Crdts.Operations;
 using ActorDist.Cluster.Crdts.Replication;
 using ActorDist.Cluster.Crdts.Returning;
@@ -36,10 +37,13 @@ public static class CrdtHosting
     /// </summary>
     /// <param name="builder">The actor system's builder.</param>
     public static AkkaConfigurationBuilder AddCrdts(this AkkaConfigurationBuilder builder) => builder
+        .CorrectAkkaTypes()
         .WithCustomSerializer("crdts", [typeof(IReplicatedState)], system => new CrdtSerializer(system))
         .WithCustomSerializer("crdt-catch-up", [typeof(CatchUpProtocol.ICatchUpMessage)], system => new CatchUpSerializer(system))
         .WithActors((system, _, services) =>
         {
+            CorrectingMailbox.WarnIfUnused(system);
+
             // Before the replicator, which loads what is on disk when it starts.
             system.EventStream.Subscribe(system.ActorOf(CrdtMergeWatch.Props(services.GetService<NodeEventLog>()!), "crdt-merges"), typeof(DurableKeyChanged));
             var mayLoad = new TaskCompletionSource<TimeSpan>(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -76,4 +80,13 @@ public static class CrdtHosting
                 services.GetService<CrdtSettings>()!,
                 TimeProvider.System)),
             OperationActor.Name));
+
+    private static AkkaConfigurationBuilder CorrectAkkaTypes(this AkkaConfigurationBuilder builder)
+    {
+        ReplicatorWire.CheckAkka();
+        builder.AddHocon(CorrectedStateSerializer.Hocon, HoconAddMode.Prepend);
+        return string.IsNullOrEmpty(builder.Configuration.Value.GetString(CorrectingMailbox.DispatcherSetting))
+            ? builder.AddHocon(CorrectingMailbox.Hocon, HoconAddMode.Prepend)
+            : builder;
+    }
 }

@@ -139,6 +139,20 @@ public sealed class CrdtSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes>
     }
 
     [Fact]
+    public async Task A_removal_keeps_other_keys_and_stays_removed_when_its_key_returns()
+    {
+        for (var i = 0; i < 10; i++)
+        {
+            var name = NewName("multimap");
+            await DoneAsync("n2", name, Add("old") with { Path = "a" }, CrdtLevel.All);
+            await DoneAsync("n1", name, Add("kept") with { Path = "b" }, CrdtLevel.Majority);
+            await DoneAsync("n3", name, new("remove") { Path = "a" }, i % 2 == 0 ? CrdtLevel.All : CrdtLevel.Local);
+            await DoneAsync("n3", name, Add("new") with { Path = "a" }, CrdtLevel.Majority);
+            Assert.Equal("""{"a":["new"],"b":["kept"]}""", (await nodes["n1"].GetAsync(name, CrdtLevel.All, Cancel)).Value!.ToJsonString());
+        }
+    }
+
+    [Fact]
     public async Task Rights_go_to_the_node_that_they_are_given_to()
     {
         var name = NewName("bounded-counter");

@@ -32,7 +32,7 @@ internal sealed class PacedGossipMailbox(Settings settings, Config config) : Mai
         void IMessageQueue.Enqueue(IActorRef receiver, Envelope envelope)
         {
             if (WalkOf(envelope.Message) is not { } walk || (walk is not Walk.Gossip || pace.Tick()) && _walks.Admits(walk, keys.Count))
-                Enqueue(receiver, envelope);
+                Enqueue(receiver, new Envelope(CorrectingMailbox.Correct(envelope.Message), envelope.Sender));
         }
 
         bool IMessageQueue.TryDequeue(out Envelope envelope)

@@ -1,11 +1,12 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using ActorDist.Cluster.Crdts.Merging;
 using Akka.Cluster;
 using Akka.DistributedData;
 
 namespace ActorDist.Cluster.Crdts.Types;
 
-/// <summary>A type of Akka.DistributedData, as it is.</summary>
+/// <summary>A type of Akka.DistributedData.</summary>
 /// <param name="name">Its name.</param>
 /// <param name="description">What it is.</param>
 /// <param name="acts">What can be done to it.</param>
@@ -39,19 +40,19 @@ internal sealed class AkkaType<T>(
     /// <inheritdoc />
     public override IReplicatedData Change(IReplicatedData part, CrdtChange asked, ChangeContext context)
     {
-        var next = change((T)part, asked, context);
+        var next = change(StateOf(part), asked, context);
         if (size is not null)
-            RequireSize(size(next), context.MaxBytes, () => size((T)part));
+            RequireSize(size(next), context.MaxBytes, () => SizeOf(part));
         return next;
     }
 
     /// <inheritdoc />
-    public override JsonNode Value(IReadOnlyList<IReplicatedData> parts) => value([.. parts.Cast<T>()]);
+    public override JsonNode Value(IReadOnlyList<IReplicatedData> parts) => value([.. parts.Select(StateOf)]);
 
     /// <inheritdoc />
     public override JsonObject Raw(IReplicatedData part, IEnumerable<UniqueAddress> members, Func<UniqueAddress, string> nameOf)
     {
-        var json = raw is null ? new JsonObject { ["state"] = part.ToString() } : raw((T)part, nameOf);
+        var json = raw is null ? new JsonObject { ["state"] = part.ToString() } : raw(StateOf(part), nameOf);
         if (part is IRemovedNodePruning { ModifiedByNodes: var nodes })
             json["changedBy"] = StateJson.Texts(nodes.Select(nameOf));
         return json;
@@ -59,5 +60,9 @@ internal sealed class AkkaType<T>(
 
     /// <inheritdoc />
     public override IReadOnlyDictionary<UniqueAddress, ulong> Progress(IReplicatedData part) =>
-        progress is null ? ImmutableDictionary<UniqueAddress, ulong>.Empty : progress((T)part).ToImmutableDictionary();
+        progress is null ? ImmutableDictionary<UniqueAddress, ulong>.Empty : progress(StateOf(part)).ToImmutableDictionary();
+
+    internal override long SizeOf(IReplicatedData part) => size?.Invoke(StateOf(part)) ?? 0;
+
+    private static T StateOf(IReplicatedData part) => (T)CorrectedState.Unwrap(part);
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Numerics;
 using System.Text.Json.Nodes;
+using ActorDist.Cluster.Crdts.Merging;
 using Akka.Cluster;
 using Akka.DistributedData;
 
@@ -82,8 +83,8 @@ internal static class AkkaTypes
             _ => PNCounterDictionary<string>.Empty,
             (state, change, on) => change.Act switch
             {
-                "inc" => state.Increment(on.Node, Key(change), change.Signed),
-                "dec" => state.Decrement(on.Node, Key(change), change.Signed),
+                "inc" => ObservedRemove.Count(state, on.Node, Key(change), counter => counter.Increment(on.Node, change.Signed)),
+                "dec" => ObservedRemove.Count(state, on.Node, Key(change), counter => counter.Decrement(on.Node, change.Signed)),
                 _ => state.Remove(on.Node, Key(change)),
             },
             states => StateJson.Object(states[0].Entries, pair => pair.Key, pair => Number(pair.Value)),
@@ -95,7 +96,7 @@ internal static class AkkaTypes
             _ => ORMultiValueDictionary<string, string>.Empty,
             (state, change, on) => change switch
             {
-                { Act: "add" } => state.AddItem(on.Node, Key(change), Element(change)),
+                { Act: "add" } => ObservedRemove.Add(state, on.Node, Key(change), Element(change)),
                 { Element: { } element } => state.RemoveItem(on.Node, Key(change), element),
                 _ => state.Remove(on.Node, Key(change)),
             },

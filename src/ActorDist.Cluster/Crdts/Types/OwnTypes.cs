@@ -124,12 +124,7 @@ internal static class OwnTypes
             "bounded-counter",
             "a counter that never falls below 0; a node can subtract only the rights that it added or received by transfer",
             ["inc", "dec", "transfer"],
-            (state, origin, change, on) => change.Act switch
-            {
-                "inc" => state.Increment(origin, change.Amount),
-                "dec" => state.Decrement(origin, change.Amount),
-                _ => state.Transfer(origin, NodeOf(change, on), change.Amount),
-            },
+            ChangeBounded,
             states => StateJson.Number(states[0].Value),
             (state, json) => new JsonObject
             {
@@ -231,6 +226,18 @@ internal static class OwnTypes
         states => JsonValue.Create(states[0].Value),
         (state, json) => new JsonObject { ["operations"] = json.Of(state.Known.Version), ["waiting"] = state.Waiting.Count },
         state => state.Known.Version);
+
+    /// <summary>The delta is the whole state. A decrement that arrived before the increment it spends would show a value below 0.</summary>
+    private static BoundedCounter? ChangeBounded(BoundedCounter state, Origin origin, CrdtChange change, ChangeContext on)
+    {
+        var delta = change.Act switch
+        {
+            "inc" => state.Increment(origin, change.Amount),
+            "dec" => state.Decrement(origin, change.Amount),
+            _ => state.Transfer(origin, NodeOf(change, on), change.Amount),
+        };
+        return delta?.Merge(state);
+    }
 
     private static string Element(CrdtChange change) => change.Need(change.Element, "element");
 

@@ -45,6 +45,9 @@ public abstract class ReplicatedDataType(string name, string description, IReadO
                 CrdtRefusal.TooLarge, $"the {Name} would have a state of {bytes} bytes, the limit is {limit} (actordist.crdts.max-state)");
     }
 
+    /// <summary>The approximate bytes of a part, for types that estimate them. Otherwise 0.</summary>
+    internal virtual long SizeOf(IReplicatedData part) => 0;
+
     /// <summary>What the parts show together.</summary>
     public abstract JsonNode Value(IReadOnlyList<IReplicatedData> parts);
 

@@ -1,0 +1,60 @@
+using System.Collections.Immutable;
+using Akka.Cluster;
+using Akka.DistributedData;
+
+namespace ActorDist.Cluster.Crdts.Merging;
+
+/// <summary>
+/// Makes the replicator merge one of Akka's sets or maps with <see cref="ObservedRemove"/>. It exists only in memory: the disk and the
+/// wire have Akka's format.
+/// </summary>
+/// <remarks>
+/// Akka's delta for a removal carries the sender's whole version vector. Its receiver then treats additions that it has not received yet as
+/// removed. So the delta is the whole state instead, and large states spread by gossip.
+/// </remarks>
+internal class CorrectedState : IDeltaReplicatedData, IRemovedNodePruning, IReplicatedDataSerialization
+{
+    private readonly Snapshot? _delta;
+
+    private CorrectedState(IReplicatedData plain, Snapshot? delta = null) => (Plain, _delta) = (plain, delta);
+
+    public IReplicatedDelta Delta => _delta!;
+
+    public ImmutableHashSet<UniqueAddress> ModifiedByNodes => ((IRemovedNodePruning)Plain).ModifiedByNodes;
+
+    private IReplicatedData Plain { get; }
+
+    /// <summary>Wraps a state that needs the correction, and returns any other unchanged.</summary>
+    public static IReplicatedData Wrap(IReplicatedData state, bool sendsDelta = false)
+    {
+        if (!ObservedRemove.Covers(state))
+            return state;
+        var plain = ((IDeltaReplicatedData)state).ResetDelta();
+        return new CorrectedState(plain, sendsDelta ? new Snapshot(plain) : null);
+    }
+
+    public static IReplicatedData Unwrap(IReplicatedData state) => state is CorrectedState corrected ? corrected.Plain : state;
+
+    public virtual IReplicatedData Merge(IReplicatedData other) => new CorrectedState(ObservedRemove.Merge(Plain, Unwrap(other)));
+
+    public IReplicatedData MergeDelta(IReplicatedDelta delta) => Merge(delta);
+
+    public IReplicatedData ResetDelta() => new CorrectedState(Plain);
+
+    public bool NeedPruningFrom(UniqueAddress removedNode) => ((IRemovedNodePruning)Plain).NeedPruningFrom(removedNode);
+
+    public IReplicatedData Prune(UniqueAddress removedNode, UniqueAddress collapseInto) =>
+        Wrap(ObservedRemove.Prune(Plain, removedNode, collapseInto));
+
+    public IReplicatedData PruningCleanup(UniqueAddress removedNode) => Wrap(((IRemovedNodePruning)Plain).PruningCleanup(removedNode));
+
+    public override string? ToString() => Plain.ToString();
+
+    /// <summary>The replicator combines the deltas of one node in order, so the later one includes the earlier.</summary>
+    private sealed class Snapshot(IReplicatedData plain) : CorrectedState(plain), IReplicatedDelta
+    {
+        public IDeltaReplicatedData Zero => new CorrectedState(Plain);
+
+        public override IReplicatedData Merge(IReplicatedData other) => other;
+    }
+}

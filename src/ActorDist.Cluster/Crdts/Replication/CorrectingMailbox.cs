@@ -1,0 +1,85 @@
+using ActorDist.Cluster.Crdts.Merging;
+using ActorDist.Cluster.Crdts.Types;
+using Akka.Actor;
+using Akka.Configuration;
+using Akka.Dispatch;
+using Akka.Dispatch.MessageQueues;
+using Akka.DistributedData;
+using Akka.DistributedData.Internal;
+using Akka.Event;
+
+namespace ActorDist.Cluster.Crdts.Replication;
+
+/// <summary>
+/// Turns Akka's sets and maps into a <see cref="CorrectedState"/> as they reach the replicator, from a client, a peer or the disk. An
+/// application's own keys pass unchanged. <see cref="PacedGossipMailbox"/> does this too.
+/// </summary>
+internal sealed class CorrectingMailbox(Settings settings, Config config)
+    : MailboxType(settings, config), IProducesMessageQueue<CorrectingMailbox.CorrectingQueue>
+{
+    public const string DispatcherSetting = "akka.cluster.distributed-data.use-dispatcher";
+
+    /// <summary>Selects this mailbox.</summary>
+    public const string Hocon = $"""
+        {DispatcherSetting} = actordist-crdt-dispatcher
+        actordist-crdt-dispatcher.mailbox-type = "{TypeName}"
+        """;
+
+    private const string TypeName = "ActorDist.Cluster.Crdts.Replication.CorrectingMailbox, ActorDist.Cluster";
+
+    /// <summary>The deltas of all changed keys share one frame.</summary>
+    private const int MaxDeltaBytes = 16 * 1024;
+
+    /// <inheritdoc/>
+    public override IMessageQueue Create(IActorRef owner, ActorSystem system) => new CorrectingQueue();
+
+    /// <summary>Warns if the application has given the replicator a dispatcher with another mailbox.</summary>
+    public static void WarnIfUnused(ActorSystem system)
+    {
+        var setting = $"{system.Settings.Config.GetString(DispatcherSetting)}.mailbox-type";
+        if (!system.Settings.Config.GetString(setting, "").StartsWith(typeof(CorrectingMailbox).Namespace!, StringComparison.Ordinal))
+            system.Log.Warning("A removal from an orset or a map of Akka can erase other entries. Set {0} = \"{1}\"", setting, TypeName);
+    }
+
+    /// <summary>Idempotent, because the replicator's supervisor has the same mailbox.</summary>
+    public static object Correct(object message)
+    {
+        if (message is Update update && AkkaTypeOf(update.Key.Id) is { } type)
+        {
+            return new Update(update.Key, update.Consistency, Modify, update.Request);
+
+            IReplicatedData Modify(IReplicatedData state)
+            {
+                var next = update.Modify(CorrectedState.Unwrap(state));
+                return ObservedRemove.Covers(next) ? CorrectedState.Wrap(next, type.SizeOf(next) <= MaxDeltaBytes) : next;
+            }
+        }
+
+        foreach (var (key, envelope) in ReplicatorWire.StatesIn(message))
+        {
+            if (ObservedRemove.Covers(envelope.Data) && AkkaTypeOf(key) is not null)
+                ReplicatorWire.Replace(envelope, CorrectedState.Wrap(envelope.Data));
+        }
+
+        return message is DeltaPropagation deltas ? Decline(deltas) : message;
+    }
+
+    /// <summary>
+    /// Nodes of 0.1.868 and earlier send Akka's deltas. The replicator declines a delta that follows a gap, and gets the whole state.
+    /// </summary>
+    private static DeltaPropagation Decline(DeltaPropagation message) => new(
+        message.FromNode,
+        message.ShouldReply,
+        message.Deltas.SetItems(message.Deltas
+            .Where(entry => entry.Value.RequiresCausalDeliveryOfDeltas && AkkaTypeOf(entry.Key) is not null)
+            .Select(entry => KeyValuePair.Create(entry.Key, new Delta(entry.Value.DataEnvelope, long.MaxValue, long.MaxValue)))));
+
+    private static ReplicatedDataType? AkkaTypeOf(string key) =>
+        CrdtName.OfKey(key)?.Type is ReplicatedDataType { Family: CrdtFamily.Akka } type ? type : null;
+
+    internal sealed class CorrectingQueue : UnboundedDequeMessageQueue, IMessageQueue
+    {
+        void IMessageQueue.Enqueue(IActorRef receiver, Envelope envelope) =>
+            Enqueue(receiver, new Envelope(Correct(envelope.Message), envelope.Sender));
+    }
+}
