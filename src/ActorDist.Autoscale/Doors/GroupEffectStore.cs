@@ -1,4 +1,4 @@
-using ActorDist.Autoscale.Groups;
+using System.Diagnostics;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
@@ -8,18 +8,28 @@ using Akka.Actor;
 namespace ActorDist.Autoscale.Doors;
 
 /// <summary>
-/// Executes a scaling request once: binds its ID to a group, changes the group, then records the effect. The first write decides how
-/// the group detects repeats: by its request ledger, or by an idempotency key, which older nodes also understand.
+/// Executes a scaling request once: claims its ID for a group, lets the group decide, then records the outcome. Any attempt continues
+/// from the <see cref="RequestState"/> that it finds.
 /// </summary>
-/// <param name="effects">Stores the effects.</param>
-/// <param name="groups">The groups.</param>
-/// <param name="consensus">The replicated state machines.</param>
-/// <param name="settings">Says how long idempotency keys are kept.</param>
-/// <param name="time">The clock.</param>
-public sealed class GroupEffectStore(
-    RegisterEffectStore effects, ScalingGroups groups, IConsensus consensus, RegisterSettings settings, TimeProvider time) : IEffectStore
+public sealed class GroupEffectStore : IEffectStore
 {
-    private readonly RequestRegisters _registers = new(consensus);
+    private readonly RequestRegisters _registers;
+    private readonly GroupNames _names;
+    private readonly TimeSpan _maxWait;
+
+    /// <summary>Creates a store that works with nodes of any version.</summary>
+    /// <param name="effects">Stores the effects.</param>
+    /// <param name="groups">The groups. From now on, their keyed scale commands also recognise this store's requests.</param>
+    /// <param name="consensus">The replicated state machines.</param>
+    /// <param name="settings">Says how long idempotency keys are kept.</param>
+    /// <param name="time">The clock.</param>
+    public GroupEffectStore(RegisterEffectStore effects, ScalingGroups groups, IConsensus consensus, RegisterSettings settings, TimeProvider time)
+    {
+        (_registers, _names, _maxWait) = (new RequestRegisters(consensus), groups.Names, settings.OperationTimeout);
+        Compatibility = new RequestCompatibility(effects, groups, consensus, settings, time);
+        Claimed = new ClaimedRequests(Compatibility, groups, consensus, time);
+        groups.Requests = Answers = new RequestAnswers(this, groups, consensus, time);
+    }
 
     /// <summary>Creates a store that batches requests while all nodes of the cluster support that.</summary>
     public GroupEffectStore(
@@ -34,29 +44,48 @@ public sealed class GroupEffectStore(
         ScalingRequestSettings requests)
         : this(effects, groups, consensus, settings, time)
     {
-        MayBatch = new UpgradeGate(system, directory, replicas).IsOpen;
-        Claimed.SingleRecord = requests.SingleRecord;
+        Compatibility.MayClaim = new UpgradeGate(system, directory, replicas).IsOpen;
+        Compatibility.MayCheckNames = () => directory.AllSpeak(NodeDescription.WireOfGroupNames);
+        Compatibility.SingleRecord = requests.SingleRecord;
     }
 
-    internal ClaimedRequests Claimed { get; } = new(effects, groups, consensus, time);
+    internal ClaimedRequests Claimed { get; }
 
-    internal Func<bool> MayBatch { get; init; } = () => false;
+    internal RequestCompatibility Compatibility { get; }
 
-    private long NowMs => time.GetUtcNow().ToUnixTimeMilliseconds();
+    internal RequestAnswers Answers { get; }
+
+    /// <inheritdoc />
+    public async Task<EffectWrite> WriteAsync(ScalingEffect effect)
+    {
+        try
+        {
+            // If the group is known, the claim doubles as the read. Otherwise the read comes first, because a retry must not create a
+            // group, or fail on a name that has become ambiguous.
+            return Compatibility.MayClaim() && await _names.TryFindAsync(effect.GroupId) is { } group
+                ? await ClaimAsync(effect, group)
+                : await ContinueAsync(effect, await _registers.ReadAsync(effect.RequestId));
+        }
+        catch (Exception e) when (e is QuorumUnavailableException or FormatException or AmbiguousNameException)
+        {
+            // This attempt or an earlier one may have changed the group.
+            return new EffectWrite(EffectWriteStatus.Unknown, e.Message);
+        }
+    }
 
     /// <inheritdoc />
     public async Task<EffectRead> ReadAsync(string requestId)
     {
         try
         {
-            if (await _registers.ReadEffectAsync(requestId) is { } effect)
-                return new EffectRead(effect);
-
-            // An owner may have crashed after it changed the group, and before it recorded the effect.
-            var content = await _registers.ReadTargetAsync(requestId);
-            return content.IsEmpty ? EffectRead.Absent
-                : RequestClaim.Decode(requestId, content.Span) is { } claim ? await Claimed.ReadAsync(claim)
-                : await ReadKeyedAsync(RequestTarget.Decode(requestId, content.Span));
+            // An owner may have crashed after the group decided, and before it recorded the outcome.
+            var record = await _registers.ReadAsync(requestId);
+            return record.State switch
+            {
+                RequestState.Claimed => await Claimed.ReadAsync(record.Claim!),
+                RequestState.Keyed => await Compatibility.ReadAsync(record.Target!),
+                _ => new EffectRead(record.Effect),
+            };
         }
         catch (QuorumUnavailableException e)
         {
@@ -67,104 +96,42 @@ public sealed class GroupEffectStore(
     /// <inheritdoc />
     public Task<EffectPage> ListAsync(string after, int limit) => _registers.ListAsync(after, limit);
 
-    /// <inheritdoc />
-    public async Task<EffectWrite> WriteAsync(ScalingEffect effect) => (await ExecuteAsync(effect, needsAnswer: false)).Write;
+    /// <summary>Like <see cref="WriteAsync"/>. Also returns the group's answer, or null if there is none.</summary>
+    public Task<(EffectWrite Write, GroupAnswer? Answer)> ScaleAsync(ScalingEffect effect) =>
+        Answers.SubmitAsync(effect, () => WriteAsync(effect), write => write.Status is EffectWriteStatus.Written or EffectWriteStatus.Refused);
 
-    /// <summary>Like <see cref="WriteAsync"/>, but not batched. Also returns the group's answer, or null if there is none.</summary>
-    public Task<(EffectWrite Write, GroupAnswer? Answer)> ScaleAsync(ScalingEffect effect) => ExecuteAsync(effect, needsAnswer: true);
-
-    private async Task<(EffectWrite Write, GroupAnswer? Answer)> ExecuteAsync(ScalingEffect effect, bool needsAnswer)
+    private async Task<EffectWrite> ContinueAsync(ScalingEffect effect, RequestRecord record) => record.State switch
     {
-        try
-        {
-            // Only an idempotency record keeps the group's answer for a retry.
-            var (ended, content) = await BindAsync(effect, isBatched: !needsAnswer && MayBatch());
-            if (ended is not null && !(needsAnswer && ended.Status == EffectWriteStatus.Written))
-                return (ended, null);
-            if (content.IsEmpty)
-                return (ended!, await CurrentAnswerAsync(await groups.FindAsync(effect.GroupId)));
-            var claim = RequestClaim.Decode(effect.RequestId, content.Span);
-            var target = claim?.Target ?? RequestTarget.Decode(effect.RequestId, content.Span);
-            if (ended is null && target.Effect != effect)
-                return (new EffectWrite(EffectWriteStatus.Refused, target.Effect.ConflictMessage), null);
-            if (claim is null && NowMs - target.AtMs < settings.Idempotency.Remember.TotalMilliseconds / 2)
-                return await ExecuteKeyedAsync(target);
-            var write = ended ?? (claim is null ? Forgotten(target) : await Claimed.ResumeAsync(claim));
-            return (write, needsAnswer && write.Status == EffectWriteStatus.Written ? await CurrentAnswerAsync(target.Group) : null);
-        }
-        catch (Exception e) when (e is QuorumUnavailableException or FormatException or AmbiguousNameException)
-        {
-            // This attempt or an earlier one may have changed the group.
-            return (new EffectWrite(EffectWriteStatus.Unknown, e.Message), null);
-        }
+        RequestState.New => await BindAsync(effect, Compatibility.MayClaim()),
+        RequestState.UsedAsKey => await BindAsync(effect, mayClaim: false),
+        RequestState.Executed => EffectWrite.Replay(effect, record.Effect!),
+        _ when record.Target!.Effect != effect => new EffectWrite(EffectWriteStatus.Refused, record.Target.Effect.ConflictMessage),
+        RequestState.Rejected => record.Claim!.Replay!,
+        RequestState.Claimed => await Claimed.ResumeAsync(record.Claim!),
+        RequestState.Keyed => await Compatibility.ExecuteAsync(record.Target),
+        _ => throw new UnreachableException(),
+    };
+
+    private async Task<EffectWrite> ClaimAsync(ScalingEffect effect, string group)
+    {
+        var (result, earlier) = await Claimed.StartAsync(effect, group, _maxWait);
+        return result ?? await ContinueAsync(effect, earlier!);
     }
 
-    /// <summary>Binds the ID to a group unless it is bound or executed already. A batched request also runs to its end.</summary>
-    private async Task<RequestBinding> BindAsync(ScalingEffect effect, bool isBatched)
+    private async Task<EffectWrite> BindAsync(ScalingEffect effect, bool mayClaim)
     {
-        var id = effect.RequestId;
-        if (isBatched && await groups.Names.TryFindAsync(effect.GroupId) is { } known)
-            return await Claimed.StartAsync(effect, known, settings.OperationTimeout);
-
-        // A retry must not create a group, or fail on a name that has become ambiguous.
-        var existing = await RequestBinding.OfAsync(effect, _registers.ReadEffectAsync(id), _registers.ReadTargetAsync(id));
-        if (existing.Result is not null || !existing.Target.IsEmpty)
-            return existing;
         GroupAnswer found;
         try
         {
-            found = await groups.Names.FindOrCreateAsync(effect.GroupId);
+            found = await _names.FindOrCreateAsync(effect.GroupId);
         }
         catch (Exception e) when (e is QuorumUnavailableException or FormatException or AmbiguousNameException)
         {
-            var status = e is QuorumUnavailableException ? EffectWriteStatus.Failed : EffectWriteStatus.Refused;
-            return new RequestBinding(new EffectWrite(status, e.Message));
+            return new EffectWrite(e is QuorumUnavailableException ? EffectWriteStatus.Failed : EffectWriteStatus.Refused, e.Message);
         }
 
-        if (found.Kind != OutcomeKind.Done)
-            return new RequestBinding(new EffectWrite(EffectWriteStatus.Failed, found.Error));
-        var target = new RequestTarget(effect, found.Group, NowMs);
-        return isBatched
-            ? await Claimed.StartAsync(effect, found.Group, settings.OperationTimeout)
-            : new RequestBinding(Result: null, await _registers.WriteTargetAsync(id, RequestTargetStateMachine.Settle(target)));
+        return found.Kind != OutcomeKind.Done ? new EffectWrite(EffectWriteStatus.Failed, found.Error)
+            : mayClaim ? await ClaimAsync(effect, found.Group)
+            : await ContinueAsync(effect, await Compatibility.BindAsync(effect, found.Group));
     }
-
-    private async Task<(EffectWrite, GroupAnswer?)> ExecuteKeyedAsync(RequestTarget target)
-    {
-        var effect = target.Effect;
-        var answer = await groups.DecideAsync(target.Group, effect.RequestId, stamp => new GroupCommand.Scale(stamp, effect.Change));
-        var notDone = answer.Kind == OutcomeKind.Failed ? EffectWriteStatus.Failed : EffectWriteStatus.Unknown;
-        if (answer.Reply is not { } reply)
-            return (new EffectWrite(notDone, answer.Error), answer);
-        if (reply.Outcome is not (GroupOutcome.Done or GroupOutcome.NoChange))
-            return (EffectWrite.RejectedBy(target.Group, reply.Outcome), answer);
-        var write = await effects.WriteAsync(effect);
-        return (write.Status == EffectWriteStatus.Failed ? write with { Status = EffectWriteStatus.Unknown } : write, answer);
-    }
-
-    /// <summary>Records the effect if the group has applied the request. It never applies the request.</summary>
-    private async Task<EffectRead> ReadKeyedAsync(RequestTarget target)
-    {
-        var effect = target.Effect;
-        var outcome = await new GroupReads(consensus).FindOutcomeAsync(target.Group, effect.RequestId, effect.Change);
-        if (outcome is not (GroupOutcome.Done or GroupOutcome.NoChange))
-            return EffectRead.Absent;
-        var write = await effects.WriteAsync(effect);
-        return write.Status is EffectWriteStatus.Failed or EffectWriteStatus.Unknown
-            ? new EffectRead(null, write.Error)
-            : new EffectRead(write.Standing ?? effect);
-    }
-
-    /// <summary>Stands in for the answer to an executed request if the original was not kept.</summary>
-    private async Task<GroupAnswer> CurrentAnswerAsync(string? group)
-    {
-        var state = group is null ? null : await groups.ReadAsync(group);
-        var reply = new GroupReply(GroupOutcome.Done, state?.Desired ?? 0, state?.DirtyVersion ?? 0, Guid.Empty) { IsReplay = true };
-        return new GroupAnswer(group ?? "", OutcomeKind.Done, reply, "");
-    }
-
-    private static EffectWrite Forgotten(RequestTarget target) => new(
-        EffectWriteStatus.Refused,
-        $"The request began at {DateTimeOffset.FromUnixTimeMilliseconds(target.AtMs):u} and is too old to resume. "
-        + $"Check the history of group {target.Group} to see whether it took effect, then use a new ID.");
 }

@@ -36,10 +36,20 @@ internal sealed class GroupFinder(GroupReads reads, TimeProvider time)
         return await SearchAsync(all.Where(one => one.EndsWith(ending, StringComparison.Ordinal)), called) ?? await SearchAsync(all, called);
     }
 
+    /// <summary>The name by which a caller referred to a group, or null if it gave the group's ID.</summary>
+    public static string? NameIn(string reference, string group)
+    {
+        var called = Split(reference).Called;
+        return Guid.TryParse(called, out var id) && Guid.TryParse(Split(group).Called, out var own) && id == own ? null : called;
+    }
+
+    /// <summary>Whether a group exists under this name now.</summary>
+    public async Task<bool> HasNameAsync(string group, string name) => await ReadAsync(group) == new NamedGroup(group, name);
+
     private static (string? Tenant, string Called) Split(string group)
     {
         var slash = group.IndexOf('/', StringComparison.Ordinal);
-        return (slash > 0 ? group[..slash] : null, group[(slash + 1)..]);
+        return slash > 0 ? (group[..slash], group[(slash + 1)..]) : (null, group);
     }
 
     private async Task<string?> FindAsync(string tenant, string called)
@@ -51,7 +61,7 @@ internal sealed class GroupFinder(GroupReads reads, TimeProvider time)
     }
 
     private async Task<string?> ConfirmAsync(string[] hits, string name) =>
-        hits is [var only] && await ReadAsync(only) == new NamedGroup(only, name) ? only : null;
+        hits is [var only] && await HasNameAsync(only, name) ? only : null;
 
     private async Task<string?> SearchAsync(IEnumerable<string> groups, string called)
     {

@@ -23,8 +23,9 @@ public sealed class GroupNames(ScalingGroups groups, TimeProvider time)
     /// <inheritdoc cref="ScalingGroups.FindAsync"/>
     public async Task<GroupAnswer> FindOrCreateAsync(string called)
     {
-        if (Known(called) is { } known)
+        if (Known(called) is { } known && (GroupFinder.NameIn(called, known) is not { } name || await groups.Finder.HasNameAsync(known, name)))
             return new GroupAnswer(known, OutcomeKind.Done, null, "");
+        _known.TryRemove(called, out _);
         if (await groups.FindAsync(called) is { } found)
         {
             Know(called, found);
@@ -48,7 +49,7 @@ public sealed class GroupNames(ScalingGroups groups, TimeProvider time)
         }
     }
 
-    /// <inheritdoc cref="GroupFinder.TryFindAsync"/>
+    /// <summary>A guess that may be seconds old, so the group must check its name. Null if a search is needed.</summary>
     internal async ValueTask<string?> TryFindAsync(string called)
     {
         if (Known(called) is { } known)
@@ -62,14 +63,14 @@ public sealed class GroupNames(ScalingGroups groups, TimeProvider time)
     private string? Known(string called) =>
         _known.TryGetValue(called, out var known) && time.GetElapsedTime(known.Since) < KnownFor ? known.Group : null;
 
-    /// <summary>Two nodes that do it at once make one group: its name is the key. One that was used for a group that is gone has a new key.</summary>
+    /// <summary>Two nodes that do it at once make one group: its name is the key. One that was used for a group that is gone or renamed has a new key.</summary>
     private async Task<GroupAnswer> CreateAsync(string tenant, string name)
     {
         var configuration = new GroupConfiguration(name, 0, 0, GroupLimits.MaxEntities, DeletionOrder.OldestFirst, []);
         for (var key = $"named {name}"; ;)
         {
             var made = await groups.CreateAsync(tenant, key, configuration, "{}"u8.ToArray(), []);
-            if (made.Listed is not TenantOutcome.RepeatedAndGone && (made.Kind != OutcomeKind.Done || await groups.ReadAsync(made.Group) is { Status: not GroupStatus.Deleting }))
+            if (made.Listed is not TenantOutcome.RepeatedAndGone && (made.Kind != OutcomeKind.Done || await groups.Finder.HasNameAsync(made.Group, name)))
                 return made;
             key = $"named {name} after {made.Group}";
         }

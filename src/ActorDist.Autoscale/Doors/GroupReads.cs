@@ -1,4 +1,5 @@
 using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Requests;
 using ActorDist.Autoscale.Tenants;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
@@ -25,11 +26,11 @@ internal sealed class GroupReads(IConsensus consensus)
         await AskAsync(group, ReadMode.Stale) is { Kind: OutcomeKind.Done, Reply: { IsEmpty: false } known } ? GroupStateEncoding.Decode(known) : await ReadAsync(group);
 
     /// <summary>The group's recorded answer to a change under an idempotency key, or null if it has none.</summary>
-    public async Task<GroupOutcome?> FindOutcomeAsync(string group, string key, int change)
+    public async Task<GroupReply?> FindReplyAsync(string group, ScalingEffect effect)
     {
-        var request = GroupCommandEncoding.Encode(new GroupCommand.Scale(default, change));
-        var reply = await consensus.FindReplyAsync(new RegisterKey(ScalingGroupStateMachine.KindName, group), Get, key, request);
-        return reply is null ? null : GroupReply.Decode(reply).Outcome;
+        var request = GroupCommandEncoding.Encode(new GroupCommand.Scale(default, effect.Change));
+        var reply = await consensus.FindReplyAsync(new RegisterKey(ScalingGroupStateMachine.KindName, group), Get, effect.RequestId, request);
+        return reply is null ? null : GroupReply.Decode(reply);
     }
 
     /// <summary>The version and binary form of a <see cref="TenantState"/> as a quorum knows it.</summary>

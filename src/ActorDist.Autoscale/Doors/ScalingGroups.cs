@@ -37,6 +37,9 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
 
     internal IConvergence Convergence => convergence;
 
+    /// <summary>Null in a process without scaling requests.</summary>
+    internal RequestAnswers? Requests { get; set; }
+
     /// <summary>Creates a group with as many servers desired as its minimum. The same key again names the group that was created with it.</summary>
     /// <param name="tenant">Whose group.</param>
     /// <param name="key">The idempotency key; null for none.</param>
@@ -85,11 +88,26 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
     /// <param name="command">What to decide, with a stamp.</param>
     /// <exception cref="FormatException">The name is not one of a group.</exception>
     public Task<GroupAnswer> DecideAsync(string group, string? key, Func<CommandStamp, GroupCommand> command) =>
-        OnceAsync(group, key, () =>
+        OnceAsync(group, key, async () =>
         {
-            var asked = GroupCommandEncoding.Encode(command(default));
-            return ExecuteAsync(group, command(Stamp(key, asked)), Named(key, asked));
+            var unstamped = command(default);
+            if (key is not null && unstamped is GroupCommand.Scale scale && Requests is not null
+                && await Requests.JoinAsync(group, key, scale.Change) is { } answer)
+            {
+                return answer;
+            }
+
+            var asked = GroupCommandEncoding.Encode(unstamped);
+            return await ExecuteAsync(group, command(Stamp(key, asked)), Named(key, asked));
         });
+
+    /// <summary>Scales a group for a keyed request. The name is not part of the key's fingerprint, because other routes send none.</summary>
+    internal Task<GroupAnswer> ScaleByKeyAsync(string group, string key, int change, string? expectedName)
+    {
+        var asked = GroupCommandEncoding.Encode(new GroupCommand.Scale(default, change));
+        var scale = new GroupCommand.Scale(Stamp(key, asked), change) { ExpectedName = expectedName };
+        return OnceAsync(group, key, () => ExecuteAsync(group, scale, Named(key, asked)));
+    }
 
     /// <summary>Reads a group; null where there is none.</summary>
     /// <param name="group">The group, <c>TENANT/GROUP</c>.</param>

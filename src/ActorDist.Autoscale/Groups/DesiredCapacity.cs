@@ -3,6 +3,9 @@ namespace ActorDist.Autoscale.Groups;
 /// <summary>The arithmetic of desired capacity, and the cooldowns that hold it back.</summary>
 public static class DesiredCapacity
 {
+    /// <summary>How far a stored time may lie ahead because of ordinary clock skew or a delayed command.</summary>
+    internal const long MaxSkewMs = 10_000;
+
     /// <summary>The number that an adjustment makes of the current one, within the bounds of the group.</summary>
     /// <param name="configuration">For the bounds.</param>
     /// <param name="current">The number desired now.</param>
@@ -28,7 +31,7 @@ public static class DesiredCapacity
     public static long CooldownLeftMs(GroupState group, long nowMs) =>
         Left(group.TouchedMs, group.Configuration.CooldownSeconds * 1000L, nowMs);
 
-    /// <summary>A clock that is behind the one of the last execution makes no cooldown longer than it is, and none where there is none.</summary>
+    /// <summary>An execution more than a cooldown in the future was stamped by a wrong clock, and holds nothing back.</summary>
     private static long Left(long touchedMs, long cooldownMs, long nowMs) =>
-        touchedMs == 0 ? 0 : Math.Clamp(touchedMs + cooldownMs - nowMs, 0, cooldownMs);
+        touchedMs == 0 || touchedMs - nowMs > Math.Max(cooldownMs, MaxSkewMs) ? 0 : Math.Clamp(touchedMs + cooldownMs - nowMs, 0, cooldownMs);
 }

@@ -21,6 +21,8 @@ internal static class ExecutionDecisions
 
     public static GroupDecision Scale(GroupState group, GroupCommand.Scale scale)
     {
+        if (scale.ExpectedName is { } name && !string.Equals(name, group.Configuration.Name, StringComparison.Ordinal))
+            return GroupDecision.Refused(GroupOutcome.NoSuchGroup, group);
         var (outcome, desired) = Weigh(group, new Adjustment.Change(scale.Change), DesiredCapacity.CooldownLeftMs(group, scale.Stamp.NowMs), double.NaN);
         var from = group.Desired;
         if (outcome == GroupOutcome.Done)
@@ -37,16 +39,29 @@ internal static class ExecutionDecisions
     {
         if (group.Policy(fire.PolicyId) is not { Draft.Type: PolicyType.Schedule } policy || policy.Version != fire.Version)
             return GroupDecision.Refused(GroupOutcome.NoSuchPolicy, group);
-        if (fire.OccurrenceMs <= policy.OccurrenceMs)
-            return GroupDecision.Refused(GroupOutcome.AlreadyFired, group);
-        var fired = policy with { OccurrenceMs = fire.OccurrenceMs };
         if (fire.SkipNote is { } note)
-        {
-            return GroupDecision.Done(
-                group.With(fired).Logged(fire.Stamp, ActivityKind.ScheduleFired, group.Desired, GroupOutcome.Superseded, fired.Id, note));
-        }
+            return Skip(group, policy, fire, note);
+        var atMs = fire.OccurrenceMs;
+        if (atMs > policy.OccurrenceMs)
+            policy = policy with { OccurrenceMs = atMs };
+        else if (SkippedRuns.Of(group, policy).ToList() is var skipped && skipped.Exists(runs => runs.Contains(atMs)))
+            group = SkippedRuns.Store(group, policy, skipped.Select(runs => runs.Contains(atMs) ? runs with { AfterMs = atMs } : runs));
+        else
+            return GroupDecision.Refused(GroupOutcome.AlreadyFired, group);
+        return Execute(group.With(policy), policy, fire.Stamp, double.NaN, ActivityKind.ScheduleFired, policy.Id);
+    }
 
-        return Execute(group.With(fired), fired, fire.Stamp, double.NaN, ActivityKind.ScheduleFired, fired.Id);
+    /// <summary>Moves a schedule on without firing it. It moves back only if its policy was never executed, so no run repeats.</summary>
+    private static GroupDecision Skip(GroupState group, ScalingPolicy policy, GroupCommand.FireSchedule skip, string note)
+    {
+        if (skip.OccurrenceMs > policy.OccurrenceMs)
+            group = SkippedRuns.Store(group, policy, [.. SkippedRuns.Of(group, policy), new(policy.OccurrenceMs, skip.OccurrenceMs)]);
+        else if (policy.TouchedMs == 0 && policy.OccurrenceMs > skip.Stamp.NowMs + DesiredCapacity.MaxSkewMs)
+            group = SkippedRuns.Store(group, policy, []);
+        else
+            return GroupDecision.Refused(GroupOutcome.AlreadyFired, group);
+        return GroupDecision.Done(group.With(policy with { OccurrenceMs = skip.OccurrenceMs })
+            .Logged(skip.Stamp, ActivityKind.ScheduleFired, group.Desired, GroupOutcome.Superseded, policy.Id, note));
     }
 
     /// <summary>What executing the policy now would be answered, and how many servers would be desired after it.</summary>

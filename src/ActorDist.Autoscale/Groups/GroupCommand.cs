@@ -57,7 +57,11 @@ public abstract record GroupCommand(CommandStamp Stamp)
     /// <summary>Changes the number of servers without a policy: a scaling request. The group's cooldown holds it back.</summary>
     /// <param name="Stamp">Who asks; the request's ID is the key.</param>
     /// <param name="Change">Servers to add, or to remove if negative; not 0.</param>
-    public sealed record Scale(CommandStamp Stamp, int Change) : GroupCommand(Stamp);
+    public sealed record Scale(CommandStamp Stamp, int Change) : GroupCommand(Stamp)
+    {
+        /// <summary>If set, a group with another name answers <see cref="GroupOutcome.NoSuchGroup"/>. Older nodes reject the field.</summary>
+        internal string? ExpectedName { get; init; }
+    }
 
     /// <summary>Executes a policy for somebody who has the URL of one of its webhooks.</summary>
     /// <param name="Stamp">Who asks.</param>

@@ -113,6 +113,8 @@ public static class GroupCommandEncoding
                 break;
             case GroupCommand.Scale scale:
                 writer.Signed(scale.Change);
+                if (scale.ExpectedName is { } name)
+                    writer.Text(name);
                 break;
             case GroupCommand.ExecuteWebhook execute:
                 writer.Id(execute.PolicyId);
@@ -182,7 +184,10 @@ public static class GroupCommandEncoding
                 stamp, reader.Id(buffer, "policy"), reader.Id(buffer, "webhook"), reader.WebhookDraft(buffer)),
             Operation.DeleteWebhook => new GroupCommand.DeleteWebhook(stamp, reader.Id(buffer, "policy"), reader.Id(buffer, "webhook")),
             Operation.Execute => new GroupCommand.Execute(stamp, reader.Id(buffer, "policy"), reader.Real("metric")),
-            Operation.Scale => new GroupCommand.Scale(stamp, (int)reader.Signed("change")),
+            Operation.Scale => new GroupCommand.Scale(stamp, (int)reader.Signed("change"))
+            {
+                ExpectedName = reader.Position < buffer.Length ? reader.Text(buffer, "group name") : null,
+            },
             Operation.ExecuteWebhook => new GroupCommand.ExecuteWebhook(
                 stamp,
                 reader.Id(buffer, "policy"),

@@ -67,6 +67,10 @@ public sealed class RememberedKeys
     internal RememberedKeys Since(long nowMs) =>
         _log.Entries().Any() && Keys.All(key => key.AtMs < nowMs - LongestMs) ? Empty.WithLedger(Ledger) : this;
 
+    /// <summary>Replaces all entries of a key.</summary>
+    internal RememberedKeys Replace(Guid key, IEnumerable<RememberedKey> entries) => Keys.Where(entry => entry.Key != key).Concat(entries)
+        .Aggregate(new RememberedKeys(BoundedLog.Empty, ForgottenMs) { Ledger = Ledger }, (keys, entry) => keys.Add(entry));
+
     internal RememberedKeys WithLedger(ReadOnlyMemory<byte> ledger) => new(_log, ForgottenMs) { Ledger = ledger };
 
     internal void WriteTo(ref SpanWriter writer)

@@ -33,6 +33,12 @@ internal sealed record ScaleBatch(ScaleBatch.Request[] Requests, ulong[] Closed,
         }
 
         var batch = new ScaleBatch(requests, ReadTokens(ref reader, body.Length), ReadTokens(ref reader, body.Length));
+        for (var i = 0; i < requests.Length && reader.Position < body.Length; i++)
+        {
+            if (reader.Text(body, "group name") is { Length: > 0 } name)
+                requests[i] = requests[i] with { Command = requests[i].Command with { ExpectedName = name } };
+        }
+
         reader.End("command");
         return batch;
     }
@@ -53,6 +59,12 @@ internal sealed record ScaleBatch(ScaleBatch.Request[] Requests, ulong[] Closed,
 
         WriteTokens(ref writer, batch.Closed);
         WriteTokens(ref writer, batch.Cancelled);
+
+        // Without names, older nodes can read the batch.
+        if (Array.TrueForAll(batch.Requests, request => request.Command.ExpectedName is null))
+            return;
+        foreach (var request in batch.Requests)
+            writer.Text(request.Command.ExpectedName ?? "");
     });
 
     public Transition Apply(in Snapshot current)

@@ -70,5 +70,6 @@ public sealed record EffectWrite(EffectWriteStatus Status, string? Error = null,
         asked == standing ? Written with { Standing = standing } : ConflictWith(standing);
 
     internal static EffectWrite RejectedBy(string group, GroupOutcome outcome) =>
-        new(EffectWriteStatus.Refused, $"Group {group} refused it: {outcome}. Nothing was done; use a new ID for the next try.");
+        new(EffectWriteStatus.Refused, $"Group {group} refused it: {outcome}{(outcome == GroupOutcome.NoSuchGroup ? " (missing or renamed)" : "")}. "
+            + "Nothing was done; use a new ID for the next try.");
 }

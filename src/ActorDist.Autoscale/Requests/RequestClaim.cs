@@ -24,6 +24,12 @@ internal sealed record RequestClaim(RequestTarget Target, ulong Token, long Sequ
     /// <summary>Whether the group has applied the request. If false, <c>request/ID</c> may hold the effect instead.</summary>
     public bool IsExecuted { get; init; }
 
+    /// <summary>The group's decision with the resulting size, for routes that report it.</summary>
+    public ScaleResult? Decision { get; init; }
+
+    /// <summary>See <see cref="RequestAge"/>.</summary>
+    public long? SeenInPeriod { get; init; }
+
     /// <summary>The answer to a retry, or null if this record has no outcome.</summary>
     public EffectWrite? Replay => IsExecuted ? EffectWrite.Replay(Target.Effect, Target.Effect)
         : Rejection is { } rejection ? EffectWrite.RejectedBy(Target.Group, rejection)
@@ -49,6 +55,10 @@ internal sealed record RequestClaim(RequestTarget Target, ulong Token, long Sequ
             IsShared = isShared,
             IsExecuted = format == ExecutedFormat,
             Rejection = outcome == GroupOutcome.Done ? null : outcome,
+
+            // Older nodes neither write nor read these fields.
+            Decision = reader.Position < encoded.Length && reader.Flag("has decision") ? ScaleResult.Read(ref reader) : null,
+            SeenInPeriod = reader.Position < encoded.Length ? reader.NonNegative("period") : null,
         };
     }
 
@@ -60,6 +70,10 @@ internal sealed record RequestClaim(RequestTarget Target, ulong Token, long Sequ
         writer.Flag(claim.IsShared);
         writer.Byte((byte)(claim.Rejection ?? GroupOutcome.Done));
         writer.Bytes(claim.Target.Encode());
+        writer.Flag(claim.Decision is not null);
+        claim.Decision?.Write(ref writer);
+        if (claim.SeenInPeriod is { } period)
+            writer.Unsigned((ulong)period);
     });
 
     /// <summary>An outcome is final, and a shared claim stays shared.</summary>

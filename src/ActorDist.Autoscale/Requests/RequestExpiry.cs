@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines.Receipts;
 using Akka.Actor;
 using Akka.Event;
 
@@ -13,11 +14,12 @@ internal sealed class RequestExpiry : ReceiveActor, IWithTimers
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly IConsensus _consensus;
     private readonly TimeSpan _retention;
+    private readonly TimeSpan _periodLength;
     private readonly TimeProvider _time;
 
-    public RequestExpiry(IConsensus consensus, TimeSpan retention, TimeProvider time)
+    public RequestExpiry(IConsensus consensus, TimeSpan retention, TimeSpan periodLength, TimeProvider time)
     {
-        (_consensus, _retention, _time) = (consensus, retention, time);
+        (_consensus, _retention, _periodLength, _time) = (consensus, retention, periodLength, time);
         ReceiveAsync<Sweep>(async sweep =>
         {
             if (await SweepPageAsync(sweep.After) is { } next)
@@ -46,7 +48,11 @@ internal sealed class RequestExpiry : ReceiveActor, IWithTimers
         {
             var keys = await _consensus.ListAsync(RequestTargetStateMachine.KindName, after, Page);
             var ids = keys.Select(key => key.Text[(RequestTargetStateMachine.KindName.Length + 1)..]).ToList();
-            await Task.WhenAll(ids.Select(RemoveIfExpiredAsync));
+            var page = await Task.WhenAll(ids.Select(ReadAsync));
+            var ledger = await ExecuteAsync(ReceiptLedgerStateMachine.Key, ReceiptLedgerStateMachine.Get(), ReadMode.Linearizable);
+            var age = new RequestAge(
+                _retention, _periodLength, ReceiptLedger.Decode(ledger.Reply.Span).Period, _time.GetUtcNow().ToUnixTimeMilliseconds());
+            await Task.WhenAll(page.Where(one => !one.Target.Reply.IsEmpty).Select(one => ExpireAsync(one.Id, one.Effect, one.Target, age)));
             return ids.LastOrDefault();
         }
         catch (QuorumUnavailableException e)
@@ -60,13 +66,18 @@ internal sealed class RequestExpiry : ReceiveActor, IWithTimers
     /// The target holds the request's time. It is read last, so that it is never older than the effect, and removed last, so that an
     /// interrupted removal is found again.
     /// </summary>
-    private async Task RemoveIfExpiredAsync(string id)
+    private async Task<(string Id, Outcome Effect, Outcome Target)> ReadAsync(string id) => (
+        id,
+        await ExecuteAsync(EffectStateMachine.KeyOf(id), EffectCommand.Get(), ReadMode.Linearizable),
+        await ExecuteAsync(RequestTargetStateMachine.KeyOf(id), RequestTargetStateMachine.Get(), ReadMode.Linearizable));
+
+    private async Task ExpireAsync(string id, Outcome effect, Outcome target, RequestAge age)
     {
         var (effectKey, targetKey) = (EffectStateMachine.KeyOf(id), RequestTargetStateMachine.KeyOf(id));
-        var effect = await ExecuteAsync(effectKey, EffectCommand.Get(), ReadMode.Linearizable);
-        var target = await ExecuteAsync(targetKey, RequestTargetStateMachine.Get(), ReadMode.Linearizable);
-        var now = _time.GetUtcNow().ToUnixTimeMilliseconds();
-        if (target.Reply.IsEmpty || now - RequestTarget.Decode(id, target.Reply.Span).AtMs < _retention.TotalMilliseconds)
+        var record = RequestRecord.Of(id, effect: null, target.Reply.Span);
+        if (age.Stamp(record) is { } stamped)
+            await ExecuteAsync(targetKey, RequestTargetStateMachine.Swap(target.Reply, stamped), read: null);
+        if (!age.IsExpired(record))
             return;
         if (!effect.Reply.IsEmpty)
             await ExecuteAsync(effectKey, RequestRemoval.At(effect.Version!.Value), read: null);

@@ -1,4 +1,5 @@
 using System.Text;
+using ActorDist.Autoscale.Doors;
 using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Autoscale.Requests;
@@ -15,6 +16,18 @@ public sealed record RequestTarget(ScalingEffect Effect, string Group, long AtMs
 
     /// <summary>Longest name of a group, in bytes of UTF-8.</summary>
     private const int MaxGroupBytes = 512;
+
+    private const string MarkerGroup = "idempotency-key";
+
+    /// <summary>Whether this only marks the ID as <see cref="RequestState.UsedAsKey"/>.</summary>
+    internal bool IsKeyMarker => Group is MarkerGroup;
+
+    /// <summary>The name that the group must have, or null if the request gave the group's ID.</summary>
+    internal string? Name => GroupFinder.NameIn(Effect.GroupId, Group);
+
+    /// <summary>An older node takes a marker for a request with another body, so it does not apply the ID either.</summary>
+    internal static RequestTarget KeyMarker(ScalingEffect effect, long nowMs) =>
+        new(effect with { GroupId = $"{effect.GroupId} (by Idempotency-Key)" }, MarkerGroup, nowMs);
 
     /// <summary>Reads the binary form.</summary>
     /// <param name="requestId">The request.</param>

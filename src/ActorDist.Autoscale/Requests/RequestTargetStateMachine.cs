@@ -1,5 +1,7 @@
+using ActorDist.Autoscale.Groups;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
+using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Autoscale.Requests;
 
@@ -17,6 +19,7 @@ public sealed class RequestTargetStateMachine : IStateMachine
         Get,
         Settle,
         Update = 3,
+        Swap,
     }
 
     /// <inheritdoc/>
@@ -37,28 +40,49 @@ public sealed class RequestTargetStateMachine : IStateMachine
     /// <summary>Replaces the claim if <see cref="RequestClaim.MayBecome"/> allows it.</summary>
     internal static byte[] Update(RequestClaim claim) => [Format, (byte)Operation.Update, .. claim.Encode()];
 
+    /// <summary>Replaces the content if it equals the expected one.</summary>
+    internal static byte[] Swap(ReadOnlyMemory<byte> expected, byte[] next) =>
+    [
+        Format, (byte)Operation.Swap,
+        .. GroupWire.Encode(expected, static (ReadOnlyMemory<byte> bytes, ref SpanWriter writer) => writer.Bytes(bytes.Span)),
+        .. next,
+    ];
+
     /// <inheritdoc/>
     public bool IsRead(ReadOnlySpan<byte> body)
     {
         if (RequestRemoval.Is(body))
             return false;
-        if (body is not [Format, (byte)Operation.Get or (byte)Operation.Settle or (byte)Operation.Update, ..])
+        if (body is not [Format, (byte)Operation.Get or (byte)Operation.Settle or (byte)Operation.Update or (byte)Operation.Swap, ..])
             throw new FormatException($"the command is not known to kind '{KindName}'");
         if (body[1] == (byte)Operation.Get)
             return true;
-        _ = RequestTarget.Decode("", body[HeadBytes..]);
+        _ = RequestTarget.Decode("", body[ContentIn(body)]);
         return false;
     }
 
     /// <inheritdoc/>
     public Transition Apply(in Snapshot current, ReadOnlyMemory<byte> body) =>
         RequestRemoval.Is(body.Span) ? RequestRemoval.Apply(current, body.Span)
-        : Writes(current, body.Span) ? Transition.Changed(body[HeadBytes..], body[HeadBytes..])
+        : Writes(current, body.Span) ? Transition.Changed(body[ContentIn(body.Span)], body[ContentIn(body.Span)])
         : Transition.Unchanged(current.Content);
+
+    private static Range ContentIn(ReadOnlySpan<byte> body) => body[1] == (byte)Operation.Swap ? ExpectedIn(body).End.. : HeadBytes..;
+
+    private static Range ExpectedIn(ReadOnlySpan<byte> swap)
+    {
+        var reader = new SpanReader(swap);
+        reader.Byte("command format");
+        reader.Byte("operation");
+        return reader.Bytes("expected content", swap.Length);
+    }
 
     private static bool Writes(in Snapshot current, ReadOnlySpan<byte> body) => (Operation)body[1] switch
     {
-        Operation.Settle => !current.Exists,
+        // A marker keeps out claims only.
+        Operation.Settle => !current.Exists
+            || (RequestClaim.Decode("", body[HeadBytes..]) is null && RequestTarget.Decode("", current.Content.Span).IsKeyMarker),
+        Operation.Swap => current.Exists && current.Content.Span.SequenceEqual(body[ExpectedIn(body)]),
         Operation.Update => RequestClaim.Decode("", current.Content.Span) is { } claim
             && RequestClaim.Decode("", body[HeadBytes..]) is { } next && claim.MayBecome(next),
         _ => false,

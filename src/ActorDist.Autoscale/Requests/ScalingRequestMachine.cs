@@ -81,7 +81,7 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
     public IReadOnlyList<Output> Show(TWaiter waiter) => _state switch
     {
         State.Executed => [new Output.Answer(waiter, Settled!)],
-        // An earlier owner or pbm may have executed the request since the last read.
+        // An earlier owner may have executed the request since the last read.
         State.Absent or State.InDoubt => Reread(waiter),
         _ => Wait(waiter, request: null),
     };

@@ -17,7 +17,7 @@ public sealed record ScalingRequestSettings(
     TimeSpan RetryAfter,
     int MaxWaiting)
 {
-    /// <summary>How long a request is kept, by the wall clock. Zero keeps it for ever.</summary>
+    /// <summary>How long a request is kept at least. Zero keeps it for ever.</summary>
     public TimeSpan Retention { get; init; }
 
     /// <summary>Whether a request takes one register. If false, its effect goes into a second one, which be13fe2 can read.</summary>

@@ -41,11 +41,14 @@ public sealed record NodeDescription(string Name, string Address, string Http, s
     /// <summary>From this version on, the steps of a keyed request have idempotency keys that no user key equals.</summary>
     internal const int WireOfStepKeys = 6;
 
+    /// <summary>From this version on, a scaling command may carry the name that its group must have.</summary>
+    public const int WireOfGroupNames = 7;
+
     /// <summary>
     /// The newest version of the messages between nodes that it speaks. It rises with a change that an older node would take for something else;
     /// messages and fields that are only added need none, since who does not know them leaves them out.
     /// </summary>
-    public int NewestWire { get; init; } = WireOfStepKeys;
+    public int NewestWire { get; init; } = WireOfGroupNames;
 
     /// <summary>The oldest version of the messages between nodes that it takes.</summary>
     public int OldestWire { get; init; } = 1;

@@ -60,7 +60,7 @@ internal static class UpCommand
                 parsed.GetRequiredValue(nodes),
                 parsed.GetRequiredValue(profile),
                 parsed.GetValue(freePorts),
-                parsed.GetRequiredValue(settings)) with
+                WithRecordFormat(home, parsed.GetRequiredValue(settings))) with
             {
                 Cloud = CloudSpec.Of(parsed.GetValue(freePorts), parsed.GetRequiredValue(buildTime)),
             };
@@ -88,6 +88,17 @@ internal static class UpCommand
             Console.WriteLine(Installation.Current.Hint("Inspect: cluster.sh status   Kill a node: cluster.sh kill n2   Stop: cluster.sh down"));
             return CommandAction.Done;
         });
+    }
+
+    /// <summary>A new cluster stores requests as one from <c>actordist init</c> does. An existing one keeps its format.</summary>
+    private static string[] WithRecordFormat(ClusterHome home, string[] settings)
+    {
+        const string Setting = "actordist.requests.single-record";
+        return settings.Any(IsFormat) ? settings
+            : home.Nodes.Any(node => Directory.Exists(node.DataFolder)) ? [.. home.Spec.Settings.Where(IsFormat), .. settings]
+            : [$"{Setting}=on", .. settings];
+
+        static bool IsFormat(string setting) => setting.StartsWith(Setting, StringComparison.Ordinal);
     }
 
     private static ClusterSpec WithClockSkew(ClusterSpec spec, string given) =>

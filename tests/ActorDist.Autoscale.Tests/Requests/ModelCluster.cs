@@ -23,7 +23,7 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
     private readonly PriorityQueue<Action, (long Time, long Order)> _events = new();
     private readonly Dictionary<Guid, string> _idOfStamp = [];
     private Dictionary<RegisterKey, Snapshot> _registers = [];
-    private Dictionary<(RegisterKey, string), Outcome> _keyed = [];
+    private Dictionary<(RegisterKey, string), (ReadOnlyMemory<byte> Request, Outcome Outcome)> _keyed = [];
     private long _now;
     private long _order;
 
@@ -39,6 +39,9 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
 
     /// <summary>The ID and change of each request that a group applied, taken from the group's history.</summary>
     public List<(string Id, int Change)> Applied { get; private set; } = [];
+
+    /// <summary>The group that applied each request, with its name at that moment.</summary>
+    public List<(string Id, string Group, string Name)> AppliedTo { get; } = [];
 
     public List<ScaleStatus> Statuses { get; } = [];
 
@@ -84,10 +87,11 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
 
     private int Delay() => Random.NextDouble() < FaultRate ? Random.Next(3000) : Random.Next(1, 5);
 
-    private Outcome Apply(RegisterKey key, ReadOnlyMemory<byte> body, string? name)
+    private Outcome Apply(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options)
     {
+        var (name, request) = (options.IdempotencyKey, options.Request ?? body);
         if (name is not null && _keyed.TryGetValue((key, name), out var replayed))
-            return replayed;
+            return replayed.Request.Span.SequenceEqual(request.Span) ? replayed.Outcome : Outcome.NameReused;
         Assert.True(Machines.TryGet(key.Kind, out var machine));
         var before = _registers.GetValueOrDefault(key);
         var transition = machine.Apply(before, body);
@@ -95,14 +99,14 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
         if (transition.Kind != TransitionKind.Unchanged)
             _registers[key] = new Snapshot(before.Version + 1, transition.Kind == TransitionKind.Changed, transition.Content);
         if (machine is ScalingGroupStateMachine)
-            Observe(before, transition, body, name);
+            Observe(key, before, transition, body, name);
         var outcome = new Outcome(OutcomeKind.Done, _registers.GetValueOrDefault(key).Version, transition.Reply, null);
         if (name is not null)
-            _keyed[(key, name)] = outcome;
+            _keyed[(key, name)] = (request, outcome);
         return outcome;
     }
 
-    private void Observe(Snapshot before, Transition transition, ReadOnlyMemory<byte> body, string? name)
+    private void Observe(RegisterKey key, Snapshot before, Transition transition, ReadOnlyMemory<byte> body, string? name)
     {
         if (ScaleBatch.Is(body.Span))
         {
@@ -124,6 +128,7 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
         var group = GroupStateEncoding.Decode(transition.Content);
         var count = (int)(group.DirtyVersion - GroupStateEncoding.Decode(before.Content).DirtyVersion);
         Applied.AddRange(group.History.Activities.TakeLast(count).Select(one => (_idOfStamp[one.RequestId], one.To - one.From)));
+        AppliedTo.AddRange(Applied.TakeLast(count).Select(one => (one.Id, key.Text[(key.Kind.Length + 1)..], group.Configuration.Name)));
     }
 
     /// <summary>One run of a node's process.</summary>
@@ -135,7 +140,9 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
         {
             _cluster = cluster;
             Groups = new ScalingGroups(this, this, this);
-            Store = new GroupEffectStore(new RegisterEffectStore(this), Groups, this, Settings, this) { MayBatch = () => Batches };
+            Store = new GroupEffectStore(new RegisterEffectStore(this), Groups, this, Settings, this);
+            Store.Compatibility.MayClaim = () => Batches;
+            Store.Compatibility.MayCheckNames = () => true;
         }
 
         public ScalingGroups Groups { get; }
@@ -146,9 +153,14 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
 
         public bool SingleRecord
         {
-            get => Store.Claimed.SingleRecord;
-            init => Store.Claimed.SingleRecord = value;
+            get => Store.Compatibility.SingleRecord;
+            init => Store.Compatibility.SingleRecord = value;
         }
+
+        /// <summary>Selects the commands that find no quorum.</summary>
+        public Func<ReadOnlyMemory<byte>, bool> Fails { get; init; } = _ => false;
+
+        public Task BatchesWaitFor { get; init; } = Task.CompletedTask;
 
         public long SkewMs { get; init; }
 
@@ -161,19 +173,34 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
 
         public override DateTimeOffset GetUtcNow() => DateTimeOffset.UnixEpoch.AddYears(50).AddMilliseconds(_cluster._now + SkewMs);
 
-        public Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options)
+        public Task<GroupAnswer> RenameAsync(string group, string name) => Groups.DecideAsync(
+            group, key: null, stamp => new GroupCommand.Configure(stamp, new GroupConfiguration(name, 0, 0, 1000, DeletionOrder.OldestFirst, [])));
+
+        public Task<byte[]?> FindReplyAsync(RegisterKey key, ReadOnlyMemory<byte> read, string idempotencyKey, ReadOnlyMemory<byte> request) =>
+            Task.FromResult(_cluster._keyed.TryGetValue((key, idempotencyKey), out var record) && record.Request.Span.SequenceEqual(request.Span)
+                ? record.Outcome.Reply.ToArray()
+                : null);
+
+        public async Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options)
+        {
+            if (ScaleBatch.Is(body.Span))
+                await BatchesWaitFor;
+            return Fails(body) ? new ConsensusAnswer(new(OutcomeKind.Failed, null, default, "no quorum"), null, null) : await SendAsync(key, body, options);
+        }
+
+        private Task<ConsensusAnswer> SendAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options)
         {
             var (answer, random) = (new TaskCompletionSource<ConsensusAnswer>(), _cluster.Random);
             _cluster.Operations++;
             if (random.NextDouble() >= _cluster.FaultRate)
             {
-                _cluster.After(_cluster.Delay(), () => Reply(_cluster.Apply(key, body, options.IdempotencyKey)));
+                _cluster.After(_cluster.Delay(), () => Reply(_cluster.Apply(key, body, options)));
                 return answer.Task;
             }
 
             var copies = random.Next(-1, 3);
             for (var i = 0; i < copies; i++)
-                _cluster.After(random.Next(2) * random.Next(3000), () => _cluster.Apply(key, body, options.IdempotencyKey));
+                _cluster.After(random.Next(2) * random.Next(3000), () => _cluster.Apply(key, body, options));
             Reply(new Outcome(copies < 0 ? OutcomeKind.Failed : OutcomeKind.Unknown, null, default, "no quorum"));
             return answer.Task;
 

@@ -1,6 +1,7 @@
 using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Tests.Registers;
+using ActorDist.Core.StateMachines.Receipts;
 using Akka.Actor;
 using Xunit;
 
@@ -20,8 +21,14 @@ public sealed class RequestExpirySpec
         await RecordAsync("fresh");
         time.Advance(retention - TimeSpan.FromMilliseconds(1));
 
-        nodes["n1"].Part<ActorSystem>().ActorOf(Props.Create<RequestExpiry>(consensus, retention, time));
+        nodes["n1"].Part<ActorSystem>().ActorOf(Props.Create<RequestExpiry>(consensus, retention, retention, time));
         await consensus.ExecuteAsync(EffectStateMachine.KeyOf("fresh"), RequestRemoval.At(version: 7), default);
+
+        // The wall clock alone removes nothing: the sweep only stamps the records with period 0.
+        await Eventually.HoldsAsync(async () => (await new RequestRegisters(consensus).ReadAsync("old-249")).Target?.AtMs == 0);
+        Assert.Equal(151, (await store.ListAsync("", 1000)).Effects.Count);
+        for (var period = 0; period < 2; period++)
+            await consensus.ExecuteAsync(ReceiptLedgerStateMachine.Key, ReceiptLedgerStateMachine.Advance(period, 0), default);
 
         await Eventually.HoldsAsync(async () => (await store.ListAsync("", 1000)).Effects is [{ RequestId: "fresh" }]);
         await Eventually.HoldsAsync(async () => (await consensus.ExecuteAsync(

@@ -284,8 +284,7 @@ public sealed class RequestModelTests
             target = RequestTarget.DecodeFormat1(effect.RequestId, settled.Reply.Span);
             if (target.Effect != effect)
                 return null;
-            var answer = await node.Groups.DecideAsync(
-                target.Group, effect.RequestId, stamp => new GroupCommand.Scale(stamp, effect.Change));
+            var answer = await node.Groups.ScaleByKeyAsync(target.Group, effect.RequestId, effect.Change, expectedName: null);
             var write = answer.Reply?.Outcome == GroupOutcome.Done ? await new RegisterEffectStore(node).WriteAsync(effect) : null;
             return write == EffectWrite.Written ? write : null;
         }
@@ -295,13 +294,13 @@ public sealed class RequestModelTests
         }
     }
 
-    private static async Task DeleteAsync(ModelNode node, string group)
+    internal static async Task DeleteAsync(ModelNode node, string group)
     {
         if ((await node.Groups.DecideAsync(group, null, stamp => new GroupCommand.Delete(stamp, Force: true))).Reply is { } deleting)
             await node.Groups.DecideAsync(group, null, stamp => new GroupCommand.ClearDirty(stamp, 0, deleting.DirtyVersion));
     }
 
-    private static string Create(
+    internal static string Create(
         ModelCluster cluster, string tenant, string name) => cluster.Run(() => new ModelNode(cluster).Groups.CreateAsync(
         tenant, key: null, new GroupConfiguration(name, 0, 0, 1000, DeletionOrder.OldestFirst, []), "{}"u8.ToArray(), [])).Group;
 }

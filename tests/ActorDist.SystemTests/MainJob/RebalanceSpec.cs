@@ -57,6 +57,21 @@ public sealed class RebalanceSpec(ThreeNodes cluster) : ClusterTest(cluster)
         Assert.EndsWith(" active | min 1 | max 4", row, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Submit_with_a_tenant_runs_in_the_entity_of_its_id_and_prints_the_group()
+    {
+        const string Submit = "submit -i routed-1 -g routes/routed -c 2";
+        Assert.EndsWith(" | scaled | Done | 2 desired", await AutoscaleAsync(Submit), StringComparison.Ordinal);
+        Assert.EndsWith(" | 2 desired | answered before", await AutoscaleAsync(Submit), StringComparison.Ordinal);
+
+        // A rebalance stops the entity, and the next submission starts it again.
+        await Eventually.HoldsAsync(async () =>
+        {
+            await AutoscaleAsync(Submit);
+            return (await AutoscaleAsync("owner -i routed-1")).Contains(" | running | ", StringComparison.Ordinal);
+        });
+    }
+
     private async Task<string> AutoscaleAsync(string command) =>
         (await Cluster.PbmAsync(Cluster.Nodes[0], ["autoscale", .. command.Split(' ')])).TrimEnd();
 }

@@ -192,7 +192,7 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
     private void FireWhatIsDue()
     {
         if (_converger.Phase is ConvergerPhase.Stopped || _isFiring || _converger.Goal is { IsDeleting: true }
-            || ScheduleClock.Next(_schedules, nowMs: 0) - NowMs is not { } waitMs)
+            || ScheduleClock.NextWork(_schedules, NowMs, (long)_parts.Settings.MisfireWindow.TotalMilliseconds) - NowMs is not { } waitMs)
         {
             return;
         }

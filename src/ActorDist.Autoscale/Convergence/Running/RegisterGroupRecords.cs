@@ -136,11 +136,7 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
         Victims = [.. state.Servers.Items.Where(server => server.Doom is ServerDoom.Delete).Select(server => server.Id)],
         Disowned = [.. state.Servers.Items.Where(server => server.Doom is ServerDoom.Disown).Select(server => server.Id)],
         Protected = [.. state.Servers.Items.Where(server => server.IsProtected).Select(server => server.Id)],
-        Schedules =
-        [
-            .. state.Policies.Where(policy => policy.Draft.Schedule is not null).Select(policy => new GroupSchedule(
-                policy.Id, policy.Version, policy.Draft.Schedule!.AtMs, policy.Draft.Schedule.Cron, policy.OccurrenceMs)),
-        ],
+        Schedules = [.. GroupSchedule.Of(state)],
     };
 
     private static RecordReply Goal(GroupState state) => new(RecordOutcome.Done, state.Fence, GoalOf(state));

@@ -24,16 +24,22 @@ internal static class ScheduleRunner
             reply = await parts.Records.SkipAsync(group, expired);
         }
 
+        foreach (var ahead in schedules.Where(schedule => schedule.StartsAhead(nowMs)))
+            reply = await parts.Records.SkipAsync(group, new Occurrence(ahead, nowMs) { SkipNote = "restarted, because the clock went back" });
+
         for (Occurrence? last = null; reply is { Outcome: RecordOutcome.Done, Goal: { } goal } && !cancellation.IsCancellationRequested;)
         {
-            // The register of an older node cannot record a skip. The log has it, so this owner moves on.
             if (ScheduleClock.Due(goal.Schedules, nowMs, windowMs) is not [var due, ..])
-                return [.. goal.Schedules.Select(schedule => schedule with { AfterMs = Math.Max(schedule.AfterMs, nowMs - windowMs) })];
+                return goal.Schedules.Any(schedule => schedule.StartsAhead(nowMs)) ? null : [.. goal.Schedules.Select(MoveOn)];
             if (due == last)
                 break;
             reply = await parts.Records.FireAsync(group, last = due);
         }
 
         return null;
+
+        // The register of an older node cannot record a skip. The log has it, so this owner moves on.
+        GroupSchedule MoveOn(GroupSchedule schedule) =>
+            schedule.SkippedUntilMs is null ? schedule with { AfterMs = Math.Max(schedule.AfterMs, nowMs - windowMs) } : schedule;
     }
 }

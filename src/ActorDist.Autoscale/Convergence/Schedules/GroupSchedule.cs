@@ -1,3 +1,5 @@
+using ActorDist.Autoscale.Groups;
+
 namespace ActorDist.Autoscale.Convergence.Schedules;
 
 /// <summary>A scheduled policy of a group.</summary>
@@ -6,7 +8,29 @@ namespace ActorDist.Autoscale.Convergence.Schedules;
 /// <param name="AtMs">Once: Unix time in milliseconds.</param>
 /// <param name="Cron">Again and again: a cron expression of five fields, UTC.</param>
 /// <param name="AfterMs">Occurrences up to here are over: they fired, or lie before the policy. Unix time in milliseconds.</param>
-public sealed record GroupSchedule(Guid PolicyId, long Version, long? AtMs, string? Cron, long AfterMs);
+public sealed record GroupSchedule(Guid PolicyId, long Version, long? AtMs, string? Cron, long AfterMs)
+{
+    /// <summary>Set if this stands for a range of <see cref="SkippedRuns"/>, which come due only if the clock goes back.</summary>
+    internal long? SkippedUntilMs { get; init; }
+
+    internal bool WasNeverExecuted { get; init; }
+
+    /// <summary>A group's schedules, each followed by its skipped ranges.</summary>
+    internal static IEnumerable<GroupSchedule> Of(GroupState group)
+    {
+        foreach (var policy in group.Policies.Where(policy => policy.Draft.Schedule is not null))
+        {
+            var (atMs, cron) = policy.Draft.Schedule!;
+            var schedule = new GroupSchedule(policy.Id, policy.Version, atMs, cron, policy.OccurrenceMs);
+            yield return schedule with { WasNeverExecuted = policy.TouchedMs == 0 };
+            foreach (var runs in SkippedRuns.Of(group, policy))
+                yield return schedule with { AfterMs = runs.AfterMs, SkippedUntilMs = runs.UntilMs };
+        }
+    }
+
+    /// <summary>Whether the policy was written under a clock that was ahead, so that it must start again from now.</summary>
+    internal bool StartsAhead(long nowMs) => WasNeverExecuted && AfterMs > nowMs + DesiredCapacity.MaxSkewMs;
+}
 
 /// <summary>An occurrence of a schedule.</summary>
 /// <param name="Schedule">The schedule.</param>

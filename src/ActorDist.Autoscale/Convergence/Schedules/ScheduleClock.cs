@@ -30,14 +30,22 @@ public static class ScheduleClock
     /// <summary>When the next occurrence is due; null where there is none.</summary>
     /// <param name="schedules">The schedules.</param>
     /// <param name="nowMs">The time, Unix time in milliseconds.</param>
-    public static long? Next(IEnumerable<GroupSchedule> schedules, long nowMs) =>
-        schedules.Min(schedule => schedule.AtMs is { } at
-            ? at > Math.Max(nowMs, schedule.AfterMs) ? at : null
-            : CronAfter(schedule.Cron!, Math.Max(nowMs, schedule.AfterMs)));
+    public static long? Next(IEnumerable<GroupSchedule> schedules, long nowMs) => schedules.Min(schedule =>
+    {
+        var afterMs = Math.Max(nowMs, schedule.AfterMs);
+        var next = schedule.AtMs ?? CronAfter(schedule.Cron!, afterMs);
+        return next <= afterMs || next > schedule.SkippedUntilMs ? null : next;
+    });
+
+    /// <summary>When the owner next has a run to fire or skip. This may be in the past. Null if there is none.</summary>
+    internal static long? NextWork(IEnumerable<GroupSchedule> schedules, long nowMs, long misfireMs) => schedules.Min(schedule =>
+        schedule.StartsAhead(nowMs) ? nowMs : Next([schedule], schedule.SkippedUntilMs is null ? 0 : nowMs - misfireMs));
 
     /// <summary>The occurrences of a schedule that are too late to fire, as one occurrence to skip. Null if there are none.</summary>
     internal static Occurrence? Expired(GroupSchedule schedule, long nowMs, long misfireMs)
     {
+        if (schedule.SkippedUntilMs is not null)
+            return null;
         if (Between(schedule, schedule.AfterMs, nowMs - misfireMs).Take(MaxCounted).ToArray() is not [var first, ..] runs)
             return null;
         var count = runs.Length switch { 1 => "1 run", MaxCounted => $"{MaxCounted} or more runs", var some => $"{some} runs" };

@@ -6,6 +6,7 @@ using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Sharding;
 using Akka.Cluster.Sharding;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
+using OutcomeKind = ActorDist.Core.Consensus.OutcomeKind;
 
 namespace ActorDist.Autoscale.Doors.Palettes;
 
@@ -26,7 +27,7 @@ internal sealed partial class AutoscaleCommands
             else if (request.Validate() is { } error)
                 throw new CommandRefusedException(error);
             else
-                Answer(() => ScaleAsync(effects, ScalingEffect.Of(request)));
+                Answer(() => ScaleAsync(requests, effects.Answers, request));
         });
         Process("request", (_, arguments) => AnswerReply(requests.ShowAsync(arguments.Required("id"), CancellationToken.None)));
         Process("owner", (_, arguments) => Context.ActorOf(EntitySearch.Props(
@@ -67,14 +68,19 @@ internal sealed partial class AutoscaleCommands
         }
     }
 
-    /// <summary>A group that is named with its tenant answers for itself.</summary>
-    private async Task<CommandResponse> ScaleAsync(GroupEffectStore effects, ScalingEffect effect)
+    /// <summary>Submits like <see cref="SubmitAsync"/>, but prints the group's row.</summary>
+    private async Task<CommandResponse> ScaleAsync(ScalingRequestClient requests, RequestAnswers answers, ScalingRequest request)
     {
-        var (write, answer) = await effects.ScaleAsync(effect);
+        var (reply, answer) = await answers.SubmitAsync(
+            ScalingEffect.Of(request), () => requests.SubmitAsync(request, CancellationToken.None), IsFinal);
+        if (!IsFinal(reply))
+            answer = new GroupAnswer(request.GroupId, reply.Outcome == Outcome.Failed ? OutcomeKind.Failed : OutcomeKind.Unknown, null, reply.Error);
         if (answer is null)
-            return new ErroredCommandResponse($"{effect.RequestId} | {write.Status} | {write.Error}");
+            return RowOf(reply);
         var isExecuted = answer.Reply?.Outcome is GroupOutcome.Done or GroupOutcome.NoChange;
-        return Row(answer, "scaled", isExecuted ? await LimitAsync(answer.Group, effect.RequestId) : null);
+        return Row(answer, "scaled", isExecuted ? await LimitAsync(answer.Group, request.RequestId) : null);
+
+        static bool IsFinal(Reply reply) => reply.Outcome == Outcome.Executed || reply.Cause == FailureCause.Conflict;
     }
 
     private static string Checked(string id) =>

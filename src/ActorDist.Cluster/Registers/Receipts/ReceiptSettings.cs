@@ -21,8 +21,8 @@ public sealed record ReceiptSettings(TimeSpan Remember, long MaxReceipts)
     /// <summary>A day and five million: about a gigabyte on every replica's disk.</summary>
     public static ReceiptSettings Usual { get; } = new(TimeSpan.FromDays(1), MaxReceipts: 5_000_000);
 
-    /// <summary>One period.</summary>
-    internal TimeSpan Period => Remember / Periods;
+    /// <summary>The minimum length of a period, the unit in which the cluster counts the age of records.</summary>
+    public TimeSpan Period => Remember / Periods;
 
     /// <summary>The length of an epoch of short-lived keys. Clients rely on this value.</summary>
     internal TimeSpan Epoch { get; init; } = TimeSpan.FromMinutes(2);

@@ -1,0 +1,109 @@
+using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Requests;
+using ActorDist.Cluster.Registers;
+using ActorDist.Core.Consensus;
+
+namespace ActorDist.Autoscale.Doors;
+
+/// <summary>Serves the routes that answer a scaling request with its group's reply.</summary>
+internal sealed class RequestAnswers(IEffectStore store, ScalingGroups groups, IConsensus consensus, TimeProvider time)
+{
+    /// <summary>Clients generate such keys for a single call, so no request has one as its ID.</summary>
+    private const string GeneratedKeyPrefix = "actordist-auto.";
+
+    private readonly RequestRegisters _registers = new(consensus);
+    private readonly GroupReads _reads = new(consensus);
+
+    /// <summary>Submits a request. Also returns the group's answer, or null if there is none or it cannot be read.</summary>
+    public async Task<(T Result, GroupAnswer? Answer)> SubmitAsync<T>(ScalingEffect effect, Func<Task<T>> submit, Func<T, bool> isFinal)
+    {
+        var earlier = await TryFindAsync(effect, isReplay: true);
+        var result = await submit();
+        return (result, isFinal(result) ? earlier ?? await TryFindAsync(effect, isReplay: false) : null);
+    }
+
+    /// <summary>
+    /// Runs before a group is scaled under an idempotency key. The ID's register decides the race with a request of that ID: either
+    /// its claim is first and answers this call, or the marker is first and the request will use the same key.
+    /// </summary>
+    /// <returns>Null if the caller may send its command to the group.</returns>
+    public async Task<GroupAnswer?> JoinAsync(string group, string key, int change)
+    {
+        if (key.StartsWith(GeneratedKeyPrefix, StringComparison.Ordinal) || new ScalingRequest(key, group, change).Validate() is not null)
+            return null;
+        try
+        {
+            var asked = new ScalingEffect(key, group, change);
+            var record = await _registers.SettleAsync(RequestTarget.KeyMarker(asked, time.GetUtcNow().ToUnixTimeMilliseconds()));
+            if (record.Claim?.Target is not { } claimed || !string.Equals(claimed.Group, group, StringComparison.Ordinal))
+                return null;
+
+            // An older node may have used the key in spite of the claim. That call keeps its own answer.
+            if (await _reads.FindReplyAsync(group, asked) is not null)
+                return null;
+            if (claimed.Effect.Change != change)
+                return new GroupAnswer(group, OutcomeKind.Done, new GroupReply(GroupOutcome.KeyReused, 0, 0, ResponseId(key)), "");
+            var write = await store.WriteAsync(claimed.Effect);
+            return write.Status == EffectWriteStatus.Conflict ? null
+                : await FindAsync(claimed.Effect, isReplay: true) is { } answer && string.Equals(answer.Group, group, StringComparison.Ordinal)
+                    ? answer
+                    : new GroupAnswer(group, OutcomeKind.Unknown, null, write.Error ?? $"request {key} moved to another group");
+        }
+        catch (QuorumUnavailableException e)
+        {
+            return new GroupAnswer(group, OutcomeKind.Unknown, null, e.Message);
+        }
+    }
+
+    private static Guid ResponseId(string requestId) => CommandStamp.Of(0, Guid.Empty, requestId, []).Key;
+
+    private async Task<GroupAnswer?> TryFindAsync(ScalingEffect effect, bool isReplay)
+    {
+        try
+        {
+            return await FindAsync(effect, isReplay);
+        }
+        catch (Exception e) when (e is QuorumUnavailableException or AmbiguousNameException or FormatException)
+        {
+            // The caller reports the request's own outcome instead.
+            return null;
+        }
+    }
+
+    private async Task<GroupAnswer?> FindAsync(ScalingEffect effect, bool isReplay)
+    {
+        var record = await _registers.ReadAsync(effect.RequestId);
+        var target = record.Target is { IsKeyMarker: false } bound ? bound : null;
+        if (record.State is RequestState.New or RequestState.Claimed || (record.Effect ?? target?.Effect ?? effect) != effect)
+            return null;
+        var group = target?.Group ?? await groups.FindAsync(effect.GroupId);
+        var reply = group is not null && record.Claim is null ? await _reads.FindReplyAsync(group, effect) : null;
+        if (reply is null && record.State is RequestState.Keyed or RequestState.UsedAsKey)
+            return null;
+        var state = group is null ? null : await groups.ReadAsync(group);
+        if (reply is null)
+        {
+            // If the original size was not kept, the current one stands in.
+            var decision = record.Claim is { } claim ? await DecisionAsync(claim, state) : null;
+            var outcome = record.Claim?.Rejection ?? decision?.Outcome ?? GroupOutcome.Done;
+            reply = new GroupReply(outcome, decision?.Desired ?? state?.Desired ?? 0, state?.DirtyVersion ?? 0, ResponseId(effect.RequestId));
+        }
+
+        var waitMs = state is not null && reply.Outcome == GroupOutcome.CooldownNotMet
+            ? DesiredCapacity.CooldownLeftMs(state, time.GetUtcNow().ToUnixTimeMilliseconds())
+            : 0;
+        return new GroupAnswer(group ?? "", OutcomeKind.Done, reply with { IsReplay = isReplay }, "")
+        {
+            RetryAfter = waitMs > 0 ? TimeSpan.FromMilliseconds(waitMs) : null,
+        };
+    }
+
+    /// <summary>Without <c>single-record</c>, the decision is only in the ledger. It is copied to the claim for later retries.</summary>
+    private async Task<ScaleResult?> DecisionAsync(RequestClaim claim, GroupState? group)
+    {
+        if (claim.Decision is not null || RequestLedger.Decode(group?.Keys.Ledger ?? default).DecisionOf(claim.Token) is not { } decision)
+            return claim.Decision;
+        await _registers.UpdateAsync(claim with { Decision = decision, IsShared = true });
+        return decision;
+    }
+}

@@ -1,0 +1,30 @@
+namespace ActorDist.Autoscale.Requests;
+
+/// <summary>
+/// Decides when a request expires. The wall clock can step, so a request must also have lived for enough periods of the idempotency
+/// ledger, which nodes count with monotonic timers. The sweep stamps each record with the period in which it first saw it.
+/// </summary>
+/// <param name="Retention">How long a request is kept.</param>
+/// <param name="PeriodLength">The minimum length of a period.</param>
+/// <param name="Period">The current period, read after the record.</param>
+/// <param name="NowMs">The wall clock.</param>
+internal sealed record RequestAge(TimeSpan Retention, TimeSpan PeriodLength, long Period, long NowMs)
+{
+    public bool IsExpired(RequestRecord record) =>
+        IsOldByWallClock(record) && StampOf(record) is { } seen && (Period - seen - 1) * PeriodLength >= Retention;
+
+    /// <summary>
+    /// The record with a stamp, or null if it needs none now. Format 1 has no spare field, so the stamp replaces its time. That waits
+    /// until older nodes consider the record expired anyway.
+    /// </summary>
+    public byte[]? Stamp(RequestRecord record) => StampOf(record) is not null ? null
+        : record.Claim is { } claim ? (claim with { SeenInPeriod = Period }).Encode()
+        : IsOldByWallClock(record) ? (record.Target! with { AtMs = Period }).Encode()
+        : null;
+
+    private bool IsOldByWallClock(RequestRecord record) => NowMs - record.Target!.AtMs >= Retention.TotalMilliseconds;
+
+    /// <summary>A value above the current period is a time, or a stamp from another cluster's backup.</summary>
+    private long? StampOf(RequestRecord record) =>
+        (record.Claim is { } claim ? claim.SeenInPeriod : record.Target!.AtMs) is { } seen && seen <= Period ? seen : null;
+}

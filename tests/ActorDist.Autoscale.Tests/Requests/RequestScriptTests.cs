@@ -1,0 +1,164 @@
+using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Requests;
+using Xunit;
+using ModelNode = ActorDist.Autoscale.Tests.Requests.ModelCluster.Node;
+
+namespace ActorDist.Autoscale.Tests.Requests;
+
+/// <summary>One case for each rule of an attempt in docs/scaling-requests.md.</summary>
+public sealed class RequestScriptTests
+{
+    private readonly ModelCluster _cluster = new(1);
+    private readonly ModelNode _node;
+    private readonly string _web;
+
+    public RequestScriptTests()
+    {
+        _node = new ModelNode(_cluster);
+        _web = Create("web");
+    }
+
+    [Fact]
+    public void Only_the_attempt_that_made_the_claim_may_answer_failed()
+    {
+        InterruptAfterDecision("applied");
+        var cutOff = new ModelNode(_cluster) { Fails = body => ScaleBatch.Is(body.Span) };
+
+        Assert.Equal(EffectWriteStatus.Unknown, Submit("applied", cutOff));
+        Assert.Equal(EffectWriteStatus.Failed, Submit("new", cutOff));
+        Assert.Equal((EffectWriteStatus.Written, 1), (Submit("applied"), Size(_web)));
+    }
+
+    [Fact]
+    public void An_attempt_that_gets_a_reservation_finds_the_earlier_outcome()
+    {
+        Task<EffectWrite>? late = null;
+        var release = new TaskCompletionSource();
+        _cluster.After(0, () => late = new ModelNode(_cluster) { BatchesWaitFor = release.Task }.Store.WriteAsync(new("r0", "acme/web", 1)));
+        _cluster.Run();
+        for (var i = 0; i < 30; i++)
+            Submit($"r{i}");
+        _cluster.After(0, release.SetResult);
+
+        Assert.Equal(EffectWriteStatus.Written, _cluster.Run(() => late!).Status);
+        Assert.Contains(ScaleStatus.Reserved, _cluster.Statuses);
+        Assert.Equal(30, Size(_web));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void An_id_applies_once_per_group_whichever_route_is_first(bool singleRecord)
+    {
+        var (api, node) = (Create("api"), new ModelNode(_cluster) { SingleRecord = singleRecord });
+        Submit("request-first", node);
+        InterruptAfterDecision("interrupted");
+        ScaleByKey(_web, "key-first");
+        ScaleByKey(api, "other-group-first");
+
+        foreach (var id in (string[])["interrupted", "request-first", "key-first"])
+            Assert.Equal(GroupOutcome.Done, ScaleByKey(_web, id));
+        foreach (var id in (string[])["interrupted", "request-first", "key-first", "other-group-first"])
+        {
+            Assert.Equal(EffectWriteStatus.Written, Submit(id, node));
+            Assert.Equal(GroupOutcome.Done, ScaleByKey(api, id));
+            Assert.Equal(GroupOutcome.KeyReused, ScaleByKey(_web, id, change: 2));
+        }
+
+        Assert.Equal((4, 4), (Size(_web), Size(api)));
+    }
+
+    [Theory]
+    [InlineData(true, true)]
+    [InlineData(true, false)]
+    [InlineData(false, false)]
+    public void A_retry_gets_the_original_answer_of_the_group(bool batches, bool singleRecord)
+    {
+        var node = new ModelNode(_cluster) { Batches = batches, SingleRecord = singleRecord };
+        Assert.Equal((GroupOutcome.NoChange, 0, false), Answer("down", -1));
+        Assert.Equal((GroupOutcome.Done, 2, false), Answer("up", 2));
+        for (var i = 0; i < 30; i++)
+            Submit($"r{i}", node);
+
+        Assert.Equal((GroupOutcome.NoChange, 0, true), Answer("down", -1));
+        Assert.Equal((GroupOutcome.Done, 2, true), Answer("up", 2));
+
+        (GroupOutcome, int, bool) Answer(string id, int change)
+        {
+            var reply = _cluster.Run(() => node.Store.ScaleAsync(new(id, "acme/web", change))).Answer!.Reply!;
+            return (reply.Outcome, reply.Desired, reply.IsReplay);
+        }
+    }
+
+    [Theory]
+    [InlineData(true, true)]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    [InlineData(false, false)]
+    public void A_request_follows_its_name_at_once(bool batches, bool deletes)
+    {
+        var node = new ModelNode(_cluster) { Batches = batches };
+        Submit("before", node);
+        var successor = Replace(deletes);
+
+        Assert.Equal(EffectWriteStatus.Written, Submit("after", node));
+        Assert.Equal(EffectWriteStatus.Written, Submit("before", node));
+        Assert.Equal([("before", _web, "web"), ("after", successor, "web")], _cluster.AppliedTo);
+    }
+
+    [Theory]
+    [InlineData(true, EffectWriteStatus.Unknown)]
+    [InlineData(false, EffectWriteStatus.Written)]
+    public void An_applied_request_does_not_move_to_the_next_group_of_its_name(bool deletes, EffectWriteStatus expected)
+    {
+        InterruptAfterDecision("order");
+        var successor = Replace(deletes);
+
+        Assert.Equal((expected, 0), (Submit("order"), Size(successor)));
+    }
+
+    [Fact]
+    public void A_name_creates_a_new_group_after_its_first_one_was_renamed()
+    {
+        _cluster.Run(() => _node.Store.WriteAsync(new("first", "auto", 1)));
+        _cluster.Run(() => _node.RenameAsync(_cluster.AppliedTo[0].Group, "archive"));
+
+        Assert.Equal(EffectWrite.Written, _cluster.Run(() => new ModelNode(_cluster).Store.WriteAsync(new("second", "auto", 1))));
+        Assert.Equal(1, Size(_cluster.AppliedTo[0].Group));
+    }
+
+    [Theory]
+    [InlineData(2)]
+    [InlineData(-2)]
+    public void A_keyed_request_is_only_looked_up_after_a_clock_step(int days)
+    {
+        _cluster.Run(() => Task.WhenAll(BindAsync("applied"), BindAsync("unproven")));
+        ScaleByKey(_web, "applied");
+        var stepped = new ModelNode(_cluster) { SkewMs = days * TimeSpan.MillisecondsPerDay };
+
+        Assert.Equal(EffectWriteStatus.Written, Submit("applied", stepped));
+        Assert.Equal((EffectWriteStatus.Unknown, 1), (Submit("unproven", stepped), Size(_web)));
+
+        Task<RequestRecord> BindAsync(string id) => _node.Store.Compatibility.BindAsync(new(id, "acme/web", 1), _web);
+    }
+
+    private string Replace(bool deletes)
+    {
+        _cluster.After(0, () => _ = deletes ? RequestModelTests.DeleteAsync(_node, _web) : _node.RenameAsync(_web, "archive"));
+        _cluster.Run();
+        return Create("web");
+    }
+
+    private void InterruptAfterDecision(string id) =>
+        Assert.Equal(EffectWriteStatus.Unknown, Submit(id, new ModelNode(_cluster) { Fails = _ => _cluster.Applied.Contains((id, 1)) }));
+
+    private EffectWriteStatus Submit(string id, ModelNode? node = null) =>
+        _cluster.Run(() => (node ?? _node).Store.WriteAsync(new ScalingEffect(id, "acme/web", 1))).Status;
+
+    private GroupOutcome ScaleByKey(string group, string key, int change = 1) =>
+        _cluster.Run(() => _node.Groups.DecideAsync(group, key, stamp => new GroupCommand.Scale(stamp, change))).Reply!.Outcome;
+
+    private int Size(string group) => _cluster.Run(() => _node.Groups.ReadAsync(group))!.Desired;
+
+    private string Create(string name) => RequestModelTests.Create(_cluster, "acme", name);
+}
