@@ -14,33 +14,39 @@ namespace ActorDist.Cluster.Membership;
 /// removes a minority that is still running, and a step back postpones downing by the size of the step.
 /// </summary>
 /// <remarks>
-/// The resolver is internal to Akka and cannot be subclassed, so its deadline is bound by name. Its strategies are unchanged.
+/// The resolver is internal to Akka and cannot be subclassed, so its deadline is bound by name. <see cref="ResolverVoters"/> makes it
+/// keep the side with the majority of the replicas.
 /// </remarks>
 internal class MonotonicDowningProvider(ActorSystem system, Akka.Cluster.Cluster cluster) : IDowningProvider
 {
     private static readonly Deadline Passed = new(DateTime.MinValue);
     private static readonly Deadline NotPassed = new(DateTime.MaxValue);
     private readonly SplitBrainResolverProvider _akka = new(system, cluster);
+    private readonly ReplicaMembership _replicas = ReplicaMembership.Get(system);
 
     /// <inheritdoc />
     public TimeSpan DownRemovalMargin => _akka.DownRemovalMargin;
 
     /// <inheritdoc />
-    public Props DowningActorProps => Props.CreateBy(new Producer(_akka.DowningActorProps, Time));
+    public Props DowningActorProps => Props.CreateBy(new Producer(_akka.DowningActorProps, Time, _replicas));
 
     /// <summary>The source of monotonic timestamps.</summary>
     protected virtual TimeProvider Time => TimeProvider.System;
 
     /// <summary>Without this check, the resolver would fail inside Akka's cluster daemon.</summary>
-    public static void CheckAkka() =>
-        AkkaInternals.Require(nameof(MonotonicDowningProvider), static () => RuntimeHelpers.RunClassConstructor(typeof(Producer).TypeHandle));
+    public static void CheckAkka() => AkkaInternals.Require(nameof(MonotonicDowningProvider), static () =>
+    {
+        RuntimeHelpers.RunClassConstructor(typeof(Producer).TypeHandle);
+        RuntimeHelpers.RunClassConstructor(typeof(ResolverVoters).TypeHandle);
+    });
 
-    private sealed class Producer(Props props, TimeProvider time) : IIndirectActorProducer
+    private sealed class Producer(Props props, TimeProvider time, ReplicaMembership replicas) : IIndirectActorProducer
     {
         private static readonly Type Resolver = Type.GetType("Akka.Cluster.SBR.SplitBrainResolverBase, Akka.Cluster", throwOnError: true)!;
         private static readonly FieldInfo StableDeadline = AkkaInternals.Member<FieldInfo>(Resolver, "_stableDeadline");
         private static readonly MethodInfo OnReceive = AkkaInternals.Member<MethodInfo>(Resolver, "Receive");
         private static readonly PropertyInfo StableAfter = AkkaInternals.Member<PropertyInfo>(Resolver, "StableAfter");
+        private static readonly PropertyInfo Strategy = AkkaInternals.Member<PropertyInfo>(Resolver, "Strategy");
 
         public Type ActorType => props.Type;
 
@@ -54,7 +60,7 @@ internal class MonotonicDowningProvider(ActorSystem system, Akka.Cluster.Cluster
             {
                 var deadline = time.GetElapsedTime(stableSince) >= stableAfter ? Passed : NotPassed;
                 StableDeadline.SetValue(resolver, deadline);
-                var isHandled = receive(message);
+                var isHandled = ResolverVoters.Receive(Strategy.GetValue(resolver)!, replicas, receive, message);
 
                 // The resolver replaces its deadline when membership or reachability changes.
                 if (!ReferenceEquals(StableDeadline.GetValue(resolver), deadline))

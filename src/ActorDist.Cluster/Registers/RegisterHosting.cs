@@ -135,6 +135,8 @@ public static class RegisterHosting
             system.ActorOf(ReceiptExpiry.Props(book, engine, store, options), "receipt-expiry");
             var way = services.GetService<RightOfWay>()!;
             way.DeliverTo(system.ActorOf(ClaimKeeper.Props(way, directory), ClaimKeeper.Name));
+            ReplicaMembership.Get(system).Follow(
+                new ReplicaMembership.Source(() => engine.Replica?.Configuration ?? Configuration.None, directory, ReplicaNodes.ByDisk));
             engine.Start();
             system.ActorOf(ReplicaChannelActor.Props(engine), ReplicaChannelActor.Name);
             system.ActorOf(ReplicaReporter.Props(engine, store, options.Node), ReplicaReporter.Name);

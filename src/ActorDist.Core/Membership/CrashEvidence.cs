@@ -9,7 +9,7 @@ namespace ActorDist.Core.Membership;
 /// member that is not suspected downs the one that crashed. Everything else is left to the split-brain resolver, so evidence only ever
 /// speeds up what that one would decide anyway.
 /// <para>
-/// The majority is of all members that are Up, Leaving or Exiting, with the suspects in the denominator: two sides can never both have one.
+/// The majority is of the <see cref="Voters"/>, with the suspects in the denominator: two sides can never both have one.
 /// One vote of life or of an open port vetoes. A single success proves nothing unless the member itself speaks, because a process that
 /// ends closes its connections before its listener; a single refusal proves nothing either.
 /// </para>
@@ -27,6 +27,13 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
     private MemberStanding[] _counted = [];
     private TimeSpan _now;
     private TimeSpan? _spokeUpAt;
+
+    /// <summary>
+    /// Selects the members whose majority decides, given those that are Up, Leaving or Exiting and those that saw a refusal. By default all.
+    /// Any member can veto.
+    /// </summary>
+    internal Func<IReadOnlyList<MemberKey>, IReadOnlySet<MemberKey>, IReadOnlyList<MemberKey>> Voters { get; init; } =
+        static (members, _) => members;
 
     /// <summary>When the next <see cref="Tick"/> is due; null while there is nothing to look at.</summary>
     public TimeSpan? NextTick
@@ -235,8 +242,9 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
 
     private void Decide(MemberKey member, EvidenceCase open)
     {
-        var refused = open.Votes.Count(vote => vote.Value.Finding == Finding.Refused);
-        if (refused <= _counted.Length / 2 || open.Votes.Any(vote => vote.Value.Finding != Finding.Refused) || !IsCounted(self))
+        var refused = open.Votes.Where(vote => vote.Value.Finding == Finding.Refused).Select(vote => vote.Key).ToHashSet();
+        var voters = Voters([.. _counted.Select(other => other.Key)], refused);
+        if (voters.Count(refused.Contains) <= voters.Count / 2 || open.Votes.Any(vote => !refused.Contains(vote.Key)) || !IsCounted(self))
         {
             open.MajoritySince = null;
             return;

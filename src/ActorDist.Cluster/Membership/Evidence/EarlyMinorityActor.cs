@@ -62,16 +62,18 @@ internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
         var isMember = members.Any(IsSelf);
         if (!isMember && _cluster.SelfMember.Status is not (MemberStatus.Joining or MemberStatus.WeaklyUp))
             return;
-        Hearing[] hearings = [.. members.Select(member =>
-            new Hearing(EvidenceActor.KeyOf(member.UniqueAddress), IsHeard(member)))];
+        var heard = members.Where(IsHeard).Select(member => member.UniqueAddress).ToHashSet();
+        var voters = ReplicaMembership.Get(Context.System).Voters([.. members.Select(member => member.UniqueAddress)], heard.Contains);
+        Hearing[] hearings = [.. voters.Select(voter => new Hearing(EvidenceActor.KeyOf(voter), heard.Contains(voter)))];
         var now = Stopwatch.GetElapsedTime(_startedAt);
         if (!(isMember ? _rule.Look(hearings, now) : _rule.LookWhileJoining(hearings, now)))
             return;
         _isEnding = true;
         _log.Warning(
-            "This node reaches only a minority ({Heard} of {Members} members). Shutting down before the majority takes over",
+            "This node reaches only a minority ({Heard} of {Members} {Voters}). Shutting down before the majority takes over",
             hearings.Count(hearing => hearing.IsHeard),
-            hearings.Length);
+            hearings.Length,
+            voters.Count < members.Length ? "replicas" : "members");
         _cluster.Down(_cluster.SelfAddress);
     }
 

@@ -41,7 +41,7 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
     {
         (_directory, _isConnectable, _hurries) = (directory, isConnectable, hurries);
         _self = KeyOf(_cluster.SelfUniqueAddress);
-        _evidence = new CrashEvidence(_self, new EvidenceOptions());
+        _evidence = new CrashEvidence(_self, new EvidenceOptions()) { Voters = Voters };
         _rows = new EvidenceLog(EvidenceBoard.Get(Context.System), NameOf, _log, Context.System.EventStream.Publish);
     }
 
@@ -204,6 +204,13 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
             member.Status is MemberStatus.Up or MemberStatus.Leaving or MemberStatus.Exiting,
             _unreachable.Contains(member.UniqueAddress))),
     ]));
+
+    private IReadOnlyList<MemberKey> Voters(IReadOnlyList<MemberKey> members, IReadOnlySet<MemberKey> refused) =>
+    [
+        .. ReplicaMembership.Get(Context.System)
+            .Voters([.. _members.Keys.Where(member => members.Contains(KeyOf(member)))], member => refused.Contains(KeyOf(member)))
+            .Select(KeyOf),
+    ];
 
     private void Lose(Address address, string reason)
     {

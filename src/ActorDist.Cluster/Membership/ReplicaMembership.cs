@@ -1,0 +1,63 @@
+using ActorDist.Core.Consensus;
+using Akka.Actor;
+using Akka.Cluster;
+
+namespace ActorDist.Cluster.Membership;
+
+/// <summary>Provides the current <see cref="ReplicaQuorum"/>. It is an extension because Akka creates the downing provider.</summary>
+internal sealed class ReplicaMembership(ActorSystem system) : IExtension
+{
+    /// <summary>From this <see cref="NodeDescription.NewestWire"/> on, a node counts replicas in its downing decisions.</summary>
+    private const int WireOfReplicaDowning = 7;
+
+    private volatile Source? _source;
+    private volatile Snapshot? _last;
+
+    /// <summary>Null if the node runs without registers, and so has no replica set.</summary>
+    public ReplicaQuorum? Current
+    {
+        get
+        {
+            if (_source is not { } source)
+                return null;
+            var members = Akka.Cluster.Cluster.Get(system).State.Members;
+            (object Members, Configuration Replicas, long Version) inputs = (members, source.Replicas(), source.Directory.Version);
+            if (_last is { } last && last.Inputs == inputs)
+                return last.Quorum;
+
+            // A node can return at the same address with another disk, so the UID must match. Embedded nodes announce none.
+            var disks =
+                from disk in source.ByDisk(source.Directory.Nodes)
+                from member in members
+                where member.Address.Equals(Address.Parse(disk.Value.Address))
+                    && (disk.Value.Uid == 0 || disk.Value.Uid == member.UniqueAddress.Uid)
+                select (member.UniqueAddress, disk.Key);
+            var quorum = new ReplicaQuorum(inputs.Replicas, disks.ToDictionary());
+            _last = new Snapshot(inputs, quorum);
+            return quorum;
+        }
+    }
+
+    public static ReplicaMembership Get(ActorSystem system) => system.WithExtension<ReplicaMembership, Provider>();
+
+    /// <summary>Called when the registers start.</summary>
+    public void Follow(Source source) => _source = source;
+
+    /// <summary>
+    /// See <see cref="ReplicaQuorum.Voters"/>. All members vote until all are upgraded: with two rules, both sides could continue or stop.
+    /// </summary>
+    public IReadOnlyList<UniqueAddress> Voters(IReadOnlyList<UniqueAddress> members, Func<UniqueAddress, bool> isOnThisSide) =>
+        _source?.Directory.AllSpeak(WireOfReplicaDowning) == true ? Current!.Voters(members, isOnThisSide) : members;
+
+    internal sealed record Source(
+        Func<Configuration> Replicas,
+        NodeDirectory Directory,
+        Func<IEnumerable<NodeDescription>, Dictionary<ReplicaId, NodeDescription>> ByDisk);
+
+    private sealed record Snapshot((object Members, Configuration Replicas, long Version) Inputs, ReplicaQuorum Quorum);
+
+    private sealed class Provider : ExtensionIdProvider<ReplicaMembership>
+    {
+        public override ReplicaMembership CreateExtension(ExtendedActorSystem system) => new(system);
+    }
+}

@@ -1,0 +1,35 @@
+using ActorDist.Core.Consensus;
+using Akka.Cluster;
+
+namespace ActorDist.Cluster.Membership;
+
+/// <summary>
+/// Counts members by their disks. CRDT levels and all downing decisions use it, so a majority means the same to them as to the registers.
+/// A replica that is no longer a member still counts as missing.
+/// </summary>
+/// <param name="replicas">The replica set.</param>
+/// <param name="disks">The disks of the members that have introduced themselves.</param>
+internal sealed class ReplicaQuorum(Configuration replicas, IReadOnlyDictionary<UniqueAddress, ReplicaId> disks)
+{
+    /// <summary>The members that are replicas.</summary>
+    public IEnumerable<UniqueAddress> Members => disks.Keys.Where(member => replicas.IndexOf(disks[member]) >= 0);
+
+    /// <summary>Whether the members include a majority of the replica set, or of both sets during a change.</summary>
+    public bool IsMajority(IEnumerable<UniqueAddress> members) => replicas.IsMajority(Votes(members));
+
+    /// <summary>Whether the members include every replica.</summary>
+    public bool IsAll(IEnumerable<UniqueAddress> members) => replicas.Epoch > 0 && Votes(members) == replicas.All;
+
+    /// <summary>
+    /// The members whose majority decides which of two sides continues. If either side has a majority of the replica set, only replicas
+    /// vote, so that side wins. Otherwise neither side can serve registers, and all members vote. Both sides get the same result.
+    /// </summary>
+    public IReadOnlyList<UniqueAddress> Voters(IReadOnlyList<UniqueAddress> members, Func<UniqueAddress, bool> isOnThisSide) =>
+        members.GroupBy(isOnThisSide).Any(IsMajority)
+            ? [.. members.Where(member => replicas.IsInOld(disks.GetValueOrDefault(member)))]
+            : members;
+
+    private uint Votes(IEnumerable<UniqueAddress> members) => members
+        .Select(member => replicas.IndexOf(disks.GetValueOrDefault(member)))
+        .Aggregate(0u, (votes, index) => index < 0 ? votes : votes | 1u << index);
+}
