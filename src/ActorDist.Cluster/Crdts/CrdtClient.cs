@@ -4,10 +4,10 @@ using System.Threading.Channels;
 using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Crdts.Operations;
 using ActorDist.Cluster.Crdts.Replication;
+using ActorDist.Cluster.Crdts.Returning;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Crdts.Watching;
 using ActorDist.Cluster.Events;
-using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Telemetry;
 using ActorDist.Core.Clocks;
@@ -23,21 +23,18 @@ namespace ActorDist.Cluster.Crdts;
 /// <param name="clock">The node's clock, which last-write-wins goes by.</param>
 /// <param name="events">The node's events.</param>
 /// <param name="settings">Limits.</param>
-/// <param name="registers">Has the replica set, if the node runs registers.</param>
+/// <param name="rights">Reclaims the rights of bounded counters after a restart.</param>
 internal sealed class CrdtClient(
-    ActorSystem system, CrdtCatalogue catalogue, NodeClock clock, NodeEventLog events, CrdtSettings settings, ReplicaEngine? registers = null)
+    ActorSystem system, CrdtCatalogue catalogue, NodeClock clock, NodeEventLog events, CrdtSettings settings, CounterRights rights)
     : ICrdts
 {
-    /// <summary>The replicator keeps its own time; what is asked of it is given up a little later.</summary>
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
-
     private static readonly OperationTimes Times = new("crdt", "operation");
 
     private readonly Lock _gate = new();
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(system);
     private readonly IActorRef _replicator = DistributedData.Get(system).Replicator;
     private readonly KnownMembers _members = new(system);
-    private readonly CrdtQuorums _quorums = new(system, registers, settings.Timeout);
+    private readonly CrdtReplicator _replicas = new(system, settings.Timeout);
     private readonly OperationClient _operations = new(system, settings);
     private HybridTimestamp _last;
 
@@ -92,7 +89,10 @@ internal sealed class CrdtClient(
         }
 
         var context = new ChangeContext(_cluster.SelfUniqueAddress, Next, _cluster.Find, settings.MaxState);
-        return await UpdateAsync(name, type, type.PartOf(change), change.Act, state => type.Change(state, change, context), level, cancellation);
+        return await (type.Name is CounterRights.TypeName ? rights.SpendAsync(type, name.Name, ChangeOnceAsync, cancellation) : ChangeOnceAsync());
+
+        Task<CrdtOutcome> ChangeOnceAsync() =>
+            UpdateAsync(name, type, type.PartOf(change), change.Act, state => type.Change(state, change, context), level, cancellation);
     }
 
     /// <inheritdoc />
@@ -126,7 +126,7 @@ internal sealed class CrdtClient(
         if (!await MayAskAsync(level, cancellation))
             return NotJoined;
         var answers = await Task.WhenAll(Enumerable.Range(0, type.Parts).Select(part => AskAsync(
-            new Delete(new ReplicatorKey(type.KeyOf(name.Name, part)), _quorums.Writing(level)), cancellation)));
+            _replicas.DeleteAsync(type.KeyOf(name.Name, part), level, cancellation))));
         if (answers.Any(answer => answer is DataDeleted))
             throw CrdtRefusedException.Deleted(name);
         catalogue.Remove(name);
@@ -168,13 +168,8 @@ internal sealed class CrdtClient(
         await catalogue.RequireRoomAsync(name, settings.MaxKeys, cancellation);
         if (!await MayAskAsync(level, cancellation))
             return NotJoined;
-        var answer = await AskAsync(
-            new Update(
-                new ReplicatorKey(type.KeyOf(name.Name, part)),
-                _quorums.Writing(level),
-                state => change(state ?? type.Empty(_cluster.SelfUniqueAddress)),
-                request: null),
-            cancellation);
+        var answer = await AskAsync(_replicas.UpdateAsync(
+            type.KeyOf(name.Name, part), state => change(state ?? type.Empty(_cluster.SelfUniqueAddress)), level, cancellation));
         switch (answer)
         {
             case UpdateSuccess:
@@ -215,7 +210,7 @@ internal sealed class CrdtClient(
         if (!await MayAskAsync(level, cancellation))
             throw new CrdtUnansweredException(KnownMembers.Unknown);
         var answers = await Task.WhenAll(Enumerable.Range(0, type.Parts).Select(part => AskAsync(
-            new Get(new ReplicatorKey(type.KeyOf(name.Name, part)), _quorums.Reading(level)), cancellation)));
+            _replicas.GetAsync(type.KeyOf(name.Name, part), level, cancellation))));
         if (answers.Any(answer => answer is DataDeleted))
             throw CrdtRefusedException.Deleted(name);
         if (answers.Any(answer => answer is Unanswered))
@@ -229,11 +224,11 @@ internal sealed class CrdtClient(
     private async Task<bool> MayAskAsync(CrdtLevel level, CancellationToken cancellation) =>
         level == CrdtLevel.Local || await _members.AreThereAsync(settings.Timeout, cancellation);
 
-    private async Task<object> AskAsync(object message, CancellationToken cancellation)
+    private static async Task<object> AskAsync(Task<object> reply)
     {
         try
         {
-            return await _replicator.Ask<object>(message, settings.Timeout + Grace, cancellation);
+            return await reply;
         }
         catch (AskTimeoutException)
         {

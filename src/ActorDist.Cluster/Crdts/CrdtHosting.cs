@@ -27,6 +27,7 @@ public static class CrdtHosting
         .AddSingleton(settings)
         .AddSingleton<CrdtCatalogue>()
         .AddSingleton<CrdtCatchUp>()
+        .AddSingleton<CounterRights>()
         .AddSingleton<IReplicatedStore, ObjectHandOver>()
         .AddSingleton<IReplicatedStore, OperationHandOver>()
         .AddSingleton<ICrdts, CrdtClient>();
@@ -46,6 +47,8 @@ public static class CrdtHosting
 
             // Before the replicator, which loads what is on disk when it starts.
             system.EventStream.Subscribe(system.ActorOf(CrdtMergeWatch.Props(services.GetService<NodeEventLog>()!), "crdt-merges"), typeof(DurableKeyChanged));
+            var reclaimer = system.ActorOf(RightsReclaimer.Props(services.GetService<CounterRights>()!), "crdt-rights");
+            system.EventStream.Subscribe(reclaimer, typeof(DurableKeyChanged));
             var mayLoad = new TaskCompletionSource<TimeSpan>(TaskCreationOptions.RunContinuationsAsynchronously);
             DurableDataGate.Get(system).WaitFor(mayLoad.Task);
             var (engine, options) = (services.GetService<ReplicaEngine>(), services.GetService<EngineOptions>());
@@ -59,8 +62,8 @@ public static class CrdtHosting
                     options?.OnFatal ?? (static _ => { }))),
                 ObjectUseActor.Name);
 
-            var replicator = DistributedData.Get(system).Replicator;
-            system.ActorOf(CatchUpActor.Props(replicator, services.GetService<CrdtSettings>()!.Timeout), CatchUpActor.Name);
+            DistributedData.Get(system);
+            system.ActorOf(CatchUpActor.Props(services.GetService<CrdtSettings>()!.Timeout), CatchUpActor.Name);
         });
 
     /// <summary>Starts the causal broadcast of objects by operations. After the registers, whose replicas it is among.</summary>

@@ -6,10 +6,10 @@ public enum CrdtLevel
     /// <summary>This node, where it is on disk.</summary>
     Local,
 
-    /// <summary>More than half of the members or of the replica set, whichever is larger. This node is among them.</summary>
+    /// <summary>This node and more than half of the replica set.</summary>
     Majority,
 
-    /// <summary>All members, which must be at least a <see cref="Majority"/>.</summary>
+    /// <summary>Every replica, even a dead one. For state-based types, also every other reachable member.</summary>
     All,
 }
 

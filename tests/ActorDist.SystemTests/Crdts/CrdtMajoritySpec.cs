@@ -15,7 +15,7 @@ public sealed class CrdtMajoritySpec() : ClusterTest(RealCluster.Of(5, Downing.O
     {
         await RemoveAsync("n5");
         await RemoveAsync("n4");
-        Assert.Equal((OperationOutcome.Ok, OperationOutcome.Ok), (await IncrementAsync("majority"), await IncrementAsync("all")));
+        Assert.Equal((OperationOutcome.Ok, OperationOutcome.Unknown), (await IncrementAsync("majority"), await IncrementAsync("all")));
         Assert.Equal(2, await ReadAsync("majority"));
 
         await Home.Node("n3").PauseAsync(Cancellation);

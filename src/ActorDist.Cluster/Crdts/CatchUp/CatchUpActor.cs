@@ -3,13 +3,12 @@ using ActorDist.Cluster.Storage;
 using ActorDist.Core.Consensus;
 using Akka.Actor;
 using Akka.Cluster;
-using Akka.DistributedData;
 using static ActorDist.Cluster.Crdts.CatchUp.CatchUpProtocol;
 
 namespace ActorDist.Cluster.Crdts.CatchUp;
 
 /// <summary>
-/// Compares this node's disk with that of each member that comes or comes back, and reads what differs from all that can be reached, a few
+/// Compares this node's disk with that of each member that comes or comes back, and reads what differs from that member, a few
 /// keys at a time. Such a read merges at the replicator here. DistributedData's anti-entropy would get there too, but a message of it has
 /// few keys, since each may be large: a node with an empty disk would wait minutes for ten thousand. Among many keys its rounds are rare too
 /// (<see cref="WalkPace"/>), so this one compares with a member from time to time.
@@ -38,15 +37,15 @@ internal sealed class CatchUpActor : ReceiveActor, IWithTimers
     private readonly List<IActorRef> _waiting = [];
     private readonly Queue<string> _differing = [];
     private readonly HashSet<string> _reading = new(StringComparer.Ordinal);
-    private readonly IActorRef _replicator;
+    private readonly CrdtReplicator _replicator;
     private readonly TimeSpan _timeout;
     private string _after = "";
     private Page? _page;
     private (long Epoch, long Round) _handingOver;
 
-    public CatchUpActor(IActorRef replicator, TimeSpan timeout)
+    public CatchUpActor(TimeSpan timeout)
     {
-        (_replicator, _timeout) = (replicator, timeout);
+        (_replicator, _timeout) = (new CrdtReplicator(Context.System, timeout), timeout);
         Receive<ClusterEvent.MemberUp>(up => Add(up.Member.Address));
         Receive<ClusterEvent.ReachableMember>(back => Add(back.Member.Address));
         Receive<ClusterEvent.UnreachableMember>(gone => Remove(gone.Member.Address));
@@ -62,10 +61,7 @@ internal sealed class CatchUpActor : ReceiveActor, IWithTimers
         });
         Receive<AskPage>(ask => Sender.Tell(_states.PageAfter(ask.After)));
         Receive<Page>(Compare);
-        Receive<GetSuccess>(read => Read(read.Key));
-        Receive<DataDeleted>(read => Read(read.Key));
-        Receive<NotFound>(read => Read(read.Key));
-        Receive<GetFailure>(_ => AskAfter(Pause));
+        Receive<Fetched>(Read);
         Receive<Ask>(_ => AskNow());
         Receive<Routine>(_ =>
         {
@@ -77,7 +73,7 @@ internal sealed class CatchUpActor : ReceiveActor, IWithTimers
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    public static Props Props(IActorRef replicator, TimeSpan timeout) => Akka.Actor.Props.Create(() => new CatchUpActor(replicator, timeout));
+    public static Props Props(TimeSpan timeout) => Akka.Actor.Props.Create(() => new CatchUpActor(timeout));
 
     protected override void PreStart()
     {
@@ -104,16 +100,16 @@ internal sealed class CatchUpActor : ReceiveActor, IWithTimers
     }
 
     /// <summary>
-    /// Every member has all objects, so what a replica that leaves has is owed to those that stay, and a node that came lately must have
-    /// compared with the others first.
+    /// Every member has all objects, but a majority of the new set need not include a replica that acknowledged an update. So each node
+    /// compares with every old replica.
     /// </summary>
     private StoreReport OnHandOver(HandOver order)
     {
         if (order.Round > 0 && _handingOver != (order.Epoch, order.Round))
         {
             _handingOver = (order.Epoch, order.Round);
-            foreach (var leaving in order.Leaving.Where(IsReachable))
-                AddAgain(leaving);
+            foreach (var replica in order.OldReplicas.Where(IsReachable))
+                AddAgain(replica);
         }
 
         var owed = _members.Count == 0 ? null : $"are compared with those at {_members[0].HostPort()}";
@@ -169,10 +165,14 @@ internal sealed class CatchUpActor : ReceiveActor, IWithTimers
         ReadOn(page);
     }
 
-    private void Read(IKey key)
+    private void Read(Fetched fetched)
     {
-        if (_reading.Remove(key.Id) && _page is { } page)
-            ReadOn(page);
+        if (!ReferenceEquals(fetched.Page, _page))
+            return;
+        if (!fetched.IsMerged)
+            AskAfter(Pause);
+        else if (_reading.Remove(fetched.Key))
+            ReadOn(fetched.Page);
     }
 
     private void ReadOn(Page page)
@@ -180,7 +180,8 @@ internal sealed class CatchUpActor : ReceiveActor, IWithTimers
         while (_reading.Count < Window && _differing.TryDequeue(out var key))
         {
             _reading.Add(key);
-            _replicator.Tell(new Get(new ReplicatorKey(key), new ReadFrom(Reachable(), _timeout)));
+            _ = _replicator.FetchAsync(key, _members[0], CancellationToken.None).PipeTo(
+                Self, success: isMerged => new Fetched(page, key, isMerged), failure: _ => new Fetched(page, key, IsMerged: false));
         }
 
         if (_reading.Count > 0)
@@ -199,15 +200,14 @@ internal sealed class CatchUpActor : ReceiveActor, IWithTimers
     private bool IsReachable(Address address) =>
         _cluster.State.Members.Any(member => member.Address.Equals(address)) && !_cluster.State.Unreachable.Any(member => member.Address.Equals(address));
 
-    /// <summary>This node and the others that answer; it counts one at least, or the read would be refused and not fail in time.</summary>
-    private int Reachable() => 1 + Math.Max(1, Peers().Length);
-
     private Address[] Peers() =>
     [
         .. _cluster.State.Members
             .Where(member => member.Status == MemberStatus.Up && !member.Address.Equals(_cluster.SelfAddress) && !_cluster.State.Unreachable.Contains(member))
             .Select(member => member.Address),
     ];
+
+    private sealed record Fetched(Page Page, string Key, bool IsMerged) : INoSerializationVerificationNeeded;
 
     private sealed record Routine : INoSerializationVerificationNeeded;
 

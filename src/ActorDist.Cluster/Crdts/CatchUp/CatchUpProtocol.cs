@@ -14,9 +14,9 @@ internal static class CatchUpProtocol
     public sealed record AskPage(string After) : ICatchUpMessage;
 
     /// <summary>
-    /// Within a node: compares with those that leave the replicas too, once a round; answered by a <see cref="Core.Consensus.StoreReport"/>.
+    /// Within a node: compares with the old replicas, once a round; answered by a <see cref="Core.Consensus.StoreReport"/>.
     /// </summary>
-    public sealed record HandOver(long Epoch, long Round, IReadOnlyList<Address> Leaving) : INoSerializationVerificationNeeded;
+    public sealed record HandOver(long Epoch, long Round, IReadOnlyList<Address> OldReplicas) : INoSerializationVerificationNeeded;
 
     /// <summary>Within a node: compares with every member that can be reached once more; answered by <see cref="Akka.Done"/> when none is left.</summary>
     public sealed record CompareWithAll : INoSerializationVerificationNeeded;

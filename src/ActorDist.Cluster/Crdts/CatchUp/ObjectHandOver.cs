@@ -19,9 +19,9 @@ internal sealed class ObjectHandOver(ActorSystem system, NodeDirectory directory
     /// <inheritdoc/>
     public Task<StoreReport> HandOverAsync(Configuration joint, long round)
     {
-        var leaving = ReplicaNodes.ByDisk(directory.Nodes)
-            .Where(node => joint.IsInOld(node.Key) && !joint.New.Any(member => member.Id == node.Key))
+        var old = ReplicaNodes.ByDisk(directory.Nodes)
+            .Where(node => joint.IsInOld(node.Key))
             .Select(node => Address.Parse(node.Value.Address));
-        return _actor.Ask<StoreReport>(new CatchUpProtocol.HandOver(joint.Epoch, round, [.. leaving]), Timeout);
+        return _actor.Ask<StoreReport>(new CatchUpProtocol.HandOver(joint.Epoch, round, [.. old]), Timeout);
     }
 }

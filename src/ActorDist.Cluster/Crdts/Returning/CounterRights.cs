@@ -1,0 +1,99 @@
+using ActorDist.Cluster.Crdts.Replication;
+using ActorDist.Cluster.Crdts.Types;
+using ActorDist.Cluster.Storage;
+using ActorDist.Core.Clocks;
+using ActorDist.Core.Crdts.Counters;
+using Akka.Actor;
+using Akka.Cluster;
+using Akka.DistributedData;
+
+namespace ActorDist.Cluster.Crdts.Returning;
+
+/// <summary>
+/// Transfers the rights of a bounded counter from this node's earlier starts to the current one. A start has one heir: the member at its
+/// address or, if there is none, the node on its disk.
+/// </summary>
+internal sealed class CounterRights(ActorSystem system, CrdtSettings settings)
+{
+    public const string TypeName = "bounded-counter";
+
+    private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(system);
+    private readonly CrdtReplicator _replicas = new(system, settings.Timeout);
+    private readonly Origin _self = NodeOrigin.Of(Akka.Cluster.Cluster.Get(system).SelfUniqueAddress);
+
+    private readonly ILookup<Origin, Address> _earlier = DiskStarts
+        .Record(system.NodeStorage(), Akka.Cluster.Cluster.Get(system).SelfUniqueAddress)
+        .ToLookup(NodeOrigin.Of, start => start.Address);
+
+    public bool HasUnclaimed(IReplicatedData state) => state is Replicated<BoundedCounter> counter && Unclaimed(counter.State).Any();
+
+    /// <summary>Runs a change. If it lacks rights, reclaims them and runs it once more.</summary>
+    /// <exception cref="CrdtRefusedException">The node lacks the rights. The message names their holders.</exception>
+    public async Task<CrdtOutcome> SpendAsync(
+        ReplicatedDataType type, string name, Func<Task<CrdtOutcome>> change, CancellationToken cancellation)
+    {
+        var key = type.KeyOf(name, part: 0);
+        bool isReclaimed;
+        try
+        {
+            return await change();
+        }
+        catch (CrdtRefusedException e) when (e.Reason == CrdtRefusal.Conflict)
+        {
+            isReclaimed = await ReclaimAsync(key, cancellation);
+        }
+
+        try
+        {
+            return await change();
+        }
+        catch (CrdtRefusedException e) when (e.Reason == CrdtRefusal.Conflict)
+        {
+            if (await _replicas.GetAsync(key, CrdtLevel.Local, cancellation) is not GetSuccess { Data: var state })
+                throw;
+            var holders = type.Raw(state, _cluster.State.Members.Select(member => member.UniqueAddress), _cluster.NameOf)["rights"]!
+                .AsObject().Where(holder => holder.Value!.ToString() is not "0").Select(holder => $"{holder.Key} has {holder.Value}");
+            var wait = isReclaimed ? "" : ". This node gets the rights of its earlier starts once all replicas and members answer";
+            throw new CrdtRefusedException(e.Reason, $"{e.Message}. Rights: {string.Join(", ", holders.DefaultIfEmpty("none"))}{wait}");
+        }
+    }
+
+    /// <summary>Returns false if it has to be tried again later.</summary>
+    public async Task<bool> ReclaimAsync(string key, CancellationToken cancellation)
+    {
+        try
+        {
+            if (await _replicas.GetAsync(key, CrdtLevel.Local, cancellation) is not GetSuccess local || !HasUnclaimed(local.Data))
+                return true;
+
+            // Before a crash, a decrement can reach any peer and miss this disk. Its rights must not be spent again.
+            if (_cluster.SelfMember.Status != MemberStatus.Up || !_cluster.State.Unreachable.IsEmpty
+                || await _replicas.GetAsync(key, CrdtLevel.All, cancellation) is not GetSuccess
+                || await _replicas.EnvelopeAsync(key, cancellation) is not { } envelope)
+            {
+                return false;
+            }
+
+            // Once pruning has begun, it gives the rights to the Akka leader.
+            var pruned = envelope.Pruning.Keys.Select(NodeOrigin.Of).ToHashSet();
+            return envelope.Data is not Replicated<BoundedCounter> counter || pruned.IsSupersetOf(Unclaimed(counter.State))
+                || await _replicas.UpdateAsync(key, state => Claim(state!, pruned), CrdtLevel.All, cancellation) is UpdateSuccess;
+        }
+        catch (AskTimeoutException)
+        {
+            return false;
+        }
+    }
+
+    private Replicated<BoundedCounter> Claim(IReplicatedData state, HashSet<Origin> pruned) => ((Replicated<BoundedCounter>)state).Change(
+        _cluster.SelfUniqueAddress,
+        (counter, self) => Unclaimed(counter).Except(pruned).Aggregate(
+            counter, (claimed, from) => claimed.Merge(claimed.Transfer(from, self, ulong.CreateSaturating(claimed.Rights(from)))!)));
+
+    private IEnumerable<Origin> Unclaimed(BoundedCounter counter) => counter.Granted.Values
+        .SelectMany(given => given.Entries.ToArray(), (_, grant) => grant.Origin)
+        .Where(holder => holder != _self && IsInherited(holder) && counter.Rights(holder) > 0);
+
+    private bool IsInherited(Origin start) => start.Replica == _self.Replica
+        || _earlier[start].Any(address => !_cluster.State.Members.Any(member => member.Address.Equals(address)));
+}

@@ -1,0 +1,37 @@
+using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Links;
+using ActorDist.Verification.Histories;
+using Xunit;
+
+namespace ActorDist.SystemTests.Crdts;
+
+/// <summary>Members outside the replica set hold state-based CRDTs too, but do not count towards a level.</summary>
+[FullTier]
+public sealed class CrdtReplicaSpec() : ClusterTest(RealCluster.Of(3))
+{
+    [SimulatedFact]
+    public async Task Should_reach_a_majority_only_on_the_side_with_most_replicas()
+    {
+        await Cluster.JoinAsync("n4", Cancellation);
+        await Cluster.JoinAsync("n5", Cancellation);
+        Assert.Equal(OperationOutcome.Ok, await IncrementAsync("n4", 1, "all"));
+        foreach (var node in Cluster.Nodes)
+            Assert.Equal(1, await ReadAsync(node.Name, "local"));
+
+        await new FaultSwitchLinks(() => Cluster.Nodes).BreakAsync(new LinkFault.Partition(["n1", "n2"], ["n3", "n4", "n5"]), Cancellation);
+        foreach (var node in (string[])["n3", "n4"])
+        {
+            Assert.Equal(OperationOutcome.Unknown, await IncrementAsync(node, 100, "majority"));
+            await Assert.ThrowsAsync<HttpRequestException>(() => ReadAsync(node, "majority"));
+        }
+
+        Assert.Equal(OperationOutcome.Ok, await IncrementAsync("n1", 10, "majority"));
+        Assert.Equal((11, 11), (await ReadAsync("n2", "local"), await ReadAsync("n2", "majority")));
+    }
+
+    private Task<OperationOutcome> IncrementAsync(string node, long by, string level) =>
+        new CrdtHttpClient(Home.Node(node).Spec.Http).ChangeAsync("pncounter", "visits", new CrdtAct("inc", By: by), level, Cancellation);
+
+    private Task<long?> ReadAsync(string node, string level) =>
+        new CrdtHttpClient(Home.Node(node).Spec.Http).CountAsync("pncounter", "visits", level, Cancellation);
+}
