@@ -10,4 +10,7 @@ public sealed record ReplicaChange(IReadOnlyList<string> Add, IReadOnlyList<stri
 {
     /// <summary>Calls off the change that is under way: the replicas of before stay. Adds and removes none.</summary>
     public static ReplicaChange Cancel { get; } = new([], []);
+
+    /// <summary>Removes silent replicas even if they may hold every copy of some quorum objects. The majorities are still required.</summary>
+    public bool Force { get; init; }
 }

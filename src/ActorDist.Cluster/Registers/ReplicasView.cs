@@ -11,8 +11,8 @@ public sealed record ReplicasView(
     string Cluster, Configuration Configuration, ReconfigurationStatus Reconfiguration, string? WaitingFor)
 {
     /// <summary>
-    /// After a change that is through: replicas that stay and could not be reached meanwhile. What only they have comes when they are back, so
-    /// their disks must not be given up before.
+    /// After a completed change: the remaining and the removed replicas that were unreachable. Their disks may hold the only copy of some
+    /// writes. A disk that was replaced under the same name is not listed.
     /// </summary>
     public IReadOnlyList<string> PassedOver { get; init; } = [];
 }

@@ -11,6 +11,9 @@ internal interface IReplicatedStore
     /// <summary>What people call it.</summary>
     string Name { get; }
 
+    /// <summary>The fewest replicas that the store places an item on. By default, every replica has every item.</summary>
+    int FewestCopies => Configuration.MaxMembers;
+
     /// <summary>Begins a round of handing over, unless it was begun already, and tells how the store stands here.</summary>
     /// <param name="joint">The configuration that is to be left.</param>
     /// <param name="round">The round; 0 for none yet.</param>

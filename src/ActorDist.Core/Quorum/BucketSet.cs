@@ -20,6 +20,9 @@ public sealed class BucketSet
         _byName = byName.GetAlternateLookup<ReadOnlySpan<char>>();
     }
 
+    /// <summary>The smallest n of any bucket.</summary>
+    internal int FewestCopies => _byName.Dictionary.Values.Append(_others).Min(bucket => bucket.N);
+
     /// <summary>Options of a bucket.</summary>
     public BucketOptions this[ReadOnlySpan<char> bucket] => _byName.TryGetValue(bucket, out var options) ? options : _others;
 

@@ -27,7 +27,7 @@ public sealed class QuorumReplicaChangeSpec
             // Gone before it is replaced, and nobody waits for anything but the answer.
             await nodes.StopAsync(old);
             var view = await nodes["n6"].Replicas.ChangeAsync(new ReplicaChange([next], [old]), progress: null, Cancel);
-            Assert.Empty(view.PassedOver);
+            Assert.Equal(old, Assert.Single(view.PassedOver));
             await FindAllAsync(nodes);
         }
     }

@@ -49,9 +49,9 @@ public sealed class StoreHandOverTests
     }
 
     [Theory]
-    [InlineData(1, false)]
-    [InlineData(2, true)]
-    public void AReplicaThatDoesNotAnswer_IsWaitedForAWhile(int silent, bool stays)
+    [InlineData(1)]
+    [InlineData(2)]
+    public void AReplicaThatDoesNotAnswer_IsWaitedForAWhile(int silent)
     {
         _reachable.Remove(silent);
         _silent.Add(silent);
@@ -62,7 +62,7 @@ public sealed class StoreHandOverTests
         _now++;
         var step = Look();
         Assert.True(step.IsDone);
-        Assert.Equal(stays ? [$"n{silent}"] : [], step.PassedOver);
+        Assert.Equal($"n{silent}", Assert.Single(step.PassedOver));
     }
 
     [Fact]

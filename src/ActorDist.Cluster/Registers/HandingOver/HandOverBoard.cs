@@ -10,7 +10,7 @@ internal sealed class HandOverBoard
     /// <summary>What the change waits for; null for nothing.</summary>
     public string? WaitsFor => Volatile.Read(ref _step).WaitsFor;
 
-    /// <summary>Replicas that the last change could not reach, though they stay.</summary>
+    /// <summary>Replicas that the last change could not reach.</summary>
     public IReadOnlyList<string> PassedOver => Volatile.Read(ref _step).PassedOver;
 
     /// <summary>Takes over how it stands.</summary>

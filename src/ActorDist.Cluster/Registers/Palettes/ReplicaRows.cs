@@ -77,8 +77,8 @@ internal static class ReplicaRows
         var row = $"done | {view.Configuration}";
         if (view.PassedOver.Count > 0)
         {
-            row += $" | {string.Join(", ", view.PassedOver)} could not be reached: keep the disk until the node is back, "
-                + "or it has been replaced too";
+            row += $" | {string.Join(", ", view.PassedOver)} could not be reached: keep the disk, which may have the only copy of "
+                + "some writes. To recover them, start the node, and add it again if it was removed";
         }
 
         return new CommandResponse(row, data: new

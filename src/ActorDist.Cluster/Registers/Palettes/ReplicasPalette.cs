@@ -17,13 +17,14 @@ public sealed class ReplicasPalette(IReplicas replicas) : CommandPaletteHandler(
                 .WithSwitch("-o").WithSwitch("-O").WithSwitch("--old").IsMandatory(true).WithDefaultValue("n4"))
             .WithArgument(b => b.WithName("with").WithDescription("the node to add (default: the same name on a new disk)")
                 .WithSwitch("-w").WithSwitch("-W").WithSwitch("--with"))
-            .IsStreaming().Build(),
+            .WithArgument(Force).IsStreaming().Build(),
         new CommandDefinitionBuilder().WithName("add")
             .WithDescription("adds replicas online; the change continues after Ctrl+C")
             .WithArgument(b => Nodes(b, "a running node to add; may be repeated")).IsStreaming().Build(),
         new CommandDefinitionBuilder().WithName("remove")
             .WithDescription("removes replicas online; the change continues after Ctrl+C")
-            .WithArgument(b => Nodes(b, "a replica to remove, which may be down; may be repeated")).IsStreaming().Build(),
+            .WithArgument(b => Nodes(b, "a replica to remove, which may be down; may be repeated"))
+            .WithArgument(Force).IsStreaming().Build(),
         new CommandDefinitionBuilder().WithName("cancel")
             .WithDescription("cancels the change in progress, for example if a new replica has died").IsStreaming().Build(),
         new CommandDefinitionBuilder().WithName("progress").WithDescription(
@@ -32,6 +33,9 @@ public sealed class ReplicasPalette(IReplicas replicas) : CommandPaletteHandler(
 
     /// <inheritdoc />
     public override Props HandlerProps => Props.Create(() => new ReplicasCommands(replicas));
+
+    private static void Force(ArgumentDefinitionBuilder argument) => argument.WithName("force")
+        .WithDescription("proceeds even if the silent replicas may hold every copy of some quorum objects").WithSwitch("--force").IsFlag();
 
     private static void Nodes(ArgumentDefinitionBuilder argument, string description) =>
         argument.WithName("node").WithDescription(description).WithSwitch("-n").WithSwitch("-N").WithSwitch("--node")

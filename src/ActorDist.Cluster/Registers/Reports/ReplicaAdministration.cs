@@ -14,8 +14,10 @@ namespace ActorDist.Cluster.Registers.Reports;
 /// <param name="engine">The node's engine.</param>
 /// <param name="directory">The members' names and disks.</param>
 /// <param name="board">What a change waits for.</param>
+/// <param name="stores">The other stores on the replicas.</param>
 internal sealed class ReplicaAdministration(
-    ActorSystem system, ReplicaEngine engine, NodeDirectory directory, HandOverBoard board) : IReplicas
+    ActorSystem system, ReplicaEngine engine, NodeDirectory directory, HandOverBoard board, IEnumerable<IReplicatedStore> stores)
+    : IReplicas
 {
     private static readonly TimeSpan WatchInterval = TimeSpan.FromMilliseconds(200);
     private readonly NodeSurvey _survey = new(system, ReplicaReporter.Name);
@@ -78,7 +80,7 @@ internal sealed class ReplicaAdministration(
         }
 
         if (!configuration.IsJoint)
-            await _check.RequireMajoritiesAsync(engine.Cluster!, configuration.Members, target, cancellation);
+            await _check.RequireSafeAsync(engine.Cluster!, configuration.Members, target, change.Force ? [] : [.. stores], cancellation);
 
         var session = EngineOptions.NewSession();
         var hasBegun = await engine.CallAsync((on, now) =>

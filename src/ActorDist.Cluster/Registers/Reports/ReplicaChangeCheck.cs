@@ -19,9 +19,15 @@ internal sealed class ReplicaChangeCheck(ActorSystem system, NodeDirectory direc
 
     private readonly NodeSurvey _survey = new(system, ReplicaReporter.Name);
 
-    /// <exception cref="ReplicaChangeException">The current or the target set has no live majority.</exception>
-    public async Task RequireMajoritiesAsync(
-        string cluster, IReadOnlyList<Member> current, IReadOnlyList<Member> target, CancellationToken cancellation)
+    /// <exception cref="ReplicaChangeException">
+    /// The current or the target set has no live majority, or the change could remove the last copy of an item in one of the stores.
+    /// </exception>
+    public async Task RequireSafeAsync(
+        string cluster,
+        IReadOnlyList<Member> current,
+        IReadOnlyList<Member> target,
+        IReadOnlyList<IReplicatedStore> stores,
+        CancellationToken cancellation)
     {
         await WaitForDirectoryAsync(cancellation);
         HashSet<string> live = new(StringComparer.Ordinal);
@@ -36,8 +42,16 @@ internal sealed class ReplicaChangeCheck(ActorSystem system, NodeDirectory direc
                 live.Add(report.Replica);
             }
 
-            if (HasMajority(current) && HasMajority(target))
+            if (HasMajority(current) && HasMajority(target) && AtRisk() is null)
                 return;
+        }
+
+        if (HasMajority(current) && HasMajority(target) && AtRisk() is { } store)
+        {
+            throw new ReplicaChangeException(
+                $"No answer from the disk of {Names(current.Where(member => !IsLive(member)))}. With n = {store.FewestCopies}, the "
+                + $"{store.Name} may have no other copy of some objects. Nothing was changed. Start those nodes, then remove them. "
+                + "If the disks are lost, repeat the change with --force (HTTP: \"force\": true).");
         }
 
         throw new ReplicaChangeException(HasMajority(current)
@@ -46,6 +60,10 @@ internal sealed class ReplicaChangeCheck(ActorSystem system, NodeDirectory direc
                 + "If their disks are lost, see 'actordist recover --help'.");
 
         bool IsLive(Member member) => live.Contains(member.Id.ToString());
+
+        // Silent replicas that stay count too, or removing them one at a time would pass.
+        IReplicatedStore? AtRisk() => current.Except(target).All(IsLive) ? null
+            : stores.FirstOrDefault(each => each.FewestCopies <= current.Count(member => !IsLive(member)));
 
         bool HasMajority(IReadOnlyList<Member> set) => set.Count(IsLive) > set.Count / 2;
 

@@ -36,7 +36,9 @@ public sealed class StoreHandOver(Configuration joint, long patience)
         var away = joint.New.Where(member => !reachable.ContainsKey(member.Id)).ToArray();
         var awaited = away.Union(joint.Old.Where(member => silent.Contains(member.Id))).ToArray();
         var behind = reachable.Keys.Where(node => !Follows(node)).ToImmutableArray();
-        var step = new HandOverStep { Round = _round, Behind = behind, PassedOver = [.. away.Select(member => member.Name).Order(StringComparer.Ordinal)] };
+        var passedOver = joint.New.UnionBy(joint.Old, member => member.Name, StringComparer.Ordinal)
+            .Where(member => !reachable.ContainsKey(member.Id)).Select(member => member.Name).Order(StringComparer.Ordinal);
+        var step = new HandOverStep { Round = _round, Behind = behind, PassedOver = [.. passedOver] };
         if (!behind.IsEmpty)
             return step with { WaitsFor = $"{Names(behind.Select(node => reachable[node]))} to adopt the new replica set" };
         if (awaited.Length > 0 && now < _waitsUntil)
@@ -82,7 +84,7 @@ public sealed record HandOverStep
     /// <summary>Nodes that do not go by the joint configuration yet: they are to be told of it.</summary>
     public ImmutableArray<ReplicaId> Behind { get; init; } = [];
 
-    /// <summary>Replicas of the new set that cannot be reached, by name.</summary>
+    /// <summary>The unreachable replicas of both sets, except disks that are replaced under the same name.</summary>
     public ImmutableArray<string> PassedOver { get; init; } = [];
 
     /// <summary>What is waited for, for people; null when nothing is.</summary>

@@ -40,7 +40,7 @@ public static class ReplicaRoutes
     private static async Task ChangeAsync(HttpContext http, IReplicas replicas, CancellationToken stopping)
     {
         var body = await RequestBody.ReadJsonAsync(http.Request, NodeJsonContext.Default.ChangeBody, MaxChangeBody, Example);
-        var change = new ReplicaChange(Names("add", body?.Add), Names("remove", body?.Remove));
+        var change = new ReplicaChange(Names("add", body?.Add), Names("remove", body?.Remove)) { Force = body?.Force ?? false };
         var isNamed = change.Add.Count + change.Remove.Count > 0;
         if (isNamed == (body?.Cancel ?? false))
         {

@@ -52,6 +52,9 @@ public static class RegisterJson
         {
         }
 
+        /// <summary>Removes silent replicas even if they may hold every copy of some quorum objects.</summary>
+        public bool? Force { get; init; }
+
         /// <summary>Deconstructs without <see cref="Cancel"/>.</summary>
         public void Deconstruct(out IReadOnlyList<string>? Add, out IReadOnlyList<string>? Remove) => (Add, Remove) = (this.Add, this.Remove);
     }

@@ -1,0 +1,59 @@
+using System.Net;
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using ActorDist.Lab.Experiments.Quorum;
+using ActorDist.Testbed.Processes;
+using Xunit;
+
+namespace ActorDist.SystemTests.Registers;
+
+/// <summary>Three stopped replicas of seven leave the registers a majority, but hold every copy of some quorum objects.</summary>
+[FullTier]
+public sealed class RemovalGuardSpec() : ClusterTest(RealCluster.Of(7))
+{
+    private const int Objects = 150;
+    private static readonly string[] Stopped = ["n5", "n6", "n7"];
+
+    private QuorumHttpClient Quorum => new(Home.Node("n1").Spec.Http);
+
+    [SimulatedFact]
+    public async Task Should_need_force_and_name_the_disks_that_bring_the_objects_back()
+    {
+        for (var i = 0; i < Objects; i++)
+            Assert.True((await Quorum.PutAsync($"cart/{i}", "milk", "w=3&pw=3", context: null, Cancellation)).IsDone);
+        foreach (var node in Stopped)
+            await Home.Node(node).EndAsync(ClusterControl.LeaveTimeout, Cancellation);
+
+        foreach (var removed in (string[][])[Stopped, ["n5"]])
+        {
+            var refused = await ChangeAsync(new { Remove = removed }, HttpStatusCode.Conflict);
+            Assert.Contains("n5, n6, n7", (string?)refused["error"], StringComparison.Ordinal);
+        }
+
+        var forced = await ChangeAsync(new { Remove = Stopped, Force = true });
+        Assert.Equal("""["n5","n6","n7"]""", forced["passedOver"]?.ToJsonString());
+        Assert.InRange(await CountAsync(), 1, Objects - 1);
+
+        await Cluster.RestoreAsync(Cancellation);
+        await ChangeAsync(new { Add = Stopped });
+        Assert.Equal("[]", (await ChangeAsync(new { Remove = Stopped }))["passedOver"]?.ToJsonString());
+        Assert.Equal(Objects, await CountAsync());
+    }
+
+    private async Task<JsonNode> ChangeAsync(object change, HttpStatusCode expected = HttpStatusCode.OK)
+    {
+        using var client = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        using var reply = await client.PostAsJsonAsync(new Uri(Home.Node("n1").Spec.Http, "v1/replicas"), change, Cancellation);
+        var body = await reply.Content.ReadAsStringAsync(Cancellation);
+        Assert.True(reply.StatusCode == expected, $"{reply.StatusCode}: {body}");
+        return JsonNode.Parse(body)!;
+    }
+
+    private async Task<int> CountAsync()
+    {
+        var found = 0;
+        for (var i = 0; i < Objects; i++)
+            found += (await Quorum.GetAsync($"cart/{i}", "r=3", Cancellation)).Values.Contains("milk", StringComparer.Ordinal) ? 1 : 0;
+        return found;
+    }
+}
