@@ -56,6 +56,11 @@ public static class NodeCommand
         DefaultValueFactory = _ => [],
     };
 
+    private static readonly Option<bool> AwaitRestore = new("--await-restore")
+    {
+        Description = "Serve no data until 'pbm backup restore' has completed. Give it to every node of a cluster that replaces a lost one.",
+    };
+
     /// <summary>The command, which reads the options and runs the node.</summary>
     /// <param name="run">Runs a node until it ends; the result is the process's exit code.</param>
     public static RootCommand Create(Func<NodeOptions, CancellationToken, Task<int>> run)
@@ -73,7 +78,7 @@ public static class NodeCommand
             Settings, later wins: actordist.conf, the profile, --config FILE, ACTORDIST__PATH__TO__SETTING in the environment, these options.
             Exit codes: 0 left the cluster, 1 failed while running, 2 could not start, 255 was downed (restart it).
             """);
-        Option[] options = [Name, Host, Bind, Port, Http, Http2, Pbm, Seed, Discovery, Replicas, Config, Data, ClockSkew, Profile, Set];
+        Option[] options = [Name, Host, Bind, Port, Http, Http2, Pbm, Seed, Discovery, Replicas, Config, Data, ClockSkew, Profile, Set, AwaitRestore];
         foreach (var option in options)
         {
             command.Options.Add(option);
@@ -82,7 +87,7 @@ public static class NodeCommand
         command.Subcommands.Add(InitCommand.Create());
         command.Subcommands.Add(Capabilities.BackupCommand.Create());
         command.Subcommands.Add(CheckCommand.Create(options, Read));
-        command.Subcommands.Add(Recovery.RecoverCommand.Create(options, Read));
+        command.Subcommands.Add(Recovery.RecoverCommand.Create(options.Where(option => option != AwaitRestore), Read));
         command.SetAction((parsed, cancellation) => run(Read(parsed), cancellation));
         return command;
     }
@@ -110,6 +115,6 @@ public static class NodeCommand
         Data = parsed.GetValue(Data),
         ClockSkew = parsed.GetValue(ClockSkew),
         Profile = parsed.GetValue(Profile)!,
-        Overrides = parsed.GetValue(Set)!,
+        Overrides = parsed.GetValue(AwaitRestore) ? ["actordist.registers.await-restore=on", .. parsed.GetValue(Set)!] : parsed.GetValue(Set)!,
     };
 }

@@ -1,57 +1,90 @@
 using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Backups.Snapshots;
 using ActorDist.Cluster.Clocks;
-using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.CatchUp;
-using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Quorum;
 using ActorDist.Cluster.Quorum.Replication;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Registers.Returning;
-using Akka.Actor;
+using ActorDist.Core.StateMachines.Receipts;
+using ActorDist.Core.StateMachines.Registers;
+using ActorDist.Core.Transactions;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace ActorDist.Cluster.Backups;
 
-/// <summary>Adds backups to a node that has the registers, the quorum store and the replicated objects.</summary>
+/// <summary>Adds backups to a host that has the registers. They include the quorum store and the CRDTs if the host has those.</summary>
 public static class BackupHosting
 {
-    /// <summary>Adds the typed client.</summary>
-    public static IServiceCollection AddBackups(this IServiceCollection services) => services.AddSingleton<IBackups>(provider =>
+    /// <summary>Adds the typed client. <c>AddActorDist</c> includes it.</summary>
+    public static IServiceCollection AddBackups(this IServiceCollection services)
     {
-        var (system, engine) = (provider.GetRequiredService<ActorSystem>(), provider.GetRequiredService<ReplicaEngine>());
-        var (consensus, options) = (provider.GetRequiredService<IConsensus>(), provider.GetRequiredService<EngineOptions>());
-        var (notes, time) = (new RestoreNotes(consensus, engine), provider.GetRequiredService<TimeProvider>());
-        return new BackupClient(
-            engine,
-            ActivatorUtilities.CreateInstance<RegisterSnapshots>(provider),
-            new RegisterPart(consensus, engine, options, provider.GetRequiredService<ReceiptBook>(), time)
-            {
-                Previews = provider.GetServices<IRestorePreview>(),
-            },
-            new ObjectPart(
-                system,
-                provider.GetRequiredService<QuorumEngine>(),
+        services.TryAddSingleton<KeyedWrites>();
+        services.TryAddSingleton<RestoreNotes>();
+        return services.AddSingleton<IBackups>(provider =>
+        {
+            var (engine, time) = (provider.GetRequiredService<ReplicaEngine>(), provider.GetService<TimeProvider>() ?? TimeProvider.System);
+            return new BackupClient(
                 engine,
-                provider.GetRequiredService<NodeDirectory>(),
-                provider.GetRequiredService<QuorumSettings>().Buckets,
-                provider.GetService<NodeClock>() ?? time),
-            [
-                new ReplicatedPart(system, provider.GetRequiredService<CrdtSettings>(), provider.GetRequiredService<ReplicaEngine>()),
-                new OperationPart(provider.GetRequiredService<ICrdts>(), notes),
-            ],
-            new VersionFloor(engine, options.Settings.OperationTimeout),
-            notes,
-            provider.GetRequiredService<CrdtCatchUp>(),
-            time);
-    });
+                provider.GetRequiredService<ConsensusClient>(),
+                ActivatorUtilities.CreateInstance<RegisterSnapshots>(provider),
+                ActivatorUtilities.CreateInstance<KeyedWriteWatch>(provider),
+                StoresOf(provider, time),
+                new VersionFloor(engine, provider.GetRequiredService<RegisterSettings>().OperationTimeout),
+                provider.GetRequiredService<RestoreNotes>(),
+                time);
+        });
+    }
 
-    /// <summary>Lets this replica take part in snapshots. Call it on every node: see <see cref="BackupReport.IsSnapshot"/>.</summary>
+    /// <summary>Lets this replica take part in snapshots. Every node needs it, and <c>AddActorDist</c> includes it.</summary>
     public static AkkaConfigurationBuilder AddBackups(this AkkaConfigurationBuilder builder) => builder
-        .WithCustomSerializer("snapshots", [typeof(SnapshotRequest), typeof(SnapshotReply)], system => new SnapshotSerializer(system))
-        .WithActors((system, _, services) => system.ActorOf(
-            SnapshotActor.Props(services.GetService<ReplicaEngine>()!, services.GetService<NodeDisk>()!.Storage), SnapshotActor.Name));
+        .WithCustomSerializer(
+            "snapshots", [typeof(SnapshotRequest), typeof(KeyedWriteRequest), typeof(SnapshotReply)], system => new SnapshotSerializer(system))
+        .WithActors((system, registry, services) =>
+        {
+            // An application may call this in addition to AddActorDist.
+            if (registry.TryGet<SnapshotActor>(out _))
+                return;
+            var (engine, clients) = (services.GetService<ReplicaEngine>()!, services.GetService<ConsensusClient>()!);
+            registry.Register<SnapshotActor>(
+                system.ActorOf(SnapshotActor.Props(engine, services.GetService<NodeDisk>()!.Storage), SnapshotActor.Name));
+            system.ActorOf(KeyedWriteActor.Props(services.GetService<KeyedWrites>() ?? new KeyedWrites()), KeyedWriteActor.Name);
+            if (clients.AwaitsRestore)
+                system.ActorOf(RestoreWaiter.Props(clients, new RestoreNotes(clients, engine)), "restore-waiter");
+        });
+
+    private static BackupStores StoresOf(IServiceProvider provider, TimeProvider time)
+    {
+        var ungated = ActivatorUtilities.CreateInstance<ConsensusClient>(provider);
+        ungated.AwaitsRestore = false;
+        var registers = new RegisterPart(
+            provider.GetRequiredService<IConsensus>(),
+            provider.GetRequiredService<ReplicaEngine>(),
+            provider.GetRequiredService<EngineOptions>(),
+            provider.GetRequiredService<ReceiptBook>(),
+            time)
+        {
+            Previews = provider.GetServices<IRestorePreview>(),
+            Ungated = ungated,
+        };
+        var objects = provider.GetService<QuorumEngine>() is null ? null : ActivatorUtilities.CreateInstance<ObjectPart>(
+            provider, provider.GetRequiredService<QuorumSettings>().Buckets, provider.GetService<NodeClock>() ?? time);
+        var catchUp = provider.GetService<CrdtCatchUp>();
+        ICrdtPart[] crdts = catchUp is null
+            ? []
+            : [ActivatorUtilities.CreateInstance<ReplicatedPart>(provider), ActivatorUtilities.CreateInstance<OperationPart>(provider)];
+        return new BackupStores(registers, objects, crdts, catchUp)
+        {
+            RecordKinds =
+            [
+                new(ReceiptStateMachine.KindName, EffectKind: null),
+                new(TransactionResultStateMachine.KindName, RegisterStateMachine.KindName),
+                .. provider.GetServices<RecordKind>(),
+            ],
+        };
+    }
 }

@@ -18,6 +18,12 @@ public sealed record BackupReport(
     /// majority that it was read from, predates snapshots.
     /// </summary>
     public bool IsSnapshot { get; init; }
+
+    /// <summary>
+    /// Whether every keyed write in the backup has its idempotency record in it, in all stores. If not, resending a write that was made during
+    /// the backup can apply it twice. It requires a snapshot, and that every member took part from start to end.
+    /// </summary>
+    public bool IsResendSafe { get; init; }
 }
 
 /// <summary>What became of a backup that was restored.</summary>
@@ -26,11 +32,17 @@ public sealed record BackupReport(
 /// <param name="Kept">What the cluster has in a later state, or deleted since.</param>
 public sealed record RestoreReport(BackupReport Backup, long Restored, long Kept)
 {
-    /// <summary>The keys that differ, if any <see cref="RestoreOptions"/> are set: 100 per kind and action, and all with effects.</summary>
+    /// <summary>
+    /// The keys that differ: 100 per kind and action, and all with effects. Without <see cref="RestoreOptions"/>, only the keys that were
+    /// kept in place of another cluster's.
+    /// </summary>
     public IReadOnlyList<RestoreChange> Changes { get; init; } = [];
 
     /// <summary>How many more keys differ.</summary>
     public long Unlisted { get; init; }
+
+    /// <summary>Whether all restored scaling groups wait for <see cref="IBackups.FinishRestoreAsync"/>.</summary>
+    internal bool HoldsGroups { get; init; }
 }
 
 /// <summary>How far a backup, a check or a restore is.</summary>

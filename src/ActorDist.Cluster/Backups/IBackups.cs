@@ -17,11 +17,16 @@ public interface IBackups
     /// <summary>
     /// Brings back what the cluster lacks. What it has in a later state, or has deleted since, stays. May be done again after a failure.
     /// </summary>
-    /// <exception cref="BackupException">The backup is damaged, or something could not be written.</exception>
+    /// <exception cref="BackupException">The backup is damaged or conflicts with the cluster's data, or a write failed.</exception>
     Task<RestoreReport> RestoreAsync(Stream from, IProgress<BackupProgress>? progress, CancellationToken cancellation);
 
     /// <summary>Restores selected keys, overwrites current values, or only reports what would change.</summary>
     /// <exception cref="BackupException">The backup is damaged or lacks a selected key, or a write failed.</exception>
     Task<RestoreReport> RestoreAsync(Stream from, RestoreOptions options, IProgress<BackupProgress>? progress, CancellationToken cancellation) =>
         throw new NotSupportedException($"{GetType().Name} does not support restore options.");
+
+    /// <summary>Lets restored scaling groups create and delete servers again. Call it after the clients have resent their requests.</summary>
+    /// <exception cref="BackupException">The cluster still awaits its restore, or no majority answers.</exception>
+    Task FinishRestoreAsync(CancellationToken cancellation) =>
+        throw new NotSupportedException($"{GetType().Name} does not hold scaling groups.");
 }

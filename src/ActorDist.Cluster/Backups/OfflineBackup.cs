@@ -66,6 +66,7 @@ public static class OfflineBackup
             Ended = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds(),
             Floor = meta.Floor.Version,
             Snapshot = others.Length == 0,
+            ResendSafe = others.Length == 0,
         });
     }
 

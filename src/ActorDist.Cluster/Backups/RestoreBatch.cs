@@ -15,6 +15,9 @@ internal sealed class RestoreBatch(RestorePlan plan, CancellationToken cancellat
     private IBackupPart? _part;
     private long _bytes;
 
+    /// <summary>Checks the entries that are not written.</summary>
+    public RestoreGuard? Guard { get; init; }
+
     /// <summary>Entries that were taken over.</summary>
     public long Restored { get; private set; }
 
@@ -43,13 +46,15 @@ internal sealed class RestoreBatch(RestorePlan plan, CancellationToken cancellat
     public async Task FlushAsync()
     {
         var actions = await Task.WhenAll(_entries.Select(entry => _part!.RestoreAsync(entry, plan, cancellation)));
-        foreach (var (entry, action) in _entries.Zip(actions))
+        var conflicts = await Task.WhenAll(_entries.Select(
+            async (entry, i) => actions[i] is RestoreAction.Keep && Guard is not null && await Guard.CheckKeptAsync(entry)));
+        foreach (var (entry, action, isConflict) in _entries.Zip(actions, conflicts))
         {
             if (action is RestoreAction.Keep)
                 Kept++;
             else
                 Restored++;
-            if (plan.Options.Compares && action is not RestoreAction.None)
+            if (isConflict || (plan.Options.Compares && action is not RestoreAction.None))
                 await ListAsync(entry, action);
         }
 

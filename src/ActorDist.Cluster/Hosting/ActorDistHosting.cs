@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Gathering;
@@ -63,6 +64,7 @@ public static class ActorDistHosting
             .AddSingleton<NodeDirectory>()
             .AddRegisterEngine(opened.Directory)
             .AddTransactions()
+            .AddBackups()
             .AddRecipeClient(IdentityOf);
     }
 
@@ -87,6 +89,7 @@ public static class ActorDistHosting
             .AddNodeDirectory(services.GetRequiredService<NodeDirectory>())
             .AddRegisters(isFirstSeed: null, seeds)
             .AddRecipes()
+            .AddBackups()
             .WithActors((system, _) =>
             {
                 WarnOfMistakes(system, services.GetRequiredService<EmbeddedConfig>());

@@ -2,12 +2,23 @@ using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Registers.Reports;
 using ActorDist.Core.Consensus;
+using ActorDist.Core.StateMachines.Receipts;
 
 namespace ActorDist.Cluster.Registers;
 
 /// <summary>Puts operations before this node's engine.</summary>
 internal sealed class ConsensusClient(ReplicaEngine engine, ReplicaAdministration replicas, RegisterSettings settings) : IConsensus
 {
+    public const string AwaitingRestore = "the cluster is waiting for a restore (await-restore). Run 'pbm backup restore -f FILE'";
+
+    private volatile bool _awaitsRestore = settings.AwaitsRestore;
+
+    /// <summary>While true, all operations fail except those on idempotency records, in which a restore keeps its progress.</summary>
+    public bool AwaitsRestore { get => _awaitsRestore; set => _awaitsRestore = value; }
+
+    private static ConsensusAnswer NotRestored =>
+        new(new Outcome(OutcomeKind.Failed, null, default, AwaitingRestore), Age: null, LastQuorumContact: null);
+
     private static ConsensusAnswer Stopping =>
         new(new Outcome(OutcomeKind.Failed, null, default, "this node stops"), Age: null, LastQuorumContact: null);
 
@@ -19,6 +30,8 @@ internal sealed class ConsensusClient(ReplicaEngine engine, ReplicaAdministratio
     public Task<ConsensusAnswer> PresentAsync(
         RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, NamedOperation? named, TimeSpan timeout)
     {
+        if (AwaitsRestore && key.Kind is not (ReceiptStateMachine.KindName or ReceiptLedgerStateMachine.KindName))
+            return Task.FromResult(NotRestored);
         var operation = new Operation(key, body, named, options.Read, options.ProposeHere, (long)timeout.TotalMilliseconds);
         if (!engine.Run(operation, maySync: false))
             operation.Answer(Stopping);
@@ -51,10 +64,11 @@ internal sealed class ConsensusClient(ReplicaEngine engine, ReplicaAdministratio
         var timeout = (long)settings.OperationTimeout.TotalMilliseconds;
         var group = new OperationGroup(commands.Count, (all, place) =>
             new Operation(commands[place].Key, commands[place].Body, named: null, read, stays: false, timeout) { Member = (all, place) });
-        if (!engine.Run(group, maySync: false))
+        var awaitsRestore = AwaitsRestore;
+        if (awaitsRestore || !engine.Run(group, maySync: false))
         {
             foreach (var operation in group.Operations)
-                operation.Answer(Stopping);
+                operation.Answer(awaitsRestore ? NotRestored : Stopping);
         }
 
         return group;
@@ -63,6 +77,9 @@ internal sealed class ConsensusClient(ReplicaEngine engine, ReplicaAdministratio
     /// <inheritdoc/>
     public async Task<IReadOnlyList<RegisterKey>> ListAsync(string kind, string after, int limit)
     {
+        if (AwaitsRestore)
+            throw new QuorumUnavailableException(AwaitingRestore);
+
         // A name that is none would be found out by the replicas only, who would say nothing.
         if (after.Length > 0)
             _ = new RegisterKey(kind, after);

@@ -36,6 +36,9 @@ public sealed record RegisterSettings(
     /// <summary>Whether each replica is the preferred proposer of some plain registers; else one is that of all.</summary>
     public bool SpreadsProposers { get; init; }
 
+    /// <summary>Whether the node serves no data until a backup has been restored into its cluster.</summary>
+    internal bool AwaitsRestore { get; init; }
+
     /// <summary>The address for replica streams with TLS, or null for none.</summary>
     internal IPEndPoint? TlsStreamEndPoint { get; init; }
 
@@ -72,6 +75,7 @@ public sealed record RegisterSettings(
             plain)
         {
             TlsStreamEndPoint = tls,
+            AwaitsRestore = root.Switch("actordist.registers.await-restore"),
             Idempotency = ReceiptSettings.From(root),
             RecentBytes = root.Size("actordist.registers.recent-bytes"),
             SpreadsProposers = root.Switch("actordist.registers.spread-proposers"),

@@ -87,6 +87,7 @@ internal static class NodeHost
         app.UseHeadRequests();
         app.UseWebSockets();
         app.UseRouting();
+        app.UseRestoreGate();
         app.UseNamedRequests([.. capabilities.SelectMany(each => each.RoutesAnsweredOnce)]);
         app.UseSpanNames();
         app.MapNodeRoutes(capabilities, settings.Stage);
@@ -148,6 +149,7 @@ internal static class NodeHost
             foreach (var capability in capabilities)
                 capability.AddActors(akka, provider);
             akka.AddCommandHost(_ => capabilities.SelectMany(each => each.Palettes(provider))
+                .Select(each => each.BehindRestoreGate(provider))
                 .OrderBy(each => each.Palette.ModuleName, StringComparer.Ordinal));
         });
 

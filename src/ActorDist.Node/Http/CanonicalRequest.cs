@@ -28,7 +28,7 @@ internal static class CanonicalRequest
     }
 
     /// <summary>The routed path cannot tell a slash in a name from the text %2F.</summary>
-    private static string QuorumObjectOf(HttpRequest request)
+    public static string QuorumObjectOf(HttpRequest request)
     {
         try
         {

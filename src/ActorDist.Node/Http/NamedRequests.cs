@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
+using ActorDist.Cluster.Backups.Snapshots;
+using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 using Microsoft.Extensions.Primitives;
@@ -52,6 +54,13 @@ internal static class NamedRequests
         }
     }
 
+    /// <summary>Answers a request that did nothing. If it has a key, an earlier attempt may have succeeded.</summary>
+    public static Task RejectAsync(HttpContext http, string error)
+    {
+        var isUnknown = http.Request.Headers.TryGetValue(RegisterHeaders.IdempotencyKeyName, out var key) && !GeneratedKey.Is(key.ToString());
+        return NotDoneAsync(http, isUnknown ? "unknown" : "failed", error);
+    }
+
     private static async Task ServeOnceAsync(HttpContext http, RequestDelegate next, NamedEffects effects, string key, RouteEndpoint endpoint)
     {
         var body = await RequestBody.ReadAsync(http.Request, MaxBody, "body");
@@ -59,6 +68,12 @@ internal static class NamedRequests
         var target = $"{http.Request.Method} {http.Request.Path}{http.Request.QueryString}";
         byte[] sent = [.. Encoding.UTF8.GetBytes(target), .. body];
         var canonical = CanonicalRequest.ContentOf(http.Request, endpoint, body);
+        using var admitted = await http.RequestServices.GetRequiredService<KeyedWrites>().EnterAsync(ObjectOf(http.Request));
+        if (admitted is null)
+        {
+            await RejectAsync(http, "A running backup has not saved this object yet. Retry with the same Idempotency-Key.");
+            return;
+        }
 
         // Older versions scope a key by the path as it was sent. If that is an unusual spelling, the key is claimed under both.
         string[] scopes = [$"{http.Request.Path}", CanonicalRequest.PathOf(http.Request, endpoint)];
@@ -76,6 +91,10 @@ internal static class NamedRequests
         await ServeAsync(http, next, effects, claims);
     }
 
+    private static string ObjectOf(HttpRequest request) => CanonicalRequest.QuorumObjectOf(request) is { Length: > 0 } key
+        ? StoreSnapshot.QuorumPrefix + key
+        : $"{CrdtName.Prefix}{request.RouteValues["name"]}";
+
     private static async Task AnswerUnclaimedAsync(HttpContext http, EffectClaim claim)
     {
         switch (claim.Standing)
@@ -88,7 +107,10 @@ internal static class NamedRequests
                 break;
             case ClaimStanding.Begun:
                 await NotDoneAsync(
-                    http, "unknown", "A request with this Idempotency-Key is still running or was interrupted. It may have been done and will not run again.");
+                    http,
+                    "unknown",
+                    "A request with this Idempotency-Key is still running or was interrupted. It may have been done and will not run again. "
+                    + "If this answer persists, read the object, and send the change with a new key if it is missing.");
                 break;
             default:
                 await NotDoneAsync(http, claim.RefusedAs == OutcomeKind.Failed ? "failed" : "unknown", claim.Reason);

@@ -21,6 +21,10 @@ internal static class RecoverCommand
     private static readonly Option<string> To = new("--to") { Description = "The data directory to create.", Required = true };
     private static readonly Option<bool> Force = new("--force-new-cluster") { Description = "Accept the possible loss of data." };
     private static readonly Option<bool> Json = new("--json") { Description = "Print the result as JSON." };
+    private static readonly Option<bool> HoldGroups = new("--hold-groups")
+    {
+        Description = "Change no cloud server until 'pbm backup finish'. By default, only groups that outgrew their recovered size wait.",
+    };
 
     /// <summary>The command takes a node's options, because the data can only be loaded with that node's settings.</summary>
     public static Command Create(IEnumerable<Option> options, Func<ParseResult, NodeOptions> read)
@@ -39,7 +43,7 @@ internal static class RecoverCommand
             Exit codes: 0 recovered, 1 failed or not confirmed.
             """)
         {
-            To, Force, Json,
+            To, Force, HoldGroups, Json,
         };
         foreach (var option in options)
             command.Options.Add(option);
@@ -60,7 +64,7 @@ internal static class RecoverCommand
         try
         {
             var data = parsed.GetRequiredValue(To);
-            var recovered = await ForcedRecovery.RunAsync(options, data, error, cancellation);
+            var recovered = await ForcedRecovery.RunAsync(options, data, parsed.GetValue(HoldGroups), error, cancellation);
             await output.WriteLineAsync(parsed.GetValue(Json)
                 ? JsonSerializer.Serialize(new { outcome = "recovered", data, recovered }, JsonSerializerOptions.Web)
                 : $"""
@@ -69,6 +73,7 @@ internal static class RecoverCommand
                   1. Start this node with {data} as its data directory. It is the only replica.
                   2. Start the other nodes with empty data directories.
                   3. Add each of them: pbm replicas add -n NAME
+                  4. Resend recent requests, then release the scaling groups: pbm backup finish
                 """);
             return 0;
         }

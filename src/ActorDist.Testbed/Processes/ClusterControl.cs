@@ -189,7 +189,9 @@ internal sealed class ClusterControl(ClusterHome home)
     private static async Task<bool> SeesAllUpAsync(
         NodeProcess node, IReadOnlyList<NodeProcess> all, CancellationToken cancellation)
     {
-        if (!await node.Client.IsReadyAsync(cancellation))
+        // A node that awaits a restore becomes ready only after the operator's next step.
+        if (!await node.Client.IsReadyAsync(cancellation)
+            && !(await node.Client.ReasonsAsync(cancellation)).Any(reason => reason.Contains("(await-restore)", StringComparison.Ordinal)))
         {
             return false;
         }

@@ -75,8 +75,6 @@ public sealed class RestoreBatchTests
 
         public int RestoresAtOnce => 4;
 
-        public IAsyncEnumerable<Schema.Entry> ReadAsync(CancellationToken cancellation) => AsyncEnumerable.Empty<Schema.Entry>();
-
         public bool Has(Schema.Entry entry) => true;
 
         public void Check(Schema.Entry entry) => Assert.NotNull(entry.Register);

@@ -1,4 +1,5 @@
 using System.Net.Http.Json;
+using ActorDist.SystemTests.Machines;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using Xunit;
@@ -41,11 +42,44 @@ public sealed class RestoredGroupSpec : IAsyncLifetime
         var staying = (await ServersAsync(group)).Where(server => !plan.Contains($"delete {server}:", StringComparison.Ordinal));
 
         await found.PbmAsync(found.Nodes[0], "backup", "restore", "-f", file);
+        await found.PbmAsync(found.Nodes[0], "backup", "finish");
 
         await UntilHasAsync(after, group, servers: 2);
         Assert.Equal(staying, await ServersAsync(group));
         await GrowAsync(after, group, "first", servers: 2);
         await GrowAsync(after, group, "second", servers: 4);
+    }
+
+    [Fact]
+    public async Task A_recovery_from_an_outdated_disk_holds_the_group_until_it_is_finished()
+    {
+        var (node, recovered) = (_lost.Nodes[0], Path.Combine(_lost.Home.Folder, "recovered"));
+        var groups = new GroupClient(node.Spec.Http, "acme");
+        var group = await groups.CreateAsync("web", most: 10, [2], "create", Cancellation);
+        await GrowAsync(groups, group, "first", servers: 2);
+        await node.KillAsync(Cancellation);
+        var result = await Script.RunAsync(
+            Machine.Executable,
+            _lost.Home.Folder,
+            ["recover", "--name", "n1", "--data", node.DataFolder, "--to", recovered, "--force-new-cluster", "--hold-groups"]);
+        Assert.True(result.ExitCode == 0, $"{result}");
+        await _lost.JoinAsync("n1", Cancellation);
+        await GrowAsync(groups, group, "second", servers: 4);
+        await GrowAsync(groups, group, "third", servers: 6);
+        var wanted = await ServersAsync(group);
+        await node.KillAsync(Cancellation);
+        node.WipeDisk();
+        Directory.Move(recovered, node.DataFolder);
+        await _lost.JoinAsync("n1", Cancellation);
+
+        using var http = new HttpClient { BaseAddress = node.Spec.Http, Timeout = RealCluster.Deadline };
+        await groups.ExecuteAsync(group, change: 2, "second", RealCluster.Deadline, Cancellation);
+        await Eventually.HoldsAsync(async () => (await http.GetStringAsync("v1/doctor", Cancellation)).Contains("on hold", StringComparison.Ordinal));
+        await groups.ExecuteAsync(group, change: 2, "third", RealCluster.Deadline, Cancellation);
+        await _lost.PbmAsync(node, "backup", "finish");
+
+        await UntilHasAsync(groups, group, servers: 6);
+        Assert.Equal(wanted, await ServersAsync(group));
     }
 
     private async Task<string[]> ServersAsync(GroupHandle group) =>

@@ -20,6 +20,11 @@ internal sealed class BackupCommands : CommandHandlerActor
             var path = folder.PathOf(arguments.Required("file"));
             return Checked(path, await BackupFolder.ReadAsync(path, file => backups.CheckAsync(file, progress, cancellation)));
         }));
+        Process("finish", (_, _) => Run(async (_, cancellation) =>
+        {
+            await backups.FinishRestoreAsync(cancellation);
+            return new CommandResponse("finished | scaling groups create and delete servers again", data: new { Outcome = "finished" });
+        }));
         Process("restore", (_, arguments) =>
         {
             var (client, options) = (Sender, new RestoreOptions
@@ -58,8 +63,9 @@ internal sealed class BackupCommands : CommandHandlerActor
     private static CommandResponse Restored(string outcome, string path, RestoreReport report) => new(
         $"{outcome} | {path} | {Holds(report.Backup)} | {Number(report.Restored)} as in the backup, {Number(report.Kept)} kept as they are"
             + (report.Unlisted == 0 ? "" : $" | {Number(report.Unlisted)} more keys differ; list them with --dry-run --prefix")
-            + Warnings(report.Backup),
-        data: new { Outcome = outcome, File = path, report.Restored, report.Kept, report.Backup, report.Unlisted });
+            + Warnings(report.Backup)
+            + (report.HoldsGroups ? " | scaling groups are on hold: resend the later requests, then run 'backup finish'" : ""),
+        data: new { Outcome = outcome, File = path, report.Restored, report.Kept, report.Backup, report.Unlisted, report.HoldsGroups });
 
     private static CommandResponse Row(string outcome, string path, BackupReport backup) => new(
         $"{outcome} | {path} | of {Moment(backup.Began)} to {Moment(backup.Ended)} | {Holds(backup)}{Warnings(backup)}",
@@ -75,11 +81,13 @@ internal sealed class BackupCommands : CommandHandlerActor
             backup.Replicated,
             backup.Missing,
             backup.IsSnapshot,
+            backup.IsResendSafe,
         });
 
     private static string Warnings(BackupReport backup) =>
         (backup.Missing.Count == 0 ? "" : $" | without {string.Join(", ", backup.Missing)}: writes that reached only them are missing")
-        + (backup.IsSnapshot ? "" : " | not a snapshot: transactions may be incomplete");
+        + (backup.IsSnapshot ? "" : " | not a snapshot: transactions may be incomplete")
+        + (backup.IsResendSafe ? "" : " | not resend-safe: a write made during the backup may apply again if it is resent");
 
     private static string Holds(BackupReport backup) =>
         $"{Number(backup.Registers)} registers, {Number(backup.Objects)} objects of the quorum store, {Number(backup.Replicated)} replicated objects";

@@ -27,6 +27,9 @@ public sealed class BackupPalette(IBackups backups, BackupFolder folder) : Comma
             .WithArgument(dry => dry.WithName("dry-run").WithSwitch("--dry-run").IsFlag()
                 .WithDescription("lists the keys and cloud servers that would change, and changes nothing"))
             .IsStreaming().Build(),
+        new CommandDefinitionBuilder().WithName("finish")
+            .WithDescription("lets restored scaling groups create and delete servers again; run it after clients have resent their requests")
+            .Build(),
     ]);
 
     /// <inheritdoc />

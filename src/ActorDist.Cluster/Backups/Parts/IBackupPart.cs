@@ -6,10 +6,6 @@ internal interface IBackupPart
     /// <summary>How many entries may be restored at a time.</summary>
     int RestoresAtOnce { get; }
 
-    /// <summary>Everything that the whole cluster has in it.</summary>
-    /// <exception cref="BackupException">It cannot be read.</exception>
-    IAsyncEnumerable<Schema.Entry> ReadAsync(CancellationToken cancellation);
-
     /// <summary>Whether an entry is one of its own.</summary>
     bool Has(Schema.Entry entry);
 
@@ -19,6 +15,9 @@ internal interface IBackupPart
 
     /// <summary>False for a tombstone.</summary>
     bool HasValue(Schema.Entry entry) => true;
+
+    /// <summary>Compares an entry from another cluster with the current data. Changes nothing.</summary>
+    Task<Conflict> ConflictAsync(Schema.Entry entry, RestorePlan plan, CancellationToken cancellation) => Task.FromResult(Conflict.None);
 
     /// <summary>Restores an entry. A dry run only predicts the action.</summary>
     /// <exception cref="BackupException">It could not be written.</exception>

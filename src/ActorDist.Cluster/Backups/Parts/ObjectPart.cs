@@ -48,15 +48,21 @@ internal sealed class ObjectPart(
     /// <inheritdoc/>
     public int RestoresAtOnce => 256;
 
-    /// <inheritdoc/>
-    public async IAsyncEnumerable<Schema.Entry> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
+    /// <summary>Reads all objects in key order.</summary>
+    public IAsyncEnumerable<Schema.Entry> ReadAsync(CancellationToken cancellation) => ScanAsync(only: "", cancellation);
+
+    /// <summary>Reads one object. Returns null if it does not exist.</summary>
+    public async Task<Schema.Entry?> FindAsync(QuorumKey key, CancellationToken cancellation) => await ScanAsync(key.Text, cancellation)
+        .FirstOrDefaultAsync(entry => string.Equals(entry.Object.Key, key.Text, StringComparison.Ordinal), cancellation);
+
+    private async IAsyncEnumerable<Schema.Entry> ScanAsync(string only, [EnumeratorCancellation] CancellationToken cancellation)
     {
         var missing = Missing;
         var sources = ReplicaNodes.ByDisk(directory.Nodes)
             .Where(node => Ring.IndexOf(node.Key) >= 0 && !missing.Contains(node.Value.Name, StringComparer.Ordinal))
-            .Select(node => new Source(node.Value, HintFor: null)).ToList();
+            .Select(node => new Source(node.Value, HintFor: null, only)).ToList();
         await Task.WhenAll(sources.Select(FillAsync));
-        var hints = sources.SelectMany(source => source.Targets.Select(target => new Source(source.Node, target))).ToList();
+        var hints = sources.SelectMany(source => source.Targets.Select(target => new Source(source.Node, target, only))).ToList();
         sources.AddRange(hints);
         while (true)
         {
@@ -202,7 +208,8 @@ internal sealed class ObjectPart(
     /// <summary>The source's next page, with its large object. Null if a reply was lost.</summary>
     private async Task<Objects?> ReadPageAsync(Source source)
     {
-        var objects = await _survey.AskAsync<Objects>(source.Node, new ListObjects(source.HintFor, source.After, AcceptsLarge: true), PageTimeout);
+        var objects = await _survey.AskAsync<Objects>(
+            source.Node, new ListObjects(source.HintFor, source.After, AcceptsLarge: true, source.Only), PageTimeout);
         if (objects?.Large is not { } large)
             return objects;
         var encoded = new byte[large.Length];
@@ -218,7 +225,7 @@ internal sealed class ObjectPart(
     }
 
     /// <summary>What a node keeps for itself or for another replica, page by page.</summary>
-    private sealed record Source(NodeDescription Node, ReplicaId? HintFor)
+    private sealed record Source(NodeDescription Node, ReplicaId? HintFor, string Only)
     {
         public Queue<QuorumProtocol.KeyedObject> Page { get; } = [];
 

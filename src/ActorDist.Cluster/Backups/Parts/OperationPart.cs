@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorDist.Cluster.Crdts;
@@ -13,7 +12,7 @@ namespace ActorDist.Cluster.Backups.Parts;
 /// </summary>
 /// <param name="crdts">The objects.</param>
 /// <param name="notes">Which objects a restore has begun and ended.</param>
-internal sealed class OperationPart(ICrdts crdts, RestoreNotes notes) : IBackupPart
+internal sealed class OperationPart(ICrdts crdts, RestoreNotes notes) : ICrdtPart
 {
     /// <summary>Of a text that is put in at once, in UTF-16 units.</summary>
     private const int Piece = 1000;
@@ -25,10 +24,22 @@ internal sealed class OperationPart(ICrdts crdts, RestoreNotes notes) : IBackupP
     public int RestoresAtOnce => 8;
 
     /// <inheritdoc/>
-    public async IAsyncEnumerable<Schema.Entry> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
+    public async Task<IEnumerable<(string Name, Func<Task<Schema.Entry?>> ReadAsync)>> ListAsync(CancellationToken cancellation)
     {
-        foreach (var name in (await crdts.ListAsync(cancellation)).Where(name => name.Type is OperationType))
-            yield return EntryOf(name, (await crdts.GetAsync(name, CrdtLevel.Local, cancellation)).Value);
+        return (await crdts.ListAsync(cancellation)).Where(name => name.Type is OperationType).Select(name => (name.Name, Reader(name)));
+
+        Func<Task<Schema.Entry?>> Reader(CrdtName name) => async () =>
+        {
+            try
+            {
+                return EntryOf(name, (await crdts.GetAsync(name, CrdtLevel.Local, cancellation)).Value);
+            }
+            catch (CrdtRefusedException e) when (e.Reason == CrdtRefusal.Conflict)
+            {
+                // It was deleted after it was listed.
+                return null;
+            }
+        };
     }
 
     /// <summary>The entry for a CRDT's value.</summary>
@@ -40,6 +51,27 @@ internal sealed class OperationPart(ICrdts crdts, RestoreNotes notes) : IBackupP
 
     /// <inheritdoc/>
     public void Check(Schema.Entry entry) => Decode(entry.Operations);
+
+    /// <inheritdoc/>
+    public async Task<Conflict> ConflictAsync(Schema.Entry entry, RestorePlan plan, CancellationToken cancellation)
+    {
+        var name = Decode(entry.Operations).Name;
+        try
+        {
+            if (await ShownAsync(name, cancellation) is not { } shown)
+                return Conflict.None;
+            var isFromBackup = await notes.HasAsync(notes.Begun($"{name}")) && (plan.IsResumed || EntryOf(name, shown).Equals(entry));
+            return isFromBackup ? Conflict.None : plan.CrdtConflict;
+        }
+        catch (CrdtRefusedException e) when (e.Reason == CrdtRefusal.Conflict)
+        {
+            return plan.CrdtConflict;
+        }
+        catch (Exception e) when (e is CrdtRefusedException or CrdtUnansweredException)
+        {
+            throw new BackupException($"{name} cannot be read: {e.Message}.", e);
+        }
+    }
 
     /// <inheritdoc/>
     public async Task<RestoreAction> RestoreAsync(Schema.Entry entry, RestorePlan plan, CancellationToken cancellation)

@@ -5,13 +5,12 @@ using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Consensus;
-using ActorDist.Core.Recipes.Counting;
-using ActorDist.Core.Recipes.Queueing;
+using ActorDist.Core.Recipes.Sessions;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Receipts;
-using ActorDist.Core.StateMachines.Registers;
 using ActorDist.Core.Transactions;
 using Google.Protobuf;
+using static ActorDist.Cluster.Backups.Parts.RegisterConflicts;
 
 namespace ActorDist.Cluster.Backups.Parts;
 
@@ -34,6 +33,9 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
 
     /// <summary>Describe the effects of restored registers for a dry run.</summary>
     public IEnumerable<IRestorePreview> Previews { get; init; } = [];
+
+    /// <summary>A client that works while the node awaits a restore.</summary>
+    public IConsensus? Ungated { get; init; }
 
     /// <summary>The entry for a register, or null if a backup omits it. A tombstone has a version and idempotency records.</summary>
     public static Schema.Entry? EntryOf(RegisterKey key, RegisterState state) =>
@@ -67,6 +69,13 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     }
 
     /// <inheritdoc/>
+    public async Task<Conflict> ConflictAsync(Schema.Entry entry, RestorePlan plan, CancellationToken cancellation)
+    {
+        var (key, state) = Decode(entry);
+        return IsOwnToCluster(key.Kind) ? Conflict.None : RegisterConflicts.Of(MachineOf(key), state, await ReadSettledAsync(key), plan.Options);
+    }
+
+    /// <inheritdoc/>
     public async Task<RestoreAction> RestoreAsync(Schema.Entry entry, RestorePlan plan, CancellationToken cancellation)
     {
         var (key, state) = Decode(entry);
@@ -76,20 +85,25 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
         // After a complete restore, a register that was deleted here could not be told from one that was never restored.
         var mayAdopt = plan.Origin is not BackupOrigin.RestoredBefore;
         if (!plan.Options.Compares)
-            return mayAdopt && await AdoptAsync(key, state, plan.Origin) ? RestoreAction.Create : RestoreAction.Keep;
+            return mayAdopt && await AdoptAsync(key, state, plan) ? RestoreAction.Create : RestoreAction.Keep;
 
         var (current, machine) = (await ReadSettledAsync(key), MachineOf(key));
         var change = HasSameValue(current, state) ? RestoreAction.None : current.Exists ? RestoreAction.Replace : RestoreAction.Create;
         var trial = new StateEvaluation(current, machine);
         trial.Restore(state, plan.Origin is BackupOrigin.ThisCluster);
-        if (mayAdopt && trial.Changed && (plan.Options.DryRun || await AdoptAsync(key, state, plan.Origin)) || change is RestoreAction.None)
+        if (mayAdopt && trial.Changed && (plan.Options.DryRun || await AdoptAsync(key, state, plan)))
             return change;
-        if (!state.Exists || !plan.Options.Replaces(current.Exists)
-            || machine is not (RegisterStateMachine or CounterMachine or QueueMachine or WorkQueueMachine))
+        var mayReplace = state.Exists && plan.Options.Replaces(current.Exists) && IsReplaceable(machine);
+        if (change is RestoreAction.None)
         {
-            return RestoreAction.Keep;
+            // An interrupted overwrite may have written the value but not its records.
+            if (mayReplace && plan is { Origin: BackupOrigin.OtherCluster, Options.DryRun: false })
+                await WriteReceiptsAsync(key, state);
+            return change;
         }
 
+        if (!mayReplace)
+            return RestoreAction.Keep;
         return plan.Options.DryRun || await OverwriteAsync(key, RestoredLeases.WithoutLeases(machine, state), plan) ? change : RestoreAction.Keep;
     }
 
@@ -105,9 +119,35 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     public async Task RaiseVersionsAsync(long version, CancellationToken cancellation)
     {
         await foreach (var keys in KeysAsync(options.Machines.Kinds.Where(kind => !HasPeriod(kind)), cancellation))
+            await Task.WhenAll(keys.Select(key => RaiseAsync(key, version)));
+    }
+
+    /// <summary>
+    /// Sessions opened before the restore may hold tokens below those of the lost cluster. Like restored sessions, they can no longer be
+    /// renewed, and keep their locks for one lease so that their holders can stop first.
+    /// </summary>
+    public async Task RevokeSessionsAsync(CancellationToken cancellation)
+    {
+        await foreach (var keys in KeysAsync(options.Machines.Kinds.Where(kind => kind is SessionMachine.KindName), cancellation))
         {
             await Task.WhenAll(keys.Select(key => UpdateAsync(key, async current =>
-                current.Version >= version || (await _states.ReplaceAsync(key, current, current.Version, version)).Version >= version)));
+            {
+                var revoked = InThisCluster(MachineOf(key), current, period: 0);
+                return HasSameValue(current, revoked) || HasSameValue(await _states.ReplaceAsync(key, revoked, current.Version, 0), revoked);
+            })));
+        }
+    }
+
+    /// <summary>The keys of existing registers, without those that end with their sessions.</summary>
+    public async IAsyncEnumerable<string> ExistingAsync(IEnumerable<string> exceptKinds, [EnumeratorCancellation] CancellationToken cancellation)
+    {
+        await foreach (var keys in KeysAsync(options.Machines.Kinds.Except(exceptKinds, StringComparer.Ordinal), cancellation))
+        {
+            foreach (var (key, state) in keys.Zip(await Task.WhenAll(keys.Select(ReadSettledAsync))))
+            {
+                if (state.Exists && !IsLeased(MachineOf(key)))
+                    yield return key.Text;
+            }
         }
     }
 
@@ -125,10 +165,7 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
                 MaxDegreeOfParallelism = Math.Clamp(options.Settings.MaxWaiting / 2, 1, AtOnce),
                 CancellationToken = cancellation,
             },
-            async (lease, _) => await RestoredLeases.EvictIfOrphanedAsync(consensus, _states, lease.Recipe, lease.Session));
-
-    private static bool HasSameValue(RegisterState left, RegisterState right) =>
-        left.Exists == right.Exists && left.Content.Span.SequenceEqual(right.Content.Span);
+            async (lease, _) => await RestoredLeases.EvictIfOrphanedAsync(Ungated ?? consensus, _states, lease.Recipe, lease.Session));
 
     private static bool HasPeriod(ReadOnlySpan<char> kind) => kind is ReceiptStateMachine.KindName or TransactionResultStateMachine.KindName;
 
@@ -152,9 +189,9 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
         });
 
     /// <summary>Restores a whole state unless the cluster has a newer one. Returns whether the register has its value.</summary>
-    private async Task<bool> AdoptAsync(RegisterKey key, RegisterState state, BackupOrigin origin)
+    private async Task<bool> AdoptAsync(RegisterKey key, RegisterState state, RestorePlan plan)
     {
-        if (origin is BackupOrigin.OtherCluster && state.Exists)
+        if (plan.Origin is BackupOrigin.OtherCluster && state.Exists)
         {
             var period = await book.PeriodAsync();
             if (period < 0)
@@ -166,20 +203,29 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
             state = InThisCluster(MachineOf(key), state, period);
         }
 
-        return HasSameValue(await _states.RestoreAsync(key, state, origin is BackupOrigin.ThisCluster), state);
+        return HasSameValue(await _states.RestoreAsync(key, state, plan.Origin is BackupOrigin.ThisCluster), state);
     }
 
     /// <summary>Writes the backup's value as a new version. Returns false if a client has just recreated a key that was to be undeleted.</summary>
     private async Task<bool> OverwriteAsync(RegisterKey key, RegisterState state, RestorePlan plan)
     {
-        // The register keeps its own idempotency records, so those of the backup become receipts.
-        if (plan.Origin is not BackupOrigin.ThisCluster && (await book.WriteAsync([.. state.Keyed])).Length < state.Keyed.Count())
-            throw new BackupException($"The idempotency records of {key} cannot be written. Check the majority and actordist.idempotency.max-keys.");
-        var isWritten = false;
+        var (isWritten, version) = (false, Math.Max(state.Version, plan.MinVersion));
         await UpdateAsync(key, async current => !plan.Options.Replaces(current.Exists)
-            || (isWritten = HasSameValue(await _states.ReplaceAsync(key, state, current.Version, state.Version), state)));
+            || (isWritten = HasSameValue(await _states.ReplaceAsync(key, state, current.Version, version), state)));
+        if (isWritten && plan.Origin is not BackupOrigin.ThisCluster)
+            await WriteReceiptsAsync(key, state);
         return isWritten;
     }
+
+    /// <summary>An overwritten register keeps its own idempotency records, so those of the backup become receipts.</summary>
+    private async Task WriteReceiptsAsync(RegisterKey key, RegisterState state)
+    {
+        if ((await book.WriteAsync([.. state.Keyed])).Length < state.Keyed.Count())
+            throw new BackupException($"The idempotency records of {key} cannot be written. Check the majority and actordist.idempotency.max-keys.");
+    }
+
+    private Task RaiseAsync(RegisterKey key, long version) => UpdateAsync(key, async current =>
+        current.Version >= version || (await _states.ReplaceAsync(key, current, current.Version, version)).Version >= version);
 
     /// <summary>A compare-and-swap loop.</summary>
     private async Task UpdateAsync(RegisterKey key, Func<RegisterState, Task<bool>> tryAsync)
@@ -210,7 +256,7 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     {
         try
         {
-            return await consensus.ListAsync(kind, after, Page);
+            return await (Ungated ?? consensus).ListAsync(kind, after, Page);
         }
         catch (QuorumUnavailableException e)
         {

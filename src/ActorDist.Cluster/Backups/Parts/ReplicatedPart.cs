@@ -1,6 +1,6 @@
-using System.Runtime.CompilerServices;
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.Replication;
+using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Registers.Replication;
 using Akka.Actor;
 using Akka.DistributedData;
@@ -15,7 +15,7 @@ namespace ActorDist.Cluster.Backups.Parts;
 /// <param name="system">The node's actor system.</param>
 /// <param name="settings">How long a majority may take.</param>
 /// <param name="registers">Has the replica set.</param>
-internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings, ReplicaEngine registers) : IBackupPart
+internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings, ReplicaEngine registers) : ICrdtPart
 {
     private const int AtOnce = 16;
     private const int Attempts = 3;
@@ -30,18 +30,14 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings, 
     public int RestoresAtOnce => AtOnce;
 
     /// <inheritdoc/>
-    public async IAsyncEnumerable<Schema.Entry> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
+    public async Task<IEnumerable<(string Name, Func<Task<Schema.Entry?>> ReadAsync)>> ListAsync(CancellationToken cancellation)
     {
         var keys = (await Replicator.Ask<GetKeysIdsResult>(Dsl.GetKeyIds, Patience, cancellation)).Keys
             .Where(key => key.StartsWith(CrdtName.Prefix, StringComparison.Ordinal)).Order(StringComparer.Ordinal);
-        foreach (var some in keys.Chunk(AtOnce))
-        {
-            foreach (var (key, state) in some.Zip(await Task.WhenAll(some.Select(key => GetAsync(key, cancellation)))))
-            {
-                if (state is GetSuccess { Data: { } data })
-                    yield return EntryOf(system, key, data);
-            }
-        }
+        return keys.Select(key => (CrdtName.OfKey(key)?.Name ?? key, Reader(key)));
+
+        Func<Task<Schema.Entry?>> Reader(string key) =>
+            async () => await GetAsync(key, cancellation) is GetSuccess { Data: { } data } ? EntryOf(system, key, data) : null;
     }
 
     /// <summary>The entry for a key of the replicator.</summary>
@@ -65,6 +61,26 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings, 
 
     /// <inheritdoc/>
     public void Check(Schema.Entry entry) => Decode(entry.Replicated);
+
+    /// <inheritdoc/>
+    public async Task<Conflict> ConflictAsync(Schema.Entry entry, RestorePlan plan, CancellationToken cancellation)
+    {
+        // Pruning may have rewritten the entries of the first attempt, which the comparison would take for a client's write.
+        if (plan is { IsResumed: true, IsAwaited: true })
+            return Conflict.None;
+        var key = entry.Replicated.Key;
+        return await GetAsync(key, cancellation) switch
+        {
+            NotFound => Conflict.None,
+            GetSuccess { Data: var current } when IsSame(current.Merge(Decode(entry.Replicated)), current) => Conflict.None,
+            GetSuccess when CrdtName.OfKey(key)?.Type is ReplicatedDataType { Parts: > 1 } => Conflict.Partial,
+            _ => plan.CrdtConflict,
+        };
+
+        // Not every DistributedData type has value equality.
+        bool IsSame(IReplicatedData left, IReplicatedData right) =>
+            left.Equals(right) || EntryOf(system, key, left).Equals(EntryOf(system, key, right));
+    }
 
     /// <inheritdoc/>
     public async Task<RestoreAction> RestoreAsync(Schema.Entry entry, RestorePlan plan, CancellationToken cancellation)

@@ -28,7 +28,10 @@ internal sealed class RegisterSnapshots(ActorSystem system, ReplicaEngine engine
     /// <summary>Passes every register of a snapshot to <paramref name="write"/>.</summary>
     /// <returns>False, with nothing written, if a majority requires replicas whose version cannot take snapshots.</returns>
     /// <exception cref="BackupException">No majority took part to the end.</exception>
-    public async Task<bool> TryReadAsync(Action<Schema.Entry> write, CancellationToken cancellation)
+    public Task<bool> TryReadAsync(Action<Schema.Entry> write, CancellationToken cancellation) => TryReadAsync(write, onCut: null, cancellation);
+
+    /// <summary>Also calls <paramref name="onCut"/> as soon as the snapshot's instant has passed.</summary>
+    public async Task<bool> TryReadAsync(Action<Schema.Entry> write, Action? onCut, CancellationToken cancellation)
     {
         for (var attempt = 1; ; attempt++)
         {
@@ -47,6 +50,7 @@ internal sealed class RegisterSnapshots(ActorSystem system, ReplicaEngine engine
             {
                 if (IsMajority(replicas, nodes) && await CutAsync(id, replicas, nodes, errors) is { } cut)
                 {
+                    onCut?.Invoke();
                     await SnapshotMerge.RunAsync([.. cut.Select(node => PagesOf(node, id))], write, cancellation);
                     return true;
                 }

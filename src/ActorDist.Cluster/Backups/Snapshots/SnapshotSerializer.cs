@@ -10,6 +10,7 @@ internal sealed class SnapshotSerializer : ProtobufSerializer
         : base(system)
     {
         Bind("rq", SnapshotRequest.Parser, (SnapshotRequest request) => request, request => request);
+        Bind("kw", KeyedWriteRequest.Parser, (KeyedWriteRequest request) => request, request => request);
         Bind("rp", SnapshotReply.Parser, (SnapshotReply reply) => reply, reply => reply);
     }
 

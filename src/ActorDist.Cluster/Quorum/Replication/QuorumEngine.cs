@@ -99,6 +99,9 @@ internal sealed class QuorumEngine : Engine<QuorumEngine>
     /// <summary>Objects in the order of their keys, those kept for another replica where one is named. Within a turn.</summary>
     public RecordPage<QuorumKey, QuorumRecord> Page(ReplicaId? hintFor, QuorumKey? after, int objects, long bytes) => _store.Page(hintFor, after, objects, bytes, out _);
 
+    /// <summary>This node's copy of an object, or the hint that it keeps for a replica. Within a turn.</summary>
+    public QuorumRecord? Load(ReplicaId? hintFor, QuorumKey key) => _store.Load(hintFor, key, out _);
+
     /// <summary>Begins an exchange of anti-entropy. Within a turn.</summary>
     public void Repair(ReplicaId peer) => _replica?.Repair(_options.Clock.Moment, peer, _outbox);
 

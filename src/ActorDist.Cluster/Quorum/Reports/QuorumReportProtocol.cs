@@ -42,7 +42,8 @@ internal static class QuorumReportProtocol
     /// <param name="HintFor">Those kept for this replica; none for the node's own.</param>
     /// <param name="After">Behind this key; empty for the first.</param>
     /// <param name="AcceptsLarge">False from older nodes, which would overlook <see cref="Objects.Large"/>.</param>
-    public sealed record ListObjects(ReplicaId? HintFor, string After, bool AcceptsLarge) : IQuorumMessage;
+    /// <param name="Only">If not empty, lists only this key. Older nodes ignore it.</param>
+    public sealed record ListObjects(ReplicaId? HintFor, string After, bool AcceptsLarge, string Only = "") : IQuorumMessage;
 
     /// <summary>Answer to <see cref="ListObjects"/>: some objects in the order of their keys.</summary>
     /// <param name="Page">The objects.</param>

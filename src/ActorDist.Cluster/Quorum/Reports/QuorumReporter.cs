@@ -80,6 +80,13 @@ internal sealed class QuorumReporter : ReceiveActor, IWithTimers
 
     private static Objects PageOf(ListObjects list, QuorumEngine engine)
     {
+        if (list.Only.Length > 0)
+        {
+            var key = new QuorumKey(list.Only);
+            var record = engine.Load(list.HintFor, key);
+            return new Objects(record is null ? [] : [new(key, record.Object)], IsLast: true, [.. engine.Hints.Keys], Large: null);
+        }
+
         var page = engine.Page(list.HintFor, list.After.Length == 0 ? null : new QuorumKey(list.After), MaxObjects, MaxBytes);
         var objects = page.Records.Select(pair => new QuorumProtocol.KeyedObject(pair.Key, pair.Value.Object));
         return new Objects([.. objects], !page.IsFull, [.. engine.Hints.Keys], Large: null);

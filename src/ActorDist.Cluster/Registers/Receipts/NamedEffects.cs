@@ -71,6 +71,9 @@ public sealed class NamedEffects
             await ExecuteAsync(id, ReceiptStateMachine.Withdraw(begun));
     }
 
+    /// <summary>True for every record of a completed quorum store or CRDT request, whose answers are kept as JSON.</summary>
+    internal static bool HasJsonAnswer(in Receipt receipt) => receipt.Reply.Span is [Ended, (byte)'{', ..];
+
     private static EffectClaim Refused(string reason) => new(ClaimStanding.Refused) { Reason = reason };
 
     private static EffectClaim NotLookedUp(Attempt attempt, string? reason) =>

@@ -1,5 +1,10 @@
+using ActorDist.Autoscale.Cloud;
+using ActorDist.Autoscale.Convergence.Running;
+using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Backups.Palettes;
+using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Commands;
 using ActorDist.Node.Http;
 using Akka.Hosting;
@@ -12,7 +17,14 @@ internal sealed class BackupCapability : Capability
     /// <inheritdoc/>
     public override void AddServices(IServiceCollection services, NodeFoundation node) =>
         services.AddBackups().AddSingleton(new BackupFolder(node.Directory.Path)).AddSingleton<BackupJobs>()
-            .AddSingleton<IRestorePreview, GroupRestorePreview>();
+            .AddSingleton<IRestorePreview, GroupRestorePreview>()
+            .AddSingleton(new RecordKind(EffectStateMachine.KindName, ScalingGroupStateMachine.KindName))
+            .AddSingleton(new RecordKind(RequestTargetStateMachine.KindName, ScalingGroupStateMachine.KindName))
+            .AddSingleton(provider => new RestoredGroups(
+                ActivatorUtilities.CreateInstance<RegisterGroupRecords>(provider),
+                provider.GetRequiredService<RestoreNotes>(),
+                provider.GetService<ICloud>()))
+            .AddSingleton<IGroupRecords>(provider => provider.GetRequiredService<RestoredGroups>());
 
     /// <inheritdoc/>
     public override void AddActors(AkkaConfigurationBuilder akka, IServiceProvider services) => akka.AddBackups();

@@ -61,6 +61,7 @@ public static partial class BackupRoutes
             : null,
         AlreadyExisted = HttpMethods.IsPut(http.Request.Method) ? job.Stage == BackupStage.Written : null,
         IsSnapshot = job.Report?.IsSnapshot,
+        IsResendSafe = job.Report?.IsResendSafe,
     });
 
     /// <summary>Not a path: whoever may start a backup here may not say where on the machine it is.</summary>

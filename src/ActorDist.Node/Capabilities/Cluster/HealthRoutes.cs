@@ -41,6 +41,7 @@ public static class HealthRoutes
             ? new HealthFinding("ready", HealthStatus.Critical, reason, "Fix the other findings first, then read this node's log.")
             : new HealthFinding("ready", HealthStatus.Ok, "Requests are served."),
         .. services.GetRequiredService<NodeHealth>().Check(),
+        .. await services.GetRequiredService<Capabilities.RestoredGroups>().FindingsAsync(),
         .. services.GetRequiredService<RepairHealth>().Check(),
     ];
 
@@ -95,8 +96,13 @@ public static class HealthRoutes
         {
             var region = ClusterSharding.Get(system).ShardRegion(ScalingRequestRegistration.TypeName);
             await region.Ask<CurrentRegions>(GetCurrentRegions.Instance, RegionTimeout);
-            var fault = await services.GetRequiredService<QuorumProbe>().FaultAsync()
-                ?? (services.GetService<IReplicaCensus>() is { } census ? await StoreLag.FaultAsync(census) : null);
+
+            // This reason comes last, because it tells the operator that the restore can start.
+            var awaitsRestore = services.GetService<ConsensusClient>() is { AwaitsRestore: true }
+                && services.GetRequiredService<IReplicas>().View.WaitingFor is null;
+            var fault = (awaitsRestore ? null : await services.GetRequiredService<QuorumProbe>().FaultAsync())
+                ?? (services.GetService<IReplicaCensus>() is { } census ? await StoreLag.FaultAsync(census) : null)
+                ?? (awaitsRestore ? $"No data is served: {ConsensusClient.AwaitingRestore}." : null);
             return fault is null ? [] : [fault];
         }
         catch (AskTimeoutException)

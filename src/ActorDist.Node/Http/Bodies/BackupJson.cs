@@ -24,5 +24,8 @@ public static class BackupJson
 
         /// <summary>Whether registers of all kinds are from one instant.</summary>
         public bool? IsSnapshot { get; init; }
+
+        /// <summary>Whether every keyed write in the backup has its idempotency record in it.</summary>
+        public bool? IsResendSafe { get; init; }
     }
 }

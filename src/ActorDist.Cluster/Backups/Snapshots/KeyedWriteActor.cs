@@ -1,0 +1,53 @@
+using Akka.Actor;
+using static ActorDist.Cluster.Backups.Snapshots.KeyedWriteRequest.Types;
+
+namespace ActorDist.Cluster.Backups.Snapshots;
+
+/// <summary>Connects <see cref="KeyedWrites"/> with the other nodes, and drops a backup whose coordinator stops renewing it.</summary>
+internal sealed class KeyedWriteActor : ReceiveActor, IWithTimers
+{
+    public const string Name = "keyed-writes";
+
+    public static readonly TimeSpan Lease = TimeSpan.FromSeconds(6);
+
+    private readonly KeyedWrites _writes;
+
+    public KeyedWriteActor(KeyedWrites writes)
+    {
+        _writes = writes;
+        Receive<KeyedWriteRequest>(Handle);
+    }
+
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    public static Props Props(KeyedWrites writes) => Akka.Actor.Props.Create(() => new KeyedWriteActor(writes));
+
+    private void Handle(KeyedWriteRequest request)
+    {
+        switch (request.Step)
+        {
+            case Step.Watch:
+                ReplyAfter(_writes.WatchAsync(request.Id, Context.ActorSelection(Sender.Path.Root / "user" / Name)));
+                Renew(request.Id);
+                break;
+            case Step.Renew when _writes.IsWatching(request.Id):
+                Renew(request.Id);
+                Sender.Tell(new SnapshotReply());
+                break;
+            case Step.Renew:
+                Sender.Tell(new SnapshotReply { Error = "the node restarted, or the lease expired" });
+                break;
+            case Step.Save:
+                ReplyAfter(_writes.Snapshots.TryGetValue(request.Id, out var snapshot) ? snapshot.SaveAsync(request.Key) : Task.CompletedTask);
+                break;
+            case Step.Close:
+                _writes.Close(request.Id);
+                Timers.Cancel(request.Id);
+                break;
+        }
+    }
+
+    private void Renew(string id) => Timers.StartSingleTimer(id, new KeyedWriteRequest { Id = id, Step = Step.Close }, Lease);
+
+    private void ReplyAfter(Task work) => _ = work.PipeTo(Sender, Self, () => new SnapshotReply(), e => new SnapshotReply { Error = e.Message });
+}

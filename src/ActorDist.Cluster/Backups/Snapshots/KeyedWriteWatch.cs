@@ -1,0 +1,58 @@
+using ActorDist.Cluster.Membership;
+using Akka.Actor;
+using static ActorDist.Cluster.Backups.Snapshots.KeyedWriteRequest.Types;
+
+namespace ActorDist.Cluster.Backups.Snapshots;
+
+/// <summary>The coordinator's side of <see cref="KeyedWrites"/>.</summary>
+internal sealed class KeyedWriteWatch(ActorSystem system, NodeDirectory directory, KeyedWrites writes)
+{
+    private static readonly TimeSpan RenewInterval = TimeSpan.FromSeconds(1);
+
+    private readonly NodeSurvey _survey = new(system, KeyedWriteActor.Name);
+
+    /// <summary>Runs <paramref name="readAsync"/> while all nodes announce their keyed writes to the snapshot.</summary>
+    /// <returns>False if a node may have written without announcing it: it is too old, did not answer, restarted or joined.</returns>
+    public async Task<bool> RunAsync(StoreSnapshot snapshot, Func<Task> readAsync)
+    {
+        var members = Members();
+        var found = await Task.WhenAll(directory.Nodes.Select(
+            async node => (Node: node, Identity: await _survey.AskAsync<ActorIdentity>(node, new Identify(0)))));
+        if (found.Any(one => one.Identity is { Subject: null }))
+        {
+            await readAsync();
+            return false;
+        }
+
+        var (id, nodes) = (Guid.NewGuid().ToString("N"), found.Where(one => one.Identity is not null).ToList());
+        using var timer = new PeriodicTimer(RenewInterval);
+        writes.Snapshots[id] = snapshot;
+        try
+        {
+            _ = RenewAsync();
+            var areDrained = await AllAgreeAsync(Step.Watch);
+            await readAsync();
+            members.UnionWith(Members());
+            return areDrained && members.IsSubsetOf(nodes.Select(one => one.Node.Address)) && await AllAgreeAsync(Step.Renew);
+        }
+        finally
+        {
+            writes.Snapshots.TryRemove(id, out _);
+            foreach (var (_, identity) in nodes)
+                identity!.Subject.Tell(new KeyedWriteRequest { Id = id, Step = Step.Close }, ActorRefs.NoSender);
+        }
+
+        async Task<bool> AllAgreeAsync(Step step) => nodes.Count == (await _survey.AskAsync<SnapshotReply>(
+            nodes.Select(one => one.Node), new KeyedWriteRequest { Id = id, Step = step }, KeyedWriteActor.Lease))
+            .Count(reply => reply.Error.Length == 0);
+
+        // A lost lease stays lost, so only the replies to the last renewal matter.
+        async Task RenewAsync()
+        {
+            while (await timer.WaitForNextTickAsync())
+                _ = AllAgreeAsync(Step.Renew);
+        }
+    }
+
+    private HashSet<string> Members() => directory.Nodes.Select(node => node.Address).ToHashSet(StringComparer.Ordinal);
+}
