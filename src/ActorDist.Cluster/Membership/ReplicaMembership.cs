@@ -8,7 +8,7 @@ namespace ActorDist.Cluster.Membership;
 internal sealed class ReplicaMembership(ActorSystem system) : IExtension
 {
     /// <summary>From this <see cref="NodeDescription.NewestWire"/> on, a node counts replicas in its downing decisions.</summary>
-    private const int WireOfReplicaDowning = 7;
+    private const int WireOfReplicaDowning = NodeDescription.WireOfGroupNames;
 
     private volatile Source? _source;
     private volatile Snapshot? _last;

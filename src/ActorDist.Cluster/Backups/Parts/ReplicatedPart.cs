@@ -1,7 +1,6 @@
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.Replication;
 using ActorDist.Cluster.Crdts.Types;
-using ActorDist.Cluster.Registers.Replication;
 using Akka.Actor;
 using Akka.DistributedData;
 using Google.Protobuf;
@@ -14,15 +13,14 @@ namespace ActorDist.Cluster.Backups.Parts;
 /// </summary>
 /// <param name="system">The node's actor system.</param>
 /// <param name="settings">How long a majority may take.</param>
-/// <param name="registers">Has the replica set.</param>
-internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings, ReplicaEngine registers) : ICrdtPart
+internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings) : ICrdtPart
 {
     private const int AtOnce = 16;
     private const int Attempts = 3;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     private readonly KnownMembers _members = new(system);
-    private readonly CrdtQuorums _quorums = new(system, registers, settings.Timeout);
+    private readonly CrdtReplicator _replicas = new(system, settings.Timeout);
 
     private IActorRef Replicator => DistributedData.Get(system).Replicator;
 
@@ -88,26 +86,26 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings, 
         var (key, restored) = (entry.Replicated.Key, Decode(entry.Replicated));
         if (plan.Options.DryRun)
             return await GetAsync(key, cancellation) is NotFound ? RestoreAction.Create : RestoreAction.Keep;
-        var isKept = false;
+        var isCreated = false;
         var answer = await AskAsync(
             key,
-            new Update(
-                new ReplicatorKey(key),
-                _quorums.Writing(CrdtLevel.Majority),
+            () => _replicas.UpdateAsync(
+                key,
                 state =>
                 {
-                    isKept = state is not null && !ReferenceEquals(state, restored);
+                    isCreated |= state is null;
                     return state ?? restored;
                 },
-                request: null),
+                CrdtLevel.Majority,
+                cancellation),
             static answer => answer is UpdateSuccess or DataDeleted,
             cancellation);
-        return answer is UpdateSuccess && !isKept ? RestoreAction.Create : RestoreAction.Keep;
+        return answer is UpdateSuccess && isCreated ? RestoreAction.Create : RestoreAction.Keep;
     }
 
     private Task<object> GetAsync(string key, CancellationToken cancellation) => AskAsync(
         key,
-        new Get(new ReplicatorKey(key), _quorums.Reading(CrdtLevel.Majority)),
+        () => _replicas.GetAsync(key, CrdtLevel.Majority, cancellation),
         static answer => answer is GetSuccess or NotFound or DataDeleted,
         cancellation);
 
@@ -124,7 +122,7 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings, 
         }
     }
 
-    private async Task<object> AskAsync(string key, object question, Func<object, bool> isAnswer, CancellationToken cancellation)
+    private async Task<object> AskAsync(string key, Func<Task<object>> ask, Func<object, bool> isAnswer, CancellationToken cancellation)
     {
         object? answer = null;
         if (!await _members.AreThereAsync(Patience, cancellation))
@@ -133,7 +131,7 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings, 
         {
             try
             {
-                answer = await Replicator.Ask<object>(question, settings.Timeout + Patience, cancellation);
+                answer = await ask();
             }
             catch (AskTimeoutException e)
             {
@@ -144,6 +142,6 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings, 
                 return answer;
         }
 
-        throw new BackupException($"{key} is not confirmed by a majority of the members ({answer?.GetType().Name}). Try again when they answer.");
+        throw new BackupException($"{key} is not confirmed by a majority of the replicas ({answer?.GetType().Name}). Try again when they answer.");
     }
 }

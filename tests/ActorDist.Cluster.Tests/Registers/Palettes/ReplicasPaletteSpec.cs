@@ -56,11 +56,14 @@ public sealed class ReplicasPaletteSpec : IAsyncLifetime
     [InlineData("n4 n5", "", "add", "-n", "n4", "-n", "n5")]
     [InlineData("", "n5", "remove", "-n", "n5")]
     [InlineData("", "", "cancel")]
+    [InlineData("", "n3", "remove", "-n", "n3", "--force")]
+    [InlineData("n3", "n3", "replace", "-o", "n3", "--force")]
     public async Task A_change_streams_its_steps_until_it_is_through(string add, string remove, params string[] words)
     {
         var change = await _pbm.StartAsync(["replicas", .. words]);
         await change.AwaitAsync("copying | n4 1200 registers copied");
         Assert.Equal((add, remove), (string.Join(' ', _replicas.Asked!.Add), string.Join(' ', _replicas.Asked.Remove)));
+        Assert.Equal(words is [.., "--force"], _replicas.Asked.Force);
         _replicas.End();
         var end = await change.FinalAsync();
         Assert.Equal(("done | epoch 5: {n1, n2, n4}", false), (end.Msg, end.IsError));
