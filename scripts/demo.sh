@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Starts a cluster, sends it scaling requests, kills a node with SIGKILL and checks that no request was lost or repeated:
-#   demo.sh [--nodes 5] [--requests 1000] [--kill NAME] [--seed N] [--keep] [--json]
+#   demo.sh [--nodes 5] [--requests 1000] [--kill NAME] [--seed N] [--mutant apply-twice] [--keep] [--json]
 # Ends with one JSON object. Exit code 0: held, 1: violated, 2: bad options, 3: unknown.
 #   demo.sh --stage [--port 8060] [--export FILE]
 # serves the guided tour until Ctrl+C, or records it as one HTML file.
@@ -8,7 +8,10 @@ set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$root/scripts/short-lived.env"
 
-"$root/scripts/build-lab.sh" --demo
+case " $*" in
+  *" --mutant"*) "$root/scripts/build-lab.sh" ;;
+  *) "$root/scripts/build-lab.sh" --demo ;;
+esac
 command=demo
 if [[ ${1:-} == --stage ]]; then
   command=stage

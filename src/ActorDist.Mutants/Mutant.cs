@@ -12,7 +12,6 @@ using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Cluster.Transactions;
 using ActorDist.Core.Quorum;
-using ActorDist.Core.Recipes.Fencing;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.Transactions;
 using ActorDist.Mutants.Crdts;
@@ -43,7 +42,9 @@ internal sealed record Mutant(string Name)
         new("blind-swap") { Replace = parts => parts.Replace<IRegisters>((own, _) => new BlindSwap(own)) },
         new("order-by-wall-clock") { Replace = parts => parts.Replace<IRegisters>((own, node) => new WallClockOrder(own, node.GetRequiredService<NodeClock>())) },
         new("own-appends-first") { Replace = parts => parts.Replace<IRegisters>((own, _) => new OwnAppendsFirst(own)) },
-        new("no-fence") { Replace = parts => parts.Replace<EngineOptions>((own, _) => own with { Machines = WithoutFence(own.Machines) }) },
+        WithMachine("no-fence", new UnfencedMachine()),
+        WithMachine("apply-twice", new RepeatingGroup(onRetry: false)),
+        WithMachine("retry-applies-again", new RepeatingGroup(onRetry: true)),
         new("lost-operation-ids") { Replace = parts => parts.Replace<IEffectStore>((own, _) => new ForgottenIds(own)) },
         new("forgotten-names") { Replace = parts => parts.Replace<IConsensus>((own, _) => new NamelessConsensus(own)) },
         new("names-soon-forgotten") { Replace = parts => parts.Replace<IConsensus>((own, _) => new ShortMemory(own)) },
@@ -52,7 +53,12 @@ internal sealed record Mutant(string Name)
             Replace = parts => parts.Replace<ScalingGroups>((_, node) =>
                 new ScalingGroups(node.GetRequiredService<IConsensus>(), node.GetRequiredService<IConvergence>(), TimeProvider.System)),
         },
-        new("sloppy-owner") { Replace = parts => parts.Replace<IEffectStore>((_, _) => new OwnersMemory()) },
+        new("sloppy-owner")
+        {
+            // The owner answers from its own memory, and changes the group without asking whether another owner has.
+            Replace = parts => parts.Replace<IEffectStore>((own, _) =>
+                new AsynchronousEffectStore(new ForgottenIds(own), TimeSpan.FromMilliseconds(100), TimeProvider.System)),
+        },
         new("ack-without-write") { Replace = parts => parts.Replace<IEffectStore>((own, _) => new UnwrittenEffects(own)) },
         new("quorum-of-one-answer") { Replace = parts => parts.Replace<IQuorum>((own, _) => new AlteredQuorum(own) { Get = asked => asked with { R = QuorumSize.One } }) },
         new("sloppy-where-strict") { Replace = parts => parts.Replace<IQuorum>((own, _) => new AlteredQuorum(own) { Put = asked => asked with { Sloppy = true } }) },
@@ -93,8 +99,11 @@ internal sealed record Mutant(string Name)
     private static IEnumerable<Mutant> Weaker(params (string Name, Isolation Most)[] mutants) => mutants.Select(each =>
         new Mutant(each.Name) { Replace = parts => parts.Replace<ITransactions>((own, _) => new WeakerTransactions(own, each.Most)) });
 
-    private static StateMachineSet WithoutFence(StateMachineSet own) => new(own.Kinds.Select(kind =>
-        string.Equals(kind, FencedMachine.KindName, StringComparison.Ordinal) ? new UnfencedMachine()
+    private static Mutant WithMachine(string name, IStateMachine broken) =>
+        new(name) { Replace = parts => parts.Replace<EngineOptions>((own, _) => own with { Machines = With(own.Machines, broken) }) };
+
+    private static StateMachineSet With(StateMachineSet own, IStateMachine broken) => new(own.Kinds.Select(kind =>
+        string.Equals(kind, broken.Kind, StringComparison.Ordinal) ? broken
         : own.TryGet(kind, out var machine) ? machine
         : throw new InvalidOperationException($"There is no machine of kind {kind}.")));
 }

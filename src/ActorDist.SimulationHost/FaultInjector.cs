@@ -13,6 +13,7 @@ internal sealed class FaultInjector(IReadOnlyList<SimulatedNode> nodes, Operator
     /// <summary>How long a fault waits for its nodes to run, and how much longer it lasts if it has had no effect yet.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan RepairTimeout = TimeSpan.FromSeconds(120);
+    private static readonly TimeSpan TrapTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
     // One operator does one thing at a time. Other faults overlap with it freely.
@@ -39,6 +40,8 @@ internal sealed class FaultInjector(IReadOnlyList<SimulatedNode> nodes, Operator
         if (byOperator)
             await _operatorTurn.WaitAsync();
         var targets = nodes.Where(node => fault.Nodes.Contains(node.Name, StringComparer.Ordinal)).ToList();
+        if (fault.Kind is ClusterFault.Kill)
+            await UntilRequestIsAppliedAsync([.. targets.Select(node => node.Trap).OfType<RequestTrap>()]);
         if (await UntilAsync(() => targets.TrueForAll(node => node.Machine.IsRunning)))
         {
             Console.WriteLine($"FAULT {fault}");
@@ -58,6 +61,13 @@ internal sealed class FaultInjector(IReadOnlyList<SimulatedNode> nodes, Operator
             await @operator.RepairAsync(RepairTimeout);
             _operatorTurn.Release();
         }
+    }
+
+    private static async Task UntilRequestIsAppliedAsync(List<RequestTrap> traps)
+    {
+        traps.ForEach(trap => trap.IsArmed = true);
+        await Polling.UntilAsync(() => traps.Count == 0 || traps.Exists(trap => trap.HasCaught), TrapTimeout, CancellationToken.None);
+        traps.ForEach(trap => trap.IsArmed = false);
     }
 
     private FaultShape ShapeOf(ScheduledFault fault)

@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Registers;
 using ActorDist.Lab.Simulation.WholeNode;
 using ActorDist.Mutants;
 using ActorDist.Node.Configuration;
@@ -22,12 +23,14 @@ internal sealed class SimulatedNode
     private readonly NodeOptions _options;
     private readonly Mutant _mutant;
     private readonly int? _tinyLimit;
+    private readonly bool _hasRequests;
     private CancellationTokenSource? _terminate;
     private IServiceProvider? _services;
 
     public SimulatedNode(NodeSpec spec, ClusterSpec cluster, ClusterPlan plan)
     {
         (Spec, _tinyLimit) = (spec, plan.TinyLimit);
+        _hasRequests = plan.Workloads.Contains("requests", StringComparer.Ordinal);
         Client = new NodeClient(spec.Http);
         Machine = new Machine(spec.Name) { Crashed = OnCrash };
         // On real processes this mutant filters system calls. Here the disk plays its part.
@@ -63,6 +66,9 @@ internal sealed class SimulatedNode
 
     /// <summary>The number of faults that keep the supervisor from restarting it.</summary>
     public int HeldDown { get; set; }
+
+    /// <summary>The trap of its latest process. Null if the plan sends no scaling requests.</summary>
+    public RequestTrap? Trap { get; private set; }
 
     /// <summary>The first unhandled exception of any of its processes.</summary>
     public Exception? Crash { get; private set; }
@@ -101,6 +107,8 @@ internal sealed class SimulatedNode
     private void Configure(IServiceCollection services)
     {
         _mutant.Replace(services);
+        if (_hasRequests)
+            services.Replace<IConsensus>((own, _) => Trap = new RequestTrap(own));
         if (_tinyLimit is { } limit)
             TinyLimits.Apply(services, limit);
         services.Replace<IHostApplicationLifetime>((lifetime, provider) =>

@@ -1,7 +1,7 @@
-using ActorDist.Lab.Demo;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Testbed.Requests;
+using ActorDist.Verification.Judgements;
 using Xunit;
 
 namespace ActorDist.SystemTests;
@@ -18,23 +18,26 @@ internal sealed class AcknowledgedLoad
     // Longer than any takeover of the lab's profile; once the takeover was seen, the rest is sent at once.
     private static readonly TimeSpan Gap = TimeSpan.FromSeconds(20) / During;
 
+    /// <summary>Tests share clusters. These seeds are far from those of their other requests.</summary>
+    private static int _seed = 1_000_000;
+
     private readonly RequestFlow _flow;
     private readonly IReadOnlyList<ScalingRequest> _requests;
     private readonly TaskCompletionSource _over = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private string[] _known = [];
     private Task _traffic = Task.CompletedTask;
 
-    private AcknowledgedLoad(RealCluster cluster, RequestFlow flow)
+    private AcknowledgedLoad(RequestFlow flow)
     {
         _flow = flow;
-        _requests = cluster.NewRequests(Before + During);
+        _requests = [.. Workload.Audited(Interlocked.Increment(ref _seed), groups: 12).Take(Before + During)];
     }
 
     /// <summary>Sends the first requests, so that every shard is in use, and lets the others go on.</summary>
     public static async Task<AcknowledgedLoad> StartAsync(
         RealCluster cluster, IReadOnlyList<NodeProcess> targets, CancellationToken cancellation)
     {
-        var load = new AcknowledgedLoad(cluster, new RequestFlow([.. targets.Select(node => node.Client)], cluster.Clock));
+        var load = new AcknowledgedLoad(new RequestFlow([.. targets.Select(node => node.Client)], cluster.Clock) { Auditor = new Auditor() });
         await load._flow.SendAsync(load._requests.Take(Before).ToAsyncEnumerable(), cancellation);
         load._known = [.. load._flow.Acknowledged.Keys];
         load._traffic = load._flow.SendAsync(
@@ -51,7 +54,7 @@ internal sealed class AcknowledgedLoad
     public int AcknowledgedSince(TimeSpan at) => _flow.Acknowledged.Values.Count(acknowledged => acknowledged.SentAt >= at);
 
     /// <summary>
-    /// Sends the rest and ends: every request was acknowledged, and every survivor lists exactly those requests, once each.
+    /// Sends the rest and ends: every request was acknowledged and changed its group once, as every survivor reads it.
     /// </summary>
     public async Task HoldsOnAsync(IReadOnlyList<NodeProcess> survivors, CancellationToken cancellation)
     {
@@ -60,8 +63,7 @@ internal sealed class AcknowledgedLoad
 
         Assert.Empty(_flow.WrongAnswers);
         Assert.Equal(_requests.Count, _flow.Acknowledged.Count);
-        var states = await SurvivingState.ReadAsync(survivors, _flow.Acknowledged.Keys, RealCluster.Deadline, cancellation);
-        var sent = _requests.Select(request => request.RequestId).ToHashSet(StringComparer.Ordinal);
-        Assert.All(states, state => Assert.Equal(_requests, state.Effects.Where(effect => sent.Contains(effect.RequestId))));
+        var audit = (await _flow.Auditor!.FinishAsync(survivors, cloud: null, cancellation)).Judgement;
+        Assert.True(audit.Verdict == Verdict.Held, audit.Sentence);
     }
 }

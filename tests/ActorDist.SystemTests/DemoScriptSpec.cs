@@ -26,6 +26,8 @@ public sealed class DemoScriptSpec : IDisposable
         Assert.Equal(300, report.GetProperty("executed").GetInt32());
         Assert.Equal(0, report.GetProperty("lost").GetInt32());
         Assert.Equal(0, report.GetProperty("duplicates").GetInt32());
+        Assert.True(report.GetProperty("interrupted").GetInt32() > 0);
+        Assert.Equal(report.GetProperty("serversRequested").GetInt32(), report.GetProperty("serversInCloud").GetInt32());
         Assert.True(report.GetProperty("shardsMoved").GetInt32() > 0);
         var downed = report.GetProperty("downedSeconds").GetDouble();
         Assert.InRange(report.GetProperty("unreachableSeconds").GetDouble(), 0, downed + LateLook);
@@ -51,6 +53,19 @@ public sealed class DemoScriptSpec : IDisposable
         Assert.True(report.GetProperty("lost").GetInt32() > 0);
         Assert.Contains("acknowledged and lost: demo-1-", report.GetProperty("reason").GetString());
         Assert.Equal(result.LastLine, result.Output.Trim());
+    }
+
+    [Theory]
+    [InlineData("apply-twice")]
+    [InlineData("retry-applies-again")]
+    public async Task Should_be_violated_when_a_group_repeats_a_request(string mutant)
+    {
+        var result = await Script.RunAsync("scripts/demo.sh", _home, "--nodes", "3", "--requests", "40", "--groups", "1", "--mutant", mutant);
+        var report = JsonDocument.Parse(result.LastLine).RootElement;
+
+        Assert.True(result.ExitCode == 1, result.ToString());
+        Assert.True(report.GetProperty("duplicates").GetInt32() > 0);
+        Assert.True(report.GetProperty("serversInCloud").GetInt32() > report.GetProperty("serversRequested").GetInt32());
     }
 
     [Fact]

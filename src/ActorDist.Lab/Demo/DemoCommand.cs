@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ActorDist.Bench.Commands;
+using ActorDist.Lab.KillMatrix;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Demo;
@@ -43,12 +44,18 @@ internal static class DemoCommand
             Description = "Override a setting, as path=value. May be repeated.",
             DefaultValueFactory = _ => [],
         };
+        var mutant = new Option<string?>("--mutant")
+        {
+            Description = "Run deliberately broken nodes, such as apply-twice or retry-applies-again. Requires a source checkout.",
+            HelpName = "NAME",
+        };
+        mutant.AcceptOnlyFromAmong([.. NodeMutant.All.Select(each => each.Name)]);
         var keep = new Option<bool>("--keep") { Description = "Leave the cluster running at the end." };
         var json = new Option<bool>("--json") { Description = "Print only the report, as JSON." };
 
         var demo = new Command("demo", "Kill a node under load and check that every request executed once. Example: demo.sh --nodes 5 --kill n1")
         {
-            nodes, requests, kill, seed, profile, groups, settings, keep, json,
+            nodes, requests, kill, seed, profile, groups, settings, mutant, keep, json,
         };
         demo.Validators.Add(result =>
         {
@@ -66,7 +73,10 @@ internal static class DemoCommand
                 parsed.GetValue(seed),
                 parsed.GetRequiredValue(profile),
                 parsed.GetValue(groups),
-                parsed.GetRequiredValue(settings)),
+                parsed.GetRequiredValue(settings))
+            {
+                Mutant = parsed.GetValue(mutant),
+            },
             parsed.GetValue(keep),
             parsed.GetValue(json),
             cancellation));
@@ -75,7 +85,21 @@ internal static class DemoCommand
     private static async Task<int> RunAsync(DemoOptions options, bool keep, bool json, CancellationToken cancellation)
     {
         var timeline = new DemoTimeline(silent: json);
-        timeline.Title($"{options.Nodes} nodes, {options.Requests} requests, seed {options.Seed}, profile {options.Profile}");
+        timeline.Title($"{options.Nodes} nodes, {options.Requests} requests, seed {options.Seed}, profile {options.Profile}"
+            + (options.Mutant is null ? "" : $", mutant {options.Mutant}"));
+        var report = await RunAsync(options, timeline, keep, cancellation);
+        Console.WriteLine(report.ToJson());
+        return report.Verdict switch
+        {
+            Verdict.Held => CommandAction.Done,
+            Verdict.Violated => ExitViolated,
+            _ => ExitUnknown,
+        };
+    }
+
+    /// <summary>Runs the demo in a temporary folder, which is kept if the verdict is not the expected one.</summary>
+    public static async Task<DemoReport> RunAsync(DemoOptions options, DemoTimeline timeline, bool keep, CancellationToken cancellation)
+    {
         var home = new ClusterHome(Directory.CreateTempSubdirectory("actordist-demo-").FullName);
         var (keepNodes, keepFolder) = (false, false);
         DemoReport report;
@@ -83,7 +107,7 @@ internal static class DemoCommand
         {
             report = await new DemoRun(options, home, timeline).RunAsync(cancellation);
             keepNodes = keep && home.Alive.Count > 0;
-            keepFolder = keepNodes || report.Verdict != Verdict.Held;
+            keepFolder = keepNodes || report.Verdict != (options.Mutant is null ? Verdict.Held : Verdict.Violated);
         }
         finally
         {
@@ -99,13 +123,7 @@ internal static class DemoCommand
         }
 
         ShowWhatIsLeft(home);
-        Console.WriteLine(report.ToJson());
-        return report.Verdict switch
-        {
-            Verdict.Held => CommandAction.Done,
-            Verdict.Violated => ExitViolated,
-            _ => ExitUnknown,
-        };
+        return report;
     }
 
     private static void ShowWhatIsLeft(ClusterHome home)

@@ -1,5 +1,6 @@
 using ActorDist.Lab.Demo.Groups;
 using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Requests;
 
 namespace ActorDist.Lab.Demo;
 
@@ -12,8 +13,14 @@ internal sealed record DemoEvidence
     /// <summary>The IDs that some node acknowledged.</summary>
     public required IReadOnlyCollection<string> Acknowledged { get; init; }
 
-    /// <summary>What each survivor lists at the end, after the wait for all to list the same.</summary>
-    public required IReadOnlyList<SurvivorState> Survivors { get; init; }
+    /// <summary>The groups' real sizes and the cloud's ledger, compared with the requests.</summary>
+    public required AuditResult Audit { get; init; }
+
+    /// <summary>The requests whose records survived. Without its record, an ID could execute again.</summary>
+    public required IReadOnlyList<ScalingRequest> Recorded { get; init; }
+
+    /// <summary>Requests that the kill interrupted after their group had applied them, and that a retry then completed.</summary>
+    public required int Interrupted { get; init; }
 
     /// <summary>Answers that contradict an earlier one or the rules, each in words that name the ID.</summary>
     public required IReadOnlyList<string> WrongAnswers { get; init; }
@@ -36,9 +43,3 @@ internal sealed record DemoEvidence
     /// <summary>What the cloud's ledger says of each group.</summary>
     public required IReadOnlyList<GroupLedger> Groups { get; init; }
 }
-
-/// <summary>What one surviving node lists, which it reads from a majority of the replicas.</summary>
-/// <param name="Name">The node.</param>
-/// <param name="Effects">The executed requests, as listed: an ID that is there twice was executed twice.</param>
-/// <param name="Groups">The sums that the node itself makes of them.</param>
-internal sealed record SurvivorState(string Name, IReadOnlyList<ScalingRequest> Effects, IReadOnlyList<GroupView> Groups);

@@ -21,4 +21,7 @@ internal sealed record DemoOptions(int Nodes, int Requests, string? Kill, int Se
 
     /// <summary>The most groups: each asks a quorum ten times a second whether it has what it should have.</summary>
     public const int MaxGroups = 100;
+
+    /// <summary>The deliberately broken node to run instead of the real one.</summary>
+    public string? Mutant { get; init; }
 }

@@ -9,7 +9,7 @@ namespace ActorDist.Lab.Demo;
 /// <param name="Requests">Requests sent.</param>
 /// <param name="Acknowledged">Requests that some node acknowledged.</param>
 /// <param name="Executed">Different requests in the state that survived.</param>
-/// <param name="Duplicates">Requests whose effect counts more than once.</param>
+/// <param name="Duplicates">The fewest repeats that explain the sizes of the groups.</param>
 /// <param name="Lost">Acknowledged requests that no survivor holds.</param>
 /// <param name="ShardsMoved">Shards that live on another node than before the kill.</param>
 /// <param name="UnreachableSeconds">From the kill until the first survivor suspected the node.</param>
@@ -49,6 +49,18 @@ internal sealed record DemoReport(
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
         Converters = { new JsonStringEnumConverter<Verdict>(JsonNamingPolicy.CamelCase) },
     };
+
+    /// <summary>The sum of the acknowledged requests, including those that timed the kill.</summary>
+    public int? ServersRequested { get; init; }
+
+    /// <summary>The sum of their groups' sizes.</summary>
+    public int? ServersInGroups { get; init; }
+
+    /// <summary>The servers of those groups in the cloud's ledger.</summary>
+    public int? ServersInCloud { get; init; }
+
+    /// <inheritdoc cref="DemoEvidence.Interrupted"/>
+    public int? Interrupted { get; init; }
 
     /// <summary>The report of a run that could not be carried through.</summary>
     public static DemoReport Aborted(DemoOptions options, string reason) =>

@@ -22,6 +22,8 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
     /// <summary>How many samples of acknowledged requests are repeated at the end.</summary>
     private const int RepeatAtMost = 50;
 
+    private const int AuditedGroups = 24;
+
     /// <summary>How long a server builds: most of the time some group has servers that do.</summary>
     private const string BuildTime = "200ms";
 
@@ -58,8 +60,9 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
     private async Task<DemoReport> RunOnceAsync(CancellationToken cancellation)
     {
         var started = await StartAsync(cancellation);
-        var requests = Workload.Of(options.Seed, options.Requests);
-        var flow = new RequestFlow([.. home.Nodes.Select(node => node.Client)], Clock);
+        var requests = Workload.Audited(options.Seed, AuditedGroups).Take(options.Requests).ToList();
+        var auditor = new Auditor();
+        var flow = new RequestFlow([.. home.Nodes.Select(node => node.Client)], Clock) { Auditor = auditor };
         var before = (int)(requests.Count * ShareBeforeKill);
         var groups = options.Groups > 0 ? await GroupFlow.CreateAsync(home.Nodes, options.Groups, options.Seed, cancellation) : null;
         var scaling = groups?.RunAsync(cancellation);
@@ -73,6 +76,13 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
             await ShowGroupsAsync(survivors[0], victim, cancellation);
 
         var uid = (await survivors[0].Client.MembersAsync(cancellation)).Member(victim.Name)!.NodeUid;
+        var extra = new RequestFlow([.. survivors.Select(node => node.Client)], Clock) { Auditor = auditor };
+        var timing = new KillTiming(victim, survivors[0].Client, extra);
+        // Nodes that are known to be broken may never reach the moment that the timing waits for.
+        var caught = auditor.Audit.IsViolated ? [] : await timing.FreezeAsync(cancellation);
+        if (caught.Count > 0)
+            timeline.Event("frozen", $"{victim.Name} with {caught.Count} requests applied but not recorded; {timing.Sent} extra requests found that moment");
+
         var takenOver = new TaskCompletionSource();
         var gap = OutageTraffic / Math.Max(1, requests.Count - before);
         var traffic = flow.SendAsync(RequestFlow.PacedAsync(requests.Skip(before), gap, takenOver.Task, cancellation), cancellation);
@@ -82,20 +92,25 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
         ShowMoves(moves, outage);
 
         takenOver.SetResult();
-        await traffic;
+        await Task.WhenAll(traffic, timing.Sending);
         timeline.Event("drained", $"{flow.Acknowledged.Count} of {requests.Count} requests acknowledged, {flow.Retries} retries under the same ID");
+        var interrupted = caught.Count(extra.Acknowledged.ContainsKey);
+        timeline.Event("interrupted", $"{interrupted} requests after their group had applied them; new owners answered their retries");
 
         groups?.Finish();
         var scaled = scaling is null ? [] : await scaling;
         var (repeated, wrong) = await RepeatAsync(requests, flow, cancellation);
-        var states = await SurvivingState.ReadAsync(survivors, flow.Acknowledged.Keys, ConvergenceTimeout, cancellation);
+        var recorded = await RecordedAsync(survivors[0], flow.Acknowledged.Count, cancellation);
+        var audit = await auditor.FinishAsync(survivors, home.Cloud, cancellation);
         var ledgers = await LedgersAsync(scaled, cancellation);
         var judged = DemoVerdict.Judge(new DemoEvidence
         {
             Requests = requests,
             Acknowledged = [.. flow.Acknowledged.Keys],
-            Survivors = states,
-            WrongAnswers = [.. flow.WrongAnswers, .. wrong],
+            Audit = audit,
+            Recorded = recorded,
+            Interrupted = interrupted,
+            WrongAnswers = [.. flow.WrongAnswers, .. extra.WrongAnswers, .. wrong],
             Repeated = repeated,
             KillObserved = outage.KillObserved,
             ShardsOfVictim = homesBefore.Values.Count(name => string.Equals(name, victim.Name, StringComparison.Ordinal)),
@@ -103,13 +118,13 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
             Takeover = outage.Takeover,
             Groups = ledgers,
         });
-        timeline.Event("read", $"{judged.Executed} executed requests, read through each of the {states.Count} survivors; {judged.Lost.Count} lost, "
-            + $"{judged.Duplicates.Count} executed twice; {repeated} repeated with the same answer");
+        timeline.Event("resent", $"{repeated} acknowledged requests");
+        timeline.Event("audited", $"{audit.Totals}; {AtLeast(judged.Lost)} lost, {AtLeast(audit.Repeated)} executed twice");
         var (scalings, created, deleted) = (
             scaled.Sum(group => group.Steps.Count(step => step.IsAcknowledged)), ledgers.Sum(group => group.Created), ledgers.Sum(group => group.Deleted));
         if (groups is not null)
         {
-            timeline.Event("scaled", $"{scalings} requests to {scaled.Count} groups acknowledged; the cloud's ledger shows {created} "
+            timeline.Event("scaled", $"{scaled.Count} other groups by {scalings} policy executions; the cloud's ledger shows {created} "
                 + $"servers created and {deleted} "
                 + $"deleted{(ledgers.All(group => group is { Violation: null, Gap: null }) ? ", as requested for each group" : "")}");
         }
@@ -120,9 +135,9 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
             options.Nodes,
             requests.Count,
             flow.Acknowledged.Count,
-            judged.Executed,
-            judged.Duplicates.Count,
-            judged.Lost.Count,
+            recorded.Count,
+            audit.Repeated,
+            judged.Lost,
             moves.Count,
             DemoReport.Seconds(outage.Unreachable),
             DemoReport.Seconds(outage.Downed),
@@ -134,14 +149,43 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
             scaled.Count,
             scalings,
             created,
-            deleted);
+            deleted)
+        {
+            ServersRequested = audit.Requested,
+            ServersInGroups = audit.Actual,
+            ServersInCloud = audit.InCloud,
+            Interrupted = interrupted,
+        };
+
+        static string AtLeast(int count) => count == 0 ? "0" : $"at least {count}";
+    }
+
+    /// <summary>Waits for missing records, so that asynchronous replication is blamed only for those that never arrive.</summary>
+    private static async Task<IReadOnlyList<ScalingRequest>> RecordedAsync(NodeProcess witness, int expected, CancellationToken cancellation)
+    {
+        for (var clock = Stopwatch.StartNew(); ; await Task.Delay(ViewInterval, cancellation))
+        {
+            try
+            {
+                var recorded = await witness.Client.EffectsAsync(cancellation, "demo-");
+                if (recorded.Count >= expected || clock.Elapsed >= ConvergenceTimeout)
+                    return recorded;
+            }
+            catch (HttpRequestException) when (clock.Elapsed < ConvergenceTimeout)
+            {
+                // A busy quorum may time out on a long list.
+            }
+        }
     }
 
     private async Task<TimeSpan> StartAsync(CancellationToken cancellation)
     {
+        if (options.Mutant is not null && !NodeProcess.HasMutants)
+            throw new ClusterException("--mutant requires actordist-mutant, which is not in the packages. Run scripts/demo.sh in a source checkout.");
         var spec = ClusterSpec.Of(options.Nodes, options.Profile, freePorts: true, options.Settings) with
         {
             Cloud = options.Groups > 0 ? CloudSpec.Of(freePort: true, BuildTime) : null,
+            Mutant = options.Mutant,
         };
         var from = Clock.Elapsed;
         timeline.Event("started", Names.Of(spec.Nodes.Select(node => node.Name)));
@@ -236,8 +280,8 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
         var owned = (await witness.Client.ConvergersAsync(cancellation)).Regions
             .Where(region => string.Equals(region.Name, victim.Name, StringComparison.Ordinal))
             .Sum(region => region.Shards.Sum(shard => shard.Entities));
-        timeline.Event("groups", $"{options.Groups} are being resized. Each request goes to several nodes with one idempotency key. "
-            + $"{victim.Name}, which will be killed, owns {owned} of them");
+        timeline.Event("groups", $"{options.Groups} more are resized by policies, each sent to several nodes with one key. "
+            + $"{victim.Name}, which will be killed, owns {owned} groups in all");
     }
 
     private async Task<IReadOnlyList<GroupLedger>> LedgersAsync(

@@ -1,5 +1,7 @@
 using ActorDist.Lab.Demo;
 using ActorDist.Lab.Runs;
+using ActorDist.Testbed.Requests;
+using Checked = ActorDist.Verification.Judgements.Verdict;
 using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
 
 namespace ActorDist.Lab.Experiments;
@@ -34,6 +36,14 @@ internal sealed record Finding(Verdict Verdict, string? Reason, IReadOnlyDiction
         var (verdict, reason) = coverage.Conclude();
         return Verdict == Verdict.Held ? this with { Verdict = verdict, Reason = reason } : this;
     }
+
+    /// <summary>The worse of this finding and an audit's verdict.</summary>
+    public Finding Given(AuditResult audit) => (Verdict, audit.Judgement.Verdict) switch
+    {
+        (not Verdict.Violated, Checked.Violated) => new(Verdict.Violated, audit.Judgement.Sentence, Counts),
+        (Verdict.Held, Checked.Unknown) => new(Verdict.Unknown, audit.Judgement.Sentence, Counts),
+        _ => this,
+    };
 
     private static Dictionary<string, long> Named((string Name, long Count)[] counts) =>
         counts.ToDictionary(count => count.Name, count => count.Count, StringComparer.Ordinal);

@@ -10,6 +10,9 @@ namespace ActorDist.Lab.KillMatrix;
 /// <param name="catchers">The experiments whose claim it makes wrong.</param>
 internal sealed class NodeMutant(string name, params string[] catchers) : IMutant
 {
+    /// <summary>The catcher that is <c>lab demo</c> instead of an experiment.</summary>
+    public const string Demo = "demo";
+
     private const int Seed = 1;
 
     /// <summary>A run that shows nothing, as on a busy machine where a node is taken for dead, is done again.</summary>
@@ -24,8 +27,10 @@ internal sealed class NodeMutant(string name, params string[] catchers) : IMutan
         new("order-by-wall-clock", "clock-skew"),
         new("own-appends-first", "reorder"),
         new("no-fence", "partition-of-a-set"),
-        new("lost-operation-ids", "rebalance-under-load"),
-        new("forgotten-names", "remove-two"),
+        new("apply-twice", Demo, "remove-two", "double-execution", "rebalance-under-load"),
+        new("retry-applies-again", Demo),
+        new("lost-operation-ids", "rebalance-under-load", "remove-two"),
+        new("forgotten-names", "late-retry"),
         new("names-soon-forgotten", "late-retry"),
         new("names-looked-up-anew", "late-retry"),
         new("sloppy-owner", "double-execution"),
@@ -82,8 +87,15 @@ internal sealed class NodeMutant(string name, params string[] catchers) : IMutan
 
     private static async Task<(Verdict Verdict, string? Reason)> RunOnceAsync(string experiment, string? mutant, CancellationToken cancellation)
     {
-        var onCluster = (IClusterExperiment)ExperimentCommand.Experiments.Single(each => string.Equals(each.Name, experiment, StringComparison.Ordinal));
         var timeline = new DemoTimeline(silent: true);
+        if (experiment is Demo)
+        {
+            var options = new DemoOptions(Nodes: 3, Requests: 200, Kill: null, Seed, "demo", Groups: 1, []) { Mutant = mutant };
+            var report = await DemoCommand.RunAsync(options, timeline, keep: false, cancellation);
+            return (report.Verdict, report.Reason);
+        }
+
+        var onCluster = (IClusterExperiment)ExperimentCommand.Experiments.Single(each => string.Equals(each.Name, experiment, StringComparison.Ordinal));
         try
         {
             var trial = await new ClusterTrial(onCluster, timeline, new RunRecorder(timeline), Seed) { Mutant = mutant }

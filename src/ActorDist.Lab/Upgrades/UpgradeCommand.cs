@@ -50,7 +50,7 @@ internal static class UpgradeCommand
 
             timeline.Verdict(report.Verdict, report.Reason);
             Console.WriteLine(report.ToJson());
-            return report.Verdict == Verdict.Held ? CommandAction.Done : ExitViolated;
+            return report.Verdict switch { Verdict.Held => CommandAction.Done, Verdict.Violated => ExitViolated, _ => CommandAction.NotClean };
         });
     }
 }

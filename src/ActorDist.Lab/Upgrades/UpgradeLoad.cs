@@ -3,6 +3,8 @@ using System.Diagnostics;
 using System.Text.Json.Nodes;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
+using ActorDist.Testbed.Requests;
+using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Upgrades;
 
@@ -16,7 +18,6 @@ internal sealed class UpgradeLoad(Stopwatch clock)
     private const string Name = "upgrade";
     private const int Workers = 4;
     private const int ResendEvery = 10;
-    private const int MaxGroupSize = 1000;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(40);
     private static readonly TimeSpan TryTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan GiveUpAfter = TimeSpan.FromSeconds(60);
@@ -28,13 +29,17 @@ internal sealed class UpgradeLoad(Stopwatch clock)
             ["register"] = _ => (HttpMethod.Post, $"v1/registers/{Name}/increment", null),
             ["quorum"] = number => (HttpMethod.Put, $"v1/quorum/{Name}/{number}", new StringContent($"v{number}")),
             ["set"] = number => (HttpMethod.Post, $"v1/crdts/aw-set/{Name}?w=majority", NodeHttp.Json(new { Act = "add", Element = $"e{number}" })),
-            ["request"] = number => (HttpMethod.Put, $"v1/requests/{Name}-{number}", NodeHttp.Json(new { GroupId = Name, Change = 1 })),
+            ["request"] = number => (
+                HttpMethod.Put, $"v1/requests/{Request(number).RequestId}", NodeHttp.Json(new { Request(number).GroupId, Request(number).Change })),
         };
 
     private readonly ConcurrentDictionary<(string Store, int Number), bool> _acknowledged = new();
     private readonly Lock _gate = new();
     private volatile NodeProcess[] _targets = [];
     private int _last;
+
+    /// <summary>Checks the scaling requests.</summary>
+    public Auditor Auditor { get; } = new();
 
     /// <summary>Tries that were not acknowledged: when each was sent and given up, and why.</summary>
     public ConcurrentQueue<(TimeSpan From, TimeSpan To, string Why)> Failures { get; } = new();
@@ -58,7 +63,7 @@ internal sealed class UpgradeLoad(Stopwatch clock)
             {
                 var number = Interlocked.Increment(ref _last);
                 foreach (var store in Stores.Keys)
-                    await ChangeAsync(store, number);
+                    await (store is "request" ? ScaleAsync(number) : ChangeAsync(store, number));
                 await Task.Delay(Pause, CancellationToken.None);
             }
         },
@@ -81,20 +86,18 @@ internal sealed class UpgradeLoad(Stopwatch clock)
         var set = JsonNode.Parse(await TextAsync(node, $"v1/crdts/aw-set/{Name}?r=majority", cancellation))?["value"] as JsonArray ?? [];
         missing.AddRange(numbers["set"].Select(number => $"e{number}").Except(set.Select(element => $"{element}"), StringComparer.Ordinal)
             .Select(element => $"{node.Name}: element {element} of the set"));
-        var executed = (await node.Client.EffectsAsync(cancellation, $"{Name}-")).Select(effect => effect.RequestId);
-        missing.AddRange(numbers["request"].Select(number => $"{Name}-{number}").Except(executed, StringComparer.Ordinal).Select(id => $"{node.Name}: request {id}"));
+        var recorded = await node.Client.EffectsAsync(cancellation);
+        missing.AddRange(numbers["request"].Select(Request).Except(recorded).Select(request => $"{node.Name}: the record of {request.RequestId}"));
         foreach (var number in numbers["request"].Where(number => number % ResendEvery == node.Spec.Number))
         {
             if (await TryAsync(node, "request", number) is { } failure)
                 missing.Add($"{node.Name}: the result of request {number}: {failure}");
         }
 
-        var state = JsonNode.Parse(await TextAsync(node, $"v1.0/default/groups/{Name}/state", cancellation));
-        var (size, expected) = ((int?)state?["group"]?["desiredCapacity"], Math.Min(numbers["request"].Count(), MaxGroupSize));
-        if (size != expected)
-            missing.Add($"{node.Name}: the group has size {size} instead of {expected}");
         return missing;
     }
+
+    private static ScalingRequest Request(int number) => Workload.Audited(seed: 1, groups: 2, number - 1);
 
     private static async Task<string> TextAsync(NodeProcess node, string route, CancellationToken cancellation)
     {
@@ -102,7 +105,10 @@ internal sealed class UpgradeLoad(Stopwatch clock)
         return reply.Status == 404 ? "" : reply.BodyText;
     }
 
-    private async Task ChangeAsync(string store, int number)
+    private Task ScaleAsync(int number) => Auditor.SendAsync(
+        Request(number), () => ChangeAsync("request", number), () => _targets.Shuffle().First().Client, CancellationToken.None);
+
+    private async Task<OperationOutcome> ChangeAsync(string store, int number)
     {
         var began = clock.Elapsed;
         for (var attempt = number; ; attempt++)
@@ -121,6 +127,7 @@ internal sealed class UpgradeLoad(Stopwatch clock)
         _acknowledged[(store, number)] = true;
         lock (_gate)
             Longest = TimeSpan.FromTicks(Math.Max(Longest.Ticks, (clock.Elapsed - began).Ticks));
+        return OperationOutcome.Ok;
     }
 
     /// <returns>Why it was not acknowledged; null where it was.</returns>

@@ -1,5 +1,6 @@
 using ActorDist.Lab.Demo;
 using ActorDist.Testbed.Processes;
+using Checked = ActorDist.Verification.Judgements.Verdict;
 
 namespace ActorDist.Lab.Upgrades;
 
@@ -69,15 +70,19 @@ internal sealed class UpgradeRun(ClusterHome home, DemoTimeline timeline)
         var missing = new List<string>();
         foreach (var node in home.Nodes)
             missing.AddRange(await load.MissingAsync(node, cancellation));
+        var audit = await load.Auditor.FinishAsync(home.Nodes, home.Cloud, cancellation);
+        timeline.Event("audited", audit.Totals);
+        var gap = audit.Judgement.Verdict == Checked.Unknown ? audit.Judgement.Sentence : null;
         var isOfRestart = load.Failures.ToLookup(failure => _restarts.Exists(restart => failure.To >= restart.From && failure.From <= restart.To));
         foreach (var (_, at, why) in load.Failures.Take(20))
             timeline.Event(at, "failed", why);
         var reason = missing.Count > 0 ? $"{missing.Count} acknowledged changes are missing, first {missing[0]}"
+            : audit.Judgement.Verdict == Checked.Violated ? audit.Judgement.Sentence
             : isOfRestart[false].FirstOrDefault().Why is { } other ? $"a request failed while no node was restarting: {other}"
             : null;
         return new UpgradeReport(
-            reason is null ? Verdict.Held : Verdict.Violated,
-            reason,
+            reason is not null ? Verdict.Violated : gap is not null ? Verdict.Unknown : Verdict.Held,
+            reason ?? gap,
             _restarts.Count,
             load.Acknowledged,
             isOfRestart[true].Count(),

@@ -11,9 +11,5 @@ internal sealed class ForgottenIds(IEffectStore own) : IEffectStore
 
     public Task<EffectWrite> WriteAsync(ScalingEffect effect) => own.WriteAsync(effect with { RequestId = $"{effect.RequestId}{Try}{Guid.NewGuid():N}" });
 
-    public async Task<EffectPage> ListAsync(string after, int limit)
-    {
-        var page = await own.ListAsync(after, limit);
-        return page with { Effects = [.. page.Effects.Select(effect => effect with { RequestId = effect.RequestId.Split(Try)[0] })] };
-    }
+    public Task<EffectPage> ListAsync(string after, int limit) => own.ListAsync(after, limit);
 }

@@ -73,6 +73,9 @@ internal sealed record GroupHandle(string Tenant, string Id, string Name, IReadO
     public string Key => $"{Tenant}/{Id}";
 }
 
+/// <summary>A group as a node returned it. <c>Key</c> is TENANT/ID, as in the cloud's ledger.</summary>
+internal sealed record SeenGroup(string Key, GroupStateView State);
+
 /// <summary>What a group has and should have.</summary>
 /// <param name="ActiveCapacity">Servers that are up and stay.</param>
 /// <param name="DesiredCapacity">How many there should be.</param>

@@ -84,6 +84,22 @@ internal sealed class NodeClient(Uri node)
     public async Task<bool> OwnerAnswersAsync(string requestId, TimeSpan timeout, CancellationToken cancellation) =>
         (await AskAsync($"v1/requests/{Uri.EscapeDataString(requestId)}", timeout, cancellation)).Status is 200 or 404;
 
+    /// <summary>The node that owns a request ID, or null if it did not answer. Nothing is executed.</summary>
+    public async Task<string?> OwnerAsync(string requestId, TimeSpan timeout, CancellationToken cancellation) =>
+        (await AskAsync($"v1/requests/{Uri.EscapeDataString(requestId)}", timeout, cancellation)).Text("owner");
+
+    /// <summary>Reads the group TENANT/NAME or TENANT/ID from a majority of the replicas. Null if it does not exist.</summary>
+    public async Task<SeenGroup?> GroupAsync(string group, CancellationToken cancellation)
+    {
+        var parts = group.Split('/', 2);
+        var route = $"v1.0/{parts[0]}/groups/{Uri.EscapeDataString(parts[1])}";
+        var reply = await AskAsync(route, ReadTimeout, cancellation);
+        if (reply.Status == 404)
+            return null;
+        var found = reply.Read<ManifestBody>(At(route)).Group;
+        return new SeenGroup($"{parts[0]}/{found.Id}", found.State);
+    }
+
     /// <summary>Submits a request once.</summary>
     public async Task<SubmitReply> SubmitAsync(ScalingRequest request, TimeSpan timeout, CancellationToken cancellation)
     {
@@ -101,6 +117,10 @@ internal sealed class NodeClient(Uri node)
         NodeHttp.GetAsync<T>(At(route), timeout, cancellation);
 
     private Uri At(string route) => new(node, route);
+
+    private sealed record ManifestBody(Manifest Group);
+
+    private sealed record Manifest(string Id, GroupStateView State);
 
     private sealed record Overview(IReadOnlyList<Reported> Nodes);
 

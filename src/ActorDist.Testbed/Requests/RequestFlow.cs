@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
+using ActorDist.Verification.Histories;
 
 namespace ActorDist.Testbed.Requests;
 
@@ -32,6 +33,9 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
     /// <summary>How long a request that is sent again is waited for. Where a slow cluster needs longer than this, it is given ever more to do.</summary>
     public TimeSpan RetryTimeout { get; init; } = AttemptTimeout;
 
+    /// <summary>Checks the effect of each request. Null if the requests are only load.</summary>
+    public Auditor? Auditor { get; init; }
+
     /// <summary>The acknowledgements so far, by request ID.</summary>
     public IReadOnlyDictionary<string, Acknowledgement> Acknowledged => _acknowledged;
 
@@ -55,7 +59,18 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
         Parallel.ForEachAsync(
             requests,
             new ParallelOptions { MaxDegreeOfParallelism = Senders, CancellationToken = cancellation },
-            async (request, token) => await SendUntilAnsweredAsync(request, token));
+            async (request, token) => await SendAsync(request, token));
+
+    /// <summary>Sends one request until it is acknowledged, refused or given up.</summary>
+    public Task SendAsync(ScalingRequest request, CancellationToken cancellation)
+    {
+        // The read starts at the node that answered, which is the least likely to be partitioned.
+        NodeClient? last = null;
+        return Auditor?.SendAsync(request, AttemptAsync, () => Interlocked.Exchange(ref last, null) ?? NextTarget(), cancellation)
+            ?? AttemptAsync();
+
+        Task<OperationOutcome> AttemptAsync() => SendUntilAnsweredAsync(request, () => last = NextTarget(), cancellation);
+    }
 
     /// <summary>
     /// Lets requests out one by one with a gap between them; at once when <paramref name="hurry"/> is done. The first gaps are shorter, so that some fall into
@@ -94,24 +109,26 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
         return answer;
     }
 
-    private async Task SendUntilAnsweredAsync(ScalingRequest request, CancellationToken cancellation)
+    private async Task<OperationOutcome> SendUntilAnsweredAsync(ScalingRequest request, Func<NodeClient> nextNode, CancellationToken cancellation)
     {
         var giveUpAt = clock.Elapsed + GiveUpAfter;
-        var pause = FirstPause;
+        var (pause, notDone) = (FirstPause, OperationOutcome.Failed);
         for (var timeout = AttemptTimeout; ; timeout = RetryTimeout)
         {
             var sentAt = clock.Elapsed;
-            var reply = await NextTarget().SubmitAsync(request, timeout, cancellation);
+            var reply = await nextNode().SubmitAsync(request, timeout, cancellation);
+            if (reply.Outcome == SubmitOutcome.Unknown)
+                notDone = OperationOutcome.Unknown;
             switch (reply.Outcome)
             {
                 case SubmitOutcome.Executed:
                     Accept(request, reply, sentAt);
-                    return;
+                    return OperationOutcome.Ok;
                 case SubmitOutcome.Refused:
                     _wrongAnswers.Enqueue($"{request.RequestId} was refused: {reply.Error}");
-                    return;
+                    return OperationOutcome.Failed;
                 case SubmitOutcome.Failed or SubmitOutcome.Unknown when clock.Elapsed >= giveUpAt:
-                    return;
+                    return notDone;
             }
 
             Interlocked.Increment(ref _retries);

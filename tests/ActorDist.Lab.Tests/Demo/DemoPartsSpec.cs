@@ -51,7 +51,7 @@ public sealed class DemoPartsSpec
         using var json = JsonDocument.Parse(report.ToJson());
         Assert.Equal(
             "nodes requests acknowledged executed duplicates lost shardsMoved unreachableSeconds downedSeconds takeoverSeconds verdict startSeconds evidenceSeconds "
-            + "groups scalings serversCreated serversDeleted",
+            + "groups scalings serversCreated serversDeleted serversRequested serversInGroups serversInCloud interrupted",
             string.Join(' ', json.RootElement.EnumerateObject().Select(property => property.Name)));
         Assert.Equal("held", json.RootElement.GetProperty("verdict").GetString());
         Assert.DoesNotContain('\n', report.ToJson());
@@ -75,6 +75,7 @@ public sealed class DemoPartsSpec
     [InlineData("--groups 101", "--groups must be 0 to 100")]
     [InlineData("--kill n6", "the cluster has n1 to n5")]
     [InlineData("--kill web --nodes 4", "the cluster has n1 to n4")]
+    [InlineData("--mutant nobody", "'nobody'")]
     [InlineData("--seed x", "'x'")]
     public void Should_refuse_options_that_it_cannot_follow(string options, string error) => Assert.Contains(
         DemoCommand.Create().Parse(options).Errors, e => e.Message.Contains(error, StringComparison.Ordinal));

@@ -1,7 +1,10 @@
 using ActorDist.Lab.Demo;
 using ActorDist.Lab.Demo.Groups;
 using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Requests;
+using ActorDist.Verification.Judgements;
 using Xunit;
+using Verdict = ActorDist.Lab.Demo.Verdict;
 
 namespace ActorDist.Lab.Tests.Demo;
 
@@ -15,7 +18,9 @@ public sealed class DemoVerdictSpec
     {
         Requests = [First, Second, Third],
         Acknowledged = ["r1", "r2", "r3"],
-        Survivors = [Survivor("n1", First, Second, Third), Survivor("n2", First, Second, Third)],
+        Audit = Audited(Judgement.Held("exactly-once", "", new HistorySize(3, 0))),
+        Recorded = [First, Second, Third],
+        Interrupted = 1,
         WrongAnswers = [],
         Repeated = 3,
         KillObserved = true,
@@ -27,7 +32,7 @@ public sealed class DemoVerdictSpec
 
     private static readonly Dictionary<string, DemoEvidence> ShowNothing = new(StringComparer.Ordinal)
     {
-        ["no survivor"] = Clean with { Survivors = [] },
+        ["interrupted no request"] = Clean with { Interrupted = 0 },
         ["killed process was not observed"] = Clean with { KillObserved = false },
         ["held no shard"] = Clean with { ShardsOfVictim = 0 },
         ["some shards did not answer"] = Clean with { Takeover = null },
@@ -35,7 +40,7 @@ public sealed class DemoVerdictSpec
         ["repeated"] = Clean with { Repeated = 0 },
         ["not acknowledged despite retries: r2"] = Clean with { Acknowledged = ["r1", "r3"] },
         ["group-1: k2 was never"] = Clean with { Groups = [new GroupLedger(null, "group-1: k2 was never acknowledged", 5, 2)] },
-        ["n2 lacks r3"] = Clean with { Survivors = [Survivor("n1", First, Second, Third), Survivor("n2", First, Second)] },
+        ["No request was acknowledged"] = Clean with { Audit = new ScalingAudit().Result() },
     };
 
     public static TheoryData<string> RunsThatShowNothing => [.. ShowNothing.Keys];
@@ -47,7 +52,7 @@ public sealed class DemoVerdictSpec
 
         Assert.Equal(Verdict.Held, verdict.Verdict);
         Assert.Null(verdict.Reason);
-        Assert.Equal(3, verdict.Executed);
+        Assert.Equal(0, verdict.Lost);
     }
 
     [Theory]
@@ -72,10 +77,10 @@ public sealed class DemoVerdictSpec
     [Fact]
     public void Should_name_the_acknowledged_requests_that_no_survivor_holds()
     {
-        var verdict = DemoVerdict.Judge(Clean with { Survivors = [Survivor("n1", First), Survivor("n2", First, Third)] });
+        var verdict = DemoVerdict.Judge(Clean with { Recorded = [First, Third] });
 
         Assert.Equal(Verdict.Violated, verdict.Verdict);
-        Assert.Equal(["r2"], verdict.Lost);
+        Assert.Equal(1, verdict.Lost);
         Assert.Equal("acknowledged and lost: r2", verdict.Reason);
     }
 
@@ -85,59 +90,19 @@ public sealed class DemoVerdictSpec
         var verdict = DemoVerdict.Judge(Clean with
         {
             Acknowledged = ["r1"],
-            Survivors = [Survivor("n1", First)],
+            Recorded = [First],
         });
 
-        Assert.Empty(verdict.Lost);
+        Assert.Equal(0, verdict.Lost);
         Assert.Equal(Verdict.Unknown, verdict.Verdict);
     }
 
     [Fact]
-    public void Should_name_the_request_that_a_survivor_lists_twice()
+    public void Should_be_violated_by_a_wrong_size_although_every_record_is_right()
     {
-        var verdict = DemoVerdict.Judge(Clean with { Survivors = [Survivor("n1", First, First, Second, Third)] });
+        var audit = Audited(Judgement.Violated("exactly-once", "wrong-size", "web had size 2", [], new HistorySize(3, 0)));
 
-        Assert.Equal(Verdict.Violated, verdict.Verdict);
-        Assert.Equal(["r1"], verdict.Duplicates);
-    }
-
-    [Fact]
-    public void Should_find_an_effect_that_counts_twice_in_the_sum_alone()
-    {
-        var twice = Clean.Survivors[0] with { Groups = [new GroupView("web", 3, 3), new GroupView("api", 4, 1)] };
-
-        var verdict = DemoVerdict.Judge(Clean with { Survivors = [twice] });
-
-        Assert.Equal(Verdict.Violated, verdict.Verdict);
-        Assert.Contains("n1 counts 3 servers from 3 requests in group web", verdict.Reason, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void Should_find_a_group_that_is_not_summed_at_all()
-    {
-        var without = Clean.Survivors[0] with { Groups = [new GroupView("web", 1, 2)] };
-
-        Assert.Contains("is missing group api", DemoVerdict.Judge(Clean with { Survivors = [without] }).Reason, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void Should_find_an_effect_that_is_not_what_was_sent()
-    {
-        var verdict = DemoVerdict.Judge(Clean with { Survivors = [Survivor("n1", First, Second, Third with { Change = 5 })] });
-
-        Assert.Equal(Verdict.Violated, verdict.Verdict);
-        Assert.Contains("n1 holds r3 as api +5; it was sent as api +4", verdict.Reason, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void Should_find_an_effect_that_was_never_sent()
-    {
-        var stranger = new ScalingRequest("r9", "web", 1);
-
-        Assert.Contains(
-            "n1 holds r9, which was never sent",
-            DemoVerdict.Judge(Clean with { Survivors = [Survivor("n1", First, Second, Third, stranger)] }).Reason,
-            StringComparison.Ordinal);
+        Assert.Equal(new DemoVerdict(Verdict.Violated, "web had size 2", 0), DemoVerdict.Judge(Clean with { Audit = audit }));
     }
 
     [Fact]
@@ -152,17 +117,10 @@ public sealed class DemoVerdictSpec
     [Fact]
     public void Should_say_violated_even_where_the_run_showed_little_else()
     {
-        var verdict = DemoVerdict.Judge(Clean with { KillObserved = false, Takeover = null, Survivors = [Survivor("n1", First)] });
+        var verdict = DemoVerdict.Judge(Clean with { KillObserved = false, Takeover = null, Recorded = [First] });
 
         Assert.Equal(Verdict.Violated, verdict.Verdict);
     }
 
-    private static SurvivorState Survivor(string name, params ScalingRequest[] effects) => new(
-        name,
-        effects,
-        [
-            .. effects.DistinctBy(effect => effect.RequestId, StringComparer.Ordinal)
-                .GroupBy(effect => effect.GroupId, StringComparer.Ordinal)
-                .Select(group => new GroupView(group.Key, group.Sum(effect => effect.Change), group.Count())),
-        ]);
+    private static AuditResult Audited(Judgement judgement) => new(judgement, 5, 5, 5, 0, 0);
 }

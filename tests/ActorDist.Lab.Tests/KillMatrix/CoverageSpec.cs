@@ -17,7 +17,7 @@ public sealed class CoverageSpec
     public void Should_show_every_mutant_to_somebody_that_there_is() => Assert.All(KillMatrixCommand.Mutants, mutant =>
     {
         Assert.NotEmpty(mutant.Catchers);
-        Assert.Empty(mutant.Catchers.Except([.. Experiments, ReplicaMutant.Simulation], StringComparer.Ordinal));
+        Assert.Empty(mutant.Catchers.Except([.. Experiments, ReplicaMutant.Simulation, NodeMutant.Demo], StringComparer.Ordinal));
     });
 
     [Fact]

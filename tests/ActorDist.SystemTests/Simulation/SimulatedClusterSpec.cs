@@ -57,6 +57,20 @@ public sealed class SimulatedClusterSpec : SimulationTest
         Assert.True(File.Exists((string?)runs[1]["report"]));
     }
 
+    [Theory]
+    [FullTier]
+    [InlineData(null)]
+    [InlineData("apply-twice")]
+    [InlineData("retry-applies-again")]
+    public async Task A_kill_under_scaling_requests_is_violated_only_if_groups_repeat_them(string? mutant)
+    {
+        var plan = Blackout with { Workloads = ["requests"], Faults = [new(ClusterFault.Kill, At: 2, For: 1, ["n2"])], Think = 0.4, Mutant = mutant };
+
+        var run = await SimulateAsync([], mutant is null ? 0 : 1, "--plan", await SaveAsync(plan));
+
+        Assert.Equal(mutant is not null, $"{run["reason"]}".Contains("but its acknowledged requests added up to", StringComparison.Ordinal));
+    }
+
     [Fact]
     [FullTier]
     public async Task A_violation_in_a_batch_replays_and_hides_no_later_seed()

@@ -20,7 +20,7 @@ internal sealed class EtcdScalingRun(ISystemUnderTest etcd, ScalingLoad load, IP
             member.Address, new GrpcChannelOptions { HttpHandler = DoorConnection.Handler(), DisposeHttpClient = true })),
     ];
 
-    private readonly (long Revision, int Size)[] _groups = new (long, int)[load.Groups];
+    private readonly (long Revision, int Size)[] _groups = new (long, int)[load.Groups + 1];
     private readonly Lock _gate = new();
     private long _transactions;
 

@@ -16,7 +16,7 @@ internal sealed class NodeScalingRun(NodeSystem nodes, ScalingLoad load, IProgre
 
     private readonly NodeConnection[] _connections = [.. nodes.Members.Select(member => new NodeConnection(member.Address))];
     private readonly Uri _http = nodes.HttpOf(nodes.Members[0]);
-    private readonly GroupHandle[] _groups = new GroupHandle[load.Groups];
+    private readonly GroupHandle[] _groups = new GroupHandle[load.Groups + 1];
 
     public void Dispose() => Array.ForEach(_connections, connection => connection.Dispose());
 

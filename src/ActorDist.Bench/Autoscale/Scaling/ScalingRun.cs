@@ -1,22 +1,26 @@
 using ActorDist.Bench.Registers;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Memory;
+using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
+using ActorDist.Testbed.Requests;
 using ActorDist.Verification.Histories;
+using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Bench.Autoscale.Scaling;
 
 /// <summary>
-/// Each client adds a server to a random group and removes it a few requests later. No group reaches a limit, so every request changes
-/// its group. After each window, the groups' sizes must match the acknowledged requests.
+/// Each client adds a server to a random group and removes it a few requests later. A <see cref="ScalingAudit"/> checks the sizes after
+/// each window. Errors could cancel within a window, so during the warm-up one more client reads a group of its own after each request.
 /// </summary>
 internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IProgress<string> progress) : IWorkloadRun<ScalingLoad>
 {
     private const int ServersPerClient = 3;
     private const int CheckedGroups = 100;
+    private const int ReadAttempts = 10;
 
     private readonly Queue<int>[] _added = [.. Enumerable.Range(0, load.Clients).Select(_ => new Queue<int>())];
-    private bool _isClean = true;
+    private readonly ScalingAudit _audit = new();
     private long _measured;
     private double? _operations = 0;
 
@@ -26,11 +30,18 @@ internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IP
     /// <summary>The most private memory of any member at the end of a window.</summary>
     public long PrivateBytes { get; private set; }
 
+    private IEnumerable<int> Checked => Enumerable.Range(0, Math.Min(load.Groups, CheckedGroups)).Append(load.Groups);
+
     public async Task PrepareAsync(CancellationToken cancellation)
     {
         progress.Report($"creating {load.Groups} groups");
-        await AutoscaleCluster.ForEachAsync(Enumerable.Range(0, load.Groups), CreateAsync, cancellation);
-        for (var stored = (await RunAsync(TimeSpan.Zero, load.WarmUp, cancellation)).Done; stored < load.Stored;)
+        await AutoscaleCluster.ForEachAsync(Enumerable.Range(0, load.Groups + 1), CreateAsync, cancellation);
+        // An empty group would ignore a repeated removal.
+        foreach (var group in Checked)
+            await SendAsync(client: 0, group, change: 1, cancellation);
+        var warmUp = RunAsync(TimeSpan.Zero, load.WarmUp, cancellation);
+        await Task.WhenAll(warmUp, AuditEachRequestAsync(warmUp, cancellation));
+        for (var stored = (await warmUp).Done; stored < load.Stored;)
         {
             progress.Report($"{stored} of {load.Stored} requests stored");
             var meter = await RunAsync(TimeSpan.Zero, load.Window, cancellation);
@@ -44,13 +55,10 @@ internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IP
         var meter = await RunAsync(warmUp, load.Window, cancellation);
         _operations += await OperationsAsync(cancellation) - before;
         _measured += meter.Done;
-        for (var group = 0; _isClean && group < Math.Min(load.Groups, CheckedGroups); group++)
-        {
-            var (expected, size) = (_added.Sum(groups => groups.Count(one => one == group)), await SizeAsync(group, cancellation));
-            if (size != expected)
-                throw new ClusterException($"Group {group} of {system.Name} has size {size}, but its requests add up to {expected}.");
-        }
-
+        foreach (var group in Checked)
+            await CheckAsync(group, cancellation);
+        if (_audit.Result().Judgement is { Verdict: not Verdict.Held } audit)
+            throw new ClusterException($"The audit of {system.Name} did not pass: {audit.Sentence}");
         return Measurement.Of(meter, load.Window);
     }
 
@@ -74,12 +82,48 @@ internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IP
     {
         var added = _added[client];
         var (group, change) = added.Count < ServersPerClient ? (Random.Shared.Next(load.Groups), 1) : (added.Dequeue(), -1);
-        if (change > 0)
+        var reply = await SendAsync(client, group, change, cancellation);
+        if (change > 0 && reply.Outcome == OperationOutcome.Ok)
             added.Enqueue(group);
-        var reply = await ScaleAsync(client, Random.Shared.GetHexString(32), group, change, cancellation);
-        if (reply.Outcome != OperationOutcome.Ok)
-            _isClean = false;
         return reply;
+    }
+
+    private async Task AuditEachRequestAsync(Task until, CancellationToken cancellation)
+    {
+        for (var change = 1; !until.IsCompleted; change = -change)
+        {
+            if ((await SendAsync(client: 0, load.Groups, change, cancellation)).Outcome != OperationOutcome.Ok)
+                return;
+            await CheckAsync(load.Groups, cancellation);
+        }
+    }
+
+    private async Task<DoorReply> SendAsync(int client, int group, int change, CancellationToken cancellation)
+    {
+        var id = Random.Shared.GetHexString(32);
+        if (group >= CheckedGroups && group != load.Groups)
+            return await ScaleAsync(client, id, group, change, cancellation);
+        var request = new ScalingRequest(id, $"group-{group}", change);
+        _audit.Sent(request);
+        var reply = await ScaleAsync(client, id, group, change, cancellation);
+        _audit.Ended(request, reply.Outcome);
+        return reply;
+    }
+
+    private async Task CheckAsync(int group, CancellationToken cancellation)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                await _audit.ReadAsync($"group-{group}", () => SizeAsync(group, cancellation));
+                return;
+            }
+            catch (HttpRequestException) when (attempt < ReadAttempts)
+            {
+                // A cold node under full load may time out.
+            }
+        }
     }
 }
 

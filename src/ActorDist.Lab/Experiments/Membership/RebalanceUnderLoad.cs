@@ -2,8 +2,6 @@ using System.Diagnostics;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Testbed.Requests;
-using ActorDist.Verification.Histories;
-using ActorDist.Verification.Workloads.Effects;
 using Judged = ActorDist.Verification.Judgements.Verdict;
 
 namespace ActorDist.Lab.Experiments.Membership;
@@ -34,11 +32,11 @@ internal sealed class RebalanceUnderLoad : IClusterExperiment
     /// <inheritdoc/>
     public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
     {
-        var flow = new RequestFlow([.. cluster.Nodes.Select(node => node.Client)], Stopwatch.StartNew());
-        var load = new SteadyRequests(flow, Workload.Of(cluster.Seed, MostRequests));
+        var auditor = new Auditor();
+        var flow = new RequestFlow([.. cluster.Nodes.Select(node => node.Client)], Stopwatch.StartNew()) { Auditor = auditor };
+        var load = new SteadyRequests(flow, [.. Workload.Audited(cluster.Seed, groups: 16).Take(MostRequests)]);
         var moves = new ShardMoves(cluster);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        var called = cluster.Run.Now;
         List<(string Phase, int Acknowledged, int Moved)> phases = [];
         var sending = load.RunAsync(stop.Token, cancellation);
         try
@@ -79,15 +77,13 @@ internal sealed class RebalanceUnderLoad : IClusterExperiment
         var requests = load.Sent;
         var again = await AskAgainAsync(cluster, [.. requests.Where(request => flow.Acknowledged.ContainsKey(request.RequestId)).Take(AskedAgain)], cancellation);
         cluster.Run.Phase("judging");
-        var asked = requests.Select(request => new EffectRequest(
-            request.RequestId, 0, called, flow.Acknowledged.ContainsKey(request.RequestId) ? OperationOutcome.Ok : OperationOutcome.Unknown)).ToList();
-        var effects = (await cluster.Nodes[0].Client.EffectsAsync(cancellation))
-            .Select(effect => new Effect(effect.RequestId, cluster.Run.Now, $"{effect.GroupId} changed by {effect.Change}")).ToList();
-        var judgement = new ExactlyOnceJudge().Judge(asked, effects);
-        cluster.Say("judged", judgement.Sentence);
+        var audit = await auditor.FinishAsync([.. cluster.Nodes.Where(node => node.State == NodeState.Running)], cloud: null, cancellation);
+        var judgement = audit.Judgement;
+        cluster.Say("audited", $"{audit.Totals}. {judgement.Sentence}");
         (string, long)[] counts =
         [
-            ("requests", requests.Count), ("acknowledged", flow.Acknowledged.Count), ("executed", effects.Count), ("tries again", flow.Retries), ("asked again and acknowledged again", again),
+            ("requests", requests.Count), ("acknowledged", flow.Acknowledged.Count), ("executed", flow.Acknowledged.Count - audit.Lost + audit.Repeated),
+            ("tries again", flow.Retries), ("asked again and acknowledged again", again),
             ("tries certainly not executed", flow.Failed), .. phases.Select(each => ($"acknowledged while {each.Phase}", (long)each.Acknowledged)),
             .. phases.Select(each => ($"shards moved while {each.Phase}", (long)each.Moved)),
         ];

@@ -36,7 +36,9 @@ internal sealed class DoubleExecution : IClusterExperiment
     /// <inheritdoc/>
     public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
     {
-        var (requests, naive) = (Workload.Of(cluster.Seed, Requests), new NaiveOwners(cluster.Run));
+        // Two requests per group, so that all can be open at once.
+        var requests = Workload.Audited(cluster.Seed, Requests / 2).Take(Requests).ToList();
+        var (naive, auditor) = (new NaiveOwners(cluster.Run), new Auditor());
         cluster.Run.Phase("partition");
         await cluster.BreakAsync(
             new LinkFault.Partition(Three, Two), $"partition {Names.Of(Three)} / {Names.Of(Two)}", cancellation);
@@ -46,6 +48,7 @@ internal sealed class DoubleExecution : IClusterExperiment
         var called = cluster.Run.Now;
         foreach (var request in requests)
         {
+            auditor.Audit.Sent(request);
             foreach (var view in views)
                 naive.Submit(request, view);
         }
@@ -61,30 +64,25 @@ internal sealed class DoubleExecution : IClusterExperiment
         foreach (var node in cluster.Nodes)
             await UntilSuspectsAsync(cluster, node.Name, [], cancellation);
         var settled = await Task.WhenAll(requests.Select(request => SettleAsync(cluster, request, cancellation)));
-        var (asked, effects) = (
-            requests.Zip(settled).Select(pair => new EffectRequest(pair.First.RequestId, 0, called, pair.Second)).ToList(), new List<Effect>());
-        foreach (var effect in await cluster.Node(Right).Client.EffectsAsync(cancellation))
-            effects.Add(new Effect(effect.RequestId, cluster.Run.Now, $"{effect.GroupId} changed by {effect.Change}"));
-        var capacity = (await cluster.Node(Left).Client.GroupsAsync(cancellation)).Sum(group => group.Capacity);
-        var wanted = requests.Where((_, i) => settled[i] == OperationOutcome.Ok).Sum(request => request.Change);
-        cluster.Say("settled", $"{settled.Count(each => each == OperationOutcome.Ok)} requests acknowledged in the end, {effects.Count} effects, servers changed by {capacity}");
+        foreach (var (request, outcome) in requests.Zip(settled))
+            auditor.Audit.Ended(request, outcome);
 
         cluster.Run.Phase("judging");
-        var judge = new ExactlyOnceJudge();
-        var decided = judge.Judge(asked, effects);
-        var undecided = judge.Judge(asked, naive.Effects);
+        var audit = await auditor.FinishAsync(cluster.Nodes, cloud: null, cancellation);
+        var (decided, acknowledged) = (audit.Judgement, settled.Count(each => each == OperationOutcome.Ok));
+        cluster.Say("settled", $"{acknowledged} requests acknowledged in the end; {audit.Totals}");
+        var undecided = new ExactlyOnceJudge().Judge(
+            [.. requests.Zip(settled, (request, outcome) => new EffectRequest(request.RequestId, 0, called, outcome))], naive.Effects);
         cluster.Say("registers", decided.Sentence);
         cluster.Say("membership", undecided.Sentence);
         (string, long)[] counts =
         [
             ("requests", Requests), ("executed at the majority in the partition", left), ("executed at the minority in the partition", right),
-            ("acknowledged in the end", settled.Count(each => each == OperationOutcome.Ok)), ("effects decided by registers", effects.Count),
-            ("effects of owners by membership", naive.Effects.Count), ("servers changed by", capacity),
+            ("acknowledged in the end", acknowledged), ("effects decided by registers", acknowledged - audit.Lost + audit.Repeated),
+            ("effects of owners by membership", naive.Effects.Count), ("servers changed by", audit.Actual),
         ];
         return decided.Verdict == Judged.Violated ? Finding.Violated(decided.Sentence, counts)
             : right > 0 ? Finding.Violated($"the minority acknowledged {right} requests in the partition", counts)
-            : Array.TrueForAll(settled, each => each == OperationOutcome.Ok) && capacity != wanted
-                ? Finding.Violated($"the requests add up to a change of {wanted} servers, but the capacity changed by {capacity}", counts)
             : left == 0 ? Finding.Unknown("nothing was executed in the partition", counts)
             : decided.UnknownOperations > 0
                 ? Finding.Unknown($"{decided.UnknownOperations} requests still had an unknown outcome after the heal", counts)

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Processes;
 using ActorDist.Testbed.Requests;
 
 namespace ActorDist.Lab.Stage.Steps;
@@ -16,7 +17,8 @@ internal static class ShardingSteps
     {
         const int Requests = 200;
         var (timeline, victim, observer) = (cluster.Timeline, cluster.Last, cluster.Lab.Node(cluster.First));
-        var (requests, flow) = (Workload.Of(cluster.Lab.Seed, Requests), new RequestFlow([observer.Client], Stopwatch.StartNew()));
+        var (requests, auditor) = (Workload.Audited(cluster.Lab.Seed, groups: 8).Take(Requests).ToList(), new Auditor());
+        var flow = new RequestFlow([observer.Client], Stopwatch.StartNew()) { Auditor = auditor };
         var (shards, isDead) = (new Dictionary<string, string[]>(StringComparer.Ordinal), false);
         timeline.Caption($"Each square is a shard, which owns a share of the request IDs. {Requests} requests are executed.");
         await SampleAsync(cluster.Stop);
@@ -44,13 +46,18 @@ internal static class ShardingSteps
         isDead = false;
         await cluster.UntilAsync("the shards are balanced again", IsBalanced);
         await cluster.UntilHealthyAsync();
-        var effects = await observer.Client.EffectsAsync(cluster.Stop, $"demo-{cluster.Lab.Seed}-");
-        var kept = requests.Intersect(effects).Count();
-        return flow.Acknowledged.Count < Requests ? Finding.Unknown($"Only {flow.Acknowledged.Count} of {Requests} requests were acknowledged.")
-            : Finding.Of(
-                kept == Requests,
-                $"{victim}'s {orphans.Length} shards ran elsewhere within {failover:0.0} s, it got {shards[victim].Length} back after its restart, "
-                + $"and {kept} of {Requests} acknowledged requests survived.");
+        // A retry would make up for a lost request, so the groups are read both before and after the retries.
+        await auditor.FinishAsync(cluster.Lab.Nodes, cloud: null, cluster.Stop);
+        var retries = new RequestFlow([observer.Client], Stopwatch.StartNew());
+        await retries.SendAsync(requests.ToAsyncEnumerable(), cluster.Stop);
+        var audit = await auditor.FinishAsync(cluster.Lab.Nodes, cluster.Lab.Cloud, cluster.Stop);
+        var answered = Math.Min(flow.Acknowledged.Count, retries.Acknowledged.Count);
+        var finding = answered < Requests ? Finding.Unknown($"Only {answered} of {Requests} requests were acknowledged.") : Finding.Held() with
+        {
+            Summary = $"{victim}'s {orphans.Length} shards ran elsewhere within {failover:0.0} s, it got {shards[victim].Length} back after its restart, "
+                + $"and {Requests} requests for {audit.Requested} servers, each sent twice, created {audit.InCloud}.",
+        };
+        return finding.Given(audit);
 
         bool IsVictim(string node) => string.Equals(node, victim, StringComparison.Ordinal);
 
@@ -73,56 +80,59 @@ internal static class ShardingSteps
     public static async Task<Finding> RemoveTwoAsync(StepCluster cluster)
     {
         const int Servers = 10, Change = -2, Sends = 3;
-        const string Chart = "Servers in the simulated cloud", Without = "retried without an ID", With = "retried with one ID";
-        var timeline = cluster.Timeline;
+        const string Chart = "Servers in the simulated cloud", Without = "retried with new IDs", With = "retried with one ID";
+        var (timeline, auditor, sent) = (cluster.Timeline, new Auditor(), new HashSet<ScalingRequest>());
         timeline.Caption($"Two scaling groups grow to {Servers} servers each.");
         timeline.Bar(Chart, Without, 0);
         timeline.Bar(Chart, With, 0);
-        var groups = await Task.WhenAll(GrowAsync("no-id", Without), GrowAsync("with-id", With));
+        await Task.WhenAll(ScaleAsync(cluster.First, Without, Servers, "grow-1"), ScaleAsync(cluster.First, With, Servers, "grow-2"));
         await cluster.SpeakerAsync("Remove two, with retries");
-        timeline.Caption("A client that misses the reply retries on other nodes. Each copy looks like a new request.");
-        var careless = await RemoveAsync(groups[0], Without, id: null);
+        timeline.Caption("A client that misses the reply retries on other nodes. Each copy has a new ID, so it is a new request.");
+        var (careless, _) = await RemoveAsync(Without, id: null);
         await cluster.SpeakerAsync("Repeat with a request ID");
         timeline.Caption("Now every copy has the same ID. All reach one owner, which executes the request once.");
-        var careful = await RemoveAsync(groups[1], With, "42");
+        var (careful, owners) = await RemoveAsync(With, "42");
         return Finding.Of(
-            careful == -Change && careless == -Change * Sends,
-            $"Sent {Sends} times, \"remove two\" deleted {careless} servers without a request ID and {careful} with one, according to the cloud's ledger.");
+                careful == -Change && careless == -Change * Sends,
+                $"Sent {Sends} times, \"remove two\" deleted {careless} servers with new IDs and {careful} with one ID, which {owners} owned.")
+            .Given(await auditor.FinishAsync(cluster.Lab.Nodes, cluster.Lab.Cloud, cluster.Stop));
 
-        GroupClient Groups(string node) => new(cluster.Lab.Node(node).Spec.Http, "talk");
-
-        async Task<GroupHandle> GrowAsync(string name, string bar)
+        async Task<(int Deleted, string Owners)> RemoveAsync(string bar, string? id)
         {
-            var group = await Groups(cluster.First).CreateAsync($"{name}-{cluster.Lab.Seed}", Servers, [Servers, Change], $"{cluster.Key}-{name}", cluster.Stop);
-            await ScaleAsync(cluster.First, group, Servers, $"grow-{name}", bar);
-            return group;
-        }
-
-        async Task<int> RemoveAsync(GroupHandle group, string bar, string? id)
-        {
-            foreach (var node in cluster.Nodes[..Sends])
+            var (left, answering) = (Servers, new SortedSet<string>(StringComparer.Ordinal));
+            foreach (var (i, node) in cluster.Nodes[..Sends].Index())
             {
-                var left = await ScaleAsync(node, group, Change, id ?? node, bar);
-                timeline.Holds(node, id is null ? "no ID" : $"ID {id}", "remove two");
-                timeline.Reply("Requests", node, id is null ? "remove two" : $"remove two, ID {id}", $"{left} left", highlight: left < Servers + Change);
+                var (copy, began) = (id ?? $"{i + 1}", timeline.Now);
+                (left, var owner) = await ScaleAsync(node, bar, Change, copy);
+                answering.Add(owner);
+                if (!string.Equals(node, owner, StringComparison.Ordinal))
+                    timeline.Add(new Mark(began, MarkKind.Message, node, owner, $"ID {copy}", Until: timeline.Now));
+                foreach (var each in cluster.Nodes)
+                    timeline.Holds(each, string.Equals(each, owner, StringComparison.Ordinal) ? $"owns ID {copy}" : "");
+                timeline.Reply("Requests", node, $"remove two, ID {copy}", $"owner {owner}: {left} left", highlight: left < Servers + Change);
             }
 
-            return (await cluster.Lab.Cloud.Client.LedgerAsync(group.Key, cluster.Stop)).Count(entry => entry.Action is "deleted");
+            return (Servers - left, Names.Of(answering));
         }
 
-        async Task<int> ScaleAsync(string node, GroupHandle group, int change, string id, string bar)
+        async Task<(int Servers, string Owner)> ScaleAsync(string node, string bar, int change, string id)
         {
-            await cluster.UntilAsync(
-                $"{node} scales {group.Name}",
-                async () => (await Groups(node).ExecuteAsync(group, change, $"{cluster.Key}-{id}", Timeout, cluster.Stop)).Outcome == SubmitOutcome.Executed);
-            var (desired, servers) = ((await Groups(node).StateAsync(group, cluster.Stop)).DesiredCapacity, 0);
-            await cluster.UntilAsync($"{group.Name} has {desired} servers", async () =>
+            var request = new ScalingRequest($"{cluster.Key}-{id}", $"talk/{(bar is With ? "one-id" : "new-ids")}-{cluster.Lab.Seed}", change);
+            var client = cluster.Lab.Node(node).Client;
+            var flow = new RequestFlow([client], Stopwatch.StartNew()) { Auditor = sent.Add(request) ? auditor : null };
+            await flow.SendAsync(request, cluster.Stop);
+            if (!flow.Acknowledged.TryGetValue(request.RequestId, out var answer))
+                throw new ClusterException($"{node} did not acknowledge request {request.RequestId}.");
+            var servers = 0;
+            if (await client.GroupAsync(request.GroupId, cluster.Stop) is not { } group)
+                return (servers, answer.By);
+            await cluster.UntilAsync($"{request.GroupId} has {group.State.DesiredCapacity} servers", async () =>
             {
                 var ledger = await cluster.Lab.Cloud.Client.LedgerAsync(group.Key, cluster.Stop);
                 timeline.Bar(Chart, bar, servers = ledger.Sum(entry => entry.Action switch { "created" => 1, "deleted" => -1, _ => 0 }));
-                return servers == desired;
+                return servers == group.State.DesiredCapacity;
             });
-            return servers;
+            return (servers, answer.By);
         }
     }
 

@@ -1,0 +1,4 @@
+using System.Runtime.CompilerServices;
+
+[assembly: InternalsVisibleTo("actordist-mutant")]
+[assembly: InternalsVisibleTo("actordist-sim")]

@@ -1,0 +1,106 @@
+using System.Diagnostics;
+using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Processes;
+using ActorDist.Testbed.Requests;
+
+namespace ActorDist.Lab.Demo;
+
+/// <summary>
+/// Freezes a node at the worst moment for a crash: a group has applied one of its requests, and the outcome is not recorded. That moment
+/// lasts about a millisecond, so this sends the node a burst of extra requests, pauses it, looks through a survivor, and retries on a miss.
+/// </summary>
+/// <param name="victim">The node to freeze.</param>
+/// <param name="witness">A survivor.</param>
+/// <param name="flow">Sends the extra requests to survivors.</param>
+internal sealed class KillTiming(NodeProcess victim, NodeClient witness, RequestFlow flow)
+{
+    private const int Burst = 8;
+    private const int MaxAttempts = 30;
+    private const int MaxLookups = 2000;
+    private static readonly TimeSpan LookupTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxSpread = TimeSpan.FromSeconds(2);
+
+    /// <summary>The number of extra requests.</summary>
+    public int Sent { get; private set; }
+
+    /// <summary>Ends when the last burst has its answers.</summary>
+    public Task Sending { get; private set; } = Task.CompletedTask;
+
+    /// <summary>Returns the IDs of the requests that the pause caught. If there are none, the node is still running.</summary>
+    public async Task<IReadOnlyList<string>> FreezeAsync(CancellationToken cancellation)
+    {
+        var spread = TimeSpan.Zero;
+        for (var attempt = 0; attempt <= MaxAttempts; attempt++)
+        {
+            var prefix = $"timed-{attempt:D2}-";
+            var burst = await OwnedRequestsAsync(prefix, cancellation);
+            if (burst.Length < Burst)
+                return [];
+            var before = await SizesAsync(burst, cancellation);
+            Send(burst, spread, cancellation);
+
+            // The first burst creates the groups, and the second measures how long a request takes on this machine.
+            if (attempt < 2)
+            {
+                await Sending;
+                spread = burst.Select(request => flow.Acknowledged.GetValueOrDefault(request.RequestId))
+                    .Min(answer => answer?.At - answer?.SentAt) ?? MaxSpread;
+                continue;
+            }
+
+            await victim.PauseAsync(cancellation);
+            var (applied, caught) = await LookAsync(burst, before, prefix, cancellation);
+            // One record could still be on its way to the replicas, so the first attempts require two requests.
+            if (caught.Length >= (attempt < MaxAttempts / 3 ? 2 : 1))
+                return caught;
+            await victim.ResumeAsync(cancellation);
+            await Sending;
+            spread = applied > caught.Length || spread > MaxSpread ? spread * 0.6 : spread * 1.5;
+        }
+
+        return [];
+    }
+
+    /// <summary>Spaces the requests evenly, so that each is at a different stage when the node is paused.</summary>
+    private void Send(ScalingRequest[] burst, TimeSpan spread, CancellationToken cancellation)
+    {
+        var (clock, sending) = (Stopwatch.StartNew(), new List<Task>());
+        foreach (var request in burst)
+        {
+            sending.Add(flow.SendAsync(request, cancellation));
+            // Timers are too coarse for a fast machine.
+            while (clock.Elapsed < spread * sending.Count / Burst)
+                Thread.Yield();
+        }
+
+        Sent += burst.Length;
+        Sending = Task.WhenAll(sending);
+    }
+
+    private async Task<(int Applied, string[] Unrecorded)> LookAsync(
+        ScalingRequest[] burst, int[] before, string prefix, CancellationToken cancellation)
+    {
+        var after = await SizesAsync(burst, cancellation);
+        var applied = burst.Where((_, i) => after[i] != before[i]).ToList();
+        var recorded = await witness.EffectsAsync(cancellation, prefix);
+        return (applied.Count, [.. applied.Except(recorded).Select(request => request.RequestId).Where(id => !flow.Acknowledged.ContainsKey(id))]);
+    }
+
+    private Task<int[]> SizesAsync(ScalingRequest[] burst, CancellationToken cancellation) =>
+        Task.WhenAll(burst.Select(async request => (await witness.GroupAsync(request.GroupId, cancellation))?.State.DesiredCapacity ?? 0));
+
+    /// <summary>Each request has its own group, whose size then shows whether the request was applied.</summary>
+    private async Task<ScalingRequest[]> OwnedRequestsAsync(string prefix, CancellationToken cancellation)
+    {
+        List<string> owned = [];
+        foreach (var ids in Enumerable.Range(1, MaxLookups).Select(number => $"{prefix}{number}").Chunk(2 * Burst))
+        {
+            var owners = await Task.WhenAll(ids.Select(id => witness.OwnerAsync(id, LookupTimeout, cancellation)));
+            owned.AddRange(ids.Where((_, i) => string.Equals(owners[i], victim.Name, StringComparison.Ordinal)));
+            if (owned.Count >= Burst || Array.TrueForAll(owners, owner => owner is null))
+                break;
+        }
+
+        return [.. owned.Take(Burst).Select((id, i) => new ScalingRequest(id, $"timed/web-{i + 1}", 1))];
+    }
+}
