@@ -56,7 +56,7 @@ internal sealed class ClockSkew : IClusterExperiment
         return lostByRegister.Lost > 0 ? Finding.Violated($"registers lost {lostByRegister.Lost} acknowledged writes", counts)
             : consistent.Verdict == Verdict.Violated ? Finding.Violated($"the registers are not linearizable: {consistent.Sentence}", counts)
             : lost.Acknowledged == 0 || lostByRegister.Acknowledged == 0 ? Finding.Unknown("no later write was acknowledged", counts)
-            : lost.Lost == 0 ? Finding.Unknown("last-write-wins lost nothing", counts)
+            : lost.Lost <= before.Lost ? Finding.Unknown("last-write-wins lost no more with the skewed clock than without it", counts)
             : consistent.Verdict == Verdict.Unknown ? Finding.Unknown($"the registers: {consistent.Sentence}", counts)
             : available.Verdict != Verdict.Violated
                 ? Finding.Unknown($"last-write-wins lost writes, but the checker did not detect it: {available.Sentence}", counts)

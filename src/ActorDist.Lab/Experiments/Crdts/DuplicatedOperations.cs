@@ -51,7 +51,9 @@ internal sealed class DuplicatedOperations : IClusterExperiment
 
         cluster.Run.Phase("settling");
         var twins = await SettledAsync(cluster, ByStates, "twin", counts => counts.All(count => count == acknowledged), cancellation);
-        var sums = await SettledAsync(cluster, ByOperations, "sum", counts => counts[0] == acknowledged && counts[1] > acknowledged && counts[2] < acknowledged, cancellation);
+        await SettledAsync(cluster, ByOperations, "sum", counts => counts[0] == acknowledged && counts[1] > acknowledged && counts[2] < acknowledged, cancellation);
+        // A node that merely lags also counts too little, so it gets time to catch up.
+        var sums = await SettledAsync(cluster, ByOperations, "sum", counts => counts[2] >= acknowledged, cancellation, seconds: 3);
         cluster.Say("counted", $"after {acknowledged} increments, the state-based counter on n1, n2 and n3 is {string.Join(", ", twins)}, "
             + $"and the operation-based one is {string.Join(", ", sums)}");
         (string, long)[] counts =
@@ -68,7 +70,7 @@ internal sealed class DuplicatedOperations : IClusterExperiment
 
     /// <summary>What each node shows once it is as expected, or when that was waited for in vain.</summary>
     private static async Task<long[]> SettledAsync(
-        ExperimentCluster cluster, string type, string name, Func<long[], bool> isExpected, CancellationToken cancellation)
+        ExperimentCluster cluster, string type, string name, Func<long[], bool> isExpected, CancellationToken cancellation, int seconds = 20)
     {
         long[] counts = [];
         await Polling.UntilAsync(
@@ -77,7 +79,7 @@ internal sealed class DuplicatedOperations : IClusterExperiment
                 counts = await Task.WhenAll(cluster.Nodes.Select(async node => await cluster.Crdts(node.Name).CountAsync(type, name, "local", token) ?? 0));
                 return isExpected(counts);
             },
-            TimeSpan.FromSeconds(20),
+            TimeSpan.FromSeconds(seconds),
             TimeSpan.FromMilliseconds(200),
             cancellation);
         return counts;

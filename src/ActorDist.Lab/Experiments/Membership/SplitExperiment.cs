@@ -38,8 +38,8 @@ internal abstract class SplitExperiment : IClusterExperiment
     public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
     {
         var (survivors, losers) = (Survivors(cluster.Nodes), Losers(cluster.Nodes));
-        var requests = Workload.Of(1, Requests);
-        await new RequestFlow([.. cluster.Nodes.Select(node => node.Client)], Stopwatch.StartNew())
+        var (requests, auditor) = (Workload.Audited(seed: 1, groups: 16).Take(Requests).ToList(), new Auditor());
+        await new RequestFlow([.. cluster.Nodes.Select(node => node.Client)], Stopwatch.StartNew()) { Auditor = auditor }
             .SendAsync(requests.ToAsyncEnumerable(), cancellation);
 
         var clock = Stopwatch.StartNew();
@@ -90,7 +90,8 @@ internal abstract class SplitExperiment : IClusterExperiment
                 $"{Names.Of(watch.Living.Select(node => node.Name))} are running but do not form one cluster after "
                 + $"{ExperimentCluster.Patience.TotalSeconds:0} s", [.. counts])
             : !isServed ? Finding.Violated(NotServed, [.. counts])
-            : Finding.Held([.. counts]);
+            : 2 * survivors.Count <= cluster.Nodes.Count ? Finding.Held([.. counts])
+            : Finding.Held([.. counts]).Given(await auditor.FinishAsync(survivors, cloud: null, cancellation));
     }
 
     /// <summary>What is wrong where <see cref="ServesAsync"/> says no.</summary>

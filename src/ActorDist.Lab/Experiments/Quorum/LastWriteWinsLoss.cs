@@ -25,30 +25,35 @@ internal sealed class LastWriteWinsLoss : IClusterExperiment
     public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
     {
         cluster.Say("clocks", $"{Slow} is skewed by {Skew}, while n1 and n3 are accurate");
-        var (latest, lost) = await WriteAsync(cluster, "lww", cancellation);
-        var (kept, missing) = await WriteAsync(cluster, "sets", cancellation);
+        var control = await WriteAsync(cluster, "lww", "n3", cancellation);
+        var (latest, lost) = await WriteAsync(cluster, "lww", Slow, cancellation);
+        var (kept, missing) = await WriteAsync(cluster, "sets", Slow, cancellation);
         (string, long)[] counts =
         [
             ("acknowledged later, last write wins", latest), ("lost by last write wins", lost),
             ("acknowledged later, siblings", kept), ("lost by siblings", missing),
         ];
         return missing > 0 ? Finding.Violated($"{missing} acknowledged writes are missing from the siblings", counts)
-            : kept == 0 || latest == 0 ? Finding.Unknown("no later write was acknowledged", counts)
+            : control.Lost > 0 ? Finding.Violated($"last-write-wins lost {control.Lost} later writes even with accurate clocks", counts)
+            : kept == 0 || latest == 0 || control.Acknowledged == 0 ? Finding.Unknown("no later write was acknowledged", counts)
             : lost == 0 ? Finding.Unknown("last-write-wins lost nothing", counts)
             : Finding.Held(counts);
     }
 
     /// <summary>Puts at the right clock, then, once that is acknowledged, at the slow one; counts what is left of the second.</summary>
-    private static async Task<(int Acknowledged, int Lost)> WriteAsync(ExperimentCluster cluster, string bucket, CancellationToken cancellation)
+    private static async Task<(int Acknowledged, int Lost)> WriteAsync(
+        ExperimentCluster cluster, string bucket, string second, CancellationToken cancellation)
     {
         var (acknowledged, lost) = (0, 0);
         for (var i = 0; i < Keys; i++)
         {
-            var key = $"{bucket}/{i}";
+            var key = $"{bucket}/{second}-{i}";
             var first = await cluster.Quorum("n1").PutAsync(key, "first", "w=2", context: null, cancellation);
             if (!first.IsDone)
                 throw new ClusterException($"a put did not succeed: {first.Error}");
-            if (!(await cluster.Quorum(Slow).PutAsync(key, "second", "w=2", context: null, cancellation)).IsDone)
+            // Accurate clocks order two writes only if they fall in different milliseconds.
+            await Task.Delay(TimeSpan.FromMilliseconds(2), cancellation);
+            if (!(await cluster.Quorum(second).PutAsync(key, "second", "w=2", context: null, cancellation)).IsDone)
                 continue;
             acknowledged++;
             var read = await cluster.Quorum("n3").GetAsync(key, "r=2", cancellation);
@@ -57,7 +62,7 @@ internal sealed class LastWriteWinsLoss : IClusterExperiment
             lost += read.Values.Contains("second", StringComparer.Ordinal) ? 0 : 1;
         }
 
-        cluster.Say(bucket, $"{acknowledged} of {Keys} second writes were acknowledged after the first, and {lost} of them were lost");
+        cluster.Say(bucket, $"{acknowledged} of {Keys} writes on {second} were acknowledged after the first, and {lost} of them were lost");
         return (acknowledged, lost);
     }
 }

@@ -45,8 +45,10 @@ internal sealed class MachinesReplaced : IClusterExperiment
         var missing = 0;
         for (var i = 0; i < Objects; i++)
         {
-            var read = await cluster.Quorum("n1").GetAsync(Key(i), "r=2", cancellation);
-            missing += read.IsAnswered && read.Values.Count == 0 ? 1 : 0;
+            QuorumRead? read = null;
+            await ExperimentCluster.UntilAsync(
+                async token => (read = await cluster.Quorum("n1").GetAsync(Key(i), "r=2", token)).IsAnswered, $"{Key(i)} is read", cancellation);
+            missing += read!.Values is ["kept"] ? 0 : 1;
         }
 
         (string, long)[] counts = [("objects", Objects), ("with all primaries replaced", atRisk), ("lost", missing)];

@@ -53,7 +53,7 @@ internal sealed class Reorder : IClusterExperiment
         var differing = await RegisterOrdersAsync(cluster, cancellation);
         cluster.Say("registers", $"{RegisterRounds} pairs of appends, read at three nodes: {differing} read in different orders");
         (string, long)[] counts = [("pairs", rounds), ("seen in different orders", reordered), ("registers read in different orders", differing)];
-        return differing > 0 ? Finding.Violated($"{differing} registers were read in different orders at different nodes", counts)
+        return differing > 0 ? Finding.Violated($"{differing} registers did not show both appends in one order at all nodes", counts)
             : reordered == 0 ? Finding.Unknown("no pair was seen in different orders, because the writes replicated too quickly", counts)
             : Finding.Held(counts);
     }
@@ -89,7 +89,9 @@ internal sealed class Reorder : IClusterExperiment
             if (appends.Any(append => append.Outcome != OperationOutcome.Ok))
                 throw new ClusterException($"an append to {name} did not succeed");
             var reads = await Task.WhenAll(nodes.Select(node => node.DoAsync(name, RegisterCommand.Get(), cancellation)));
-            differing += reads.Select(read => read.Reply.Value).Distinct(StringComparer.Ordinal).Count() > 1 ? 1 : 0;
+            if (reads.Any(read => read.Outcome != OperationOutcome.Ok))
+                throw new ClusterException($"a read of {name} did not succeed");
+            differing += reads.Select(read => read.Reply.Value).Distinct(StringComparer.Ordinal).ToArray() is ["XY" or "YX"] ? 0 : 1;
         }
 
         return differing;

@@ -52,7 +52,8 @@ internal sealed class FolderPutBack : IClusterExperiment
 
         (string, long)[] counts = [("registers", Registers), ("read", answered), ("forgotten", forgotten), ("copies refused", isRefused ? 1 : 0)];
         return forgotten > 0 ? Finding.Violated($"{forgotten} of {Registers} acknowledged writes were lost", counts)
-            : answered == 0 ? Finding.Unknown("no register could be read", counts)
+            : !isRefused ? Finding.Violated("n3 serves again from the old copy of its directory", counts)
+            : answered < Registers ? Finding.Unknown($"only {answered} of {Registers} registers could be read", counts)
             : Finding.Held(counts);
     }
 
@@ -75,7 +76,7 @@ internal sealed class FolderPutBack : IClusterExperiment
             await cluster.StartAsync("n3", cancellation);
             return false;
         }
-        catch (ClusterException e)
+        catch (ClusterException e) when (cluster.Node("n3").State == NodeState.Ended)
         {
             cluster.Say("refused", e.Message.Split(Environment.NewLine)[^1]);
             return true;

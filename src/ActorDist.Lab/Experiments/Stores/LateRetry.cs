@@ -53,7 +53,8 @@ internal sealed class LateRetry : IClusterExperiment
     {
         var groups = new GroupClient(cluster.Nodes[0].Spec.Http, "acme");
         await groups.CreateAsync("web", most: 1, [], "first web", cancellation);
-        await AskAsync(HttpMethod.Delete, cluster.Nodes[0], "web");
+        if (await AskAsync(HttpMethod.Delete, cluster.Nodes[0], "web") == 404)
+            throw new ClusterException("the first deletion did not find the group 'web', so its retry would test nothing");
         var successor = await groups.CreateAsync("web", most: 1, [], "second web", cancellation);
         cluster.Say(
             "sent again", $"the deletion of the first 'web' returned {await AskAsync(HttpMethod.Delete, cluster.Nodes[^1], "web")}");

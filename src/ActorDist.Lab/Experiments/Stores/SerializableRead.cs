@@ -60,6 +60,7 @@ internal sealed class SerializableRead : IClusterExperiment
             : fresh.Verdict == Verdict.Unknown ? Finding.Unknown($"with linearizable reads: {fresh.Sentence}", counts)
             : old.Verdict != Verdict.Violated ? Finding.Unknown($"with stale reads: {old.Sentence}", counts)
             : ages.Sum(each => each.Stale) == 0 ? Finding.Unknown("no read was provably stale", counts)
+            : ages.TrueForAll(each => each.Stale == 0 || each.Unsaid == each.Reads) ? Finding.Violated("no stale read reported its age", counts)
             : Finding.Held(counts);
     }
 }

@@ -116,7 +116,8 @@ internal static class Anomalies
         var x = await two.ReadAsync(X);
         await one.WriteAsync(X, 12);
         await one.WriteAsync(Y, 18);
-        await one.CommitAsync();
+        if (!await one.CommitAsync())
+            return null;
         var y = await two.ReadAsync(Y);
         if (y is null)
             (x, y) = (await two.ReadAsync(X), await two.ReadAsync(Y));
@@ -133,7 +134,7 @@ internal static class Anomalies
         var isFirstDone = await one.CommitAsync();
         await two.WriteAsync(X, seenByTwo!.Value + 1);
         var areBothDone = await two.CommitAsync() & isFirstDone;
-        return areBothDone && await play.EndAsync(X) is [11];
+        return isFirstDone ? areBothDone && await play.EndAsync(X) is [11] : null;
     }
 
     private static async Task<bool?> WriteSkewAsync(Interleaving play, CancellationToken cancellation)
@@ -146,7 +147,8 @@ internal static class Anomalies
         await two.ReadAsync(Y);
         await one.WriteAsync(X, 11);
         await two.WriteAsync(Y, 21);
-        return await one.CommitAsync() & await two.CommitAsync();
+        // A store that rejects every commit shows no anomaly, and proves nothing.
+        return await one.CommitAsync() ? await two.CommitAsync() : null;
     }
 
     /// <summary>T1 counts the accounts and writes that down; T2 rests on what was written down, and opens another account.</summary>
@@ -161,7 +163,7 @@ internal static class Anomalies
         await two.WriteAsync($"{Directory}new", 0);
         var isOpened = await two.CommitAsync();
         await one.WriteAsync(X, names!.Value);
-        return await one.CommitAsync() & isOpened;
+        return isOpened ? await one.CommitAsync() : null;
     }
 
     /// <summary>Where it is allowed a node answers with what it read not long ago; a slow machine may have forgotten that meanwhile.</summary>

@@ -76,16 +76,27 @@ internal static class ConsensusSteps
         timeline.Caption($"With consensus, {bridge} remembers the first booking and makes the second one fail.");
         var booked = await Task.WhenAll(buyers.Select(async buyer =>
         {
-            await DoAsync(cluster, buyer.Node, RegisterCommand.Put(buyer.Name, ifVersion: 0));
-            var won = string.Equals((await DoAsync(cluster, buyer.Node, RegisterCommand.Get())).Value, buyer.Name, StringComparison.Ordinal);
+            // The retry of a successful write is rejected, so a rejected buyer also looks at the seat.
+            var put = await DoAsync(cluster, buyer.Node, RegisterCommand.Put(buyer.Name, ifVersion: 0));
+            var won = put.Status == RegisterStatus.Ok
+                || string.Equals((await DoAsync(cluster, buyer.Node, RegisterCommand.Get())).Value, buyer.Name, StringComparison.Ordinal);
             timeline.Holds(buyer.Node, $"{buyer.Name}: {(won ? "booked" : "rejected")}", "register");
             timeline.Reply(Register, buyer.Node, $"{buyer.Name} books if it is free", won ? "acknowledged" : "rejected", highlight: !won);
             return won ? 1 : 0;
         }));
-        await cluster.HealAsync("The links are healed, but the quorum store's double booking remains.");
-        return Finding.Of(
-            owners.Values.Count == 2 && booked.Sum() == 1,
-            $"With majorities on both sides, the quorum store sold one seat to {owners.Values.Count} buyers and the register sold it to {booked.Sum()}.");
+
+        // Concurrent bookings also collide on a healthy network. This shows that Bob owed his majority to the bridge.
+        await cluster.SpeakerAsync("Take the bridge away");
+        await cluster.Lab.BreakAsync(new LinkFault.Partition([bridge], cluster.Minority), $"{bridge} loses Bob's side", cluster.Stop);
+        timeline.Holds(bridge, "");
+        timeline.Caption($"Without {bridge}, Bob's side is a minority, and could not have booked.");
+        var hasMajority = await cluster.ReachesAsync(cluster.Last, "quorum");
+        timeline.Holds(cluster.Last, hasMajority ? "majority" : "no majority");
+        await cluster.HealAsync("The double booking remains. Any two buyers who both reach a majority can cause one.");
+        timeline.Holds(cluster.Last, "");
+        return hasMajority ? Finding.Violated($"{cluster.Last} read from a majority even without the bridge.") : Finding.Of(
+            owners.Values is ["Ada", "Bob"] && booked.Sum() == 1,
+            $"Only {bridge} gave both sides a majority. The quorum store sold one seat to {owners.Values.Count} buyers, and the register to {booked.Sum()}.");
     }
 
     public static async Task<Finding> LocalReadAsync(StepCluster cluster)

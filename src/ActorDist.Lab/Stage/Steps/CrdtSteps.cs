@@ -3,6 +3,7 @@ using ActorDist.Lab.Nemeses.Links;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Links;
+using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Stage.Steps;
@@ -19,13 +20,18 @@ internal static class CrdtSteps
         LinkFault[] chain = [.. nodes[..^2].Select((node, i) => new LinkFault.Partition([node], nodes[(i + 2)..]))];
         await cluster.Lab.Faults.BeginAsync(new BrokenLinks(chain, "Each node reaches only its neighbours in a chain"), cluster.Stop);
         timeline.Caption($"Only a chain of links is left. {nodes[0]} gets an update, and nodes gossip with random peers.");
+        if (await cluster.ReachesAsync(nodes[0], r: "3"))
+            return Finding.Unknown($"{nodes[0]} still reaches more than its neighbour, so the update would need no relay.");
         timeline.Pace(0.3);
         var began = timeline.Now;
         await ChangeAsync(cluster, nodes[0], "add", "news");
         var previous = began;
         foreach (var (hop, node) in nodes.Index())
         {
-            await cluster.UntilAsync($"gossip reaches {node}", async () => await ReadAsync(cluster, node) is "news");
+            var hasArrived = await Polling.UntilAsync(
+                async _ => await ReadAsync(cluster, node) is "news", ExperimentCluster.Patience, StepCluster.SampleInterval, cluster.Stop);
+            if (!hasArrived)
+                return Finding.Violated($"The update did not reach {node} within {ExperimentCluster.Patience.TotalSeconds:0} s.");
             // In a chain, the update can only have come from the previous node.
             if (hop > 0)
                 timeline.Add(new Mark(Math.Max(previous, timeline.Now - 0.6), MarkKind.Message, nodes[hop - 1], node, "news", Until: timeline.Now));
@@ -59,7 +65,7 @@ internal static class CrdtSteps
         await cluster.UntilAsync("the replicas converge", async () => (merged = await ShowAsync()).Length == 1);
         cluster.Timeline.Reply(List, "all", "read after the merge", merged[0], highlight: true);
         return Finding.Of(
-            apart.Length == 2 && merged[0] is "eggs, tea",
+            apart is ["tea", "eggs, milk"] && merged[0] is "eggs, tea",
             $"All {cluster.Nodes.Length} replicas merged {{{apart[0]}}} and {{{apart[^1]}}} into {{{merged[0]}}}, from 2 additions and 1 removal.");
 
         async Task ShopAsync(string node, string act, string item, string level = "local")

@@ -46,8 +46,11 @@ internal static class QuorumSteps
         }));
         timeline.Pace(1);
         await cluster.HealAsync("A larger w survives more failures and waits for a slower replica.");
+        if (times[majority - 1] >= 2 * Farthest)
+            return Finding.Unknown($"The majority write took {times[majority - 1]} ms. It waited for every replica, or the machine is too busy.");
+        // Each bound lies halfway between the round trips to two neighbouring replicas.
         return Finding.Of(
-            times.Index().All(each => each.Item >= each.Index * gap),
+            times.Index().All(each => each.Item >= ((2 * each.Index) - 1) * gap) && times[0] < 2 * Farthest,
             $"The write returned after {times[0]} ms with w=1, {times[majority - 1]} ms with a majority and {times[^1]} ms with all {replicas.Length} replicas.");
     }
 
@@ -135,6 +138,8 @@ internal static class QuorumSteps
         var common = (await cluster.GetAsync(cluster.First, key)).Context;
         await cluster.PartitionAsync("Both sides replace pizza. Neither clock includes the other, so the writes are concurrent.");
         var (left, right) = (await PlanAsync(cluster.First, "sushi", "1", common), await PlanAsync(cluster.Last, "tacos", "1", common));
+        if (await cluster.ShowAsync(key, withClocks: true) is not [{ Values: ["sushi"] }, .., { Values: ["tacos"] }])
+            return Finding.Violated("During the partition, a side did not hold exactly its own write.");
         await cluster.HealAsync("The store cannot order the two writes, so it keeps both as siblings.");
         var siblings = await cluster.ConvergedAsync(key, withClocks: true);
         timeline.Reply(List, "all", $"read {Text(siblings)}", $"{siblings.Clock}", highlight: true);

@@ -80,6 +80,10 @@ internal sealed class StepCluster(ClusterHome home, Act act, int seed, Cancellat
         return read with { Values = [.. read.Values.Order(StringComparer.Ordinal)], Clock = clock is null ? null : $"{{{string.Join(", ", clock)}}}" };
     }
 
+    /// <summary>Whether a node gets answers from r replicas right now.</summary>
+    public async Task<bool> ReachesAsync(string node, string r) =>
+        (await Lab.Quorum(node).GetAsync($"tour/{Key}", $"{Everywhere}&r={r}&timeout=1s", stop)).IsAnswered;
+
     /// <summary>Reads a key through every replica with r=1, and draws the answers on the nodes.</summary>
     public Task<QuorumRead[]> ShowAsync(string key, bool withClocks = false) => Task.WhenAll(Nodes.Select(async node =>
     {
