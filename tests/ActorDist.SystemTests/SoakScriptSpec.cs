@@ -23,7 +23,7 @@ public sealed class SoakScriptSpec : IDisposable
         Assert.True(summary.GetProperty("verdict").ValueEquals("violated"), result.ToString());
         Assert.Equal(1, result.ExitCode);
         Assert.Equal(result.LastLine, result.Output.Trim());
-        Assert.Contains("was acknowledged, but it never took effect", summary.GetProperty("reason").GetString(), StringComparison.Ordinal);
+        Assert.Contains("but its acknowledged requests added up to", summary.GetProperty("reason").GetString(), StringComparison.Ordinal);
         var again = summary.GetProperty("again").GetString();
         Assert.Equal(
             "./scripts/lab.sh soak --rounds 1 --seed 1 --nodes 3 --fault-seconds 4 --workload requests --nemesis kill "

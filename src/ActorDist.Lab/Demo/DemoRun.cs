@@ -95,7 +95,8 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
         await Task.WhenAll(traffic, timing.Sending);
         timeline.Event("drained", $"{flow.Acknowledged.Count} of {requests.Count} requests acknowledged, {flow.Retries} retries under the same ID");
         var interrupted = caught.Count(extra.Acknowledged.ContainsKey);
-        timeline.Event("interrupted", $"{interrupted} requests after their group had applied them; new owners answered their retries");
+        if (timing.Sent > 0)
+            timeline.Event("interrupted", $"{interrupted} requests after their group had applied them; new owners answered their retries");
 
         groups?.Finish();
         var scaled = scaling is null ? [] : await scaling;

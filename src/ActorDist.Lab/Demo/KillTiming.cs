@@ -7,7 +7,7 @@ namespace ActorDist.Lab.Demo;
 
 /// <summary>
 /// Freezes a node at the worst moment for a crash: a group has applied one of its requests, and the outcome is not recorded. That moment
-/// lasts about a millisecond, so this sends the node a burst of extra requests, pauses it, looks through a survivor, and retries on a miss.
+/// lasts milliseconds, so this sends the node a burst of extra requests, pauses it, looks through a survivor, and retries on a miss.
 /// </summary>
 /// <param name="victim">The node to freeze.</param>
 /// <param name="witness">A survivor.</param>
@@ -55,7 +55,7 @@ internal sealed class KillTiming(NodeProcess victim, NodeClient witness, Request
                 return caught;
             await victim.ResumeAsync(cancellation);
             await Sending;
-            spread = applied > caught.Length || spread > MaxSpread ? spread * 0.6 : spread * 1.5;
+            spread = applied > Burst / 2 || spread > MaxSpread ? spread * 0.6 : spread * 1.5;
         }
 
         return [];
@@ -80,10 +80,18 @@ internal sealed class KillTiming(NodeProcess victim, NodeClient witness, Request
     private async Task<(int Applied, string[] Unrecorded)> LookAsync(
         ScalingRequest[] burst, int[] before, string prefix, CancellationToken cancellation)
     {
-        var after = await SizesAsync(burst, cancellation);
-        var applied = burst.Where((_, i) => after[i] != before[i]).ToList();
-        var recorded = await witness.EffectsAsync(cancellation, prefix);
-        return (applied.Count, [.. applied.Except(recorded).Select(request => request.RequestId).Where(id => !flow.Acknowledged.ContainsKey(id))]);
+        try
+        {
+            var after = await SizesAsync(burst, cancellation);
+            var applied = burst.Where((_, i) => after[i] != before[i]).ToList();
+            var unrecorded = applied.Except(await witness.EffectsAsync(cancellation, prefix)).Select(request => request.RequestId);
+            return (applied.Count, [.. unrecorded.Where(id => !flow.Acknowledged.ContainsKey(id))]);
+        }
+        catch (HttpRequestException)
+        {
+            // A read that timed out on a busy machine observed nothing, which is a miss.
+            return (0, []);
+        }
     }
 
     private Task<int[]> SizesAsync(ScalingRequest[] burst, CancellationToken cancellation) =>
