@@ -24,6 +24,9 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
 
     private const int AuditedGroups = 24;
 
+    /// <summary>The demo tests the format that <c>actordist init</c> chooses.</summary>
+    private const string InitRecordFormat = "actordist.requests.single-record=on";
+
     /// <summary>How long a server builds: most of the time some group has servers that do.</summary>
     private const string BuildTime = "200ms";
 
@@ -183,7 +186,7 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
     {
         if (options.Mutant is not null && !NodeProcess.HasMutants)
             throw new ClusterException("--mutant requires actordist-mutant, which is not in the packages. Run scripts/demo.sh in a source checkout.");
-        var spec = ClusterSpec.Of(options.Nodes, options.Profile, freePorts: true, options.Settings) with
+        var spec = ClusterSpec.Of(options.Nodes, options.Profile, freePorts: true, [InitRecordFormat, .. options.Settings]) with
         {
             Cloud = options.Groups > 0 ? CloudSpec.Of(freePort: true, BuildTime) : null,
             Mutant = options.Mutant,
