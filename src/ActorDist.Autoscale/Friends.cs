@@ -1,4 +1,0 @@
-using System.Runtime.CompilerServices;
-
-[assembly: InternalsVisibleTo("actordist-mutant")]
-[assembly: InternalsVisibleTo("actordist-sim")]
