@@ -75,6 +75,11 @@ public sealed class RestoredGroupSpec : IAsyncLifetime
         using var http = new HttpClient { BaseAddress = node.Spec.Http, Timeout = RealCluster.Deadline };
         await groups.ExecuteAsync(group, change: 2, "second", RealCluster.Deadline, Cancellation);
         await Eventually.HoldsAsync(async () => (await http.GetStringAsync("v1/doctor", Cancellation)).Contains("on hold", StringComparison.Ordinal));
+
+        // A new group is not on hold. It needs more steps to converge than the recovered group would need to delete a server.
+        var other = await groups.CreateAsync("other", most: 10, [2], "create other", Cancellation);
+        await GrowAsync(groups, other, "first", servers: 2);
+        await GrowAsync(groups, other, "second", servers: 4);
         await groups.ExecuteAsync(group, change: 2, "third", RealCluster.Deadline, Cancellation);
         await _lost.PbmAsync(node, "backup", "finish");
 
