@@ -6,13 +6,13 @@ set -euo pipefail
 shopt -s nullglob
 results=${1:-$(dirname "${BASH_SOURCE[0]}")/../artifacts/test-results/latest}
 if [[ ! -d $results ]]; then
-  sed -n '2,/^set /{s/^# \{0,1\}//p}' "${BASH_SOURCE[0]}"
+  sed -n '2,/^set /{s/^# \{0,1\}//p;}' "${BASH_SOURCE[0]}"
   [[ $results == --help ]] && exit 0 || exit 2
 fi
 
 # Prints a line for each test in xunit's XML report: seconds, result, name, and the reason for a skip.
 tests_of() {
-  tr '\r\n\t' '   ' <"$1" | sed 's/<test /\n&/g' | awk -v OFS='\t' '
+  tr '\r\n\t' '   ' <"$1" | sed $'s/<test /\\\n&/g' | awk -v OFS='\t' '
     function attribute(key) {
       return match($0, " " key "=\"[^\"]*\"") ? substr($0, RSTART + length(key) + 3, RLENGTH - length(key) - 4) : ""
     }

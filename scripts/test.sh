@@ -13,14 +13,16 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-usage() { sed -n '2,/^set /{s/^# \{0,1\}//p}' scripts/test.sh; }
+usage() { sed -n '2,/^set /{s/^# \{0,1\}//p;}' scripts/test.sh; }
 refuse() {
   printf '%s\n\n' "$1" >&2
   usage >&2
   exit 2
 }
 step() { printf '== %s (%ds)\n' "$*" "$SECONDS"; }
+lower() { printf '%s' "$1" | tr '[:upper:]' '[:lower:]'; }
 
+# Arrays are expanded as ${a[@]+"${a[@]}"}, because the bash 3.2 of macOS treats an empty one as unset.
 all=()
 for project in tests/*Tests/*.csproj; do
   all+=("$(basename "$project" .csproj)")
@@ -35,7 +37,8 @@ while [[ $# -gt 0 ]]; do
       ;;
     --install) install=1 ;;
     --shard)
-      [[ ${2:-} =~ ^([1-9][0-9]{0,3})/([1-9][0-9]{0,3})$ && ${BASH_REMATCH[1]} -le ${BASH_REMATCH[2]} ]] ||
+      fraction='^([1-9][0-9]{0,3})/([1-9][0-9]{0,3})$'
+      [[ ${2:-} =~ $fraction && ${BASH_REMATCH[1]} -le ${BASH_REMATCH[2]} ]] ||
         refuse "--shard requires i/n with i from 1 to n, such as 2/4, but got '${2:-}'."
       shard=${BASH_REMATCH[1]} shards=${BASH_REMATCH[2]}
       shift
@@ -51,10 +54,10 @@ while [[ $# -gt 0 ]]; do
       ;;
     -*) refuse "Unknown option $1." ;;
     *)
-      part=${1#ActorDist.}
+      part=actordist.$(lower "${1#ActorDist.}")
       found=
-      for name in "${all[@]}"; do
-        [[ ! ${name,,} =~ ^actordist\."${part,,}"(\.?tests)?$ ]] || found=$name
+      for name in ${all[@]+"${all[@]}"}; do
+        case $(lower "$name") in "$part" | "${part}tests" | "$part.tests") found=$name ;; esac
       done
       [[ -n $found ]] || refuse "Unknown test project '$1'."
       projects+=("$found")
@@ -64,7 +67,7 @@ while [[ $# -gt 0 ]]; do
 done
 [[ -z $shard || $tier == full ]] || refuse "--shard requires --full."
 [[ -n $tier$filter || ${#projects[@]} -gt 0 ]] || tier=default
-[[ ${#projects[@]} -gt 0 ]] || projects=("${all[@]}")
+[[ ${#projects[@]} -gt 0 ]] || projects=(${all[@]+"${all[@]}"})
 
 [[ -z $install ]] || scripts/install-test-tools.sh
 
@@ -76,7 +79,7 @@ step "build"
 if [[ " ${projects[*]} " == *" ActorDist.SystemTests "* ]]; then
   scripts/build-lab.sh --check ActorDist.sln
 else
-  for name in "${projects[@]}"; do
+  for name in ${projects[@]+"${projects[@]}"}; do
     scripts/build-lab.sh --check "tests/$name"
   done
 fi
@@ -100,22 +103,39 @@ esac
 
 # Classes are dealt to the shards in turn, so the tests that share a class fixture stay together.
 if [[ -n $shard ]]; then
-  for name in "${projects[@]}"; do
-    "artifacts/bin/$name/release/$name" --xunit-list classes --no-ansi "${selection[@]}" --ignore-exit-code 8
-  done | sed -nE 's/^ *(ActorDist\.[A-Za-z0-9_.+]+)$/\1/p' | LC_ALL=C sort -u | sed -n "$shard~${shards}p" >"$results/classes.txt"
-  mapfile -t classes <"$results/classes.txt"
+  for name in ${projects[@]+"${projects[@]}"}; do
+    "artifacts/bin/$name/release/$name" --xunit-list classes --no-ansi ${selection[@]+"${selection[@]}"} --ignore-exit-code 8
+  done | sed -nE 's/^ *(ActorDist\.[A-Za-z0-9_.+]+)$/\1/p' | LC_ALL=C sort -u |
+    awk -v shard="$shard" -v shards="$shards" 'NR % shards == shard % shards' >"$results/classes.txt"
+  classes=()
+  while IFS= read -r name; do classes+=("$name"); done <"$results/classes.txt"
   [[ ${#classes[@]} -gt 0 ]] || refuse "Shard $shard/$shards has no tests. Use fewer shards."
   step "shard $shard/$shards: ${classes[*]##*.}"
-  selection+=(--filter-class "${classes[@]}")
+  selection+=(--filter-class ${classes[@]+"${classes[@]}"})
 fi
 
+# Runs a command, and kills it after a number of minutes.
+within() {
+  local deadline=$((SECONDS + $1 * 60))
+  (
+    # The watcher is a child of the process that becomes the command, so Ctrl+C still reaches the command.
+    pid=$(exec sh -c 'echo "$PPID"')
+    while kill -0 "$pid"; do
+      ((SECONDS < deadline)) || kill -TERM "$pid"
+      ((SECONDS < deadline + 30)) || kill -KILL "$pid"
+      sleep 1
+    done >/dev/null 2>&1 &
+    exec "${@:2}"
+  )
+}
+
 run() {
-  local name=$1 status=0 limit=120m options=("${selection[@]}" "${@:2}")
+  local name=$1 status=0 limit=120 with_actors='Autoscale|Cluster|Node' options=(${selection[@]+"${selection[@]}"} "${@:2}")
   # In these projects, the classes named "Spec" start actor systems.
-  [[ $tier != fast || ! $name =~ (Autoscale|Cluster|Node) ]] || options+=(--filter-not-class '*Spec')
+  [[ $tier != fast || ! $name =~ $with_actors ]] || options+=(--filter-not-class '*Spec')
   # Exit code 8 means that no test matched. Only the default tier has tests in every project.
-  if [[ $tier == default ]]; then limit=20m; else options+=(--ignore-exit-code 8); fi
-  timeout --foreground --kill-after 30s "$limit" "artifacts/bin/$name/release/$name" --progress off --no-ansi --long-running 600 \
+  if [[ $tier == default ]]; then limit=20; else options+=(--ignore-exit-code 8); fi
+  within "$limit" "artifacts/bin/$name/release/$name" --progress off --no-ansi --long-running 600 \
     --results-directory "$results" --report-xunit-xml --report-xunit-xml-filename "$name.xml" "${options[@]}" 2>&1 || status=$?
   echo "$status" >"$results/$name.status"
 }
@@ -127,19 +147,21 @@ run_quietly() {
 # Two projects run at a time. Those that start whole clusters run alone afterwards, because their nodes need the cores.
 step "tests"
 alone=()
-for name in "${projects[@]}"; do
-  if [[ $name =~ (SystemTests|Testbed) ]]; then
+for name in ${projects[@]+"${projects[@]}"}; do
+  if [[ $name == *SystemTests || $name == *Testbed* ]]; then
     [[ $tier == fast ]] || alone+=("$name")
     continue
   fi
   while [[ $(jobs -rp | wc -l) -ge 2 ]]; do
-    wait -n
+    sleep 0.2
   done
   run_quietly "$name" &
 done
 wait
-for name in "${alone[@]}"; do
-  run "$name" --output Detailed | tee "$results/$name.log" | sed -unE 's/^(passed|failed|skipped) ActorDist\./   \1 /p'
+for name in ${alone[@]+"${alone[@]}"}; do
+  run "$name" --output Detailed | tee "$results/$name.log" | while IFS= read -r line; do
+    case ${line%% ActorDist.*} in passed | failed | skipped) echo "   ${line/ActorDist./}" ;; esac
+  done
   step "$name finished"
 done
 

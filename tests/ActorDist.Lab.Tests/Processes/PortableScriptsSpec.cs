@@ -3,10 +3,10 @@ using Xunit;
 
 namespace ActorDist.Lab.Tests.Processes;
 
-/// <summary>The scripts of the demo and the tutorials must run with the bash 3.2 and BSD tools of macOS.</summary>
+/// <summary>The scripts of the demo, the tutorials and the default tests must run with the bash 3.2 and BSD tools of macOS.</summary>
 public sealed class PortableScriptsSpec
 {
-    private static readonly string[] Scripts = ["demo.sh", "cluster.sh", "lab.sh", "pbm", "build-lab.sh", "precompile.sh", "try-packages.sh"];
+    private static readonly string[] Scripts = ["demo.sh", "cluster.sh", "lab.sh", "pbm", "build-lab.sh", "precompile.sh", "try-packages.sh", "test.sh", "test-report.sh"];
 
     [Theory]
     [InlineData(@"\b(mapfile|readarray|coproc|wait -n|(declare|local) -[An])\b|\$\{\w+(,|\^)|&>>|\|&", "requires bash 4")]
@@ -14,7 +14,7 @@ public sealed class PortableScriptsSpec
     [InlineData(@"\$\? -gt 128", "read returns 1 after a timeout in bash 3.2")]
     [InlineData(@"=~ [^$]", "keep the pattern in a variable, because bash versions parse it differently")]
     [InlineData(@"sed .*/p\}", "BSD sed requires a semicolon before }")]
-    [InlineData(@"(?<!-)\b(realpath|readlink -f|nproc|timeout -|setsid|xargs -r|sed -i|grep -P|stat -c|date -d|paste -sd,\))", "GNU only")]
+    [InlineData(@"(?<!-)\b(realpath|readlink -f|nproc|timeout -|setsid|xargs -r|sed -[iu]|grep -P|stat -c|date -d|paste -sd,\))", "GNU only")]
     public void Should_avoid_constructs_that_fail_on_macOS(string pattern, string reason) => Assert.All(Scripts, script =>
     {
         var text = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "../../../../scripts", script));
