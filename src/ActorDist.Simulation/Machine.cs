@@ -44,7 +44,7 @@ internal sealed class Machine(string name)
         Disk.Remount();
         HasPower = true;
         Network.Retransmit();
-        _process = new SimulatedProcess(this);
+        _process = new SimulatedProcess(this) { Variables = { ["HOME"] = CreateHome() } };
         Scheduler.After(TimeSpan.Zero, _process, new Action(() => _ = RunAsync(main)));
     }
 
@@ -85,6 +85,16 @@ internal sealed class Machine(string name)
     {
         Kill();
         Crashed(exception);
+    }
+
+    /// <summary>Keys that a program generates follow from the seed, so they must never reach the user's real home folder.</summary>
+    private string CreateHome()
+    {
+        var home = $"{Simulator.WorkingDirectory}/homes/{name}";
+        // Environment.GetFolderPath returns nothing for a folder that does not exist.
+        Directory.CreateDirectory($"{home}/.local/share");
+        Directory.CreateDirectory($"{home}/.config");
+        return home;
     }
 
     private async Task RunAsync(Func<Task> main)

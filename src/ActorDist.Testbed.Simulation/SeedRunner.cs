@@ -78,11 +78,15 @@ internal static class SeedRunner
             start.Environment["DOTNET_STARTUP_HOOKS"] = $"{host}:{typeof(SeedRunner).Assembly.Location}".TrimStart(':');
             if (request.WaitsForDebugger)
                 start.Environment["DOTNET_EnableDiagnostics"] = "1";
-            // Applications expect appsettings.json and other content in their working directory.
+            // Applications expect appsettings.json and other content in their working directory. They may write to it, so it is a copy.
             foreach (var entry in Directory.GetFileSystemEntries(AppContext.BaseDirectory)
                 .Where(each => Path.GetExtension(each) is not (".dll" or ".pdb") && !folder.StartsWith($"{each}/", StringComparison.Ordinal)))
             {
-                File.CreateSymbolicLink(Path.Combine(start.WorkingDirectory, Path.GetFileName(entry)), entry);
+                var copy = Path.Combine(start.WorkingDirectory, Path.GetFileName(entry));
+                if (File.Exists(entry))
+                    File.Copy(entry, copy);
+                else if (Path.GetFileName(entry) is not ("runtimes" or "TestResults"))
+                    Folders.Copy(entry, copy);
             }
         }
     }

@@ -210,7 +210,8 @@ public sealed partial class TestedCluster : IAsyncDisposable
             var left = time - clock.Elapsed;
             if (left > TimeSpan.Zero)
                 await Task.Delay(wait < left ? wait : left);
-            return clock.Elapsed < time;
+            // A delay is rounded down to milliseconds, so the clock may stop just short of the deadline.
+            return wait < left && clock.Elapsed < time;
         }
     }
 

@@ -52,11 +52,13 @@ internal sealed class PrivateRuntime
         // Each collection scans the stacks of all simulated threads, so fewer are faster. This is 128 MiB in hexadecimal.
         start.Environment.TryAdd("DOTNET_GCgen0size", "8000000");
         // Settings from the caller's environment would make a seed mean different things to different people.
-        foreach (var name in start.Environment.Keys.Where(IsSetting).ToList())
+        foreach (var name in start.Environment.Keys.Where(name => IsSetting(name) || OverridesHome(name)).ToList())
             start.Environment.Remove(name);
         start.WorkingDirectory = Directory.CreateDirectory(Path.Combine(folder, $"disks-{Guid.NewGuid():N}")).FullName;
         try
         {
+            // For native libraries, which do not see the home folders of the simulated machines.
+            start.Environment["HOME"] = Simulator.WorkingDirectory;
             configure?.Invoke(start);
             using var process = Process.Start(start)!;
             await using var kill = cancellation.Register(process.Kill);
@@ -71,6 +73,8 @@ internal sealed class PrivateRuntime
         }
 
         static bool IsSetting(string name) => name.Split('_') is ["OTEL", ..] or ["ACTORDIST", not "SIMULATION", ..];
+
+        static bool OverridesHome(string name) => name.Split('_') is ["XDG", ..] or ["LOCALAPPDATA" or "APPDATA" or "USERPROFILE"];
     }
 
     private ProcessStartInfo StartInfo(long seed, IEnumerable<string> arguments) => new(Path.Combine(_root, "dotnet"), arguments)

@@ -36,6 +36,16 @@ internal static class ProcessHooks
         Scheduler.Block(on: null, Timeout.InfiniteTimeSpan);
     }
 
+    [Hook("System.Environment::FailFast(String)")]
+    [Hook("System.Environment::FailFast(String,Exception)")]
+    public static void FailFast(string? message)
+    {
+        if (Scheduler.Current.Id == 0)
+            Simulator.Stop($"The test called Environment.FailFast: {message}");
+        Console.WriteLine($"Process terminated. {message}");
+        Exit(code: 134);
+    }
+
     [Hook("System.Diagnostics.Process::Start()", "System.Diagnostics.Process", Before = true)]
     public static void RejectStart(Process process) =>
         throw Simulator.Reject($"Process.Start({process.StartInfo.FileName}) would leave the simulation.");
