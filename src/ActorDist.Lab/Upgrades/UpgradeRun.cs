@@ -1,4 +1,5 @@
 using ActorDist.Lab.Demo;
+using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using Checked = ActorDist.Verification.Judgements.Verdict;
 
@@ -63,6 +64,12 @@ internal sealed class UpgradeRun(ClusterHome home, DemoTimeline timeline)
         _restarts.Add((began, timeline.Clock.Elapsed + Aftermath));
         timeline.Event(began, "restarted", $"{name}, ready again after {(timeline.Clock.Elapsed - began).TotalSeconds:0.0} s");
         await Task.Delay(Aftermath + Between, cancellation);
+        if (!await Polling.UntilAsync(IsRepairedAsync, TimeSpan.FromMinutes(2), TimeSpan.FromSeconds(1), cancellation))
+            throw new ClusterException($"The register replicas still differ two minutes after the restart of {name}.");
+
+        // Replicas cannot be compared with a version that has no repair.
+        async Task<bool> IsRepairedAsync(CancellationToken token) =>
+            await RepairReport.ReadAsync(home.Node(name).Spec.Http, token) is var replicas && (replicas.Count < Nodes || replicas.All(each => each.Value));
     }
 
     private async Task<UpgradeReport> JudgeAsync(UpgradeLoad load, CancellationToken cancellation)
