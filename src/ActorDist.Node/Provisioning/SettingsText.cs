@@ -45,7 +45,7 @@ internal static class SettingsText
           takeover.hello-port = 4054
           # Replication traffic between nodes, with mutual TLS.
           registers.stream-port = 4055
-          # One register per scaling request. This rules out a rollback to be13fe2.
+          # One register per scaling request. This rules out a rollback to 0.1.635.
           requests.single-record = {{(isAdded ? "off" : "on")}}
         }
 
