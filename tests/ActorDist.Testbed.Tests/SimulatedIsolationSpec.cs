@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.DataProtection;
-using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
 namespace ActorDist.Testbed.Tests;
@@ -12,22 +10,17 @@ public sealed class SimulatedIsolationSpec
     public async Task Each_node_has_a_temporary_home_folder_that_survives_a_restart()
     {
         List<string> homes = [];
-        await using var cluster = await TestedCluster.StartAsync(2, (services, _) =>
+        await using var cluster = await TestedCluster.StartAsync(2, (_, node) =>
         {
             homes.Add(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile));
             Assert.StartsWith($"{Environment.CurrentDirectory}/", homes[^1], StringComparison.Ordinal);
             Assert.StartsWith(homes[^1], Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData), StringComparison.Ordinal);
-            services.AddLogging().AddDataProtection();
+            File.AppendAllText(Path.Combine(homes[^1], "starts"), node.Name);
         });
-        var secret = ProtectorOf(cluster.First).Protect("cart");
         await cluster.KillAsync("n1");
         await cluster.StartAsync("n1");
 
-        Assert.Equal("cart", ProtectorOf(cluster.First).Unprotect(secret));
-        Assert.Equal(2, homes.Distinct(StringComparer.Ordinal).Count());
-        Assert.NotEmpty(Directory.GetFiles(Environment.CurrentDirectory, "key-*.xml", SearchOption.AllDirectories));
-
-        static IDataProtector ProtectorOf(TestedNode node) => ((HostedNode)node).Services.GetDataProtector("test");
+        Assert.Equal(["n1n1", "n2", "n1n1"], homes.Select(home => File.ReadAllText(Path.Combine(home, "starts"))), StringComparer.Ordinal);
     }
 
     [SimulatedFact]

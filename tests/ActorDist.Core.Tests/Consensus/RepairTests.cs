@@ -32,7 +32,7 @@ public sealed class RepairTests
         Assert.InRange(Status(3).Backlog, 30, 41);
         _cluster.RunUntil(() => Status(3).Peers[0].CompleteAt is not null);
 
-        Assert.Equal([null, .. Enumerable.Repeat("old", 9), .. Enumerable.Repeat("new", 40)], Keys.Select(key => Stored(3, key)));
+        Assert.Equal([null, .. Enumerable.Repeat("old", 9), .. Enumerable.Repeat("new", 40)], Keys.Select(key => Stored(3, key)), StringComparer.Ordinal);
         Assert.Equal(41, Status(3).Repaired);
         Assert.Equal(isAnotherDown, _cluster.Sent.Exists(sent => sent.Message is Prepare));
         Assert.DoesNotContain(Keys[5], _cluster.Sent.Select(sent => sent.Message).OfType<Difference>().SelectMany(m => m.Page.Registers).Select(r => r.Key));
