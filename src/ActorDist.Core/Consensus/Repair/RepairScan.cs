@@ -10,7 +10,7 @@ namespace ActorDist.Core.Consensus;
 internal sealed class RepairScan(IReplicaPort port, Acceptor acceptor, RepairPages disk, ReplicaOptions options, uint peers) : IInternalClient
 {
     /// <summary>The pause after a page leaves most of the time to clients. It grows with the work that the page caused.</summary>
-    private const int ShortestPause = 10, CopiesPerMillisecond = 12, WriteBacksPerMillisecond = 4;
+    private const int ShortestPause = 20, CopiesPerMillisecond = 4, WriteBacksPerMillisecond = 3;
 
     private readonly Dictionary<int, Page> _pages = [];
     private readonly HashSet<RegisterKey> _collected = [];
