@@ -50,6 +50,20 @@ public sealed class RepairTests
     }
 
     [Fact]
+    public void ADigest_CoversAHashThatItHasPassed_ButNotOneAhead()
+    {
+        Ballot first = new(1, Id(1), 1), second = first.Next();
+        var digest = new RegisterDigest(buckets: 1);
+        digest.Build(new RecordPage<RegisterKey, RegisterRecord>(1, 1, _ => 0));
+        digest.Changed(Key, Ballot.None, first);
+        digest.Changed(Key, first, second);
+        digest.ForgetOldHashes();
+
+        Assert.True(digest.Covers(0, RegisterDigest.HashOf(Key, first)));
+        Assert.False(digest.Covers(0, RegisterDigest.HashOf(Key, second.Next())));
+    }
+
+    [Fact]
     public void AWriteThatOneDiskLost_IsRestoredFromItsLastCopy()
     {
         _cluster[1].IsUp = false;

@@ -31,7 +31,8 @@ internal sealed class Fingerprint
     {
         switch (value)
         {
-            case null or Delegate or ReplicaOptions or Outbox:
+            // Repair is off in the search, so its state never changes.
+            case null or Delegate or ReplicaOptions or Outbox or ReplicaRepair or RegisterDigest:
                 _text.Append('~');
                 return;
             case string or IFormattable or bool or char or Ballot or ReplicaId or RegisterKey:
