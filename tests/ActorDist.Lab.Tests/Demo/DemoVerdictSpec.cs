@@ -33,6 +33,7 @@ public sealed class DemoVerdictSpec
     private static readonly Dictionary<string, DemoEvidence> ShowNothing = new(StringComparer.Ordinal)
     {
         ["interrupted no request"] = Clean with { Interrupted = 0 },
+        ["2 requests have an unknown outcome"] = Clean with { Audit = Audited(Judgement.Held("exactly-once", "", new HistorySize(5, 2))) },
         ["killed process was not observed"] = Clean with { KillObserved = false },
         ["held no shard"] = Clean with { ShardsOfVictim = 0 },
         ["some shards did not answer"] = Clean with { Takeover = null },
