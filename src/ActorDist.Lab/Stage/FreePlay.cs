@@ -23,7 +23,7 @@ internal sealed class FreePlay(ClusterHome home, ILinks links, OperationFeed fee
     public const string Name = "free-play";
 
     /// <summary>What is to be shown.</summary>
-    public const string Claim = "Whatever you break, the registers stay linearizable; the quorum store stays available instead.";
+    public const string Claim = "Whatever you break, the registers stay linearizable.";
 
     /// <summary>A few operations a second at each node: enough to see, and to judge minutes of them at once.</summary>
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(500);

@@ -14,9 +14,6 @@ internal sealed class LongAway : IClusterExperiment
     private const int Second = 2;
     private static readonly TimeSpan Remembered = TimeSpan.FromSeconds(6);
 
-    /// <summary>Until the others have pruned what a node counted that has gone.</summary>
-    private static readonly TimeSpan Pruned = TimeSpan.FromSeconds(5);
-
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
     /// <inheritdoc/>
@@ -52,7 +49,8 @@ internal sealed class LongAway : IClusterExperiment
         await cluster.KillAsync("n1", cancellation);
         await cluster.StartAsync("n1", cancellation);
         await ChangeAsync("n2", "orset", "colours", new CrdtAct("remove", "blue"), "majority");
-        await Task.Delay(Pruned + Remembered + Remembered, cancellation);
+        await UntilPrunedAsync(cluster, "n1", cancellation);
+        await Task.Delay(Remembered + Remembered, cancellation);
         await cluster.StartAsync("n3", cancellation);
         if (await OtherAsync(First) is { } afterOne)
             return Finding.Violated($"after a long outage of n3, {afterOne}");
@@ -61,7 +59,7 @@ internal sealed class LongAway : IClusterExperiment
         // n3 is the first to go, and what it counted is moved: the others must still know that when all come back.
         await ChangeAsync("n3", "pncounter", "likes", new CrdtAct("inc", By: Second));
         await cluster.KillAsync("n3", cancellation);
-        await Task.Delay(Pruned, cancellation);
+        await UntilPrunedAsync(cluster, "n3", cancellation);
         await Task.WhenAll(cluster.KillAsync("n1", cancellation), cluster.KillAsync("n2", cancellation));
         await Task.Delay(Remembered + Remembered, cancellation);
         await Task.WhenAll(cluster.Nodes.Select(node => cluster.StartAsync(node.Name, cancellation)));
@@ -106,4 +104,24 @@ internal sealed class LongAway : IClusterExperiment
             return null;
         }
     }
+
+    /// <summary>Waits until the counter has entries only for the running n1 and n2. An earlier start is listed as NAME#UID.</summary>
+    private static async Task UntilPrunedAsync(ExperimentCluster cluster, string killed, CancellationToken cancellation)
+    {
+        foreach (var name in (string[])["n1", "n2"])
+        {
+            var at = new Uri(cluster.Node(name).Spec.Http, "v1/crdts/pncounter/likes?r=local&raw");
+            await ExperimentCluster.UntilAsync(
+                async token => (await NodeHttp.GetAsync<Counter>(at, ExperimentCluster.Patience, token)).Raw is [{ ChangedBy: [_, ..] nodes }]
+                    && Array.TrueForAll(nodes, node => node is "n1" or "n2"),
+                $"{name} has pruned the entry of the killed {killed}",
+                cancellation);
+        }
+
+        cluster.Say("pruned", $"the counter's entry of the killed {killed}, on n1 and n2");
+    }
+
+    private sealed record Counter(CounterState[] Raw);
+
+    private sealed record CounterState(string[] ChangedBy);
 }

@@ -75,7 +75,7 @@ internal sealed class RebalanceUnderLoad : IClusterExperiment
 
         cluster.Run.Phase("asked-again");
         var requests = load.Sent;
-        var again = await AskAgainAsync(cluster, [.. requests.Where(request => flow.Acknowledged.ContainsKey(request.RequestId)).Take(AskedAgain)], cancellation);
+        var (again, wrong) = await AskAgainAsync(cluster, [.. requests.Where(request => flow.Acknowledged.ContainsKey(request.RequestId)).Take(AskedAgain)], cancellation);
         cluster.Run.Phase("judging");
         var audit = await auditor.FinishAsync([.. cluster.Nodes.Where(node => node.State == NodeState.Running)], cloud: null, cancellation);
         var judgement = audit.Judgement;
@@ -89,6 +89,7 @@ internal sealed class RebalanceUnderLoad : IClusterExperiment
         ];
         return judgement.Verdict == Judged.Violated ? Finding.Violated(judgement.Sentence, counts)
             : flow.WrongAnswers.Count > 0 ? Finding.Violated(flow.WrongAnswers.First(), counts)
+            : wrong is not null ? Finding.Violated($"{wrong.RequestId} was acknowledged, but its retry got a different answer", counts)
             : flow.Acknowledged.Count < requests.Count ? Finding.Violated($"{requests.Count - flow.Acknowledged.Count} requests were never acknowledged", counts)
             : again == 0 ? Finding.Unknown("no retried request was answered", counts)
             : phases.Find(each => each.Acknowledged == 0) is { Phase: { } silent } ? Finding.Unknown($"nothing was acknowledged while {silent}", counts)
@@ -109,14 +110,16 @@ internal sealed class RebalanceUnderLoad : IClusterExperiment
 
     /// <summary>
     /// Submits requests that were acknowledged before shards moved, as somebody would who lost the answer: whoever owns one now must find it
-    /// done. How many were acknowledged again.
+    /// done. Returns how many were acknowledged again, and the first that was rejected or got another request's result.
     /// </summary>
-    private static async Task<int> AskAgainAsync(
+    private static async Task<(int Again, ScalingRequest? Wrong)> AskAgainAsync(
         ExperimentCluster cluster, IReadOnlyList<ScalingRequest> requests, CancellationToken cancellation)
     {
         var replies = await Task.WhenAll(requests.Select(request => cluster.Nodes[0].Client.SubmitAsync(request, ExperimentCluster.Patience, cancellation)));
         var again = replies.Count(reply => reply.Outcome == SubmitOutcome.Executed);
         cluster.Say("asked again", $"{again} of {requests.Count} requests were acknowledged again");
-        return again;
+        var wrong = requests.Where((request, i) =>
+            replies[i].Outcome == SubmitOutcome.Refused || (replies[i].Outcome == SubmitOutcome.Executed && replies[i].Effect != request));
+        return (again, wrong.FirstOrDefault());
     }
 }

@@ -63,6 +63,11 @@ internal sealed class DoubleExecution : IClusterExperiment
         await cluster.HealAsync(cancellation);
         foreach (var node in cluster.Nodes)
             await UntilSuspectsAsync(cluster, node.Name, [], cancellation);
+
+        // A retry would make up for a request that was acknowledged and lost, so the groups are also read before the retries.
+        foreach (var request in requests.Where((_, i) => Array.Exists(replies[i], reply => reply.Outcome == SubmitOutcome.Executed)))
+            auditor.Audit.Ended(request, OperationOutcome.Ok);
+        await auditor.FinishAsync([cluster.Node(Left)], cloud: null, cancellation);
         var settled = await Task.WhenAll(requests.Select(request => SettleAsync(cluster, request, cancellation)));
         foreach (var (request, outcome) in requests.Zip(settled))
             auditor.Audit.Ended(request, outcome);
