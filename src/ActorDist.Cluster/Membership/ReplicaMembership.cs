@@ -38,6 +38,15 @@ internal sealed class ReplicaMembership(ActorSystem system) : IExtension
         }
     }
 
+    /// <summary>A resolver that counts members would stop one side while early minority stops the other.</summary>
+    private bool ResolverAgrees => Akka.Cluster.Cluster.Get(system).DowningProvider switch
+    {
+        NoDowning => true,
+        MonotonicDowningProvider => system.Settings.Config.GetString("akka.cluster.split-brain-resolver.active-strategy") is "keep-majority"
+            && string.IsNullOrEmpty(system.Settings.Config.GetString("akka.cluster.split-brain-resolver.keep-majority.role")),
+        _ => false,
+    };
+
     public static ReplicaMembership Get(ActorSystem system) => system.WithExtension<ReplicaMembership, Provider>();
 
     /// <summary>Called when the registers start.</summary>
@@ -47,7 +56,7 @@ internal sealed class ReplicaMembership(ActorSystem system) : IExtension
     /// See <see cref="ReplicaQuorum.Voters"/>. All members vote until all are upgraded: with two rules, both sides could continue or stop.
     /// </summary>
     public IReadOnlyList<UniqueAddress> Voters(IReadOnlyList<UniqueAddress> members, Func<UniqueAddress, bool> isOnThisSide) =>
-        _source?.Directory.AllSpeak(WireOfReplicaDowning) == true ? Current!.Voters(members, isOnThisSide) : members;
+        _source?.Directory.AllSpeak(WireOfReplicaDowning) == true && ResolverAgrees ? Current!.Voters(members, isOnThisSide) : members;
 
     internal sealed record Source(
         Func<Configuration> Replicas,

@@ -28,8 +28,7 @@ internal static class ResolverVoters
             return resolver(message);
         var members = (ImmutableSortedSet<Member>)AllMembers.GetValue(strategy)!;
         var unreachable = (ImmutableHashSet<UniqueAddress>)Unreachable.GetValue(strategy)!;
-        UniqueAddress[] counted =
-            [.. members.Where(member => member.Status is MemberStatus.Up or MemberStatus.Leaving).Select(member => member.UniqueAddress)];
+        UniqueAddress[] counted = [.. members.Where(member => MayCount(member, unreachable)).Select(member => member.UniqueAddress)];
         var voters = unreachable.IsEmpty ? counted : replicas.Voters(counted, unreachable.Contains);
         if (ReferenceEquals(voters, counted))
             return resolver(message);
@@ -47,6 +46,11 @@ internal static class ResolverVoters
             Role.SetValue(strategy, value: null);
         }
     }
+
+    /// <summary>A replica that is joining or exiting in this side's view may count on the other side, and give it the majority.</summary>
+    private static bool MayCount(Member member, ImmutableHashSet<UniqueAddress> unreachable) =>
+        member.Status is MemberStatus.Up or MemberStatus.Leaving
+        || (member.Status is not MemberStatus.Down && unreachable.Contains(member.UniqueAddress));
 
     private static Member AsVoter(Member member)
     {
