@@ -50,8 +50,14 @@ internal sealed class CrdtModel(IReadOnlyList<CrdtModel.Step> updates)
     }
 
     /// <summary>A merge discards the older of two concurrent values, so removing only the newer cannot always bring it back.</summary>
-    private string? Latest(Step live, JsonNode actual) =>
-        About(live, "set").Any(set => set.Id > live.Id) ? (string?)actual[live.Change.Path!] : live.Change.Value;
+    private string? Latest(Step live, JsonNode actual)
+    {
+        var shown = (string?)actual[live.Change.Path!];
+        var concurrent = About(live, "set").Where(set => !live.Saw(set)).ToList();
+        return concurrent.Exists(set => set.Id > live.Id) && concurrent.Select(set => set.Change.Value).Contains(shown, StringComparer.Ordinal)
+            ? shown
+            : live.Change.Value;
+    }
 
     private Dictionary<string, T> ByKey<T>(Func<IEnumerable<Step>, T> value) => updates
         .Where(step => step.Change.Act is not "remove" && !IsSeenBy(step, "remove"))
