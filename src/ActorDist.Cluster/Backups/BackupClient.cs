@@ -14,6 +14,7 @@ internal sealed class BackupClient(
     BackupStores stores,
     VersionFloor floor,
     RestoreNotes notes,
+    IRejectedResends? resends,
     TimeProvider time)
     : IBackups
 {
@@ -63,9 +64,18 @@ internal sealed class BackupClient(
     }
 
     /// <inheritdoc/>
-    public async Task FinishRestoreAsync(CancellationToken cancellation)
+    public async Task FinishRestoreAsync(bool force, CancellationToken cancellation)
     {
         RequireRestored();
+        var isHeld = await notes.HasAsync(notes.HoldsAllGroups) || await notes.HasAsync(notes.HoldsGrownGroups);
+        if (isHeld && !force && resends is not null
+            && await resends.FindAsync(await notes.ReadAsync(notes.HeldSince) ?? 0, cancellation) is [_, ..] groups)
+        {
+            throw new BackupException(
+                $"The groups stay on hold: since the restore, a cooldown has rejected requests for {string.Join(", ", groups)}. Finishing could "
+                + "delete servers that those requests had added. Repeat them with new IDs, check 'autoscale explain', then add --force.");
+        }
+
         await Task.WhenAll(notes.RemoveAsync(notes.HoldsAllGroups), notes.RemoveAsync(notes.HoldsGrownGroups)).WaitAsync(cancellation);
     }
 

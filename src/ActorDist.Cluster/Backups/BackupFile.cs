@@ -32,7 +32,8 @@ internal static class BackupFile
         [.. header.Missing.Union(footer.Missing, StringComparer.Ordinal)])
     {
         IsSnapshot = footer.Snapshot,
-        IsResendSafe = footer.ResendSafe || footer is { Snapshot: true, Objects: 0, Replicated: 0 },
+        IsResendSafe = header.Missing.Count + footer.Missing.Count == 0
+            && (footer.ResendSafe || footer is { Snapshot: true, Objects: 0, Replicated: 0 }),
     };
 
     /// <summary>The key by which an operator selects an entry. All parts of a large set have the key of the set.</summary>

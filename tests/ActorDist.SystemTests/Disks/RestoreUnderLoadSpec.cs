@@ -140,6 +140,21 @@ public sealed class RestoreUnderLoadSpec : RestoreTest
     [SimulatedFact]
     public Task A_plain_restore_keeps_the_servers_added_since_the_backup() => KeepsServersAsync([1, 1]);
 
+    [SimulatedFact]
+    public async Task The_hold_stays_if_a_cooldown_has_rejected_a_resend()
+    {
+        await NewClusterAsync(1);
+        await PbmAsync("autoscale", "create", "-t", "acme", "-n", "web", "--min", "0", "--max", "10", "--cooldown", "60");
+        await BackupAsync("create", "all");
+        await NewClusterAsync(1, AwaitRestore);
+        await BackupAsync("restore", "all");
+        await DoneAsync("PUT", "requests/first", """{"groupId":"acme/web","change":2}""");
+        Assert.Equal(409, (await Http.SendAsync("PUT", "v1/requests/second", """{"groupId":"acme/web","change":5}""")).Status);
+
+        Assert.Matches(@"cooldown.*acme/.*\(failed\)", await PbmAsync("backup", "finish"));
+        Assert.StartsWith("finished", await PbmAsync("backup", "finish", "--force"), StringComparison.Ordinal);
+    }
+
     /// <summary>The group has two servers in the backup, and four after the changes.</summary>
     private async Task KeepsServersAsync(int[] changes, params string[] settings)
     {

@@ -20,9 +20,9 @@ internal sealed class BackupCommands : CommandHandlerActor
             var path = folder.PathOf(arguments.Required("file"));
             return Checked(path, await BackupFolder.ReadAsync(path, file => backups.CheckAsync(file, progress, cancellation)));
         }));
-        Process("finish", (_, _) => Run(async (_, cancellation) =>
+        Process("finish", (_, arguments) => Run(async (_, cancellation) =>
         {
-            await backups.FinishRestoreAsync(cancellation);
+            await backups.FinishRestoreAsync(arguments.Has("force"), cancellation);
             return new CommandResponse("finished | scaling groups create and delete servers again", data: new { Outcome = "finished" });
         }));
         Process("restore", (_, arguments) =>
@@ -87,7 +87,7 @@ internal sealed class BackupCommands : CommandHandlerActor
     private static string Warnings(BackupReport backup) =>
         (backup.Missing.Count == 0 ? "" : $" | without {string.Join(", ", backup.Missing)}: writes that reached only them are missing")
         + (backup.IsSnapshot ? "" : " | not a snapshot: transactions may be incomplete")
-        + (backup.IsResendSafe ? "" : " | not resend-safe: a write made during the backup may apply again if it is resent");
+        + (backup.IsResendSafe ? "" : " | not resend-safe: a write made during the backup may apply again or stay missing if it is resent");
 
     private static string Holds(BackupReport backup) =>
         $"{Number(backup.Registers)} registers, {Number(backup.Objects)} objects of the quorum store, {Number(backup.Replicated)} replicated objects";

@@ -18,6 +18,7 @@ internal sealed class BackupCapability : Capability
     public override void AddServices(IServiceCollection services, NodeFoundation node) =>
         services.AddBackups().AddSingleton(new BackupFolder(node.Directory.Path)).AddSingleton<BackupJobs>()
             .AddSingleton<IRestorePreview, GroupRestorePreview>()
+            .AddSingleton<IRejectedResends, RejectedResends>()
             .AddSingleton(new RecordKind(EffectStateMachine.KindName, ScalingGroupStateMachine.KindName))
             .AddSingleton(new RecordKind(RequestTargetStateMachine.KindName, ScalingGroupStateMachine.KindName))
             .AddSingleton(provider => new RestoredGroups(
