@@ -62,7 +62,7 @@ public sealed class GroupEffectStore : IEffectStore
         {
             // If the group is known, the claim doubles as the read. Otherwise the read comes first, because a retry must not create a
             // group, or fail on a name that has become ambiguous.
-            return Compatibility.MayClaim() && await _names.TryFindAsync(effect.GroupId) is { } group
+            return MayClaim(effect) && await _names.TryFindAsync(effect.GroupId) is { } group
                 ? await ClaimAsync(effect, group)
                 : await ContinueAsync(effect, await _registers.ReadAsync(effect.RequestId));
         }
@@ -102,7 +102,7 @@ public sealed class GroupEffectStore : IEffectStore
 
     private async Task<EffectWrite> ContinueAsync(ScalingEffect effect, RequestRecord record) => record.State switch
     {
-        RequestState.New => await BindAsync(effect, Compatibility.MayClaim()),
+        RequestState.New => await BindAsync(effect, MayClaim(effect)),
         RequestState.UsedAsKey => await BindAsync(effect, mayClaim: false),
         RequestState.Executed => EffectWrite.Replay(effect, record.Effect!),
         _ when record.Target!.Effect != effect => new EffectWrite(EffectWriteStatus.Refused, record.Target.Effect.ConflictMessage),
@@ -111,6 +111,8 @@ public sealed class GroupEffectStore : IEffectStore
         RequestState.Keyed => await Compatibility.ExecuteAsync(record.Target),
         _ => throw new UnreachableException(),
     };
+
+    private bool MayClaim(ScalingEffect effect) => Compatibility.MayClaim() && !RequestAnswers.IsGeneratedKey(effect.RequestId);
 
     private async Task<EffectWrite> ClaimAsync(ScalingEffect effect, string group)
     {

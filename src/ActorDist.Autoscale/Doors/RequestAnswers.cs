@@ -8,11 +8,11 @@ namespace ActorDist.Autoscale.Doors;
 /// <summary>Serves the routes that answer a scaling request with its group's reply.</summary>
 internal sealed class RequestAnswers(IEffectStore store, ScalingGroups groups, IConsensus consensus, TimeProvider time)
 {
-    /// <summary>Clients generate such keys for a single call, so no request has one as its ID.</summary>
-    private const string GeneratedKeyPrefix = "actordist-auto.";
-
     private readonly RequestRegisters _registers = new(consensus);
     private readonly GroupReads _reads = new(consensus);
+
+    /// <summary>Clients generate such keys for a single call, so they get no marker. A request with such an ID is always keyed instead.</summary>
+    public static bool IsGeneratedKey(string key) => key.StartsWith("actordist-auto.", StringComparison.Ordinal);
 
     /// <summary>Submits a request. Also returns the group's answer, or null if there is none or it cannot be read.</summary>
     public async Task<(T Result, GroupAnswer? Answer)> SubmitAsync<T>(ScalingEffect effect, Func<Task<T>> submit, Func<T, bool> isFinal)
@@ -29,7 +29,7 @@ internal sealed class RequestAnswers(IEffectStore store, ScalingGroups groups, I
     /// <returns>Null if the caller may send its command to the group.</returns>
     public async Task<GroupAnswer?> JoinAsync(string group, string key, int change)
     {
-        if (key.StartsWith(GeneratedKeyPrefix, StringComparison.Ordinal) || new ScalingRequest(key, group, change).Validate() is not null)
+        if (IsGeneratedKey(key) || new ScalingRequest(key, group, change).Validate() is not null)
             return null;
         try
         {

@@ -35,8 +35,8 @@ internal sealed record ScaleBatch(ScaleBatch.Request[] Requests, ulong[] Closed,
         var batch = new ScaleBatch(requests, ReadTokens(ref reader, body.Length), ReadTokens(ref reader, body.Length));
         for (var i = 0; i < requests.Length && reader.Position < body.Length; i++)
         {
-            if (reader.Text(body, "group name") is { Length: > 0 } name)
-                requests[i] = requests[i] with { Command = requests[i].Command with { ExpectedName = name } };
+            if (reader.Flag("has name"))
+                requests[i] = requests[i] with { Command = requests[i].Command with { ExpectedName = reader.Text(body, "group name") } };
         }
 
         reader.End("command");
@@ -64,7 +64,11 @@ internal sealed record ScaleBatch(ScaleBatch.Request[] Requests, ulong[] Closed,
         if (Array.TrueForAll(batch.Requests, request => request.Command.ExpectedName is null))
             return;
         foreach (var request in batch.Requests)
-            writer.Text(request.Command.ExpectedName ?? "");
+        {
+            writer.Flag(request.Command.ExpectedName is not null);
+            if (request.Command.ExpectedName is { } name)
+                writer.Text(name);
+        }
     });
 
     public Transition Apply(in Snapshot current)

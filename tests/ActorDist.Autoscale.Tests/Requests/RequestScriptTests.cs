@@ -142,6 +142,28 @@ public sealed class RequestScriptTests
         Task<RequestRecord> BindAsync(string id) => _node.Store.Compatibility.BindAsync(new(id, "acme/web", 1), _web);
     }
 
+    [Fact]
+    public void An_id_that_looks_like_a_generated_key_applies_once()
+    {
+        Submit("actordist-auto..request-first");
+        ScaleByKey(_web, "actordist-auto..request-first");
+        ScaleByKey(_web, "actordist-auto..key-first");
+        Submit("actordist-auto..key-first");
+
+        Assert.Equal(2, Size(_web));
+    }
+
+    [Fact]
+    public void A_batch_tells_an_empty_name_from_no_name()
+    {
+        string?[] names = [null, "", "web"];
+        var requests = names.Select(name => new ScaleBatch.Request("id", 1, 1, 0, new GroupCommand.Scale(default, 1) { ExpectedName = name }));
+
+        var decoded = ScaleBatch.Decode(new ScaleBatch([.. requests], [], []).Encode());
+
+        Assert.Equal(names, decoded.Requests.Select(request => request.Command.ExpectedName), StringComparer.Ordinal);
+    }
+
     private string Replace(bool deletes)
     {
         _cluster.After(0, () => _ = deletes ? RequestModelTests.DeleteAsync(_node, _web) : _node.RenameAsync(_web, "archive"));
