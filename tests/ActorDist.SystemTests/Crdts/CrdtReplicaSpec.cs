@@ -14,6 +14,7 @@ public sealed class CrdtReplicaSpec() : ClusterTest(RealCluster.Of(3))
     {
         await Cluster.JoinAsync("n4", Cancellation);
         await Cluster.JoinAsync("n5", Cancellation);
+        await Cluster.MembersBecomeAsync(Cluster.Nodes, Cluster.Nodes, Cancellation);
         Assert.Equal(OperationOutcome.Ok, await IncrementAsync("n4", 1, "all"));
         foreach (var node in Cluster.Nodes)
             Assert.Equal(1, await ReadAsync(node.Name, "local"));
