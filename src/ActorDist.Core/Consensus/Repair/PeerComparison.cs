@@ -10,6 +10,9 @@ internal sealed class PeerComparison(RegisterDigest own)
     /// <summary>A write in flight explains one mismatch of a bucket, but hardly this many in a row.</summary>
     private const int MismatchesTolerated = 2;
 
+    /// <summary>In registers, and in comparisons.</summary>
+    private const int FarBehind = 1000, LongestCatchUp = 60;
+
     private readonly long[] _coveredAt = [.. Enumerable.Repeat(Never, own.Buckets.Count)];
     private readonly int[] _mismatches = new int[own.Buckets.Count];
     private Digest? _last;
@@ -23,6 +26,12 @@ internal sealed class PeerComparison(RegisterDigest own)
     public long Backlog => _mismatches.Count(count => count > MismatchesTolerated) is > 0 and var buckets
         ? Math.Max(buckets, _last!.Registers - own.Registers)
         : 0;
+
+    /// <summary>
+    /// Whether the peer has far fewer registers and is probably fetching them. Scanning it meanwhile would only take time from clients.
+    /// This ends after a bounded time, because the peer may also have a state that this replica lacks.
+    /// </summary>
+    public bool IsCatchingUp => own.Registers - _last?.Registers > FarBehind && _mismatches.Max() < LongestCatchUp;
 
     public void OnDigest(Digest digest, long now)
     {

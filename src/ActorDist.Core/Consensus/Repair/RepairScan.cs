@@ -106,6 +106,7 @@ internal sealed class RepairScan(IReplicaPort port, Acceptor acceptor, RepairPag
         Repaired++;
         if (Lacks(chosen))
             acceptor.Learn(chosen);
+        HasGaps |= Lacks(chosen);
     }
 
     private void EndPage() => (IsOver, NextWake) = (_cursor is null, port.Now + _pause);

@@ -98,7 +98,7 @@ internal sealed class ReplicaRepair(
         digest.ForgetOldHashes();
         if (store.IsFull)
             _scan?.Abort();
-        else if (_scan is null && port.Now >= _restUntil && PeersWhere(peer => Answers(peer) && peer.Backlog > 0) != 0 && HasQuorum())
+        else if (_scan is null && port.Now >= _restUntil && PeersWhere(NeedsScan) != 0 && HasQuorum())
             _scan = new RepairScan(port, acceptor, _disk, options, Answering);
         _askedBack = 0;
         Ask(PeersWhere(_ => true));
@@ -120,6 +120,8 @@ internal sealed class ReplicaRepair(
     private void Ask(uint members) => port.Send(members, new AskDigest(new Stamp(options.Incarnation, port.Now), digest.Root));
 
     private bool HasQuorum() => port.Configuration.IsMajority(Answering | 1u << port.Configuration.IndexOf(options.Self));
+
+    private bool NeedsScan(PeerComparison peer) => Answers(peer) && peer is { Backlog: > 0, IsCatchingUp: false };
 
     private bool Answers(PeerComparison peer) => port.Now - peer.AnsweredAt < SilentAfter * _interval;
 
