@@ -11,13 +11,14 @@ namespace ActorDist.Bench.Autoscale.Scaling;
 
 /// <summary>
 /// Each client adds a server to a random group and removes it a few requests later. A <see cref="ScalingAudit"/> checks the sizes after
-/// each window. Errors could cancel within a window, so during the warm-up one more client reads a group of its own after each request.
+/// each window. Errors could cancel within a window, so one more client, which is not counted, reads its own group after each request.
 /// </summary>
 internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IProgress<string> progress) : IWorkloadRun<ScalingLoad>
 {
     private const int ServersPerClient = 3;
     private const int CheckedGroups = 100;
     private const int ReadAttempts = 10;
+    private static readonly TimeSpan AuditPause = TimeSpan.FromMilliseconds(100);
 
     private readonly Queue<int>[] _added = [.. Enumerable.Range(0, load.Clients).Select(_ => new Queue<int>())];
     private readonly ScalingAudit _audit = new();
@@ -39,9 +40,7 @@ internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IP
         // An empty group would ignore a repeated removal.
         foreach (var group in Checked)
             await SendAsync(client: 0, group, change: 1, cancellation);
-        var warmUp = RunAsync(TimeSpan.Zero, load.WarmUp, cancellation);
-        await Task.WhenAll(warmUp, AuditEachRequestAsync(warmUp, cancellation));
-        for (var stored = (await warmUp).Done; stored < load.Stored;)
+        for (var stored = (await RunAsync(TimeSpan.Zero, load.WarmUp, cancellation)).Done; stored < load.Stored;)
         {
             progress.Report($"{stored} of {load.Stored} requests stored");
             var meter = await RunAsync(TimeSpan.Zero, load.Window, cancellation);
@@ -72,10 +71,11 @@ internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IP
 
     private async Task<LoadMeter> RunAsync(TimeSpan warmUp, TimeSpan window, CancellationToken cancellation)
     {
-        var meter = await new MeteredClients(system.Members, load.Clients)
+        var meter = new MeteredClients(system.Members, load.Clients)
             .RunAsync(warmUp, window, MeteredClients.OneAfterAnother((client, _, bound) => NextAsync(client, bound)), cancellation);
+        await Task.WhenAll(meter, AuditEachRequestAsync(meter, cancellation));
         PrivateBytes = Math.Max(PrivateBytes, system.Members.Max(member => MemberMemory.Of(member).AnonymousBytes));
-        return meter;
+        return await meter;
     }
 
     private async Task<DoorReply> NextAsync(int client, CancellationToken cancellation)
@@ -90,11 +90,12 @@ internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IP
 
     private async Task AuditEachRequestAsync(Task until, CancellationToken cancellation)
     {
-        for (var change = 1; !until.IsCompleted; change = -change)
+        for (var change = 1; change < 0 || !until.IsCompleted; change = -change)
         {
             if ((await SendAsync(client: 0, load.Groups, change, cancellation)).Outcome != OperationOutcome.Ok)
                 return;
             await CheckAsync(load.Groups, cancellation);
+            await Task.WhenAny(until, Task.Delay(AuditPause, cancellation));
         }
     }
 
