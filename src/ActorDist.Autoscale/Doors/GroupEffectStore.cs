@@ -45,9 +45,12 @@ public sealed class GroupEffectStore : IEffectStore
         : this(effects, groups, consensus, settings, time)
     {
         Compatibility.MayClaim = new UpgradeGate(system, directory, replicas).IsOpen;
-        Compatibility.MayCheckNames = () => directory.AllSpeak(NodeDescription.WireOfGroupNames);
+        groups.MayCheckNames = () => directory.AllSpeak(NodeDescription.WireOfGroupNames);
         Compatibility.SingleRecord = requests.SingleRecord;
     }
+
+    /// <inheritdoc />
+    bool IEffectStore.DetectsRepeats => true;
 
     internal ClaimedRequests Claimed { get; }
 
@@ -63,7 +66,7 @@ public sealed class GroupEffectStore : IEffectStore
             // If the group is known, the claim doubles as the read. Otherwise the read comes first, because a retry must not create a
             // group, or fail on a name that has become ambiguous.
             return MayClaim(effect) && await _names.TryFindAsync(effect.GroupId) is { } group
-                ? await ClaimAsync(effect, group)
+                ? await StartAsync(effect, group, mayClaim: true)
                 : await ContinueAsync(effect, await _registers.ReadAsync(effect.RequestId));
         }
         catch (Exception e) when (e is QuorumUnavailableException or FormatException or AmbiguousNameException)
@@ -108,15 +111,15 @@ public sealed class GroupEffectStore : IEffectStore
         _ when record.Target!.Effect != effect => new EffectWrite(EffectWriteStatus.Refused, record.Target.Effect.ConflictMessage),
         RequestState.Rejected => record.Claim!.Replay!,
         RequestState.Claimed => await Claimed.ResumeAsync(record.Claim!),
-        RequestState.Keyed => await Compatibility.ExecuteAsync(record.Target),
+        RequestState.Keyed => await Compatibility.ResumeAsync(record.Target),
         _ => throw new UnreachableException(),
     };
 
     private bool MayClaim(ScalingEffect effect) => Compatibility.MayClaim() && !RequestAnswers.IsGeneratedKey(effect.RequestId);
 
-    private async Task<EffectWrite> ClaimAsync(ScalingEffect effect, string group)
+    private async Task<EffectWrite> StartAsync(ScalingEffect effect, string group, bool mayClaim)
     {
-        var (result, earlier) = await Claimed.StartAsync(effect, group, _maxWait);
+        var (result, earlier) = await (mayClaim ? Claimed.StartAsync(effect, group, _maxWait) : Compatibility.StartAsync(effect, group));
         return result ?? await ContinueAsync(effect, earlier!);
     }
 
@@ -132,8 +135,6 @@ public sealed class GroupEffectStore : IEffectStore
             return new EffectWrite(e is QuorumUnavailableException ? EffectWriteStatus.Failed : EffectWriteStatus.Refused, e.Message);
         }
 
-        return found.Kind != OutcomeKind.Done ? new EffectWrite(EffectWriteStatus.Failed, found.Error)
-            : mayClaim ? await ClaimAsync(effect, found.Group)
-            : await ContinueAsync(effect, await Compatibility.BindAsync(effect, found.Group));
+        return found.Kind == OutcomeKind.Done ? await StartAsync(effect, found.Group, mayClaim) : new EffectWrite(EffectWriteStatus.Failed, found.Error);
     }
 }

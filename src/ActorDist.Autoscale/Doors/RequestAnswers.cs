@@ -11,6 +11,9 @@ internal sealed class RequestAnswers(IEffectStore store, ScalingGroups groups, I
     private readonly RequestRegisters _registers = new(consensus);
     private readonly GroupReads _reads = new(consensus);
 
+    /// <summary>Finds the client of the sharded entities. Null in a host that has none.</summary>
+    public Func<IScalingRequests?> Entities { get; set; } = () => null;
+
     /// <summary>Clients generate such keys for a single call, so they get no marker. A request with such an ID is always keyed instead.</summary>
     public static bool IsGeneratedKey(string key) => key.StartsWith("actordist-auto.", StringComparison.Ordinal);
 
@@ -43,11 +46,11 @@ internal sealed class RequestAnswers(IEffectStore store, ScalingGroups groups, I
                 return null;
             if (claimed.Effect.Change != change)
                 return new GroupAnswer(group, OutcomeKind.Done, new GroupReply(GroupOutcome.KeyReused, 0, 0, ResponseId(key)), "");
-            var write = await store.WriteAsync(claimed.Effect);
-            return write.Status == EffectWriteStatus.Conflict ? null
+            var error = record.State == RequestState.Claimed ? await CompleteAsync(claimed.Effect) : null;
+            return await _registers.ReadEffectAsync(key) is { } standing && standing != claimed.Effect ? null
                 : await FindAsync(claimed.Effect, isReplay: true) is { } answer && string.Equals(answer.Group, group, StringComparison.Ordinal)
                     ? answer
-                    : new GroupAnswer(group, OutcomeKind.Unknown, null, write.Error ?? $"request {key} moved to another group");
+                    : new GroupAnswer(group, OutcomeKind.Unknown, null, error is [_, ..] ? error : $"request {key} moved to another group");
         }
         catch (QuorumUnavailableException e)
         {
@@ -56,6 +59,11 @@ internal sealed class RequestAnswers(IEffectStore store, ScalingGroups groups, I
     }
 
     private static Guid ResponseId(string requestId) => CommandStamp.Of(0, Guid.Empty, requestId, []).Key;
+
+    /// <returns>The error, if any.</returns>
+    private async Task<string?> CompleteAsync(ScalingEffect effect) => Entities() is { } entities
+        ? (await entities.SubmitAsync(new ScalingRequest(effect.RequestId, effect.GroupId, effect.Change), CancellationToken.None)).Error
+        : (await store.WriteAsync(effect)).Error;
 
     private async Task<GroupAnswer?> TryFindAsync(ScalingEffect effect, bool isReplay)
     {

@@ -40,6 +40,12 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
     /// <summary>Null in a process without scaling requests.</summary>
     internal RequestAnswers? Requests { get; set; }
 
+    /// <summary>Whether every node accepts <see cref="GroupCommand.Scale.ExpectedName"/>.</summary>
+    internal Func<bool> MayCheckNames { get; set; } = () => false;
+
+    /// <inheritdoc cref="CommandStamp.WaivesCooldowns"/>
+    internal Func<bool> WaivesCooldowns { get; set; } = () => false;
+
     /// <summary>Creates a group with as many servers desired as its minimum. The same key again names the group that was created with it.</summary>
     /// <param name="tenant">Whose group.</param>
     /// <param name="key">The idempotency key; null for none.</param>
@@ -97,17 +103,20 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
                 return answer;
             }
 
-            var asked = GroupCommandEncoding.Encode(unstamped);
+            var asked = Fingerprint(unstamped);
             return await ExecuteAsync(group, command(Stamp(key, asked)), Named(key, asked));
         });
 
-    /// <summary>Scales a group for a keyed request. The name is not part of the key's fingerprint, because other routes send none.</summary>
+    /// <summary>Scales a group for a keyed request.</summary>
     internal Task<GroupAnswer> ScaleByKeyAsync(string group, string key, int change, string? expectedName)
     {
-        var asked = GroupCommandEncoding.Encode(new GroupCommand.Scale(default, change));
-        var scale = new GroupCommand.Scale(Stamp(key, asked), change) { ExpectedName = expectedName };
-        return OnceAsync(group, key, () => ExecuteAsync(group, scale, Named(key, asked)));
+        var asked = Fingerprint(new GroupCommand.Scale(default, change));
+        return OnceAsync(group, key, () => ExecuteAsync(group, ScaleCommand(Stamp(key, asked), change, expectedName), Named(key, asked)));
     }
+
+    /// <summary>A command that only a group with the given name applies. The name is null if the client gave the group's ID.</summary>
+    internal GroupCommand.Scale ScaleCommand(CommandStamp stamp, int change, string? name) =>
+        new(stamp, change) { ExpectedName = MayCheckNames() ? name : null };
 
     /// <summary>Reads a group; null where there is none.</summary>
     /// <param name="group">The group, <c>TENANT/GROUP</c>.</param>
@@ -280,11 +289,16 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
     private async Task<IReadOnlyList<TenantGroup>> ListedAsync(string tenant) =>
         TenantState.Decode((await _reads.ReadTenantAsync(tenant)).Listing).Groups;
 
-    private CommandStamp Stamp(string? key, ReadOnlySpan<byte> body)
+    internal CommandStamp Stamp(string? key, ReadOnlySpan<byte> body)
     {
         var (now, request) = (time.GetUtcNow().ToUnixTimeMilliseconds(), Guid.CreateVersion7());
-        return key is null ? CommandStamp.Of(now, request) : CommandStamp.Of(now, request, key, body);
+        var stamp = key is null ? CommandStamp.Of(now, request) : CommandStamp.Of(now, request, key, body);
+        return WaivesCooldowns() ? stamp.WithoutCooldowns() : stamp;
     }
+
+    /// <summary>The group's name is left out, because a retry may address the group by its ID.</summary>
+    private static byte[] Fingerprint(GroupCommand command) =>
+        GroupCommandEncoding.Encode(command is GroupCommand.Scale scale ? scale with { ExpectedName = null } : command);
 
     /// <summary>A retry comes at another time and is another request, and asks for the same.</summary>
     private static OperationOptions Named(string? key, byte[] asked) => new(IdempotencyKey: key) { Request = asked };

@@ -16,6 +16,14 @@ public readonly record struct CommandStamp(long NowMs, Guid RequestId, Guid Key,
 {
     private const int GuidBytes = 16;
 
+    /// <summary>No key has this time, which needs more than 48 bits. Older nodes ignore it.</summary>
+    private const long Waiver = 1L << 48;
+
+    /// <summary>Set while clients resend their requests after a restore, which they do faster than the first time.</summary>
+    internal bool WaivesCooldowns => KeyMadeMs == Waiver;
+
+    internal CommandStamp WithoutCooldowns() => this with { KeyMadeMs = Waiver };
+
     /// <summary>A stamp of a request without an idempotency key: its own ID is one.</summary>
     public static CommandStamp Of(long nowMs, Guid requestId) => new(nowMs, requestId, requestId, 0, 0);
 

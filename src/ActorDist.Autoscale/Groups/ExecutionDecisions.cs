@@ -23,7 +23,8 @@ internal static class ExecutionDecisions
     {
         if (scale.ExpectedName is { } name && !string.Equals(name, group.Configuration.Name, StringComparison.Ordinal))
             return GroupDecision.Refused(GroupOutcome.NoSuchGroup, group);
-        var (outcome, desired) = Weigh(group, new Adjustment.Change(scale.Change), DesiredCapacity.CooldownLeftMs(group, scale.Stamp.NowMs), double.NaN);
+        var cooldownLeftMs = scale.Stamp.WaivesCooldowns ? 0 : DesiredCapacity.CooldownLeftMs(group, scale.Stamp.NowMs);
+        var (outcome, desired) = Weigh(group, new Adjustment.Change(scale.Change), cooldownLeftMs, double.NaN);
         var from = group.Desired;
         if (outcome == GroupOutcome.Done)
             group = group with { Desired = desired, TouchedMs = scale.Stamp.NowMs };
@@ -51,16 +52,17 @@ internal static class ExecutionDecisions
         return Execute(group.With(policy), policy, fire.Stamp, double.NaN, ActivityKind.ScheduleFired, policy.Id);
     }
 
-    /// <summary>Moves a schedule on without firing it. It moves back only if its policy was never executed, so no run repeats.</summary>
+    /// <summary>Moves a schedule on without firing it, or moves its start back. Runs before its start have never fired, so none repeats.</summary>
     private static GroupDecision Skip(GroupState group, ScalingPolicy policy, GroupCommand.FireSchedule skip, string note)
     {
-        if (skip.OccurrenceMs > policy.OccurrenceMs)
-            group = SkippedRuns.Store(group, policy, [.. SkippedRuns.Of(group, policy), new(policy.OccurrenceMs, skip.OccurrenceMs)]);
-        else if (policy.TouchedMs == 0 && policy.OccurrenceMs > skip.Stamp.NowMs + DesiredCapacity.MaxSkewMs)
-            group = SkippedRuns.Store(group, policy, []);
+        var (toMs, startMs) = (skip.OccurrenceMs, SkippedRuns.StartOf(group, policy));
+        if (toMs > policy.OccurrenceMs)
+            group = SkippedRuns.Store(group, policy, [.. SkippedRuns.Of(group, policy), new(policy.OccurrenceMs, toMs)]);
+        else if (startMs > skip.Stamp.NowMs + DesiredCapacity.MaxSkewMs)
+            group = SkippedRuns.Store(group, policy, [.. SkippedRuns.Of(group, policy), new(toMs, startMs)], startMs: toMs);
         else
             return GroupDecision.Refused(GroupOutcome.AlreadyFired, group);
-        return GroupDecision.Done(group.With(policy with { OccurrenceMs = skip.OccurrenceMs })
+        return GroupDecision.Done(group.With(policy with { OccurrenceMs = Math.Max(toMs, policy.OccurrenceMs) })
             .Logged(skip.Stamp, ActivityKind.ScheduleFired, group.Desired, GroupOutcome.Superseded, policy.Id, note));
     }
 
@@ -83,7 +85,9 @@ internal static class ExecutionDecisions
     private static GroupDecision Execute(
         GroupState group, ScalingPolicy policy, in CommandStamp stamp, double metric, ActivityKind kind, Guid subject)
     {
-        var (outcome, desired) = Weigh(group, policy, stamp.NowMs, metric);
+        var (outcome, desired) = stamp.WaivesCooldowns
+            ? Weigh(group, policy.Draft.Adjustment, cooldownLeftMs: 0, metric)
+            : Weigh(group, policy, stamp.NowMs, metric);
         var from = group.Desired;
         if (outcome == GroupOutcome.Done)
         {

@@ -68,7 +68,7 @@ internal static class GroupDecisions
         var group = GroupState.Of(create);
         if (GroupStateEncoding.DefinitionBytes(group) > GroupLimits.MaxDefinitionBytes)
             return new GroupDecision(GroupOutcome.TooLarge, null);
-        group = group.Desired > 0 ? group.Dirtied() : group;
+        group = SkippedRuns.Begin(group.Desired > 0 ? group.Dirtied() : group, group.Policies);
         return GroupDecision.Done(group.Logged(create.Stamp, ActivityKind.Created, from: 0));
     }
 

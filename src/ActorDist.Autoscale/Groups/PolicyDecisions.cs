@@ -7,15 +7,17 @@ internal static class PolicyDecisions
     {
         if (group.Policies.Count + add.Policies.Count > GroupLimits.MaxPolicies)
             return GroupDecision.Refused(GroupOutcome.TooManyPolicies, group);
-        return GroupDecision.Done(group with { Policies = [.. group.Policies, .. ScalingPolicy.Of(add.Policies, add.Stamp)] });
+        var added = ScalingPolicy.Of(add.Policies, add.Stamp);
+        return GroupDecision.Done(SkippedRuns.Begin(group with { Policies = [.. group.Policies, .. added] }, added));
     }
 
     public static GroupDecision Put(GroupState group, GroupCommand.PutPolicy put)
     {
         if (group.Policy(put.PolicyId) is not { } policy)
             return GroupDecision.Refused(GroupOutcome.NoSuchPolicy, group);
+        var edited = policy with { Draft = put.Policy, Version = policy.Version + 1, OccurrenceMs = put.Stamp.NowMs };
         return policy.Draft.Type == put.Policy.Type
-            ? GroupDecision.Done(group.With(policy with { Draft = put.Policy, Version = policy.Version + 1, OccurrenceMs = put.Stamp.NowMs }))
+            ? GroupDecision.Done(SkippedRuns.Begin(group.With(edited), [edited]))
             : GroupDecision.Refused(GroupOutcome.PolicyTypeFixed, group);
     }
 

@@ -10,15 +10,32 @@ internal sealed record SkippedRuns(long AfterMs, long UntilMs)
 {
     private const int KeptPerPolicy = 3;
 
-    public static IEnumerable<SkippedRuns> Of(GroupState group, ScalingPolicy policy) => group.Keys.Keys
-        .Where(key => key.Key == policy.Id && key.Desired == policy.Version)
-        .Select(key => new SkippedRuns((long)key.BodyHash, key.AtMs));
+    private const GroupOutcome Range = GroupOutcome.Superseded, Start = GroupOutcome.Done;
 
-    public static GroupState Store(GroupState group, ScalingPolicy policy, IEnumerable<SkippedRuns> ranges) => group with
+    public static IEnumerable<SkippedRuns> Of(GroupState group, ScalingPolicy policy) =>
+        Entries(group, policy, Range).Select(key => new SkippedRuns((long)key.BodyHash, key.AtMs));
+
+    /// <summary>No run up to this time has fired. 0 if that is no longer known.</summary>
+    public static long StartOf(GroupState group, ScalingPolicy policy) =>
+        Entries(group, policy, Start).Select(key => key.AtMs).FirstOrDefault(policy.TouchedMs == 0 ? policy.OccurrenceMs : 0);
+
+    /// <summary>Notes the start of schedules that were just written, in case the clock is ahead.</summary>
+    public static GroupState Begin(GroupState group, IEnumerable<ScalingPolicy> written) => written
+        .Where(policy => policy.Draft.Schedule is not null)
+        .Aggregate(group, (begun, policy) => Store(begun, policy, [], policy.OccurrenceMs));
+
+    public static GroupState Store(GroupState group, ScalingPolicy policy, IEnumerable<SkippedRuns> ranges, long? startMs = null)
     {
-        Keys = group.Keys.Replace(policy.Id, ranges.TakeLast(KeptPerPolicy).Select(range =>
-            new RememberedKey(policy.Id, (ulong)range.AfterMs, Guid.Empty, range.UntilMs, GroupOutcome.Superseded, (int)policy.Version))),
-    };
+        var start = startMs is { } atMs ? [Entry(Start, 0, atMs)] : Entries(group, policy, Start);
+        var skipped = ranges.TakeLast(KeptPerPolicy).Select(range => Entry(Range, range.AfterMs, range.UntilMs));
+        return group with { Keys = group.Keys.Replace(policy.Id, start.Concat(skipped)) };
+
+        RememberedKey Entry(GroupOutcome kind, long afterMs, long untilMs) =>
+            new(policy.Id, (ulong)afterMs, Guid.Empty, untilMs, kind, (int)policy.Version);
+    }
 
     public bool Contains(long atMs) => AfterMs < atMs && atMs <= UntilMs;
+
+    private static IEnumerable<RememberedKey> Entries(GroupState group, ScalingPolicy policy, GroupOutcome kind) =>
+        group.Keys.Keys.Where(key => key.Key == policy.Id && key.Desired == policy.Version && key.Outcome == kind);
 }

@@ -6,6 +6,9 @@ namespace ActorDist.Autoscale.Requests;
 /// <summary>Where effects are kept so that the death of a node loses none that was acknowledged.</summary>
 public interface IEffectStore
 {
+    /// <summary>Whether a write finds an earlier effect by itself, so that the entity need not read first.</summary>
+    internal bool DetectsRepeats => false;
+
     /// <summary>Reads the effect under a request ID: sees every write that was answered before.</summary>
     Task<EffectRead> ReadAsync(string requestId);
 

@@ -13,19 +13,15 @@ internal sealed class RequestCompatibility(
     RegisterEffectStore effects, ScalingGroups groups, IConsensus consensus, RegisterSettings settings, TimeProvider time)
 {
     private readonly RequestRegisters _registers = new(consensus);
+    private readonly KeyLifetime _lifetime = new(new RequestRegisters(consensus), settings.Idempotency);
 
     /// <summary>Whether every node can finish a <see cref="RequestClaim"/>.</summary>
     public Func<bool> MayClaim { get; set; } = () => false;
-
-    /// <summary>Whether every node accepts <see cref="GroupCommand.Scale.ExpectedName"/>.</summary>
-    public Func<bool> MayCheckNames { get; set; } = () => false;
 
     /// <inheritdoc cref="ScalingRequestSettings.SingleRecord"/>
     public bool SingleRecord { get; set; }
 
     private long NowMs => time.GetUtcNow().ToUnixTimeMilliseconds();
-
-    public string? NameToCheck(RequestTarget target) => MayCheckNames() ? target.Name : null;
 
     /// <summary>A new claim does not prove that a request is new: the first release stored effects without targets.</summary>
     public Task<ScalingEffect?> FindEffectAsync(string id) => SingleRecord ? _registers.ReadEffectAsync(id) : _registers.PrepareEffectAsync(id);
@@ -37,35 +33,43 @@ internal sealed class RequestCompatibility(
         return write.Status is EffectWriteStatus.Failed or EffectWriteStatus.Unknown ? throw new QuorumUnavailableException(write.Error!) : write;
     }
 
-    /// <summary>Makes an ID <see cref="RequestState.Keyed"/> unless it is bound already.</summary>
-    public Task<RequestRecord> BindAsync(ScalingEffect effect, string group) => _registers.SettleAsync(new RequestTarget(effect, group, NowMs));
+    /// <summary>Makes an ID <see cref="RequestState.Keyed"/> and executes it. If the ID was bound before, returns its record instead.</summary>
+    public async Task<(EffectWrite? Result, RequestRecord? Earlier)> StartAsync(ScalingEffect effect, string group)
+    {
+        var target = new RequestTarget(effect, group, NowMs);
+        var record = await _registers.SettleAsync(target);
+        return record.State == RequestState.Keyed && record.Target == target ? (await ExecuteAsync(target), null) : (null, record);
+    }
 
-    /// <summary>Starts or continues a <see cref="RequestState.Keyed"/> request.</summary>
+    /// <summary>Executes a request that this attempt has made keyed.</summary>
     public async Task<EffectWrite> ExecuteAsync(RequestTarget target)
     {
-        var effect = target.Effect;
-
-        // Sending the command again is safe only while the group's idempotency record cannot have expired.
-        var answer = Math.Abs(NowMs - target.AtMs) < settings.Idempotency.Remember.TotalMilliseconds / 2
-            ? await groups.ScaleByKeyAsync(target.Group, effect.RequestId, effect.Change, NameToCheck(target))
-            : new GroupAnswer(
-                target.Group,
-                OutcomeKind.Unknown,
-                await FindReplyAsync(target),
-                $"it is too old to resume, so check the history of group {target.Group}");
-        return answer.Reply?.Outcome switch
-        {
-            null => new EffectWrite(answer.Kind == OutcomeKind.Failed ? EffectWriteStatus.Failed : EffectWriteStatus.Unknown, answer.Error),
-            GroupOutcome.Done or GroupOutcome.NoChange => await RecordEffectAsync(effect),
-            { } rejection => EffectWrite.RejectedBy(target.Group, rejection),
-        };
+        await _lifetime.BeginAsync(target);
+        return await SendAsync(target);
     }
+
+    /// <summary>Continues a keyed request. Sending it again is safe only while the group's idempotency record cannot have expired.</summary>
+    public async Task<EffectWrite> ResumeAsync(RequestTarget target) => await _lifetime.MayResendAsync(target, NowMs) ? await SendAsync(target)
+        : await FindReplyAsync(target) is { } reply ? await RecordAsync(target, reply)
+        : new EffectWrite(EffectWriteStatus.Unknown, $"it is too old to resume, so check the history of group {target.Group}");
 
     /// <summary>Records the effect if the group has applied a keyed request. It never applies the request.</summary>
     public async Task<EffectRead> ReadAsync(RequestTarget target) =>
         await FindReplyAsync(target) is { Outcome: GroupOutcome.Done or GroupOutcome.NoChange }
             ? new EffectRead((await RecordEffectAsync(target.Effect)).Standing ?? target.Effect)
             : EffectRead.Absent;
+
+    private async Task<EffectWrite> SendAsync(RequestTarget target)
+    {
+        var answer = await groups.ScaleByKeyAsync(target.Group, target.Effect.RequestId, target.Effect.Change, target.Name);
+        return answer.Reply is { } reply
+            ? await RecordAsync(target, reply)
+            : new EffectWrite(answer.Kind == OutcomeKind.Failed ? EffectWriteStatus.Failed : EffectWriteStatus.Unknown, answer.Error);
+    }
+
+    private async Task<EffectWrite> RecordAsync(RequestTarget target, GroupReply reply) => reply.Outcome is GroupOutcome.Done or GroupOutcome.NoChange
+        ? await RecordEffectAsync(target.Effect)
+        : EffectWrite.RejectedBy(target.Group, reply.Outcome);
 
     private Task<GroupReply?> FindReplyAsync(RequestTarget target) => new GroupReads(consensus).FindReplyAsync(target.Group, target.Effect);
 }

@@ -1,6 +1,5 @@
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
-using ActorDist.Core.StateMachines.Receipts;
 using Akka.Actor;
 using Akka.Event;
 
@@ -49,9 +48,8 @@ internal sealed class RequestExpiry : ReceiveActor, IWithTimers
             var keys = await _consensus.ListAsync(RequestTargetStateMachine.KindName, after, Page);
             var ids = keys.Select(key => key.Text[(RequestTargetStateMachine.KindName.Length + 1)..]).ToList();
             var page = await Task.WhenAll(ids.Select(ReadAsync));
-            var ledger = await ExecuteAsync(ReceiptLedgerStateMachine.Key, ReceiptLedgerStateMachine.Get(), ReadMode.Linearizable);
-            var age = new RequestAge(
-                _retention, _periodLength, ReceiptLedger.Decode(ledger.Reply.Span).Period, _time.GetUtcNow().ToUnixTimeMilliseconds());
+            var period = await new RequestRegisters(_consensus).ReadPeriodAsync();
+            var age = new RequestAge(_retention, _periodLength, period, _time.GetUtcNow().ToUnixTimeMilliseconds());
             await Task.WhenAll(page.Where(one => !one.Target.Reply.IsEmpty).Select(one => ExpireAsync(one.Id, one.Effect, one.Target, age)));
             return ids.LastOrDefault();
         }

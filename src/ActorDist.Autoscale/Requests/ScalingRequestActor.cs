@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using ActorDist.Autoscale.Doors;
 using ActorDist.Cluster.Events;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
@@ -29,7 +28,7 @@ public sealed class ScalingRequestActor : UntypedActor
         string requestId, string owner, IEffectStore store, ScalingRequestSettings settings, NodeEventLog events)
     {
         _requestId = requestId;
-        _machine = new ScalingRequestMachine<IActorRef>(requestId, owner, settings.MaxWaiting) { WritesFirst = store is GroupEffectStore };
+        _machine = new ScalingRequestMachine<IActorRef>(requestId, owner, settings.MaxWaiting) { WritesFirst = store.DetectsRepeats };
         _store = store;
         _events = events;
     }

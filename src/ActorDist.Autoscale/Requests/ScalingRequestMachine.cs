@@ -3,10 +3,9 @@ using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>
-/// The life of one request ID as a state machine without actors, clock or storage. It reads what a quorum knows before it decides
-/// anything, executes a request by writing its effect to a quorum, and answers only then. The quorum lets one effect stand: whoever
-/// submitted that one hears of it, all others hear of a conflict. A write in doubt stays in doubt until a retry under the same ID
-/// settles it.
+/// The state of one request ID at its owner, without actors, clock or storage. It runs one read or write of the store at a time, and
+/// callers that arrive meanwhile share the result. The store lets one effect stand, so a caller with another body gets a conflict. A write
+/// with an unknown outcome stays in doubt until a retry settles it.
 /// </summary>
 /// <typeparam name="TWaiter">Whoever gets an answer.</typeparam>
 /// <param name="requestId">The ID.</param>

@@ -39,7 +39,10 @@ public static class ScalingRequestRegistration
                 new RecordedAllocation(TypeName, events),
                 PoisonPill.Instance));
             system.KeepShardsAllocated(TypeName, settings.Shards);
-            if (store is GroupEffectStore groups && services.GetService<NodeDirectory>() is { } directory)
+            if (services.GetService<GroupEffectStore>() is not { } groups)
+                return;
+            groups.Answers.Entities = services.GetService<IScalingRequests>;
+            if (services.GetService<NodeDirectory>() is { } directory)
                 system.ActorOf(Props.Create<RollbackSweep>(groups.Claimed, directory), "rollback-sweep");
         });
 }

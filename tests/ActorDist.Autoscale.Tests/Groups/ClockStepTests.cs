@@ -33,6 +33,7 @@ public sealed class ClockStepTests
     [InlineData(new[] { 0, 1, 2, 3, 1, 2, 3, 4 }, new[] { 0, 1, 2, 3, 3, 3, 3, 4 })]
     [InlineData(new[] { 0, 24, 48, 1, 25, 24 }, new[] { 0, 1, 2, 3, 4, 4 })]
     [InlineData(new[] { 24, 0, 1, 2 }, new[] { 0, 0, 1, 2 })]
+    [InlineData(new[] { 24, 25, 0, 1, 2, 24, 25, 26 }, new[] { 0, 1, 1, 2, 3, 4, 4, 5 })]
     public void A_schedule_fires_each_run_once_however_the_clock_steps(int[] hours, int[] sizes)
     {
         var (cluster, window) = (new ModelCluster(1), TimeSpan.FromMinutes(30));

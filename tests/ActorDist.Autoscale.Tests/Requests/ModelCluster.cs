@@ -6,6 +6,7 @@ using ActorDist.Autoscale.Tenants;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
+using ActorDist.Core.StateMachines.Receipts;
 using Xunit;
 
 namespace ActorDist.Autoscale.Tests.Requests;
@@ -18,7 +19,8 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
 {
     private static readonly RegisterSettings Settings = new(1, TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(0.1), 1, 1, 1, TimeSpan.Zero);
     private static readonly StateMachineSet Machines = new(
-        new ScalingGroupStateMachine(), new TenantStateMachine(), new EffectStateMachine(), new RequestTargetStateMachine());
+        new ScalingGroupStateMachine(), new TenantStateMachine(), new EffectStateMachine(), new RequestTargetStateMachine(),
+        new ReceiptStateMachine(), new ReceiptLedgerStateMachine());
 
     private readonly PriorityQueue<Action, (long Time, long Order)> _events = new();
     private readonly Dictionary<Guid, string> _idOfStamp = [];
@@ -85,6 +87,14 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
         return () => (_registers, _keyed, Applied) = (registers, keyed, applied);
     }
 
+    /// <summary>Lets a day of uptime pass without moving any wall clock.</summary>
+    public void ExpireKeys()
+    {
+        for (var period = 0; period < 26; period++)
+            Apply(ReceiptLedgerStateMachine.Key, ReceiptLedgerStateMachine.Advance(period, count: 0), default);
+        _keyed.Clear();
+    }
+
     private int Delay() => Random.NextDouble() < FaultRate ? Random.Next(3000) : Random.Next(1, 5);
 
     private Outcome Apply(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options)
@@ -142,7 +152,7 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
             Groups = new ScalingGroups(this, this, this);
             Store = new GroupEffectStore(new RegisterEffectStore(this), Groups, this, Settings, this);
             Store.Compatibility.MayClaim = () => Batches;
-            Store.Compatibility.MayCheckNames = () => true;
+            Groups.MayCheckNames = () => true;
         }
 
         public ScalingGroups Groups { get; }

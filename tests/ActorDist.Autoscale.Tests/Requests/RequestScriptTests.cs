@@ -139,7 +139,31 @@ public sealed class RequestScriptTests
         Assert.Equal(EffectWriteStatus.Written, Submit("applied", stepped));
         Assert.Equal((EffectWriteStatus.Unknown, 1), (Submit("unproven", stepped), Size(_web)));
 
-        Task<RequestRecord> BindAsync(string id) => _node.Store.Compatibility.BindAsync(new(id, "acme/web", 1), _web);
+        Task<RequestRecord> BindAsync(string id) =>
+            new RequestRegisters(_node).SettleAsync(new(new(id, "acme/web", 1), _web, _node.GetUtcNow().ToUnixTimeMilliseconds()));
+    }
+
+    [Fact]
+    public void A_keyed_request_does_not_repeat_if_its_key_expires_while_the_clock_goes_back()
+    {
+        Submit("order", new ModelNode(_cluster) { Batches = false, Fails = _ => _cluster.Applied.Count > 0 });
+        _cluster.ExpireKeys();
+
+        Assert.Equal((EffectWriteStatus.Unknown, 1), (Submit("order"), Size(_web)));
+        Assert.Equal((EffectWriteStatus.Written, 2), (Submit("new", new ModelNode(_cluster) { Batches = false }), Size(_web)));
+    }
+
+    [Fact]
+    public void A_scale_command_checks_the_name_but_its_retry_does_not()
+    {
+        Assert.Equal(GroupOutcome.Done, ScaleByName("before"));
+        Replace(deletes: false);
+
+        Assert.Equal(GroupOutcome.NoSuchGroup, ScaleByName("after"));
+        Assert.Equal((GroupOutcome.Done, GroupOutcome.Done, 1), (ScaleByName("before"), ScaleByKey(_web, "before"), Size(_web)));
+
+        GroupOutcome ScaleByName(string key) =>
+            _cluster.Run(() => _node.Groups.DecideAsync(_web, key, stamp => _node.Groups.ScaleCommand(stamp, 1, "web"))).Reply!.Outcome;
     }
 
     [Fact]

@@ -13,7 +13,8 @@ public sealed record GroupSchedule(Guid PolicyId, long Version, long? AtMs, stri
     /// <summary>Set if this stands for a range of <see cref="SkippedRuns"/>, which come due only if the clock goes back.</summary>
     internal long? SkippedUntilMs { get; init; }
 
-    internal bool WasNeverExecuted { get; init; }
+    /// <inheritdoc cref="SkippedRuns.StartOf"/>
+    internal long StartMs { get; init; }
 
     /// <summary>A group's schedules, each followed by its skipped ranges.</summary>
     internal static IEnumerable<GroupSchedule> Of(GroupState group)
@@ -22,14 +23,14 @@ public sealed record GroupSchedule(Guid PolicyId, long Version, long? AtMs, stri
         {
             var (atMs, cron) = policy.Draft.Schedule!;
             var schedule = new GroupSchedule(policy.Id, policy.Version, atMs, cron, policy.OccurrenceMs);
-            yield return schedule with { WasNeverExecuted = policy.TouchedMs == 0 };
+            yield return schedule with { StartMs = SkippedRuns.StartOf(group, policy) };
             foreach (var runs in SkippedRuns.Of(group, policy))
                 yield return schedule with { AfterMs = runs.AfterMs, SkippedUntilMs = runs.UntilMs };
         }
     }
 
     /// <summary>Whether the policy was written under a clock that was ahead, so that it must start again from now.</summary>
-    internal bool StartsAhead(long nowMs) => WasNeverExecuted && AfterMs > nowMs + DesiredCapacity.MaxSkewMs;
+    internal bool StartsAhead(long nowMs) => StartMs > nowMs + DesiredCapacity.MaxSkewMs;
 }
 
 /// <summary>An occurrence of a schedule.</summary>

@@ -142,6 +142,9 @@ public static class AutoscaleRoutes
 /// <param name="routes">Where they are mapped.</param>
 internal sealed class ServedRoutes(IEndpointRouteBuilder routes)
 {
+    /// <summary>The item of a request that holds the name in its path, which the group's ID has replaced.</summary>
+    public const string GroupName = "groupName";
+
     /// <summary>Maps a route.</summary>
     /// <param name="method">GET, POST, PUT or DELETE.</param>
     /// <param name="path">The path.</param>
@@ -197,6 +200,7 @@ internal sealed class ServedRoutes(IEndpointRouteBuilder routes)
             return;
         var key = TokenGuard.IsRead(request.Method) ? null : RegisterHeaders.IdempotencyKey(request);
         var meant = await groups.AddresseeAsync($"{TenantStateMachine.Checked((string)path["tenant"]!)}/{group}", policy, webhook, key);
+        request.HttpContext.Items[GroupName] = IsId(group) ? null : group;
         if (meant.Group.Length > 0)
             path["groupId"] = meant.Group[(meant.Group.IndexOf('/', StringComparison.Ordinal) + 1)..];
         if (meant.Policy != Guid.Empty)

@@ -39,7 +39,7 @@ internal static class GroupRoutes
         routes.Map("POST", Group + "/scale", async (http, groups) =>
         {
             var change = DefinitionReader.Scale(await DefinitionReader.BodyAsync(http.Request));
-            await DecideAsync(http, groups, stamp => new GroupCommand.Scale(stamp, change));
+            await DecideAsync(http, groups, stamp => groups.ScaleCommand(stamp, change, (string?)http.Items[ServedRoutes.GroupName]));
             await OtterAnswer.WriteAsync(http, StatusCodes.Status202Accepted, new JsonObject());
         });
         routes.Map("GET", Group + "/history", async (http, groups) =>
