@@ -14,7 +14,7 @@ internal sealed class BackupClient(
     BackupStores stores,
     VersionFloor floor,
     RestoreNotes notes,
-    IRejectedResends? resends,
+    ISurplusServers? surplus,
     TimeProvider time)
     : IBackups
 {
@@ -68,15 +68,15 @@ internal sealed class BackupClient(
     {
         RequireRestored();
         var isHeld = await notes.HasAsync(notes.HoldsAllGroups) || await notes.HasAsync(notes.HoldsGrownGroups);
-        if (isHeld && !force && resends is not null
-            && await resends.FindAsync(await notes.ReadAsync(notes.HeldSince) ?? 0, cancellation) is [_, ..] groups)
+        if (isHeld && !force && surplus is not null && await surplus.FindAsync(cancellation) is [_, ..] groups)
         {
             throw new BackupException(
-                $"The groups stay on hold: since the restore, a cooldown has rejected requests for {string.Join(", ", groups)}. Finishing could "
-                + "delete servers that those requests had added. Repeat them with new IDs, check 'autoscale explain', then add --force.");
+                $"The groups stay on hold, because finishing would delete servers: {string.Join("; ", groups)}. Resend the missing requests. "
+                + "If those servers are no longer wanted, add --force.");
         }
 
         await Task.WhenAll(notes.RemoveAsync(notes.HoldsAllGroups), notes.RemoveAsync(notes.HoldsGrownGroups)).WaitAsync(cancellation);
+        clients.AwaitsResends = false;
     }
 
     private void RequireRestored()

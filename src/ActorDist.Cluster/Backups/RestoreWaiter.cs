@@ -5,7 +5,7 @@ using Akka.Event;
 
 namespace ActorDist.Cluster.Backups;
 
-/// <summary>Lets a node with await-restore serve once any node has completed a restore.</summary>
+/// <summary>Lets a node with await-restore serve once any node has completed a restore, and then waits for the end of the resends.</summary>
 internal sealed class RestoreWaiter : ReceiveActor, IWithTimers
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
@@ -18,10 +18,11 @@ internal sealed class RestoreWaiter : ReceiveActor, IWithTimers
         {
             if (await notes.HasAsync(notes.Opened))
             {
-                _log.Info("The cluster has been restored. This node now serves data");
+                if (!await notes.HasAsync(notes.HoldsAllGroups))
+                    clients.AwaitsResends = false;
+                if (clients.AwaitsRestore)
+                    _log.Info("The cluster has been restored. This node now serves data");
                 clients.AwaitsRestore = false;
-                Context.Stop(Self);
-                return;
             }
         }
         catch (BackupException e)
@@ -29,7 +30,10 @@ internal sealed class RestoreWaiter : ReceiveActor, IWithTimers
             _log.Debug("Still waiting for a restore: {Reason}", e.Message);
         }
 
-        Timers.StartSingleTimer(nameof(Tick), tick, Interval);
+        if (clients.AwaitsResends)
+            Timers.StartSingleTimer(nameof(Tick), tick, Interval);
+        else
+            Context.Stop(Self);
     });
 
     public ITimerScheduler Timers { get; set; } = null!;

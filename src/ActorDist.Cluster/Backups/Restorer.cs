@@ -39,7 +39,6 @@ internal sealed class Restorer(
             await floor.RaiseAsync(version, cancellation);
             if (!options.IsSelective)
                 await BeginAsync(backup, latest, version, cancellation);
-            await notes.SwapAsync(notes.HeldSince, expected: null, time.GetUtcNow().ToUnixTimeMilliseconds());
             await notes.AddAsync(options.HoldsGroups || clients.AwaitsRestore ? notes.HoldsAllGroups : notes.HoldsGrownGroups);
         }
 

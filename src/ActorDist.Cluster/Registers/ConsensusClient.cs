@@ -12,9 +12,13 @@ internal sealed class ConsensusClient(ReplicaEngine engine, ReplicaAdministratio
     public const string AwaitingRestore = "the cluster is waiting for a restore (await-restore). Run 'pbm backup restore -f FILE'";
 
     private volatile bool _awaitsRestore = settings.AwaitsRestore;
+    private volatile bool _awaitsResends = settings.AwaitsRestore;
 
     /// <summary>While true, all operations fail except those on idempotency records, in which a restore keeps its progress.</summary>
     public bool AwaitsRestore { get => _awaitsRestore; set => _awaitsRestore = value; }
+
+    /// <summary>Whether the node started with await-restore, and <c>backup finish</c> has not run yet.</summary>
+    public bool AwaitsResends { get => _awaitsResends; set => _awaitsResends = value; }
 
     private static ConsensusAnswer NotRestored =>
         new(new Outcome(OutcomeKind.Failed, null, default, AwaitingRestore), Age: null, LastQuorumContact: null);

@@ -141,18 +141,52 @@ public sealed class RestoreUnderLoadSpec : RestoreTest
     public Task A_plain_restore_keeps_the_servers_added_since_the_backup() => KeepsServersAsync([1, 1]);
 
     [SimulatedFact]
-    public async Task The_hold_stays_if_a_cooldown_has_rejected_a_resend()
+    public async Task Cooldowns_reject_no_resend_and_apply_again_after_the_hold()
     {
         await NewClusterAsync(1);
-        await PbmAsync("autoscale", "create", "-t", "acme", "-n", "web", "--min", "0", "--max", "10", "--cooldown", "60");
+        await PbmAsync("autoscale", "create", "-t", "acme", "-n", "web", "--min", "0", "--max", "10", "--cooldown", "600");
         await BackupAsync("create", "all");
         await NewClusterAsync(1, AwaitRestore);
         await BackupAsync("restore", "all");
         await DoneAsync("PUT", "requests/first", """{"groupId":"acme/web","change":2}""");
-        Assert.Equal(409, (await Http.SendAsync("PUT", "v1/requests/second", """{"groupId":"acme/web","change":5}""")).Status);
+        await DoneAsync("PUT", "requests/second", """{"groupId":"acme/web","change":5}""");
+        await DoneAsync("POST", "../v1.0/acme/groups/web/scale", """{"change":1}""", "third");
+        Assert.StartsWith("finished", await PbmAsync("backup", "finish"), StringComparison.Ordinal);
 
-        Assert.Matches(@"cooldown.*acme/.*\(failed\)", await PbmAsync("backup", "finish"));
-        Assert.StartsWith("finished", await PbmAsync("backup", "finish", "--force"), StringComparison.Ordinal);
+        await IsRejectedAsync("after-finish");
+        await Cluster.Nodes[0].KillAsync(Cancellation);
+        await Cluster.ResetAsync(Cancellation);
+        await IsRejectedAsync("after-restart");
+        Assert.Equal(8, (int)(await JsonAsync("GET", "../v1.0/acme/groups/web/state"))["group"]!["desiredCapacity"]!);
+
+        async Task IsRejectedAsync(string id) =>
+            Assert.Equal(409, (await Http.SendAsync("PUT", $"v1/requests/{id}", """{"groupId":"acme/web","change":1}""")).Status);
+    }
+
+    [SimulatedFact]
+    public async Task The_rights_of_a_bounded_counter_can_be_spent_once_at_new_addresses()
+    {
+        const string Stock = "crdts/bounded-counter/stock";
+        await NewClusterAsync(3);
+        for (var node = 0; node < 3; node++)
+            await DoneAsync("POST", $"{Stock}?w=all", Increment);
+        await BackupAsync("create", "all");
+        await NewClusterAsync(1, AwaitRestore);
+        await BackupAsync("restore", "all");
+
+        await DoneAsync("POST", Stock, """{"act":"dec","by":3}""");
+        await BackupAsync("restore", "all");
+        Assert.Equal(409, (await Http.SendAsync("POST", $"v1/{Stock}", """{"act":"dec","by":1}""")).Status);
+    }
+
+    [SimulatedFact]
+    public async Task A_backup_without_a_replica_is_not_resend_safe()
+    {
+        await NewClusterAsync(3);
+        await Cluster.Node("n3").KillAsync(Cancellation);
+        await Eventually.HoldsAsync(async () => !(await PbmAsync("cluster", "show")).Contains("n3", StringComparison.Ordinal));
+
+        Assert.Matches("without n3.*not resend-safe", await BackupAsync("create", "all"));
     }
 
     /// <summary>The group has two servers in the backup, and four after the changes.</summary>
@@ -175,6 +209,7 @@ public sealed class RestoreUnderLoadSpec : RestoreTest
         await NewClusterAsync(1, [.. withCloud, .. settings]);
         await BackupAsync("restore", "all");
         await Eventually.HoldsAsync(IsHoldReportedAsync);
+        Assert.Matches(@"'web'.* has 4 servers and requires 2.*\(failed\)", await PbmAsync("backup", "finish"));
         foreach (var (i, change) in changes.Index())
         {
             await ScaleAsync(change, $"later {i}");

@@ -42,7 +42,7 @@ public sealed class RestoredGroupSpec : IAsyncLifetime
         var staying = (await ServersAsync(group)).Where(server => !plan.Contains($"delete {server}:", StringComparison.Ordinal));
 
         await found.PbmAsync(found.Nodes[0], "backup", "restore", "-f", file);
-        await found.PbmAsync(found.Nodes[0], "backup", "finish");
+        await found.PbmAsync(found.Nodes[0], "backup", "finish", "--force");
 
         await UntilHasAsync(after, group, servers: 2);
         Assert.Equal(staying, await ServersAsync(group));

@@ -30,7 +30,7 @@ public sealed class BackupPalette(IBackups backups, BackupFolder folder) : Comma
         new CommandDefinitionBuilder().WithName("finish")
             .WithDescription("lets restored scaling groups create and delete servers again; run it after clients have resent their requests")
             .WithArgument(force => force.WithName("force").WithSwitch("--force").IsFlag()
-                .WithDescription("finishes even if a cooldown has rejected a request since the restore"))
+                .WithDescription("finishes even if a group would delete servers"))
             .Build(),
     ]);
 

@@ -1,6 +1,8 @@
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.Replication;
+using ActorDist.Cluster.Crdts.Returning;
 using ActorDist.Cluster.Crdts.Types;
+using ActorDist.Core.Crdts.Counters;
 using Akka.Actor;
 using Akka.DistributedData;
 using Google.Protobuf;
@@ -86,6 +88,10 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings) 
         var (key, restored) = (entry.Replicated.Key, Decode(entry.Replicated));
         if (plan.Options.DryRun)
             return await GetAsync(key, cancellation) is NotFound ? RestoreAction.Create : RestoreAction.Keep;
+
+        // An interrupted restore with other members may have left its own transfer on any replica.
+        if (plan.IsAwaited && restored is Replicated<BoundedCounter> counter && await GetAsync(key, CrdtLevel.All, cancellation) is NotFound)
+            restored = CounterRights.WithoutOrphanedRights(counter, Akka.Cluster.Cluster.Get(system).State.Members);
         var isCreated = false;
         var answer = await AskAsync(
             key,
@@ -103,9 +109,11 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings) 
         return answer is UpdateSuccess && isCreated ? RestoreAction.Create : RestoreAction.Keep;
     }
 
-    private Task<object> GetAsync(string key, CancellationToken cancellation) => AskAsync(
+    private Task<object> GetAsync(string key, CancellationToken cancellation) => GetAsync(key, CrdtLevel.Majority, cancellation);
+
+    private Task<object> GetAsync(string key, CrdtLevel level, CancellationToken cancellation) => AskAsync(
         key,
-        () => _replicas.GetAsync(key, CrdtLevel.Majority, cancellation),
+        () => _replicas.GetAsync(key, level, cancellation),
         static answer => answer is GetSuccess or NotFound or DataDeleted,
         cancellation);
 
@@ -142,6 +150,6 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings) 
                 return answer;
         }
 
-        throw new BackupException($"{key} is not confirmed by a majority of the replicas ({answer?.GetType().Name}). Try again when they answer.");
+        throw new BackupException($"{key} is not confirmed by enough replicas ({answer?.GetType().Name}). Try again when they answer.");
     }
 }

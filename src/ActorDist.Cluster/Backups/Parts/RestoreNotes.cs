@@ -20,9 +20,6 @@ internal sealed class RestoreNotes(IConsensus consensus, ReplicaEngine engine)
     /// <summary>The note that a restored scaling group must wait if it has grown since the backup.</summary>
     public OpId HoldsGrownGroups => Named("holds grown groups");
 
-    /// <summary>The note whose number is the time at which the first hold began, in Unix milliseconds.</summary>
-    public OpId HeldSince => Named("held since");
-
     /// <summary>The note whose number is the time of the last backup of a cluster that a full restore has begun to write.</summary>
     public OpId Latest(string cluster) => Named($"latest from {cluster}");
 

@@ -85,14 +85,29 @@ internal sealed class CounterRights(ActorSystem system, CrdtSettings settings)
         }
     }
 
-    private Replicated<BoundedCounter> Claim(IReplicatedData state, HashSet<Origin> pruned) => ((Replicated<BoundedCounter>)state).Change(
-        _cluster.SelfUniqueAddress,
-        (counter, self) => Unclaimed(counter).Except(pruned).Aggregate(
+    /// <summary>
+    /// For a restore. Rights at addresses that no member has go to a made-up earlier start of the first member, which then reclaims them.
+    /// Every node computes the same state, so two restores at once cannot hand the rights out twice.
+    /// </summary>
+    public static IReplicatedData WithoutOrphanedRights(Replicated<BoundedCounter> counter, IReadOnlyCollection<Member> members)
+    {
+        var heirs = members.Select(member => NodeOrigin.Of(member.UniqueAddress).Replica).ToHashSet();
+        var orphans = Holders(counter.State).Where(holder => !heirs.Contains(holder.Replica)).Distinct().ToList();
+        return orphans is [] ? counter : Claim(counter, new UniqueAddress(members.First().Address, uid: 0), _ => orphans).ResetDelta();
+    }
+
+    private static Replicated<BoundedCounter> Claim(IReplicatedData state, UniqueAddress node, Func<BoundedCounter, IEnumerable<Origin>> holders) =>
+        ((Replicated<BoundedCounter>)state).Change(node, (counter, self) => holders(counter).Aggregate(
             counter, (claimed, from) => claimed.Merge(claimed.Transfer(from, self, ulong.CreateSaturating(claimed.Rights(from)))!)));
 
-    private IEnumerable<Origin> Unclaimed(BoundedCounter counter) => counter.Granted.Values
+    private static IEnumerable<Origin> Holders(BoundedCounter counter) => counter.Granted.Values
         .SelectMany(given => given.Entries.ToArray(), (_, grant) => grant.Origin)
-        .Where(holder => holder != _self && IsInherited(holder) && counter.Rights(holder) > 0);
+        .Where(holder => counter.Rights(holder) > 0);
+
+    private Replicated<BoundedCounter> Claim(IReplicatedData state, HashSet<Origin> pruned) =>
+        Claim(state, _cluster.SelfUniqueAddress, counter => Unclaimed(counter).Except(pruned));
+
+    private IEnumerable<Origin> Unclaimed(BoundedCounter counter) => Holders(counter).Where(holder => holder != _self && IsInherited(holder));
 
     private bool IsInherited(Origin start) => start.Replica == _self.Replica
         || _earlier[start].Any(address => !_cluster.State.Members.Any(member => member.Address.Equals(address)));

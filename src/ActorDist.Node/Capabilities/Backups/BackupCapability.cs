@@ -1,11 +1,13 @@
 using ActorDist.Autoscale.Cloud;
 using ActorDist.Autoscale.Convergence.Running;
+using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Backups.Palettes;
 using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Registers;
 using ActorDist.Node.Http;
 using Akka.Hosting;
 
@@ -18,9 +20,10 @@ internal sealed class BackupCapability : Capability
     public override void AddServices(IServiceCollection services, NodeFoundation node) =>
         services.AddBackups().AddSingleton(new BackupFolder(node.Directory.Path)).AddSingleton<BackupJobs>()
             .AddSingleton<IRestorePreview, GroupRestorePreview>()
-            .AddSingleton<IRejectedResends, RejectedResends>()
+            .AddSingleton<ISurplusServers, SurplusServers>()
             .AddSingleton(new RecordKind(EffectStateMachine.KindName, ScalingGroupStateMachine.KindName))
             .AddSingleton(new RecordKind(RequestTargetStateMachine.KindName, ScalingGroupStateMachine.KindName))
+            .AddSingleton(GroupsWithWaiver)
             .AddSingleton(provider => new RestoredGroups(
                 ActivatorUtilities.CreateInstance<RegisterGroupRecords>(provider),
                 provider.GetRequiredService<RestoreNotes>(),
@@ -36,4 +39,11 @@ internal sealed class BackupCapability : Capability
 
     /// <inheritdoc/>
     public override void MapRoutes(IEndpointRouteBuilder routes) => routes.MapBackupRoutes();
+
+    private static ScalingGroups GroupsWithWaiver(IServiceProvider provider)
+    {
+        var (groups, clients) = (ActivatorUtilities.CreateInstance<ScalingGroups>(provider), provider.GetRequiredService<ConsensusClient>());
+        groups.WaivesCooldowns = () => clients.AwaitsResends;
+        return groups;
+    }
 }

@@ -17,7 +17,7 @@ namespace ActorDist.Node.Capabilities;
 internal sealed class RestoredGroups(IGroupRecords records, RestoreNotes notes, ICloud? cloud) : IGroupRecords
 {
     /// <summary>A restore sets a group's epoch to the Unix time in milliseconds. Other groups count from 0, and need no further read.</summary>
-    private const long FirstRestoredEpoch = 1_000_000_000_000;
+    public const long FirstRestoredEpoch = 1_000_000_000_000;
 
     private const int MostNamed = 5;
 
@@ -56,6 +56,16 @@ internal sealed class RestoredGroups(IGroupRecords records, RestoreNotes notes, 
             : [];
     }
 
+    /// <summary>The servers that a group has in the cloud.</summary>
+    /// <exception cref="BackupException">The cloud does not answer.</exception>
+    public static async Task<List<CloudServer>> ServersAsync(ICloud cloud, string group)
+    {
+        var listing = await cloud.ListAsync(group, CancellationToken.None);
+        return listing.Error is { } error
+            ? throw new BackupException($"The servers of the restored group {group} cannot be listed: {error}")
+            : [.. listing.Servers.Where(server => ServerDestinies.Of(server.Status) is not (ServerDestiny.Gone or ServerDestiny.Ignore))];
+    }
+
     private async Task<RecordReply> WithHoldAsync(string group, Func<string, Task<RecordReply>> readAsync)
     {
         var wasReleased = _released.ContainsKey(group);
@@ -91,11 +101,7 @@ internal sealed class RestoredGroups(IGroupRecords records, RestoreNotes notes, 
             return true;
         if (cloud is not null && !goal.IsDeleting && await notes.HasAsync(notes.HoldsGrownGroups))
         {
-            var listing = await cloud.ListAsync(group, CancellationToken.None);
-            if (listing.Error is { } error)
-                throw new BackupException($"The servers of the restored group cannot be listed: {error}");
-            var servers = listing.Servers
-                .Where(server => ServerDestinies.Of(server.Status) is not (ServerDestiny.Gone or ServerDestiny.Ignore)).ToList();
+            var servers = await ServersAsync(cloud, group);
             var recorded = goal.Servers.Select(server => server.Id).ToHashSet(StringComparer.Ordinal);
             if (servers.Exists(server => server.CreatedMs < restoredMs && !recorded.Contains(server.Id)))
                 return servers.Count > goal.Desired;
