@@ -1,4 +1,4 @@
-using ActorDist.Cluster.Quorum.Replication;
+using ActorDist.Cluster.Quorum.Storing;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes.Sessions;
@@ -34,7 +34,7 @@ internal sealed class LeakCheck(IReadOnlyList<SimulatedNode> nodes, Operator @op
         down.HeldDown--;
         await @operator.RequireHealthyAsync();
         return await WaitForNoneAsync(nodes, node => FindAsync(node, Garbage))
-            ?? await WaitForNoneAsync(nodes, node => node.CallAsync((QuorumEngine store) => Task.FromResult(store.Hints.Count > 0 ? "hints" : null)));
+            ?? await WaitForNoneAsync(nodes, node => node.CallAsync((QuorumStore store) => Task.FromResult(store.Hints.Count > 0 ? "hints" : null)));
     }
 
     private static string? Expiring(RegisterKey key, RegisterState state) =>

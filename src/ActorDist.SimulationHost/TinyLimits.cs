@@ -1,4 +1,4 @@
-using ActorDist.Cluster.Quorum.Replication;
+using ActorDist.Cluster.Quorum.Actors;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Mutants;
 using Microsoft.Extensions.DependencyInjection;
@@ -21,7 +21,7 @@ internal static class TinyLimits
                 PageRegisters = limit,
             },
         });
-        node.Replace<QuorumEngineOptions>((engine, _) => engine with
+        node.Replace<QuorumNodeOptions>((engine, _) => engine with
         {
             Adjust = options => options with { RememberedMints = limit, EpochLease = (ulong)limit, BatchObjects = limit, BuildPage = limit },
         });

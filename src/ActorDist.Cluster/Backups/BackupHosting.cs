@@ -3,7 +3,7 @@ using ActorDist.Cluster.Backups.Snapshots;
 using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Crdts.CatchUp;
 using ActorDist.Cluster.Quorum;
-using ActorDist.Cluster.Quorum.Replication;
+using ActorDist.Cluster.Quorum.Actors;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
@@ -72,7 +72,7 @@ public static class BackupHosting
             Previews = provider.GetServices<IRestorePreview>(),
             Ungated = ungated,
         };
-        var objects = provider.GetService<QuorumEngine>() is null ? null : ActivatorUtilities.CreateInstance<ObjectPart>(
+        var objects = provider.GetService<QuorumActors>() is null ? null : ActivatorUtilities.CreateInstance<ObjectPart>(
             provider, provider.GetRequiredService<QuorumSettings>().Buckets, provider.GetService<NodeClock>() ?? time);
         var catchUp = provider.GetService<CrdtCatchUp>();
         ICrdtPart[] crdts = catchUp is null

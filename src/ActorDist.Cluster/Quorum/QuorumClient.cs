@@ -1,12 +1,13 @@
-using ActorDist.Cluster.Quorum.Replication;
+using ActorDist.Cluster.Quorum.Actors;
 using ActorDist.Cluster.Telemetry;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
+using static ActorDist.Cluster.Quorum.Actors.QuorumMessages;
 
 namespace ActorDist.Cluster.Quorum;
 
-/// <summary>Puts requests before this node's engine.</summary>
-internal sealed class QuorumClient(QuorumEngine engine) : IQuorum
+/// <summary>Sends requests to this node's <see cref="CoordinatorActor"/>.</summary>
+internal sealed class QuorumClient(QuorumActors actors) : IQuorum
 {
     private static readonly OperationTimes Times = new("quorum", "operation");
 
@@ -23,12 +24,21 @@ internal sealed class QuorumClient(QuorumEngine engine) : IQuorum
     public Task<QuorumOutcome> DeleteAsync(QuorumKey key, ContextToken? context, QuorumOptions? options = null) =>
         SubmitAsync(new QuorumRequest(key, QuorumOperation.Delete, Tag: null) { Context = context }, options);
 
-    private Task<QuorumOutcome> SubmitAsync(QuorumRequest request, QuorumOptions? options)
+    private Task<QuorumOutcome> SubmitAsync(QuorumRequest request, QuorumOptions? options) =>
+        Times.MeasureAsync(NameOf(request.Operation), ExecuteAsync((options ?? QuorumOptions.Default).On(request)), static outcome => outcome.Kind);
+
+    private async Task<QuorumOutcome> ExecuteAsync(QuorumRequest request)
     {
-        var submitted = new SubmittedRequest((options ?? QuorumOptions.Default).On(request));
-        if (!engine.Run(submitted, maySync: false))
-            submitted.SetResult(new QuorumOutcome(OutcomeKind.Failed, "this node is shutting down"));
-        return Times.MeasureAsync(NameOf(request.Operation), submitted.Task, static outcome => outcome.Kind);
+        if (actors.IsStopped)
+            return new QuorumOutcome(OutcomeKind.Failed, "this node is shutting down");
+        try
+        {
+            return (await actors.AskAsync<Completed>(new Execute(request))).Outcome;
+        }
+        catch (OperationCanceledException)
+        {
+            return QuorumActors.Interrupted(request.Operation);
+        }
     }
 
     private static string NameOf(QuorumOperation operation) => operation switch

@@ -1,6 +1,7 @@
 using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Quorum.Actors;
 using ActorDist.Cluster.Quorum.Channel;
 using ActorDist.Cluster.Quorum.Replication;
 using ActorDist.Cluster.Quorum.Reports;
@@ -20,7 +21,7 @@ namespace ActorDist.Cluster.Quorum;
 /// <summary>Adds the quorum store to a node that has the registers, whose set of replicas it shares.</summary>
 public static class QuorumHosting
 {
-    /// <summary>Adds the typed clients and the engine behind them.</summary>
+    /// <summary>Adds the typed clients.</summary>
     /// <param name="services">The node's services, which have an <see cref="ActorSystem"/>, a <see cref="NodeDirectory"/> and a <see cref="NodeEventLog"/>.</param>
     /// <param name="storage">The node's storage.</param>
     /// <param name="directory">The node's data directory.</param>
@@ -38,7 +39,7 @@ public static class QuorumHosting
     {
         var identity = directory.Identity;
         var store = new QuorumStore(storage);
-        var options = new QuorumEngineOptions(
+        var options = new QuorumNodeOptions(
             new Core.Consensus.Member(ReplicaId.From(identity.DiskId.Value), identity.Name), identity.Incarnation, settings, clock, onFatal);
         services.AddSingleton(settings);
         services.AddSingleton<IQuorumChannel>(provider =>
@@ -47,7 +48,7 @@ public static class QuorumHosting
             return provider.GetService<IReplicaStreams>() is { } streams ? new StreamQuorumChannel(streams, akka) : akka;
         });
         services.AddSingleton<IStreamPassenger, QuorumPassenger>();
-        services.AddSingleton(options).AddSingleton(store).AddSingleton<QuorumEngine>();
+        services.AddSingleton(options).AddSingleton(store).AddSingleton<QuorumActors>();
         services.AddSingleton<IReplicatedStore, QuorumHandOver>();
         services.AddSingleton<IQuorum, QuorumClient>();
         services.AddSingleton<IQuorumReplicas, QuorumAdministration>();
@@ -55,17 +56,18 @@ public static class QuorumHosting
         return services;
     }
 
-    /// <summary>Starts the engine and the actors that connect it with those of other nodes. After the registers.</summary>
+    /// <summary>Starts the quorum actors. Call it after adding the registers.</summary>
     /// <param name="builder">The actor system's builder.</param>
     public static AkkaConfigurationBuilder AddQuorum(this AkkaConfigurationBuilder builder) => builder
+        .AddHocon(QuorumSupervisor.Hocon, HoconAddMode.Append)
         .WithCustomSerializer("quorum", [typeof(IQuorumMessage)], system => new QuorumSerializer(system))
         .WithActors((system, _, services) =>
         {
-            var engine = services.GetService<QuorumEngine>()!;
-            engine.Start();
-            system.ActorOf(QuorumChannelActor.Props(engine), QuorumChannelActor.Name);
-            system.ActorOf(QuorumReporter.Props(engine), QuorumReporter.Name);
-            system.ActorOf(
-                RingKeeper.Props(services.GetService<ReplicaEngine>()!, engine, services.GetService<NodeDirectory>()!), "quorum-ring");
+            var actors = services.GetService<QuorumActors>()!;
+            var (store, channel) = (services.GetService<QuorumStore>()!, services.GetService<IQuorumChannel>()!);
+            var (registers, directory) = (services.GetService<ReplicaEngine>()!, services.GetService<NodeDirectory>()!);
+            system.ActorOf(Props.Create(() => new QuorumSupervisor(actors, store, channel, registers, directory)), QuorumSupervisor.Name);
+            system.ActorOf(QuorumChannelActor.Props(actors), QuorumChannelActor.Name);
+            system.ActorOf(QuorumReporter.Props(actors), QuorumReporter.Name);
         });
 }

@@ -50,6 +50,9 @@ public sealed class QuorumReplica : IQuorumPort
     /// <summary>The replicas that keys are placed on; while they change, those of before.</summary>
     public ReplicaRing Ring => _placement.Old;
 
+    /// <summary>If set, a <see cref="QuorumCoordinator"/> runs this node's requests, and the replies to it leave through the outbox.</summary>
+    internal bool HasSeparateCoordinator { get; init; }
+
     /// <summary>Where keys are placed, on two rings while the replicas change.</summary>
     public Placement Placement => _placement;
 
@@ -189,20 +192,20 @@ public sealed class QuorumReplica : IQuorumPort
     /// <summary>What this replica itself holds for a key, durable or not.</summary>
     public QuorumRecord? Inspect(QuorumKey key) => _store.Load(hintFor: null, key, out _);
 
-    Moment IQuorumPort.Now => _now;
+    Moment ICoordinatorPort.Now => _now;
 
-    bool IQuorumPort.IsReachable(ReplicaId replica) => !_unreachable.Contains(replica);
+    bool ICoordinatorPort.IsReachable(ReplicaId replica) => !_unreachable.Contains(replica);
 
     /// <summary>The incarnation is in it: an answer to a request of an earlier life must not pass for one to a request of this.</summary>
-    long IQuorumPort.NextNumber() => _options.Incarnation << 40 | ++_numbers;
+    long ICoordinatorPort.NextNumber() => _options.Incarnation << 40 | ++_numbers;
 
-    void IQuorumPort.Send(ReplicaId to, Message message) => Send(Enclose(to, message));
+    void ICoordinatorPort.Send(ReplicaId to, Message message) => Send(Enclose(to, message));
 
     void IQuorumPort.Reply(ReplicaId to, in QuorumReply reply) => Reply(to, reply);
 
-    void IQuorumPort.Notice(QuorumNoticeKind kind, QuorumKey key, ReplicaId replica) => _box.Notices.Add(new QuorumNotice(kind, key, replica));
+    void ICoordinatorPort.Notice(QuorumNoticeKind kind, QuorumKey key, ReplicaId replica) => _box.Notices.Add(new QuorumNotice(kind, key, replica));
 
-    void IQuorumPort.Complete(QuorumRequest request, QuorumOutcome outcome) =>
+    void ICoordinatorPort.Complete(QuorumRequest request, QuorumOutcome outcome) =>
         _box.Completions.Add(new QuorumCompletion(request, outcome));
 
     private void Begin(Moment now, QuorumOutbox outbox) => (_now, _box) = (now, outbox);
@@ -274,7 +277,7 @@ public sealed class QuorumReplica : IQuorumPort
 
     private void Send(QuorumEnvelope envelope)
     {
-        if (envelope.To == _options.Self)
+        if (envelope.To == _options.Self && !(HasSeparateCoordinator && QuorumCoordinator.Handles(envelope.Message)))
             _toSelf.Enqueue(envelope);
         else
             _box.Messages.Add(envelope);

@@ -1,6 +1,6 @@
 using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Backups.Parts;
-using ActorDist.Cluster.Quorum.Replication;
+using ActorDist.Cluster.Quorum.Actors;
 using ActorDist.Cluster.Tests.Quorum;
 using ActorDist.Cluster.Tests.Registers;
 using ActorDist.Core.Clocks;
@@ -33,7 +33,8 @@ public sealed class ObjectPartSpec
             Assert.Equal(OutcomeKind.Done, (await nodes["n1"].Quorum.PutAsync(new QuorumKey($"test/{i}"), "x"u8.ToArray())).Kind);
 
         await part.RestoreAsync(entry, new RestorePlan(BackupOrigin.OtherCluster, DateTimeOffset.UnixEpoch, new()), Cancel);
-        await Eventually.HoldsAsync(() => nodes["n2"].Part<QuorumEngine>().CallAsync((on, _) => on.Replica!.Inspect(key) is not null));
+        await Eventually.HoldsAsync(async () =>
+            (await nodes["n2"].Part<QuorumActors>().AskAsync<QuorumMessages.Records>(new QuorumMessages.LoadRecord(HintFor: null, key))).Page.Count > 0);
 
         using var file = new MemoryStream();
         await using (var writer = new BackupWriter(file, "test", DateTimeOffset.UnixEpoch, [], progress: null))

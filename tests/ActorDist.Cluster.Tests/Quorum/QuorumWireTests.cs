@@ -1,7 +1,6 @@
 using System.Reflection;
 using System.Text.Json;
 using ActorDist.Cluster.Quorum.Channel;
-using ActorDist.Cluster.Quorum.Replication;
 using ActorDist.Cluster.Quorum.Schema;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Clocks;
@@ -74,7 +73,7 @@ public sealed class QuorumWireTests
     public void A_frame_with_a_malformed_part_is_refused_with_what_is_wrong()
     {
         var frame = new Frame { Cluster = "c", Messages = { new Cluster.Quorum.Schema.Message { Read = new() { Key = "no slash" } } } };
-        Assert.Contains("bucket/name", Assert.Throws<FormatException>(() => ReceivedQuorumFrame.Decode(frame)).Message, StringComparison.Ordinal);
+        Assert.Contains("bucket/name", Assert.Throws<FormatException>(() => QuorumCodec.Envelopes(frame)).Message, StringComparison.Ordinal);
         var broken = new Cluster.Quorum.Schema.Message { Holding = new() { Object = ByteString.CopyFrom(1, 2, 3) } };
         Assert.Throws<FormatException>(() => QuorumCodec.Decode(broken));
         Assert.Throws<FormatException>(() => QuorumCodec.Decode(new Cluster.Quorum.Schema.Message()));

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Quorum;
-using ActorDist.Cluster.Quorum.Replication;
+using ActorDist.Cluster.Quorum.Actors;
 using ActorDist.Cluster.Quorum.Reports;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Replicas;
@@ -16,7 +16,7 @@ namespace ActorDist.Cluster.Backups.Parts;
 
 /// <summary>The quorum store's objects: what all replicas that answer have of each, hints among it, merged.</summary>
 internal sealed class ObjectPart(
-    ActorSystem system, QuorumEngine engine, ReplicaEngine registers, NodeDirectory directory, BucketSet buckets, TimeProvider clock)
+    ActorSystem system, QuorumActors actors, ReplicaEngine registers, NodeDirectory directory, BucketSet buckets, TimeProvider clock)
     : IBackupPart
 {
     /// <summary>Objects that this node may hold for those who are to have them, before it takes more.</summary>
@@ -30,7 +30,7 @@ internal sealed class ObjectPart(
     /// <summary>A timestamp this far past the end of its backup is taken for ordinary skew between nodes.</summary>
     private static readonly TimeSpan OrdinarySkew = TimeSpan.FromSeconds(5);
 
-    private readonly QuorumClient _client = new(engine);
+    private readonly QuorumClient _client = new(actors);
     private readonly NodeSurvey _survey = new(system, QuorumReporter.Name);
 
     /// <summary>Replicas that cannot be asked now.</summary>
@@ -39,11 +39,11 @@ internal sealed class ObjectPart(
         get
         {
             var nodes = ReplicaNodes.ByDisk(directory.Nodes);
-            return [.. Ring.Members.Where(member => !nodes.ContainsKey(member.Id) || (member.Id != engine.Node.Id && !engine.IsReachable(member.Id))).Select(member => member.Name)];
+            return [.. Ring.Members.Where(member => !nodes.ContainsKey(member.Id) || (member.Id != actors.Self.Id && !actors.IsReachable(member.Id))).Select(member => member.Name)];
         }
     }
 
-    private ReplicaRing Ring => engine.Replica?.Ring ?? ReplicaRing.Empty;
+    private ReplicaRing Ring => actors.Ring;
 
     /// <inheritdoc/>
     public int RestoresAtOnce => 256;
@@ -144,7 +144,7 @@ internal sealed class ObjectPart(
 
         if (plan.Options.DryRun)
             return action;
-        var (fault, waiting) = await engine.CallAsync((on, _) => (on.Restore(key, value), on.Hints.Values.Sum()));
+        var (fault, waiting) = await actors.AskAsync<QuorumMessages.Restored>(new QuorumMessages.RestoreObject(key, value));
         if (fault is not null)
             throw new BackupException($"Object {key} cannot be written: {fault}.");
         if (waiting > MostWaiting)
@@ -157,7 +157,7 @@ internal sealed class ObjectPart(
     public async Task SettleAsync(long most, CancellationToken cancellation)
     {
         var (fewest, since) = (long.MaxValue, 0L);
-        while (await engine.CallAsync((on, _) => on.Hints.Where(hint => on.IsReachable(hint.Key)).Sum(hint => hint.Value)) is var left && left > most)
+        while ((await actors.StatusAsync()).Hints.Where(hint => actors.IsReachable(hint.Key)).Sum(hint => hint.Value) is var left && left > most)
         {
             if (left < fewest)
                 (fewest, since) = (left, clock.GetTimestamp());

@@ -1,4 +1,4 @@
-using ActorDist.Cluster.Quorum.Replication;
+using ActorDist.Cluster.Quorum.Actors;
 using ActorDist.Cluster.Replicas;
 using Akka.Actor;
 using Akka.Event;
@@ -15,20 +15,20 @@ internal sealed class QuorumChannelActor : ReceiveActor
     private readonly ILoggingAdapter _log = Context.GetLogger();
 
     /// <summary>Made by <see cref="Props"/>.</summary>
-    public QuorumChannelActor(QuorumEngine engine)
+    public QuorumChannelActor(QuorumActors actors)
     {
-        Receive<QuorumFrame>(frame => Take(() => frame.Frame, engine));
-        Receive<QuorumPiece>(piece => Take(() => _pieces.Take(piece.Piece, Schema.Frame.Parser), engine));
+        Receive<QuorumFrame>(frame => Take(() => frame.Frame, actors));
+        Receive<QuorumPiece>(piece => Take(() => _pieces.Take(piece.Piece, Schema.Frame.Parser), actors));
     }
 
-    public static Props Props(QuorumEngine engine) => Akka.Actor.Props.Create(() => new QuorumChannelActor(engine));
+    public static Props Props(QuorumActors actors) => Akka.Actor.Props.Create(() => new QuorumChannelActor(actors));
 
-    private void Take(Func<Schema.Frame?> frame, QuorumEngine engine)
+    private void Take(Func<Schema.Frame?> frame, QuorumActors actors)
     {
         try
         {
             if (frame() is { } whole)
-                engine.Post(ReceivedQuorumFrame.Decode(whole));
+                actors.Deliver([whole]);
         }
         catch (FormatException e)
         {

@@ -14,6 +14,13 @@ namespace ActorDist.Cluster.Quorum.Channel;
 /// <summary>The quorum replicas' messages as <c>quorum.proto</c> describes them. Values are shared, not copied, on their way out.</summary>
 internal static class QuorumCodec
 {
+    /// <exception cref="FormatException">A part of the frame is malformed.</exception>
+    public static QuorumEnvelope[] Envelopes(Schema.Frame frame)
+    {
+        var (from, to) = (ReplicaWire.Decode(frame.From), ReplicaWire.Decode(frame.To));
+        return [.. frame.Messages.Select(message => new QuorumEnvelope(from, to, frame.Cluster, Decode(message)) { Epoch = frame.Epoch })];
+    }
+
     public static Schema.Message Encode(Message message) => message switch
     {
         Read m => new Schema.Message

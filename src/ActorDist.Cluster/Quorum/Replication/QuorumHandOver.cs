@@ -1,12 +1,14 @@
+using ActorDist.Cluster.Quorum.Actors;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
+using static ActorDist.Cluster.Quorum.Actors.QuorumMessages;
 
 namespace ActorDist.Cluster.Quorum.Replication;
 
 /// <summary>This node's part of the quorum store in a change of the replicas.</summary>
-/// <param name="engine">The node's engine.</param>
+/// <param name="actors">The node's actors.</param>
 /// <param name="settings">Has the buckets.</param>
-internal sealed class QuorumHandOver(QuorumEngine engine, QuorumSettings settings) : IReplicatedStore
+internal sealed class QuorumHandOver(QuorumActors actors, QuorumSettings settings) : IReplicatedStore
 {
     /// <inheritdoc/>
     public string Name => "quorum store";
@@ -15,5 +17,12 @@ internal sealed class QuorumHandOver(QuorumEngine engine, QuorumSettings setting
     public int FewestCopies => settings.Buckets.FewestCopies;
 
     /// <inheritdoc/>
-    public Task<StoreReport> HandOverAsync(Configuration joint, long round) => engine.CallAsync((on, _) => on.HandOver(joint.Epoch, round));
+    public async Task<StoreReport> HandOverAsync(Configuration joint, long round)
+    {
+        var coordinator = await actors.AskAsync<CoordinatorStatus>(new GetCoordinatorStatus());
+        var replica = (await actors.AskAsync<HandOverProgress>(new ContinueHandOver(joint.Epoch, round))).Report;
+
+        // A request that still counts its quorum in the old ring alone holds the change back.
+        return replica with { FollowedEpoch = Math.Min(replica.FollowedEpoch, coordinator.FollowedEpoch) };
+    }
 }

@@ -1,5 +1,5 @@
 using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Quorum.Replication;
+using ActorDist.Cluster.Quorum.Actors;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Quorum;
 using Akka.Actor;
@@ -9,11 +9,11 @@ namespace ActorDist.Cluster.Quorum.Reports;
 
 /// <summary>The quorum replicas, seen from this node.</summary>
 /// <param name="system">The node's actor system.</param>
-/// <param name="engine">The node's engine.</param>
+/// <param name="actors">The node's actors.</param>
 /// <param name="settings">Knows how many primaries a key has.</param>
 /// <param name="directory">The members' names and disks.</param>
 internal sealed class QuorumAdministration(
-    ActorSystem system, QuorumEngine engine, QuorumSettings settings, NodeDirectory directory) : IQuorumReplicas
+    ActorSystem system, QuorumActors actors, QuorumSettings settings, NodeDirectory directory) : IQuorumReplicas
 {
     /// <summary>A node that has much to repair is left out of the answer after this long; its exchanges go on.</summary>
     private static readonly TimeSpan RepairTimeout = TimeSpan.FromMinutes(2);
@@ -21,16 +21,16 @@ internal sealed class QuorumAdministration(
     private readonly NodeSurvey _survey = new(system, QuorumReporter.Name);
 
     /// <inheritdoc/>
-    public ReplicaRing Ring => engine.Replica?.Ring ?? ReplicaRing.Empty;
+    public ReplicaRing Ring => actors.Ring;
 
     /// <inheritdoc/>
-    public string? WaitingFor => engine.WaitingFor;
+    public string? WaitingFor => actors.WaitingFor;
 
     /// <inheritdoc/>
     public IReadOnlyList<QuorumPlace> PreferenceList(QuorumKey key)
     {
         var n = settings.Buckets.Of(key).N;
-        return [.. Ring.PreferenceList(key).Select((member, index) => new QuorumPlace(member.Name, index < n, engine.IsReachable(member.Id)))];
+        return [.. Ring.PreferenceList(key).Select((member, index) => new QuorumPlace(member.Name, index < n, actors.IsReachable(member.Id)))];
     }
 
     /// <inheritdoc/>

@@ -1,8 +1,9 @@
 using System.Globalization;
-using ActorDist.Cluster.Quorum.Replication;
+using ActorDist.Cluster.Quorum.Actors;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Quorum;
 using Akka.Actor;
+using static ActorDist.Cluster.Quorum.Actors.QuorumMessages;
 using static ActorDist.Cluster.Quorum.Reports.QuorumReportProtocol;
 
 namespace ActorDist.Cluster.Quorum.Reports;
@@ -20,15 +21,15 @@ internal sealed class QuorumReporter : ReceiveActor, IWithTimers
 
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan SliceTimeout = TimeSpan.FromSeconds(30);
-    private readonly QuorumEngine _engine;
+    private readonly QuorumActors _actors;
     private readonly Dictionary<long, byte[]> _large = [];
 
     /// <summary>Made by <see cref="Props"/>.</summary>
-    public QuorumReporter(QuorumEngine engine)
+    public QuorumReporter(QuorumActors actors)
     {
-        _engine = engine;
-        Receive<AskReport>(_ => Answer(engine.CallAsync((on, _) => new Report(ReportOf(on)))));
-        Receive<Inspect>(inspect => Answer(engine.CallAsync((on, _) => new Inspection(InspectionOf(inspect.Key, on)))));
+        _actors = actors;
+        Receive<AskReport>(_ => Answer(ReportAsync()));
+        Receive<Inspect>(inspect => Answer(InspectAsync(inspect.Key)));
         Receive<Repair>(_ => Answer(RepairAsync()));
         Receive<ListObjects>(OnList);
         Receive<Objects>(page => Sender.Tell(SetLargeAside(page)));
@@ -40,60 +41,53 @@ internal sealed class QuorumReporter : ReceiveActor, IWithTimers
     /// <inheritdoc/>
     public ITimerScheduler Timers { get; set; } = null!;
 
-    private ReplicaRing Ring => _engine.Replica?.Ring ?? ReplicaRing.Empty;
+    private ReplicaRing Ring => _actors.Ring;
 
     /// <summary>The actor's props.</summary>
-    public static Props Props(QuorumEngine engine) => Akka.Actor.Props.Create(() => new QuorumReporter(engine));
+    public static Props Props(QuorumActors actors) => Akka.Actor.Props.Create(() => new QuorumReporter(actors));
 
-    private static QuorumReport ReportOf(QuorumEngine engine)
+    private async Task<Report> ReportAsync()
     {
-        var statistics = engine.Replica?.Statistics;
-        var ring = engine.Replica?.Ring ?? ReplicaRing.Empty;
-        return new QuorumReport(
-            engine.Node.Name,
-            engine.Node.Id.ToString(),
-            engine.WaitingFor,
-            statistics?.Requests ?? 0,
-            statistics?.Repairs ?? 0,
+        var coordinator = await _actors.AskAsync<CoordinatorStatus>(new GetCoordinatorStatus());
+        var (statistics, hints, traffic) = await _actors.StatusAsync();
+        return new Report(new QuorumReport(
+            _actors.Self.Name,
+            _actors.Self.Id.ToString(),
+            _actors.WaitingFor,
+            coordinator.Requests,
+            coordinator.Repairs,
             statistics?.HandedOff ?? 0,
             statistics?.Exchanges ?? 0,
             statistics?.Exchanged ?? 0,
             statistics?.IsTreeBuilt ?? false,
-            engine.Hints.ToDictionary(pair => ring.NameOf(pair.Key), pair => pair.Value, StringComparer.Ordinal),
-            engine.Traffic.Requests,
-            engine.Traffic.HandOff,
-            engine.Traffic.AntiEntropy);
+            hints.ToDictionary(pair => Ring.NameOf(pair.Key), pair => pair.Value, StringComparer.Ordinal),
+            traffic.Requests,
+            traffic.HandOff,
+            traffic.AntiEntropy));
     }
 
-    private static QuorumInspection InspectionOf(QuorumKey key, QuorumEngine engine)
+    private async Task<Inspection> InspectAsync(QuorumKey key)
     {
-        if (engine.Replica?.Inspect(key) is not { Object: var held, Epoch: var epoch })
-            return new QuorumInspection(engine.Node.Name, "", 0, 0, "", 0);
-        return new QuorumInspection(
-            engine.Node.Name,
-            held.Mode == BucketMode.LastWriteWins ? "" : ClockText.Of(held.Context.Clock, engine.Replica.Ring),
+        if ((await _actors.AskAsync<Records>(new LoadRecord(HintFor: null, key))).Page is not [{ Value: { Object: var held, Epoch: var epoch } }])
+            return new Inspection(new QuorumInspection(_actors.Self.Name, "", 0, 0, "", 0));
+        return new Inspection(new QuorumInspection(
+            _actors.Self.Name,
+            held.Mode == BucketMode.LastWriteWins ? "" : ClockText.Of(held.Context.Clock, Ring),
             held.SiblingCount,
             held.ValueBytes,
             held.Digest.ToString("x16", CultureInfo.InvariantCulture),
-            epoch);
+            epoch));
     }
 
-    private static Objects PageOf(ListObjects list, QuorumEngine engine)
+    private async Task<Objects> ListAsync(ListObjects list)
     {
-        if (list.Only.Length > 0)
-        {
-            var key = new QuorumKey(list.Only);
-            var record = engine.Load(list.HintFor, key);
-            return new Objects(record is null ? [] : [new(key, record.Object)], IsLast: true, [.. engine.Hints.Keys], Large: null);
-        }
-
-        var page = engine.Page(list.HintFor, list.After.Length == 0 ? null : new QuorumKey(list.After), MaxObjects, MaxBytes);
-        var objects = page.Records.Select(pair => new QuorumProtocol.KeyedObject(pair.Key, pair.Value.Object));
-        return new Objects([.. objects], !page.IsFull, [.. engine.Hints.Keys], Large: null);
+        var (page, isLast, targets) = await _actors.AskAsync<Records>(list.Only.Length > 0
+            ? new LoadRecord(list.HintFor, new QuorumKey(list.Only))
+            : new ScanRecords(list.HintFor, list.After.Length == 0 ? null : new QuorumKey(list.After), MaxObjects, MaxBytes));
+        return new Objects([.. page.Select(pair => new QuorumProtocol.KeyedObject(pair.Key, pair.Value.Object))], isLast, targets, Large: null);
     }
 
-    private void OnList(ListObjects list) =>
-        _ = _engine.CallAsync((on, _) => PageOf(list, on)).PipeTo(list.AcceptsLarge ? Self : Sender, Sender);
+    private void OnList(ListObjects list) => _ = ListAsync(list).PipeTo(list.AcceptsLarge ? Self : Sender, Sender);
 
     private Objects SetLargeAside(Objects objects)
     {
@@ -122,14 +116,14 @@ internal sealed class QuorumReporter : ReceiveActor, IWithTimers
     /// <summary>One peer after the other: a replica drives one exchange at a time.</summary>
     private async Task<Repaired> RepairAsync()
     {
-        var before = await _engine.CallAsync((on, _) => ReportOf(on));
+        var before = (await ReportAsync()).Content;
         List<string> exchanged = [];
         List<string> failed = [];
-        foreach (var peer in Ring.Members.Where(member => member.Id != _engine.Node.Id))
+        foreach (var peer in Ring.Members.Where(member => member.Id != _actors.Self.Id))
             (await ExchangeAsync(peer) ? exchanged : failed).Add(peer.Name);
-        var after = await _engine.CallAsync((on, _) => ReportOf(on));
+        var after = (await ReportAsync()).Content;
         return new Repaired(new QuorumRepair(
-            _engine.Node.Name,
+            _actors.Self.Name,
             exchanged,
             failed,
             after.Exchanged - before.Exchanged,
@@ -139,16 +133,11 @@ internal sealed class QuorumReporter : ReceiveActor, IWithTimers
     /// <summary>An exchange that is not answered ends by itself, so this waits for no time of its own.</summary>
     private async Task<bool> ExchangeAsync(Core.Consensus.Member peer)
     {
-        var before = await _engine.CallAsync((on, _) =>
-        {
-            var exchanges = on.Replica!.Statistics.Exchanges;
-            on.Repair(peer.Id);
-            return exchanges;
-        });
+        var before = (await _actors.AskAsync<ReplicaStatus>(new BeginExchange(peer.Id))).Statistics!.Exchanges;
         using var timer = new PeriodicTimer(LookInterval);
         while (true)
         {
-            var statistics = await _engine.CallAsync((on, _) => on.Replica!.Statistics);
+            var statistics = (await _actors.StatusAsync()).Statistics!;
             if (statistics.Exchanges > before || !statistics.IsExchanging)
                 return statistics.Exchanges > before;
             await timer.WaitForNextTickAsync();

@@ -1,5 +1,5 @@
 using ActorDist.Cluster.Membership;
-using ActorDist.Cluster.Quorum.Replication;
+using ActorDist.Cluster.Quorum.Actors;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Replicas;
@@ -13,7 +13,7 @@ namespace ActorDist.Cluster.Quorum.Reports;
 /// <param name="registers">Knows the replicas of the registers.</param>
 /// <param name="quorum">Knows those that keys are placed on.</param>
 /// <param name="directory">Tells which address has which disk.</param>
-internal sealed class ReplicaCensus(ActorSystem system, ReplicaEngine registers, QuorumEngine quorum, NodeDirectory directory) : IReplicaCensus
+internal sealed class ReplicaCensus(ActorSystem system, ReplicaEngine registers, QuorumActors quorum, NodeDirectory directory) : IReplicaCensus
 {
     private readonly ReachableNodes _nodes = new(Akka.Cluster.Cluster.Get(system), directory);
 
@@ -21,11 +21,11 @@ internal sealed class ReplicaCensus(ActorSystem system, ReplicaEngine registers,
     public IReadOnlyList<ReplicaCount> Count()
     {
         var reachable = _nodes.ByDisk();
-        var (configuration, ring) = (registers.Replica?.Configuration ?? Configuration.None, quorum.Replica?.Ring.Members ?? []);
+        var (configuration, ring) = (registers.Replica?.Configuration ?? Configuration.None, quorum.Ring.Members);
         return
         [
             CountOf("registers", configuration.Members, member => reachable.ContainsKey(member.Id)),
-            CountOf("quorum store", ring, member => member.Id == quorum.Node.Id || quorum.IsReachable(member.Id)),
+            CountOf("quorum store", ring, member => member.Id == quorum.Self.Id || quorum.IsReachable(member.Id)),
         ];
 
         ReplicaCount CountOf(string store, IReadOnlyCollection<Core.Consensus.Member> members, Func<Core.Consensus.Member, bool> answers) =>

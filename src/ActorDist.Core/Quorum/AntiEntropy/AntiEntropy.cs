@@ -37,7 +37,7 @@ internal sealed class AntiEntropy(
     public bool IsUnderWay => _current is not null;
 
     /// <summary>
-    /// Number (<see cref="IQuorumPort.NextNumber"/>) of the last exchange begun here that brought all that the other side had and this one
+    /// Number (<see cref="ICoordinatorPort.NextNumber"/>) of the last exchange begun here that brought all that the other side had and this one
     /// lacked; 0 when none has since the replicas changed. What this side gave in return may have been lost.
     /// </summary>
     public long LastWhole(ReplicaId peer) => _wholes.GetValueOrDefault(peer);

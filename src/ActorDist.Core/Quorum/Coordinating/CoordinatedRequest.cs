@@ -7,7 +7,7 @@ namespace ActorDist.Core.Quorum;
 /// asked, so that a write reaches all and a late answer is repaired by.
 /// </summary>
 internal abstract class CoordinatedRequest(
-    IQuorumPort port, QuorumReplicaOptions options, AnswerTimes times, QuorumRequest request, RequestSettings settings, long number)
+    ICoordinatorPort port, QuorumReplicaOptions options, AnswerTimes times, QuorumRequest request, RequestSettings settings, long number)
 {
     private readonly long _deadline = port.Now.Elapsed + settings.Timeout;
     private long _lingersUntil = long.MaxValue;

@@ -4,7 +4,7 @@ using static ActorDist.Core.Quorum.QuorumProtocol;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>The requests under way that this replica took from its clients.</summary>
-internal sealed class Coordinator(IQuorumPort port, QuorumReplicaOptions options)
+internal sealed class Coordinator(ICoordinatorPort port, QuorumReplicaOptions options)
 {
     private readonly Dictionary<long, CoordinatedRequest> _requests = [];
     private readonly PriorityQueue<long, long> _due = new();

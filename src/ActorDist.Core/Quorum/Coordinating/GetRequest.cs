@@ -9,10 +9,10 @@ namespace ActorDist.Core.Quorum;
 /// somebody holds what the session has seen.
 /// </summary>
 internal sealed class GetRequest(
-    IQuorumPort port, QuorumReplicaOptions options, AnswerTimes times, QuorumRequest request, RequestSettings settings, long number, Action repaired)
+    ICoordinatorPort port, QuorumReplicaOptions options, AnswerTimes times, QuorumRequest request, RequestSettings settings, long number, Action repaired)
     : CoordinatedRequest(port, options, times, request, settings, number)
 {
-    private readonly IQuorumPort _port = port;
+    private readonly ICoordinatorPort _port = port;
     private readonly string _cluster = options.Cluster;
     private VersionedObject? _shown;
     private bool _isWritingBack;

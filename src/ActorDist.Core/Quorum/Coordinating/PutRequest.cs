@@ -5,12 +5,11 @@ using static ActorDist.Core.Quorum.QuorumProtocol;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// A put or delete: one replica takes the write in and gives it its dot, then all others are given what that one holds. It is this
-/// coordinator's own replica if that is a primary, else the first primary; if another is silent for long the next, at the price that the same
-/// write may come in twice, as two siblings.
+/// A put or delete. One replica gives the write its dot, then the others merge that replica's object. The first is the coordinator's own replica
+/// if that is a primary. If a remote one stays silent, the next is asked, and the write may then be stored twice, as two siblings.
 /// </summary>
 internal sealed class PutRequest(
-    IQuorumPort port, QuorumReplicaOptions options, AnswerTimes times, QuorumRequest request, RequestSettings settings, long number)
+    ICoordinatorPort port, QuorumReplicaOptions options, AnswerTimes times, QuorumRequest request, RequestSettings settings, long number)
     : CoordinatedRequest(port, options, times, request, settings, number)
 {
     private readonly Content _content = request.Operation == QuorumOperation.Delete
@@ -21,6 +20,16 @@ internal sealed class PutRequest(
     private readonly string _cluster = options.Cluster;
     private VersionedObject? _written;
     private Dot? _dot;
+    private Phase _phase = Phase.Minting;
+
+    private enum Phase
+    {
+        /// <summary>One replica was asked to advance the vector clock and store the write.</summary>
+        Minting,
+
+        /// <summary>The others were sent the new object. The client gets its reply after w acknowledgements, and resends continue briefly.</summary>
+        Replicating,
+    }
 
     protected override (Func<QuorumSizes, int> Least, string Name, Func<QuorumSizes, int> FromPrimaries, string PrimaryName) Needs =>
         (W, "w", PW, "pw");
@@ -45,7 +54,7 @@ internal sealed class PutRequest(
             case Minted minted when target.IsWaiting && minted.Object.Mode == Settings.Bucket.Mode:
                 if (!minted.IsEarly)
                     target.Kind = ReplicaAnswerKind.Stored;
-                if (_written is null)
+                if (_phase == Phase.Minting)
                     Spread(minted);
                 break;
             case Stored when target.IsWaiting:
@@ -53,7 +62,7 @@ internal sealed class PutRequest(
                 break;
             case Refused refused when target.IsWaiting:
                 target.Kind = ReplicaAnswerKind.Refused;
-                if (_written is null)
+                if (_phase == Phase.Minting)
                 {
                     NotTakenIn(refused.Reason);
                     return;
@@ -77,21 +86,21 @@ internal sealed class PutRequest(
         AskToMint(first);
     }
 
-    protected override Message MessageTo(Target target) => _written is null
+    protected override Message MessageTo(Target target) => _phase == Phase.Minting
         ? new Mint(Number, Request.Key, Settings.Context, _content, target.StandsFor?.Id)
-        : new Store(Number, Request.Key, _written, target.StandsFor?.Id);
+        : new Store(Number, Request.Key, _written!, target.StandsFor?.Id);
 
     /// <summary>While nobody has taken the write in, a silent replica gives way to the next of all, not only to a fallback.</summary>
     protected override void Replace(Target target)
     {
-        if (_written is not null)
+        if (_phase == Phase.Replicating)
         {
             base.Replace(target);
             return;
         }
 
         target.ReplacedAt = long.MaxValue;
-        // This one has certainly taken it in, and only waits for its disk.
+        // A message to this node's own replica cannot be lost. It is only waiting for the disk.
         if (target.Replica.Id == _self)
             return;
         var next = Targets.All.FirstOrDefault(each => each.IsWaiting && !each.IsAskedToMint)
@@ -110,7 +119,7 @@ internal sealed class PutRequest(
 
     private void Spread(Minted minted)
     {
-        (_written, _dot) = (minted.Object, minted.Dot);
+        (_phase, _written, _dot) = (Phase.Replicating, minted.Object, minted.Dot);
         foreach (var target in Targets.All.Where(target => target.IsWaiting))
             Send(target, MessageTo(target));
     }
@@ -149,7 +158,7 @@ internal sealed class PutRequest(
     {
         var (stored, sizes) = Targets.Weakest(HasStored, W);
         var (onPrimaries, primarySizes) = Targets.Weakest(HasStoredAsPrimary, PW);
-        var reason = _written is null
+        var reason = _phase == Phase.Minting
             ? $"no replica confirmed the write {when}"
             : stored < sizes.W
                 ? $"w is {sizes.W}, but {stored} replicas confirmed the write {when}; it may still reach others"

@@ -12,7 +12,7 @@ internal sealed class TargetSet
     private readonly Queue<Member> _fallbacks = new();
     private readonly IReadOnlyList<QuorumSizes> _sizes;
 
-    public TargetSet(IQuorumPort port, QuorumKey key, RequestSettings settings)
+    public TargetSet(ICoordinatorPort port, QuorumKey key, RequestSettings settings)
     {
         _sizes = settings.Sizes;
         List<Target> primaries = [];

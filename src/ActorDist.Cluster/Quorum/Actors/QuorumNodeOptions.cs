@@ -2,15 +2,15 @@ using ActorDist.Cluster.Clocks;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
 
-namespace ActorDist.Cluster.Quorum.Replication;
+namespace ActorDist.Cluster.Quorum.Actors;
 
-/// <summary>What a quorum engine is made of and its bounds.</summary>
+/// <summary>The identity and limits of one node's quorum actors.</summary>
 /// <param name="Node">The node's name and its disk.</param>
-/// <param name="Incarnation">Count of starts on it, raised on disk before the engine is made.</param>
+/// <param name="Incarnation">Count of starts on it, raised on disk before the actors start.</param>
 /// <param name="Settings">The configured limits.</param>
 /// <param name="Clock">The node's clock.</param>
 /// <param name="OnFatal">Ends the node; called at most once.</param>
-internal sealed record QuorumEngineOptions(
+internal sealed record QuorumNodeOptions(
     Member Node, long Incarnation, QuorumSettings Settings, NodeClock Clock, Action<Exception> OnFatal)
 {
     /// <summary>Changes limits that have no setting. The simulator shrinks them.</summary>
