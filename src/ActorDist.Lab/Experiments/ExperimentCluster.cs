@@ -75,6 +75,16 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
         Say("started", name);
     }
 
+    /// <summary>Kills all nodes and starts them on their disks, with more settings.</summary>
+    public async Task RestartAllAsync(IEnumerable<string> settings, CancellationToken cancellation)
+    {
+        var control = new ClusterControl(home);
+        await control.KillAllAsync();
+        await control.StartAllAsync(home.Spec with { Settings = [.. home.Spec.Settings, .. settings] }, new Progress<string>(), cancellation);
+        run.EveryFaultEnded();
+        Say("restarted", "all nodes");
+    }
+
     /// <summary>Starts a node's process, with nobody to join through but itself; does not wait for it.</summary>
     public void StartByItself(string name)
     {

@@ -166,6 +166,8 @@ internal static class ExperimentCommand
         if (string.Equals(world, Worlds.Namespaces, StringComparison.Ordinal) && !OwnNamespace.IsEntered)
             return await OwnNamespace.RunAgainAsync(cancellation);
 
+        if (world is Worlds.Processes && experiment is ISimulatedExperiment { OnProcesses: { } real })
+            experiment = real;
         var nodes = parsed.GetValue(Nodes);
         if (nodes is { } asked && Refusal(experiment, asked) is { } refusal)
         {

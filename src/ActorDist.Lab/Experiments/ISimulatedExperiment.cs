@@ -5,6 +5,9 @@ namespace ActorDist.Lab.Experiments;
 /// <summary>An experiment that needs no node: everything happens in this process, and chance comes from the seed.</summary>
 internal interface ISimulatedExperiment : IExperiment
 {
+    /// <summary>The same experiment on node processes, if there is one.</summary>
+    IClusterExperiment? OnProcesses => null;
+
     /// <summary>The same experiment on something that breaks one rule, by what is broken. The claim must come out violated there.</summary>
     IReadOnlyDictionary<string, ISimulatedExperiment> Mutants { get; }
 

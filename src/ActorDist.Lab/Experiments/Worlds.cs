@@ -18,6 +18,7 @@ internal static class Worlds
     /// <summary>Those of an experiment; the first is meant where nothing is said.</summary>
     public static IReadOnlyList<string> Of(IExperiment experiment) => experiment switch
     {
+        ISimulatedExperiment { OnProcesses: not null } => [Simulated, Processes],
         ISimulatedExperiment => [Simulated],
         IClusterExperiment { NeedsSharedNetwork: true } => [Processes],
         _ => [Processes, Namespaces],

@@ -28,6 +28,7 @@ internal static partial class ReportPage
             (string[])[T(each.Key), each.Value.ToString(CultureInfo.InvariantCulture)]));
         foreach (var table in run.Tables)
             Table(page, T(table.Title), [.. table.Columns.Select(T)], table.Rows.Select(row => (string[])[.. row.Select(T)]));
+        page.AppendJoin("", run.Tables.Where(table => table.IsPlotted).Select(TablePlot.Draw));
         Table(page, "Faults and their evidence", ["fault", "from", "to", "evidence"], run.Faults.Select(each => (string[])
         [
             T(each.What), S(each.From), S(each.To),

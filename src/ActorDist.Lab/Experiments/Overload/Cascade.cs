@@ -29,6 +29,9 @@ internal sealed class Cascade : ISimulatedExperiment
     public string Name => "cascade";
 
     /// <inheritdoc/>
+    public IClusterExperiment OnProcesses => new NodeCascade();
+
+    /// <inheritdoc/>
     public string Claim =>
         "The load of one dead server overloads the survivors one after another. With bounded queues they reject the excess and keep serving.";
 
