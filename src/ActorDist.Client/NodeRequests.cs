@@ -130,7 +130,8 @@ internal sealed class NodeRequests : IDisposable
             // Another node may answer at once; only when all were asked is there something to wait for.
             if ((attempt + 1) % nodes.Count == 0)
             {
-                await Task.Delay(pause, cancellation);
+                // The random part keeps clients that were rejected together from returning together.
+                await Task.Delay(pause * (1 + Random.Shared.NextDouble()) / 2, cancellation);
                 pause = pause * 2 < LongestPause ? pause * 2 : LongestPause;
             }
         }

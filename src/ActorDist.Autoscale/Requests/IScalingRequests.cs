@@ -20,6 +20,8 @@ public interface IScalingRequests
 /// <param name="telemetry">Counts, measures and records what is submitted.</param>
 public sealed class ScalingRequestClient(IActorRef region, ScalingRequestSettings settings, RequestTelemetry telemetry) : IScalingRequests
 {
+    private readonly ResendBudget _resends = new(TimeProvider.System);
+
     /// <summary>With them, what is unanswered when a member is removed is sent again at once.</summary>
     public Removals? Removals { get; init; }
 
@@ -57,34 +59,38 @@ public sealed class ScalingRequestClient(IActorRef region, ScalingRequestSetting
     /// </summary>
     private async Task<Reply> AskAsync(IToScalingRequest message, CancellationToken cancellation)
     {
-        var copies = 0;
-        for (var waited = TimeSpan.Zero; waited < settings.AnswerTimeout; waited += settings.RetryAfter)
+        var (asker, copies) = (ActorRefs.NoSender, 1);
+        var answer = region.Ask<Reply>(
+            sender =>
+            {
+                asker = sender;
+                return message;
+            },
+            settings.AnswerTimeout,
+            cancellation);
+
+        // Whichever copy is answered first ends the wait.
+        while (!answer.IsCompleted)
         {
-            IActorRef? asker = null;
-            var answer = region.Ask<Reply>(
-                sender =>
-                {
-                    asker = sender;
-                    return message;
-                },
-                settings.RetryAfter,
-                cancellation);
-            // Whichever copy is answered first ends the wait.
-            for (copies++; Removals is not null && await Task.WhenAny(answer, Removals.Next) != answer; copies++)
-                region.Tell(message, asker);
-            try
-            {
-                var reply = await answer;
-                return copies > 1 && reply.Cause == FailureCause.Unavailable ? InDoubt(reply) : reply;
-            }
-            catch (AskTimeoutException)
-            {
+            var removal = Removals?.Next ?? answer;
+            Task next = Task.WhenAny(answer, removal).WaitAsync(settings.RetryAfter, CancellationToken.None);
+            await next.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (answer.IsCompleted || !(removal.IsCompleted || _resends.TryTake()))
                 continue;
-            }
+            region.Tell(message, asker);
+            copies++;
         }
 
-        return new Reply(message.RequestId, Outcome.Unknown, Error:
-            $"No owner answered within {settings.AnswerTimeout.TotalSeconds:0.#} s; whether request {message.RequestId} was executed "
-            + "is unknown. Submit it again.");
+        try
+        {
+            var reply = await answer;
+            return copies > 1 && reply.Cause == FailureCause.Unavailable ? InDoubt(reply) : reply;
+        }
+        catch (AskTimeoutException)
+        {
+            return new Reply(message.RequestId, Outcome.Unknown, Error:
+                $"No owner answered within {settings.AnswerTimeout.TotalSeconds:0.#} s; whether request {message.RequestId} was executed "
+                + "is unknown. Submit it again.");
+        }
     }
 }

@@ -5,8 +5,8 @@ using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>
-/// <c>autoscale load</c>: keeps so many requests under way until all have been answered. A request without an answer is sent again, and
-/// counted as unknown after the time that any caller would wait. Ends early when its client goes away.
+/// <c>autoscale load</c>: keeps a number of requests in flight until all are answered. A request that admission control rejects is
+/// retried after a random pause. The load ends early if its client goes away.
 /// </summary>
 internal sealed class RequestLoad : UntypedActor, IWithTimers
 {
@@ -14,51 +14,39 @@ internal sealed class RequestLoad : UntypedActor, IWithTimers
     public const int MaxConcurrency = 1000;
 
     private const int Groups = 10;
+    private const int FirstPauseMs = 50, LongestPauseMs = 2000;
     private const string TickKey = "tick";
     private static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(200);
 
     private readonly IActorRef _client;
-    private readonly IActorRef _region;
-    private readonly ScalingRequestSettings _settings;
-    private readonly RequestTelemetry _telemetry;
+    private readonly IScalingRequests _requests;
+    private readonly Admit? _admit;
     private readonly string _prefix;
     private readonly int _count;
     private readonly int _concurrency;
     private readonly TimeProvider _time = TimeProvider.System;
-    private readonly Dictionary<string, Attempt> _underWay = new(StringComparer.Ordinal);
+    private readonly CancellationTokenSource _stopped = new();
     private readonly List<double> _latencies = [];
     private readonly int[] _outcomes = new int[Enum.GetValues<Outcome>().Length];
     private readonly long _started;
     private string _firstError = "";
     private int _submitted;
 
-    public RequestLoad(
-        IActorRef client,
-        IActorRef region,
-        ScalingRequestSettings settings,
-        RequestTelemetry telemetry,
-        string prefix,
-        int count,
-        int concurrency)
+    public RequestLoad(IActorRef client, IScalingRequests requests, Admit? admit, string prefix, int count, int concurrency)
     {
-        (_client, _region, _settings, _telemetry, _prefix, _count, _concurrency) =
-            (client, region, settings, telemetry, prefix, count, concurrency);
+        (_client, _requests, _admit, _prefix, _count, _concurrency) = (client, requests, admit, prefix, count, concurrency);
         _started = _time.GetTimestamp();
     }
+
+    /// <summary>Returns a permit for one request, or null if the node is overloaded.</summary>
+    public delegate ValueTask<IDisposable?> Admit(CancellationToken cancellation);
 
     public ITimerScheduler Timers { get; set; } = null!;
 
     private int Ended => _outcomes.Sum();
 
-    public static Props Props(
-        IActorRef client,
-        IActorRef region,
-        ScalingRequestSettings settings,
-        RequestTelemetry telemetry,
-        string prefix,
-        int count,
-        int concurrency) =>
-        Akka.Actor.Props.Create(() => new RequestLoad(client, region, settings, telemetry, prefix, count, concurrency)).WithDeploy(Deploy.Local);
+    public static Props Props(IActorRef client, IScalingRequests requests, Admit? admit, string prefix, int count, int concurrency) =>
+        Akka.Actor.Props.Create(() => new RequestLoad(client, requests, admit, prefix, count, concurrency)).WithDeploy(Deploy.Local);
 
     protected override void PreStart()
     {
@@ -69,24 +57,19 @@ internal sealed class RequestLoad : UntypedActor, IWithTimers
 
     protected override void PostStop()
     {
-        foreach (var attempt in _underWay.Values)
-        {
-            attempt.Submission.Dispose();
-        }
+        _stopped.Cancel();
+        _stopped.Dispose();
     }
 
     protected override void OnReceive(object message)
     {
         switch (message)
         {
-            case Reply reply when _underWay.Remove(reply.RequestId, out var attempt):
-                _latencies.Add(_time.GetElapsedTime(attempt.Since).TotalMilliseconds);
-                End(attempt, reply);
+            case Answered answered:
+                _latencies.Add(_time.GetElapsedTime(answered.Since).TotalMilliseconds);
+                End(answered.Reply);
                 break;
-            case Reply:
-                break; // later than a caller would wait: counted as unknown already
             case Tick:
-                RetryOrGiveUp();
                 _client.Tell(CommandResponse.ProgressOf(Ended, _count, "requests"));
                 break;
             case Terminated:
@@ -100,41 +83,31 @@ internal sealed class RequestLoad : UntypedActor, IWithTimers
 
     private void Submit()
     {
-        while (_submitted < _count && _underWay.Count < _concurrency)
+        while (_submitted < _count && _submitted - Ended < _concurrency)
         {
             var number = ++_submitted;
             var request = new ScalingRequest($"{_prefix}-{number:D6}", $"group-{number % Groups}", (number % 5) + 1);
-            Send(new Attempt(_telemetry.Begin(request), _time.GetTimestamp()));
+            var since = _time.GetTimestamp();
+            _ = SendAsync(request, _stopped.Token).PipeTo(
+                Self,
+                success: reply => new Answered(reply, since),
+                failure: e => new Answered(new Reply(request.RequestId, Outcome.Unknown, Error: e.Message), since));
         }
     }
 
-    private void Send(Attempt attempt)
+    private async Task<Reply> SendAsync(ScalingRequest request, CancellationToken cancellation)
     {
-        _underWay[attempt.Submission.Message.RequestId] = attempt with { SentAt = _time.GetTimestamp() };
-        _region.Tell(attempt.Submission.Message);
-    }
-
-    private void RetryOrGiveUp()
-    {
-        foreach (var attempt in _underWay.Values.Where(attempt => _time.GetElapsedTime(attempt.SentAt) > _settings.RetryAfter).ToArray())
+        for (var pauseMs = FirstPauseMs; ; pauseMs = Math.Min(2 * pauseMs, LongestPauseMs))
         {
-            if (_time.GetElapsedTime(attempt.Since) < _settings.AnswerTimeout)
-            {
-                Send(attempt);
-                continue;
-            }
-
-            var id = attempt.Submission.Message.RequestId;
-            _underWay.Remove(id);
-            End(attempt, new Reply(
-                id, Outcome.Unknown, Error: $"no owner answered for {id} within {_settings.AnswerTimeout.TotalSeconds:0.#} s"));
+            using var permit = _admit is null ? null : await _admit(cancellation);
+            if (_admit is null || permit is not null)
+                return await _requests.SubmitAsync(request, cancellation);
+            await Task.Delay(Random.Shared.Next(pauseMs / 2, pauseMs), cancellation);
         }
     }
 
-    private void End(Attempt attempt, Reply reply)
+    private void End(Reply reply)
     {
-        attempt.Submission.End(reply);
-        attempt.Submission.Dispose();
         _outcomes[(int)reply.Outcome]++;
         if (_firstError.Length == 0 && reply.Outcome is not Outcome.Executed)
         {
@@ -178,11 +151,7 @@ internal sealed class RequestLoad : UntypedActor, IWithTimers
     private double Percentile(double share) =>
         _latencies.Count == 0 ? 0 : Math.Round(_latencies[(int)Math.Min(_latencies.Count - 1, share * _latencies.Count)], 2);
 
-    /// <summary>A request under way.</summary>
-    private sealed record Attempt(RequestTelemetry.Submission Submission, long Since)
-    {
-        public long SentAt { get; init; }
-    }
+    private sealed record Answered(Reply Reply, long Since) : INoSerializationVerificationNeeded, Akka.Event.IDeadLetterSuppression;
 
     private sealed class Tick : INoSerializationVerificationNeeded
     {

@@ -11,6 +11,7 @@ internal static class NodeCapabilities
     public static IReadOnlyList<Capability> Of(Config config) =>
     [
         new FaultCapability(config),
+        new AdmissionCapability(config),
         new ClusterCapability(config),
         new RegisterCapability(config),
         new TransactionCapability(),

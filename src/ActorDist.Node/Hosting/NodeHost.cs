@@ -11,6 +11,7 @@ using ActorDist.Node.Access;
 using ActorDist.Node.Capabilities;
 using ActorDist.Node.Commands;
 using ActorDist.Node.Configuration;
+using ActorDist.Node.Gates;
 using ActorDist.Node.Http;
 using ActorDist.Node.Logging;
 using ActorDist.Node.Telemetry;
@@ -87,7 +88,7 @@ internal static class NodeHost
         app.UseHeadRequests();
         app.UseWebSockets();
         app.UseRouting();
-        app.UseRestoreGate();
+        app.UseGate();
         app.UseNamedRequests([.. capabilities.SelectMany(each => each.RoutesAnsweredOnce)]);
         app.UseSpanNames();
         app.MapNodeRoutes(capabilities, settings.Stage);
@@ -149,7 +150,7 @@ internal static class NodeHost
             foreach (var capability in capabilities)
                 capability.AddActors(akka, provider);
             akka.AddCommandHost(_ => capabilities.SelectMany(each => each.Palettes(provider))
-                .Select(each => each.BehindRestoreGate(provider))
+                .Select(each => CommandGate.Before(each, provider))
                 .OrderBy(each => each.Palette.ModuleName, StringComparer.Ordinal));
         });
 

@@ -55,11 +55,12 @@ internal static class NamedRequests
     }
 
     /// <summary>Answers a request that did nothing. If it has a key, an earlier attempt may have succeeded.</summary>
-    public static Task RejectAsync(HttpContext http, string error)
-    {
-        var isUnknown = http.Request.Headers.TryGetValue(RegisterHeaders.IdempotencyKeyName, out var key) && !GeneratedKey.Is(key.ToString());
-        return NotDoneAsync(http, isUnknown ? "unknown" : "failed", error);
-    }
+    public static Task RejectAsync(HttpContext http, string error, bool mayHaveKey = false) =>
+        NotDoneAsync(http, mayHaveKey || MayBeRetry(http.Request) ? "unknown" : "failed", error);
+
+    /// <summary>A client that generated its key has seen every attempt, and combines their outcomes itself.</summary>
+    public static bool MayBeRetry(HttpRequest request) =>
+        request.Headers.TryGetValue(RegisterHeaders.IdempotencyKeyName, out var key) && !GeneratedKey.Is(key.ToString());
 
     private static async Task ServeOnceAsync(HttpContext http, RequestDelegate next, NamedEffects effects, string key, RouteEndpoint endpoint)
     {

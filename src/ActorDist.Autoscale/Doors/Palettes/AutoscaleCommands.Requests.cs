@@ -13,7 +13,7 @@ namespace ActorDist.Autoscale.Doors.Palettes;
 /// <summary>The commands about requests to scale.</summary>
 internal sealed partial class AutoscaleCommands
 {
-    private void ProcessRequests(ScalingRequestSettings settings, RequestTelemetry telemetry, GroupEffectStore? effects)
+    private void ProcessRequests(ScalingRequestSettings settings, RequestTelemetry telemetry, GroupEffectStore? effects, RequestLoad.Admit? admit)
     {
         var region = ClusterSharding.Get(Context.System).ShardRegion(ScalingRequestRegistration.TypeName);
         var requests = new ScalingRequestClient(region, settings, telemetry) { Removals = Removals.Get(Context.System) };
@@ -34,9 +34,8 @@ internal sealed partial class AutoscaleCommands
             Sender, region, ScalingRequestRegistration.TypeName, Checked(arguments.Required("id")))));
         Process("load", (_, arguments) => Context.ActorOf(RequestLoad.Props(
             Sender,
-            region,
-            settings,
-            telemetry,
+            requests,
+            admit,
             Checked(arguments.ArgumentValue("prefix") ?? $"load-{Guid.NewGuid():N}"[..13]),
             arguments.Integer("count", 1, RequestLoad.MaxCount),
             arguments.Integer("concurrency", 1, RequestLoad.MaxConcurrency))));

@@ -22,11 +22,12 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
         ConvergenceExplainer explainer,
         ScalingRequestSettings requests,
         RequestTelemetry telemetry,
-        GroupEffectStore? effects)
+        GroupEffectStore? effects,
+        RequestLoad.Admit? admit)
         : base(AutoscalePalette.Definition)
     {
         _groups = groups;
-        ProcessRequests(requests, telemetry, effects);
+        ProcessRequests(requests, telemetry, effects, admit);
         Process("create", (_, arguments) =>
         {
             var (min, max) = (arguments.Integer("min", 0, GroupLimits.MaxEntities), arguments.Integer("max", 0, GroupLimits.MaxEntities));

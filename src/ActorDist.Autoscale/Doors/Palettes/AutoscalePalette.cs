@@ -93,7 +93,10 @@ public sealed class AutoscalePalette(
     ]);
 
     /// <inheritdoc />
-    public override Props HandlerProps => Props.Create(() => new AutoscaleCommands(groups, explainer, requests, telemetry, effects));
+    public override Props HandlerProps => Props.Create(() => new AutoscaleCommands(groups, explainer, requests, telemetry, effects, Admit));
+
+    /// <summary>Null in a host without admission control.</summary>
+    internal RequestLoad.Admit? Admit { get; init; }
 
     private static void Id(ArgumentDefinitionBuilder argument) =>
         argument.WithName("id").WithDescription("the request ID").WithSwitch("-i").WithSwitch("-I").WithSwitch("--id").IsMandatory(true).WithDefaultValue("order-1");

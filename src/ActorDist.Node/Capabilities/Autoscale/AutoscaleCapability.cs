@@ -13,6 +13,7 @@ using ActorDist.Cluster.Membership.Hurry;
 using ActorDist.Cluster.Names;
 using ActorDist.Cluster.Overview;
 using ActorDist.Core.StateMachines;
+using ActorDist.Node.Gates;
 using ActorDist.Node.Http;
 using ActorDist.Node.Http.Autoscale;
 using Akka.Actor;
@@ -70,7 +71,10 @@ internal sealed class AutoscaleCapability(Config config) : Capability
         [
             new AutoscalePalette(
                 groups, services.GetRequiredService<ConvergenceExplainer>(), _requests, services.GetRequiredService<RequestTelemetry>(),
-                services.GetRequiredService<GroupEffectStore>()),
+                services.GetRequiredService<GroupEffectStore>())
+            {
+                Admit = cancellation => services.GetRequiredService<AdmissionControl>().EnterAsync("autoscale", cancellation),
+            },
             new CloudPalette(services.GetRequiredService<CloudConsole>(), groups.FindAsync),
         ];
     }

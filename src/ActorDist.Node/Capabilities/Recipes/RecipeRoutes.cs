@@ -8,6 +8,7 @@ using ActorDist.Core.Consensus;
 using ActorDist.Core.Recipes;
 using ActorDist.Core.Recipes.Gathering;
 using ActorDist.Core.Recipes.Sessions;
+using ActorDist.Node.Gates;
 using ActorDist.Node.Http.Description;
 
 namespace ActorDist.Node.Http;
@@ -137,6 +138,8 @@ public static class RecipeRoutes
         var body = await RequestBody.ReadJsonAsync(http.Request, NodeJsonContext.Default.CommandBody, MaxBody, Example)
             ?? new RecipeJson.CommandBody();
         var wait = Wait(body.WaitMs);
+        if (wait > TimeSpan.Zero)
+            HttpGate.ReleasePermit(http);
         var command = new RecipeCommand(operation)
         {
             Session = body.Session,
@@ -175,6 +178,7 @@ public static class RecipeRoutes
         }
 
         var after = Number(http, "after", -1);
+        HttpGate.ReleasePermit(http);
         try
         {
             var change = await recipes.WatchAsync(kind, name, after, wait, http.RequestAborted);

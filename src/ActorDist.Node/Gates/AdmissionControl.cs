@@ -1,0 +1,62 @@
+using System.Collections.Concurrent;
+using System.Diagnostics.Metrics;
+
+namespace ActorDist.Node.Gates;
+
+/// <summary>
+/// Limits the client operations that run at once on this node. Others wait in order for a bounded time, and are then rejected. Each store
+/// has its own limit, so that registers without a majority do not block the stores that are still available.
+/// </summary>
+internal sealed class AdmissionControl : IDisposable
+{
+    public const string Rejection = "The node is overloaded and did not start this attempt. Retry after a pause, with the same ID or key.";
+
+    /// <summary>A slower operation is waiting for a failover or a quorum. It uses no CPU, and must not keep the others out.</summary>
+    public static readonly TimeSpan MaxHold = TimeSpan.FromSeconds(2);
+
+    private readonly ConcurrentDictionary<string, SemaphoreSlim> _stores = new(StringComparer.Ordinal);
+    private readonly Meter _meter = new("ActorDist.Admission");
+    private readonly Counter<long> _rejected;
+    private readonly AdmissionSettings _settings;
+    private readonly TimeProvider _time;
+
+    public AdmissionControl(AdmissionSettings settings, TimeProvider time)
+    {
+        (_settings, _time) = (settings, time);
+        _rejected = _meter.CreateCounter<long>("actordist.admission.rejected", "{operation}", "Client operations rejected because of overload");
+    }
+
+    /// <summary>Returns a permit to dispose after the operation, or null if the operation is rejected.</summary>
+    /// <param name="store">The name of the store's pbm palette.</param>
+    /// <param name="cancellation">Leaves the queue when the caller has gone.</param>
+    public async ValueTask<IDisposable?> EnterAsync(string store, CancellationToken cancellation)
+    {
+        var places = _stores.GetOrAdd(store, static (_, settings) => new(settings.IsEnabled ? settings.MaxRunning : int.MaxValue), _settings);
+        if (await places.WaitAsync(_settings.MaxWait, cancellation))
+            return new Permit(places, _time);
+        _rejected.Add(1, new KeyValuePair<string, object?>("store", store));
+        return null;
+    }
+
+    public void Dispose() => _meter.Dispose();
+
+    private sealed class Permit : IDisposable
+    {
+        private readonly ITimer _expiry;
+        private SemaphoreSlim? _places;
+
+        public Permit(SemaphoreSlim places, TimeProvider time)
+        {
+            _places = places;
+            _expiry = time.CreateTimer(static permit => ((Permit)permit!).Release(), this, MaxHold, Timeout.InfiniteTimeSpan);
+        }
+
+        public void Dispose()
+        {
+            _expiry.Dispose();
+            Release();
+        }
+
+        private void Release() => Interlocked.Exchange(ref _places, null)?.Release();
+    }
+}

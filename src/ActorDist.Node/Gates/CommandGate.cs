@@ -1,0 +1,74 @@
+using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Registers;
+using Akka.Actor;
+
+namespace ActorDist.Node.Gates;
+
+/// <summary>
+/// Does for the pbm commands of one store what <see cref="HttpGate"/> does for its routes. A command's sender is its run, which stops
+/// after the last response or when the client goes away.
+/// </summary>
+internal sealed class CommandGate : ReceiveActor
+{
+    /// <summary>The runs that have not stopped, each with its permit once it has one.</summary>
+    private readonly Dictionary<IActorRef, IDisposable?> _runs = [];
+
+    public CommandGate(CommandPaletteHandler palette, ConsensusClient clients, AdmissionControl admission)
+    {
+        var (handler, store) = (Context.ActorOf(palette.HandlerProps, "handler"), palette.Palette.ModuleName);
+        Receive<Command>(_ => clients.AwaitsRestore, _ => Sender.Tell(new ErroredCommandResponse(HttpGate.AwaitingRestore)));
+        Receive<Command>(IsUnlimited, handler.Forward);
+        Receive<Command>(command =>
+        {
+            _runs[Context.Watch(Sender)] = null;
+            _ = admission.EnterAsync(store, CancellationToken.None).AsTask().PipeTo(Self, Sender, permit => new Decided(command, permit));
+        });
+        Receive<Decided>(decided => !_runs.ContainsKey(Sender), decided => decided.Permit?.Dispose());
+        Receive<Decided>(decided => decided.Permit is null, decided => Sender.Tell(Rejection(decided.Command, store)));
+        Receive<Decided>(decided =>
+        {
+            _runs[Sender] = decided.Permit;
+            handler.Forward(decided.Command);
+        });
+        Receive<Terminated>(run =>
+        {
+            if (_runs.Remove(run.ActorRef, out var permit))
+                permit?.Dispose();
+        });
+    }
+
+    /// <summary>Puts a gate before the palette of a store. Other palettes are returned unchanged.</summary>
+    public static CommandPaletteHandler Before(CommandPaletteHandler handler, IServiceProvider services) =>
+        handler.Palette.ModuleName is "autoscale" or "crdt" or "quorum" or "recipe" or "register" or "txn"
+            ? new GatedPalette(handler, services.GetRequiredService<ConsensusClient>(), services.GetRequiredService<AdmissionControl>())
+            : handler;
+
+    /// <summary>The session reports a handler's failure to its client.</summary>
+    protected override SupervisorStrategy SupervisorStrategy() => new OneForOneStrategy(_ => Directive.Escalate);
+
+    protected override void PostStop()
+    {
+        foreach (var permit in _runs.Values)
+            permit?.Dispose();
+    }
+
+    /// <summary><c>load</c> takes a permit for each of its requests.</summary>
+    private static bool IsUnlimited(Command command) => command.Name.Split(' ')[^1] is "watch" or "renew" or "keep" or "close" or "release" or "load";
+
+    private static ErroredCommandResponse Rejection(Command command, string store)
+    {
+        var arguments = new CommandArguments(command);
+        var mayBeRetry = command.Definition.Arguments.Any(each => (each.Name, store) is ("id", _) or ("key", "autoscale") && arguments.Has(each.Name));
+        return new ErroredCommandResponse(AdmissionControl.Rejection) { Fault = mayBeRetry ? CommandFault.Unknown : CommandFault.Refused };
+    }
+
+    private sealed record Decided(Command Command, IDisposable? Permit) : INoSerializationVerificationNeeded;
+
+    private sealed class GatedPalette(CommandPaletteHandler inner, ConsensusClient clients, AdmissionControl admission)
+        : CommandPaletteHandler(inner.Palette)
+    {
+        public override Props HandlerProps => Props.Create(() => new CommandGate(inner, clients, admission));
+
+        public override void OnRegister(ActorSystem system) => inner.OnRegister(system);
+    }
+}

@@ -1,0 +1,78 @@
+using ActorDist.Cluster.Registers;
+using ActorDist.Node.Http;
+using ActorDist.Node.Http.Autoscale;
+
+namespace ActorDist.Node.Gates;
+
+/// <summary>Rejects data requests while the node awaits a restore or is overloaded. Health and administration routes always pass.</summary>
+internal static class HttpGate
+{
+    public const string AwaitingRestore = $"Nothing was done: {ConsensusClient.AwaitingRestore}.";
+
+    private static readonly object PermitItem = new();
+
+    private static readonly (PathString Prefix, string Store)[] Stores =
+    [
+        ("/v1/requests", "autoscale"), ("/v1/registers", "register"), ("/v1/quorum", "quorum"), ("/v1/crdts", "crdt"), ("/v1/recipes", "recipe"),
+        ("/v1/transactions", "txn"), ("/v1.0", "autoscale"), ("/v1/groups", "autoscale"), ("/v1/documents", "crdt"),
+    ];
+
+    /// <summary>Watches mostly wait. Rejecting a renewal or the end of a session would cost a client its locks, or keep them taken.</summary>
+    private static readonly string[] UnlimitedRoutes = ["/watch", "/changes", "/sessions/renew", "/sessions/{session}"];
+
+    public static void UseGate(this IApplicationBuilder app)
+    {
+        var services = app.ApplicationServices;
+        var (admission, mayAwaitRestore) = (services.GetRequiredService<AdmissionControl>(), services.GetRequiredService<RegisterSettings>().AwaitsRestore);
+        app.Use((http, next) => StoreOf(http.Request.Path) is not { } store ? next(http)
+            : mayAwaitRestore && services.GetRequiredService<ConsensusClient>().AwaitsRestore ? RejectAsync(http, store, AwaitingRestore)
+            : IsUnlimited(http) ? next(http)
+            : AdmitAsync(http, next, admission, store));
+    }
+
+    /// <summary>For a request that will now wait for another client. Such waits have their own limit.</summary>
+    public static void ReleasePermit(HttpContext http) => (http.Items[PermitItem] as IDisposable)?.Dispose();
+
+    private static string? StoreOf(PathString path) =>
+        Array.Find(Stores, store => path.StartsWithSegments(store.Prefix, StringComparison.OrdinalIgnoreCase)).Store;
+
+    private static bool IsUnlimited(HttpContext http) => http.GetEndpoint() is not RouteEndpoint { RoutePattern.RawText: { } route }
+        || Array.Exists(UnlimitedRoutes, end => route.EndsWith(end, StringComparison.Ordinal))
+        || http.Request.RouteValues["operation"] is "release";
+
+    private static async Task AdmitAsync(HttpContext http, RequestDelegate next, AdmissionControl admission, string store)
+    {
+        if (await admission.EnterAsync(store, http.RequestAborted) is not { } permit)
+        {
+            await RejectAsync(http, store, AdmissionControl.Rejection);
+            return;
+        }
+
+        try
+        {
+            http.Items[PermitItem] = permit;
+            await next(http);
+        }
+        finally
+        {
+            // A store finishes an operation even if its caller has gone, so that permit is left to expire.
+            if (!http.RequestAborted.IsCancellationRequested)
+                permit.Dispose();
+        }
+    }
+
+    /// <summary>The outcome is unknown if an earlier attempt may have had the same ID. A transaction's ID can be in its unread body.</summary>
+    private static Task RejectAsync(HttpContext http, string store, string error)
+    {
+        const int Status = StatusCodes.Status503ServiceUnavailable;
+        if (http.Request.Path.StartsWithSegments("/v1.0", StringComparison.OrdinalIgnoreCase))
+        {
+            http.Response.Headers.RetryAfter = NodeJson.Soon;
+            return OtterError.WriteAsync(http, Status, NamedRequests.MayBeRetry(http.Request) ? "OutcomeUnknown" : "ServiceUnavailable", error);
+        }
+
+        return http.Request.RouteValues["requestId"] is string id
+            ? NodeJson.WriteAsync(http, Status, new NodeJson.RequestBody(id, "unknown", null, null, null, error))
+            : NamedRequests.RejectAsync(http, error, mayHaveKey: store is "txn");
+    }
+}
