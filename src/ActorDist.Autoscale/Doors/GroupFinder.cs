@@ -11,12 +11,16 @@ internal sealed class GroupFinder(GroupReads reads, TimeProvider time)
     private readonly GroupIndex _index = new(reads, time);
 
     /// <summary>Looks only in the index, so the cost does not depend on the number of groups. Null if a search is needed.</summary>
-    public async Task<string?> TryFindAsync(string group)
+    /// <remarks>A caller whose command carries the name needs no confirmation, because the group checks it.</remarks>
+    public async Task<string?> TryFindAsync(string group, bool confirms = true)
     {
         var (tenant, called) = Split(group);
-        return tenant is not null && !TenantStateMachine.IsValid(tenant) ? null
-            : !Guid.TryParse(called, out var id) ? await ConfirmAsync(await _index.FindAsync(tenant, called), called)
-            : tenant is null ? null : $"{tenant}/{id}";
+        if (tenant is not null && !TenantStateMachine.IsValid(tenant))
+            return null;
+        if (Guid.TryParse(called, out var id))
+            return tenant is null ? null : $"{tenant}/{id}";
+        var hits = await _index.FindAsync(tenant, called);
+        return !confirms && hits is [var only] ? only : await ConfirmAsync(hits, called);
     }
 
     /// <inheritdoc cref="ScalingGroups.FindAsync"/>

@@ -54,7 +54,7 @@ public sealed class GroupNames(ScalingGroups groups, TimeProvider time)
     {
         if (Known(called) is { } known)
             return known;
-        var found = await groups.Finder.TryFindAsync(called);
+        var found = await groups.Finder.TryFindAsync(called, confirms: !groups.MayCheckNames());
         if (found is not null)
             Know(called, found);
         return found;

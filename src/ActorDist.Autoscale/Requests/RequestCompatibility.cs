@@ -12,8 +12,12 @@ namespace ActorDist.Autoscale.Requests;
 internal sealed class RequestCompatibility(
     RegisterEffectStore effects, ScalingGroups groups, IConsensus consensus, RegisterSettings settings, TimeProvider time)
 {
+    /// <summary>Before a restore writes anything, it makes new registers start above this version.</summary>
+    private const long FirstRestoredVersion = 1L << 40;
+
     private readonly RequestRegisters _registers = new(consensus);
     private readonly KeyLifetime _lifetime = new(new RequestRegisters(consensus), settings.Idempotency);
+    private Task<IReadOnlyList<RegisterKey>>? _firstEffect;
 
     /// <summary>Whether every node can finish a <see cref="RequestClaim"/>.</summary>
     public Func<bool> MayClaim { get; set; } = () => false;
@@ -23,8 +27,19 @@ internal sealed class RequestCompatibility(
 
     private long NowMs => time.GetUtcNow().ToUnixTimeMilliseconds();
 
-    /// <summary>A new claim does not prove that a request is new: the first release stored effects without targets.</summary>
-    public Task<ScalingEffect?> FindEffectAsync(string id) => SingleRecord ? _registers.ReadEffectAsync(id) : _registers.PrepareEffectAsync(id);
+    /// <summary>
+    /// Stores a claim unless the ID is bound. A new claim does not prove that a request is new, because 0.1.323 stored effects without
+    /// targets. So <c>request/ID</c> is read too, unless the cluster had no such register and has restored no other cluster's backup.
+    /// </summary>
+    public async Task<RequestRecord> ClaimAsync(RequestClaim claim)
+    {
+        var effect = !SingleRecord ? _registers.PrepareEffectAsync(claim.Id) : await HadEffectsAsync() ? _registers.ReadEffectAsync(claim.Id) : null;
+        var (stored, version) = await _registers.ClaimAsync(claim);
+        var record = RequestRecord.Of(claim.Id, effect: null, stored.Span);
+        return effect is null && record.Claim == claim && version < FirstRestoredVersion
+            ? record
+            : RequestRecord.Of(claim.Id, await (effect ?? _registers.ReadEffectAsync(claim.Id)), stored.Span);
+    }
 
     /// <summary>Stores the effect of an applied request in <c>request/ID</c>.</summary>
     public async Task<EffectWrite> RecordEffectAsync(ScalingEffect effect)
@@ -58,6 +73,13 @@ internal sealed class RequestCompatibility(
         await FindReplyAsync(target) is { Outcome: GroupOutcome.Done or GroupOutcome.NoChange }
             ? new EffectRead((await RecordEffectAsync(target.Effect)).Standing ?? target.Effect)
             : EffectRead.Absent;
+
+    /// <summary>Asks once. No request waits for the answer.</summary>
+    private async ValueTask<bool> HadEffectsAsync()
+    {
+        var listing = _firstEffect is { IsFaulted: false } asked ? asked : _firstEffect = consensus.ListAsync(EffectStateMachine.KindName, "", 1);
+        return !listing.IsCompletedSuccessfully || (await listing).Count > 0;
+    }
 
     private async Task<EffectWrite> SendAsync(RequestTarget target)
     {

@@ -33,6 +33,8 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
 
     public double FaultRate { get; set; }
 
+    public long VersionFloor { get; set; }
+
     public int Operations { get; private set; }
 
     public int Registers => _registers.Count;
@@ -107,7 +109,7 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
         var transition = machine.Apply(before, body);
         Assert.True(machine.IsRead(body.Span) || transition.Reply.Length <= RegisterState.MaxReplyBytes);
         if (transition.Kind != TransitionKind.Unchanged)
-            _registers[key] = new Snapshot(before.Version + 1, transition.Kind == TransitionKind.Changed, transition.Content);
+            _registers[key] = new Snapshot(Math.Max(before.Version, VersionFloor) + 1, transition.Kind == TransitionKind.Changed, transition.Content);
         if (machine is ScalingGroupStateMachine)
             Observe(key, before, transition, body, name);
         var outcome = new Outcome(OutcomeKind.Done, _registers.GetValueOrDefault(key).Version, transition.Reply, null);

@@ -38,22 +38,22 @@ public sealed class RequestModelTests
         Assert.Equal(count, cluster.Applied.Count);
         Assert.Equal(0, cluster.IdempotencyRecords);
         Assert.Equal(registersPerRequest * count, cluster.Registers - registers);
-        Assert.InRange(cluster.Operations - before, 3 * count, 4 * count);
+        Assert.InRange(cluster.Operations - before, (registersPerRequest + 1) * count, (registersPerRequest + 2) * count);
     }
 
     [Theory]
     [InlineData("acme/")]
     [InlineData("")]
-    public void Should_need_four_operations_and_one_for_a_name_among_many_groups(string tenant)
+    public void Should_need_three_operations_among_many_groups(string tenant)
     {
         var cluster = new ModelCluster(1);
-        var node = new ModelNode(cluster);
+        var node = new ModelNode(cluster) { SingleRecord = true };
         for (var i = 0; i < 100; i++)
             Create(cluster, "acme", $"web-{i}");
         Cost("first", "web-0");
 
-        Assert.Equal(5, Cost("second", "web-77"));
-        Assert.Equal(4, Cost("third", "web-77"));
+        Assert.Equal(3, Cost("second", "web-77"));
+        Assert.Equal(3, Cost("third", "web-77"));
 
         int Cost(string id, string name)
         {

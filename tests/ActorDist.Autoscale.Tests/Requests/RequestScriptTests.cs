@@ -154,6 +154,17 @@ public sealed class RequestScriptTests
     }
 
     [Fact]
+    public void An_effect_without_a_target_is_found_if_a_restore_adds_it_later()
+    {
+        var node = new ModelNode(_cluster) { SingleRecord = true };
+        Submit("first", node);
+        _cluster.VersionFloor = 1L << 40;
+        _cluster.Run(() => new RegisterEffectStore(node).WriteAsync(new("restored", "acme/web", 1)));
+
+        Assert.Equal((EffectWriteStatus.Written, 1), (Submit("restored", node), Size(_web)));
+    }
+
+    [Fact]
     public void A_scale_command_checks_the_name_but_its_retry_does_not()
     {
         Assert.Equal(GroupOutcome.Done, ScaleByName("before"));
