@@ -47,6 +47,7 @@ public sealed class GroupEffectStore : IEffectStore
         Compatibility.MayClaim = new UpgradeGate(system, directory, replicas).IsOpen;
         groups.MayCheckNames = () => directory.AllSpeak(NodeDescription.WireOfGroupNames);
         Compatibility.SingleRecord = requests.SingleRecord;
+        Compatibility.Lifetime.CountsUptime = true;
     }
 
     /// <inheritdoc />

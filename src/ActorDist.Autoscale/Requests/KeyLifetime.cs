@@ -15,6 +15,9 @@ internal sealed class KeyLifetime(RequestRegisters registers, ReceiptSettings se
 
     private long _noted = -1;
 
+    /// <summary>False if the consensus may be an application's own, which has no periods.</summary>
+    public bool CountsUptime { get; set; }
+
     /// <summary>Call before a request is first sent to its group.</summary>
     public async Task BeginAsync(RequestTarget target)
     {
@@ -32,6 +35,8 @@ internal sealed class KeyLifetime(RequestRegisters registers, ReceiptSettings se
 
     private async Task<TimeSpan> UptimeSinceAsync(RequestTarget target)
     {
+        if (!CountsUptime)
+            return TimeSpan.Zero;
         var period = await registers.ReadPeriodAsync();
         var note = await registers.ExecuteAsync(
             ReceiptStateMachine.KeyOf(new OpId(Notes, (ulong)SlotOf(target))),

@@ -16,7 +16,6 @@ internal sealed class RequestCompatibility(
     private const long FirstRestoredVersion = 1L << 40;
 
     private readonly RequestRegisters _registers = new(consensus);
-    private readonly KeyLifetime _lifetime = new(new RequestRegisters(consensus), settings.Idempotency);
     private Task<IReadOnlyList<RegisterKey>>? _firstEffect;
 
     /// <summary>Whether every node can finish a <see cref="RequestClaim"/>.</summary>
@@ -24,6 +23,8 @@ internal sealed class RequestCompatibility(
 
     /// <inheritdoc cref="ScalingRequestSettings.SingleRecord"/>
     public bool SingleRecord { get; set; }
+
+    public KeyLifetime Lifetime { get; } = new(new RequestRegisters(consensus), settings.Idempotency);
 
     private long NowMs => time.GetUtcNow().ToUnixTimeMilliseconds();
 
@@ -59,12 +60,12 @@ internal sealed class RequestCompatibility(
     /// <summary>Executes a request that this attempt has made keyed.</summary>
     public async Task<EffectWrite> ExecuteAsync(RequestTarget target)
     {
-        await _lifetime.BeginAsync(target);
+        await Lifetime.BeginAsync(target);
         return await SendAsync(target);
     }
 
     /// <summary>Continues a keyed request. Sending it again is safe only while the group's idempotency record cannot have expired.</summary>
-    public async Task<EffectWrite> ResumeAsync(RequestTarget target) => await _lifetime.MayResendAsync(target, NowMs) ? await SendAsync(target)
+    public async Task<EffectWrite> ResumeAsync(RequestTarget target) => await Lifetime.MayResendAsync(target, NowMs) ? await SendAsync(target)
         : await FindReplyAsync(target) is { } reply ? await RecordAsync(target, reply)
         : new EffectWrite(EffectWriteStatus.Unknown, $"it is too old to resume, so check the history of group {target.Group}");
 

@@ -155,6 +155,7 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
             Store = new GroupEffectStore(new RegisterEffectStore(this), Groups, this, Settings, this);
             Store.Compatibility.MayClaim = () => Batches;
             Groups.MayCheckNames = () => true;
+            Store.Compatibility.Lifetime.CountsUptime = true;
         }
 
         public ScalingGroups Groups { get; }
