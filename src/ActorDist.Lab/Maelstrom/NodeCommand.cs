@@ -131,6 +131,9 @@ internal static class NodeCommand
             return CommandAction.BadUsage;
         }
 
+        if (StrayOptions.Note(parsed, Arguments) is { } note)
+            await parsed.InvocationConfiguration.Error.WriteLineAsync(note);
+
         var command = Installation.Current.Hint("./scripts/lab.sh ") + string.Join(' ', parsed.Tokens);
         return await new NodeTestSession(Options(parsed), parsed.GetValue(TestCount), parsed.GetValue(Report)?.FullName, parsed.GetValue(Json), command)
             .RunAsync(cancellation);

@@ -101,7 +101,6 @@ public sealed class NodeTestSpec
     [InlineData("Unknown option '--nemisis'. Did you mean '--nemesis'?", "--nemisis", "partition")]
     [InlineData("Did you mean '--time-limit'?", "node.py", "--timelimit=5", "--", "--verbose")]
     [InlineData("Did you mean '--nemesis'?", "\u2014nemesis", "partition")]
-    [InlineData("Unknown option '--frobnicate'. See --help.", "--frobnicate")]
     public async Task Should_reject_an_unknown_option(string error, params string[] words)
     {
         await using var errors = new StringWriter();
@@ -110,6 +109,19 @@ public sealed class NodeTestSpec
 
         Assert.Equal(2, exit);
         Assert.Contains(error, errors.ToString(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("-u")]
+    [InlineData("-jar")]
+    [InlineData("--frobnicate")]
+    public void Should_pass_an_option_unlike_ours_to_the_node_and_say_so(string option)
+    {
+        var parsed = Parse(option, "node.py");
+
+        Assert.Null(StrayOptions.Find(parsed, parsed.CommandResult.Command.Arguments[0]));
+        Assert.Contains(option, StrayOptions.Note(parsed, parsed.CommandResult.Command.Arguments[0]), StringComparison.Ordinal);
+        Assert.Equal([option, "node.py"], NodeCommand.Options(parsed).Arguments, StringComparer.Ordinal);
     }
 
     [Fact]
