@@ -40,7 +40,7 @@ internal sealed class NodeRequests : IDisposable
             ConnectTimeout = options.Timeout > TimeSpan.Zero ? options.Timeout / 2 : Timeout.InfiniteTimeSpan,
         };
         if (options.Authority.Count > 0)
-            connections.SslOptions.RemoteCertificateValidationCallback = (_, certificate, chain, errors) => IsKnown(certificate, chain, errors);
+            connections.SslOptions = TrustAnchors.ClientOptions((_, certificate, chain, errors) => IsKnown(certificate, chain, errors));
         _http = new SingleRequests(connections);
     }
 

@@ -87,6 +87,7 @@ public sealed class TlsTransport : AkkaTransport
                     {
                         TargetHost = host,
                         ClientCertificateContext = _tls.Certificate.Context,
+                        CertificateChainPolicy = TrustAnchors.Offline(),
                         RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
                             (refusal = _tls.Refusal(certificate, chain, errors, _tls.ChecksNames)) is null,
                     },
@@ -189,6 +190,7 @@ public sealed class TlsTransport : AkkaTransport
                     {
                         ServerCertificateContext = _tls.Certificate.Context,
                         ClientCertificateRequired = _tls.AsksClients,
+                        CertificateChainPolicy = TrustAnchors.Offline(),
                         RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
                             !_tls.AsksClients || (refusal = _tls.Refusal(certificate, chain, errors, checksNames: false)) is null,
                     },

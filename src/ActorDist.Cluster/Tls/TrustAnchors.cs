@@ -1,3 +1,4 @@
+using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
@@ -13,6 +14,12 @@ internal static class TrustAnchors
 
     /// <summary>A node presents its server certificate as a client too.</summary>
     private static readonly Oid ServerAuthentication = new("1.3.6.1.5.5.7.3.1");
+
+    /// <summary>For the chain that SslStream builds before its callback. By default it fetches the URLs in an unauthenticated peer's certificate.</summary>
+    public static X509ChainPolicy Offline() => new() { RevocationMode = X509RevocationMode.NoCheck, DisableCertificateDownloads = true };
+
+    public static SslClientAuthenticationOptions ClientOptions(RemoteCertificateValidationCallback check) =>
+        new() { CertificateChainPolicy = Offline(), RemoteCertificateValidationCallback = check };
 
     /// <summary>The certificates that the other side sent in a handshake.</summary>
     public static IEnumerable<X509Certificate2> SentWith(X509Chain? chain) =>

@@ -14,7 +14,7 @@ internal static class RetiredTokens
         if (settings.Peers.Tls is not { } tls)
             return;
         using var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false };
-        handler.SslOptions.RemoteCertificateValidationCallback = PeerCertificates.ServerCheck(() => tls.Certificate.Authority);
+        handler.SslOptions = TrustAnchors.ClientOptions(PeerCertificates.ServerCheck(() => tls.Certificate.Authority));
         using var http = new HttpClient(handler) { Timeout = TimeSpan.FromSeconds(5) };
         var seeds = settings.Peers.Seeds.Where(seed => !seed.Equals(settings.Peers.Self))
             .Select(seed => new Uri($"https://{seed.Host}:{settings.Http.Port}/alive"))

@@ -47,7 +47,8 @@ public static class HttpListening
         // A whole body fits, so no upload waits for the window of its stream, and few for the one that all streams share.
         kestrel.Limits.Http2.InitialStreamWindowSize = StreamWindow;
         kestrel.Limits.Http2.InitialConnectionWindowSize = ConnectionWindow;
-        ListenAt(http, HttpProtocols.Http1);
+        // A browser opens at most six HTTP/1.1 connections to a host, and each dashboard tab holds one. It negotiates HTTP/2 only over TLS.
+        ListenAt(http, secure is null ? HttpProtocols.Http1 : HttpProtocols.Http1AndHttp2);
         ListenAt(http2, HttpProtocols.Http2);
 
         void ListenAt(IPEndPoint endPoint, HttpProtocols protocols) => kestrel.Listen(endPoint, listen =>

@@ -31,7 +31,7 @@ internal static class PrivateStream
                 new SslClientAuthenticationOptions
                 {
                     TargetHost = address.Host,
-                    CertificateChainPolicy = new() { RevocationMode = X509RevocationMode.NoCheck, DisableCertificateDownloads = true },
+                    CertificateChainPolicy = TrustAnchors.Offline(),
                     RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
                     {
                         problem = Problem(anchors, certificate, chain, errors);

@@ -35,7 +35,7 @@ public sealed class KubernetesPeers(Uri api, string service, string account) : I
             // Read each time: Kubernetes renews the token every hour.
             var (token, authority) = (await ReadAsync("token", cancellation), CertificateReader.ReadAll(await File.ReadAllBytesAsync(Path.Combine(account, "ca.crt"), cancellation)));
             using var handler = new SocketsHttpHandler { UseProxy = false };
-            handler.SslOptions.RemoteCertificateValidationCallback = PeerCertificates.ServerCheck(() => authority);
+            handler.SslOptions = TrustAnchors.ClientOptions(PeerCertificates.ServerCheck(() => authority));
             using var http = new HttpClient(handler) { BaseAddress = api, Timeout = Patience };
             http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token);
             var path = $"apis/discovery.k8s.io/v1/namespaces/{Uri.EscapeDataString(await ReadAsync("namespace", cancellation))}/endpointslices"

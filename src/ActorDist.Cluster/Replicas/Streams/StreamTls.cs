@@ -29,6 +29,7 @@ internal static class StreamTls
                     ClientCertificateContext = tls.Certificate.Context,
                     // A resumed session would keep the certificates from before a renewal.
                     AllowTlsResume = false,
+                    CertificateChainPolicy = TrustAnchors.Offline(),
                     RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
                         (refusal = tls.Refusal(certificate, chain, errors, tls.ChecksNames)) is null,
                 },
@@ -63,6 +64,7 @@ internal static class StreamTls
                 ServerCertificateContext = tls.Certificate.Context,
                 ClientCertificateRequired = true,
                 AllowTlsResume = false,
+                CertificateChainPolicy = TrustAnchors.Offline(),
                 RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
                     (refusal = tls.Refusal(certificate, chain, errors, checksNames: false)) is null,
             });

@@ -40,7 +40,7 @@ public sealed class HttpFaultPeers : IFaultPeers, IDisposable
         (_tokens, _patience) = (tokens, patience);
         var handler = new SocketsHttpHandler { UseProxy = false };
         if (certificate is not null)
-            handler.SslOptions.RemoteCertificateValidationCallback = PeerCertificates.ServerCheck(() => certificate.Authority);
+            handler.SslOptions = TrustAnchors.ClientOptions(PeerCertificates.ServerCheck(() => certificate.Authority));
         _http = new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan };
     }
 

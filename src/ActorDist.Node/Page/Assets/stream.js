@@ -17,8 +17,8 @@ export class Stream {
   #isClosed = false;
 
   constructor(url) {
-    // A WebSocket cannot send the Authorization header.
-    if (readsNeedToken) {
+    // A WebSocket cannot send the Authorization header. HTTP/2 has no connection limit to avoid.
+    if (readsNeedToken || performance.getEntriesByType('navigation')[0]?.nextHopProtocol === 'h2') {
       this.#fallBack(url);
       return;
     }
