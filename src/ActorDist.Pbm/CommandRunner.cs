@@ -12,7 +12,8 @@ internal static class CommandRunner
     /// <summary>Runs it until it has ended or timed out, <paramref name="cancel"/> fires (Ctrl+C), or nobody reads a stream any more.</summary>
     /// <returns>An <see cref="ExitCode"/>.</returns>
     /// <exception cref="CannotConnectException">The connection was lost.</exception>
-    public static async Task<int> RunAsync(PbmConnection connection, Invocation invocation, AnswerWriter writer, CancellationToken cancel)
+    public static async Task<int> RunAsync(
+        PbmConnection connection, Invocation invocation, AnswerWriter writer, CancellationToken cancel, Session? failover = null)
     {
         var streaming = connection.Palettes
             .FirstOrDefault(p => string.Equals(p.Name, invocation.Words[0], StringComparison.Ordinal))
@@ -24,7 +25,10 @@ internal static class CommandRunner
         try
         {
             var code = ExitCode.Ok;
-            await foreach (var response in connection.RunAsync(invocation.Words, ending.Token))
+            var responses = failover is not null && StreamPosition.CanResume(invocation.Words)
+                ? failover.FollowAsync(connection, invocation, ending.Token)
+                : connection.RunAsync(invocation.Words, ending.Token);
+            await foreach (var response in responses)
             {
                 writer.Write(response);
                 if (response.Error == true)

@@ -24,7 +24,14 @@ internal sealed record LocalCluster(NodeAddress DefaultAddress, string Home)
             {
                 var connection = await open(address);
                 if (address != DefaultAddress)
+                {
                     errors.WriteLine($"note: {DefaultAddress} does not answer; using {connection.Hello.Node} at {address}");
+
+                    // With --free-ports, the first node is still the one that was meant.
+                    if (ReadNodes(failures) is [var first, ..] && first.Pbm != address)
+                        connection.InsteadOf = first.Name ?? first.Pbm.ToString();
+                }
+
                 return connection;
             }
             catch (CannotConnectException e) when (!e.IsRefusal)
@@ -36,19 +43,20 @@ internal sealed record LocalCluster(NodeAddress DefaultAddress, string Home)
         throw new CannotConnectException(string.Join(' ', failures));
     }
 
+    public bool Has(NodeAddress address) => Array.Exists(ReadNodes([]), node => node.Pbm == address);
+
+    /// <summary>The node of that name, or null.</summary>
+    public Node? Find(string name) => Array.Find(ReadNodes([]), node => node.IsLoopback && string.Equals(node.Name, name, StringComparison.Ordinal));
+
     /// <summary>Lazy, so that the file is read only if the default address fails.</summary>
     private IEnumerable<NodeAddress> Addresses(List<string> failures)
     {
         yield return DefaultAddress;
-        foreach (var address in ReadNodes(failures))
-        {
-            // The greeting carries the token, so a file in the working directory must not send it to another machine.
-            if (address != DefaultAddress && IPAddress.TryParse(address.Host, out var host) && IPAddress.IsLoopback(host))
-                yield return address;
-        }
+        foreach (var node in ReadNodes(failures).Where(node => node.Pbm != DefaultAddress && node.IsLoopback))
+            yield return node.Pbm;
     }
 
-    private NodeAddress[] ReadNodes(List<string> failures)
+    private Node[] ReadNodes(List<string> failures)
     {
         var file = Path.Combine(Home, "cluster.json");
         if (!File.Exists(file))
@@ -56,9 +64,10 @@ internal sealed record LocalCluster(NodeAddress DefaultAddress, string Home)
         try
         {
             using var cluster = JsonDocument.Parse(File.ReadAllText(file));
-            return [.. cluster.RootElement.GetProperty("nodes").EnumerateArray().Select(node => new NodeAddress(
-                node.TryGetProperty("host", out var host) ? host.ToString() : DefaultAddress.Host,
-                node.GetProperty("pbmPort").GetUInt16()))];
+            return [.. cluster.RootElement.GetProperty("nodes").EnumerateArray().Select(node => new Node(
+                node.TryGetProperty("name", out var name) ? name.GetString() : null,
+                new NodeAddress(node.TryGetProperty("host", out var host) ? host.ToString() : DefaultAddress.Host, node.GetProperty("pbmPort").GetUInt16()),
+                node.TryGetProperty("port", out var port) ? port.GetUInt16() : 0))];
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException
             or JsonException or KeyNotFoundException or InvalidOperationException or FormatException)
@@ -66,5 +75,11 @@ internal sealed record LocalCluster(NodeAddress DefaultAddress, string Home)
             failures.Add($"(cannot read the other nodes from {file}: {e.Message})");
             return [];
         }
+    }
+
+    public sealed record Node(string? Name, NodeAddress Pbm, int RemotingPort)
+    {
+        /// <summary>The greeting carries the token, so a file in the working directory must not send it to another machine.</summary>
+        public bool IsLoopback => IPAddress.TryParse(Pbm.Host, out var host) && IPAddress.IsLoopback(host);
     }
 }

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ActorDist.Pbm.CommandLine;
 using ActorDist.Pbm.Output;
 using ActorDist.Pbm.Protocol;
@@ -8,7 +9,12 @@ namespace ActorDist.Pbm;
 internal sealed class Session(Invocation options, TextWriter output, TextWriter errors) : IAsyncDisposable
 {
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(5);
-    private Dictionary<NodeAddress, PbmConnection> _connections = [];
+
+    /// <summary>Keeps a stream that every node drops from reconnecting in a tight loop.</summary>
+    private static readonly TimeSpan FailoverPause = TimeSpan.FromMilliseconds(200);
+    private Dictionary<string, PbmConnection> _connections = new(StringComparer.Ordinal);
+    private List<PbmConnection> _opened = [];
+    private TextWriter? _notes;
     private bool _isDrawn;
 
     public LocalCluster Local { get; init; } = LocalCluster.FromEnvironment();
@@ -20,25 +26,91 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
     private bool IsTerminal => _isDrawn || (ReferenceEquals(output, Console.Out) && !Console.IsOutputRedirected);
 
     /// <summary>The same session for one answer, which is written elsewhere.</summary>
-    public Session Into(TextWriter answer) => new(options, answer, answer) { _connections = _connections, _isDrawn = IsTerminal };
+    public Session Into(TextWriter answer, TextWriter notes) =>
+        new(options, answer, answer) { Local = Local, _connections = _connections, _opened = _opened, _isDrawn = IsTerminal, _notes = notes };
+
+    /// <summary>At the prompt, a line without an address moves to another node after its own is lost.</summary>
+    public bool IsInteractive { get; set; }
+
+    /// <summary>The connection for lines without an address.</summary>
+    public PbmConnection? Current => _connections.GetValueOrDefault("");
 
     /// <summary>The connection to the node that a line names, else to that of the command line, the environment or the default.</summary>
     /// <exception cref="UsageException">The environment's address is malformed.</exception>
     /// <exception cref="CannotConnectException">The node cannot be reached, or turned us away.</exception>
     public async Task<PbmConnection> ConnectAsync(Invocation line, CancellationToken cancel)
     {
-        var address = line.Address ?? options.Address ?? FromEnvironment();
+        // Lines without an address have their own key: a line that names a node must never get another one.
+        var key = ReferenceEquals(line, options) ? "" : line.Name ?? line.Address?.ToString() ?? "";
+        if (_connections.TryGetValue(key, out var connection) && !(connection.IsLost && IsInteractive))
+            return connection;
+        if (connection is not null && key is "")
+            return _connections[key] = await FailOverAsync(connection, $"{connection.Hello.Node} is gone", line, cancel);
 
-        // The connection without an address has its own key: a line that names the default address must not get another node.
-        var key = address ?? default;
-        if (!_connections.TryGetValue(key, out var connection))
+        var (address, name) = line.Address is not null ? (line.Address, line.Name)
+            : options.Address is not null ? (options.Address, options.Name)
+            : (FromEnvironment(), Environment.GetEnvironmentVariable("PBM_ADDRESS"));
+        connection = address is not { } given ? await Local.ConnectAsync(candidate => OpenAsync(candidate, line, cancel), errors)
+            : name is null ? await OpenAsync(given, line, cancel)
+            : await OpenByNameAsync(name, given, line, cancel);
+        _opened.Add(connection);
+        return _connections[key] = connection;
+    }
+
+    /// <summary>Connects to another node that a lost one has listed, or else to that node again.</summary>
+    /// <exception cref="CannotConnectException">None answers.</exception>
+    public async Task<PbmConnection> FailOverAsync(PbmConnection lost, string reason, Invocation line, CancellationToken cancel)
+    {
+        var others = (lost.Hello.Nodes ?? []).Where(node => !string.Equals(node.Name, lost.Hello.Node, StringComparison.Ordinal));
+        var failures = new List<string>();
+        foreach (var node in others.Append(new PbmFrames.Node(lost.Hello.Node ?? "", "", lost.Address.ToString())))
         {
-            _connections[key] = connection = address is { } given
-                ? await OpenAsync(given, line, cancel)
-                : await Local.ConnectAsync(candidate => OpenAsync(candidate, line, cancel), errors);
+            try
+            {
+                var next = await OpenNodeAsync(node.Name, node.Pbm, line, cancel);
+                var meant = lost.InsteadOf ?? lost.Hello.Node;
+                next.InsteadOf = string.Equals(meant, node.Name, StringComparison.Ordinal) ? null : meant;
+                _opened.Add(next);
+                (_notes ?? errors).WriteLine($"note: {reason}; continuing on {node.Name} at {next.Address}");
+                return next;
+            }
+            catch (CannotConnectException e) when (!e.IsRefusal)
+            {
+                failures.Add(node.Name);
+            }
         }
 
-        return connection;
+        throw new CannotConnectException($"{reason}, and no node answers (tried {string.Join(", ", failures)})");
+    }
+
+    /// <summary>Runs a stream for which <see cref="StreamPosition.CanResume"/> holds, and moves it to another node if its own is lost.</summary>
+    public async IAsyncEnumerable<PbmFrames.Incoming> FollowAsync(
+        PbmConnection connection, Invocation line, [EnumeratorCancellation] CancellationToken cancel, Action<PbmConnection>? moved = null)
+    {
+        var position = new StreamPosition(line.Words);
+        for (var words = line.Words; ; words = position.Resume())
+        {
+            connection.DetectsSilence = true;
+            await using var responses = connection.RunAsync(words, cancel).GetAsyncEnumerator(cancel);
+            while (true)
+            {
+                try
+                {
+                    if (!await responses.MoveNextAsync())
+                        yield break;
+                }
+                catch (CannotConnectException lost)
+                {
+                    await Task.Delay(FailoverPause, cancel);
+                    connection = await FailOverAsync(connection, lost.Message, line, cancel);
+                    moved?.Invoke(connection);
+                    break;
+                }
+
+                if (position.Advance(responses.Current))
+                    yield return responses.Current;
+            }
+        }
     }
 
     /// <summary>Runs one line, from the process's arguments, a script or the prompt.</summary>
@@ -47,7 +119,11 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
     public async Task<int> RunAsync(Invocation line, CancellationToken cancel)
     {
         var connection = await ConnectAsync(line, cancel);
-        return await RunAsync(connection, line.For(connection.Palettes), cancel);
+        line = line.For(connection.Palettes);
+        if (line.Redirect is not var (path, appends))
+            return await RunAsync(connection, line, cancel);
+        await using var file = OpenOutput(path, appends);
+        return await new Session(options, file, errors) { Local = Local, _connections = _connections, _opened = _opened }.RunAsync(connection, line, cancel);
     }
 
     /// <summary>The same for a line that has been read for the node's commands.</summary>
@@ -67,8 +143,17 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
             return await Watching.RunAsync(this, connection, line, interval, isDrawn: IsTerminal && !line.Json && !options.Json, cancel);
         if (line.All || options.All)
             return await AllNodes.RunAsync(this, connection, Merge(line), cancel);
+        if (connection.InsteadOf is { } meant && NodeCommands.ActsOnNode(line.Words))
+        {
+            throw new CannotConnectException($"'{line.Words[0]} {line.Words[1]}' acts on the node that receives it, and {meant} did not answer. "
+                + $"Nothing was done. Name the node that you mean: pbm NAME {string.Join(' ', line.Words.Select(Words.Quote))}");
+        }
+
+        // A node that has not joined knows no names.
+        if (line.Words is ["cluster", "join", var option, var seed] && NodeCommands.IsAddressSwitch(option) && Local.Find(seed) is { } local)
+            line = line.WithWords(["cluster", "join", option, $"{local.Pbm with { Port = local.RemotingPort }}"]);
         using var writer = Writer(line, node: null);
-        return await CommandRunner.RunAsync(connection, Merge(line), writer, cancel);
+        return await CommandRunner.RunAsync(connection, Merge(line), writer, cancel, failover: this);
     }
 
     /// <summary>Opens a connection with the token of the line, of pbm's own options or of the environment.</summary>
@@ -90,12 +175,54 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
     }
 
     public AnswerWriter Writer(Invocation line, string? node) =>
-        new(output, errors, line.Json || options.Json, node, node is null && IsTerminal);
+        new(output, errors, line.Json || options.Json, node, node is null && IsTerminal) { Notes = _notes };
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var connection in _connections.Values)
+        foreach (var connection in _opened)
             await connection.DisposeAsync();
+    }
+
+    /// <summary>A name means a node of the session's cluster, else of the local cluster, else a host, else a node that PBM_ADDRESS knows.</summary>
+    private async Task<PbmConnection> OpenByNameAsync(string name, NodeAddress host, Invocation line, CancellationToken cancel)
+    {
+        var isRemote = FromEnvironment() is { } chosen && chosen != host && !Local.Has(chosen) && Local.Find(chosen.Host) is null;
+        if ((Listed(Current) ?? (isRemote ? null : Local.Find(name)?.Pbm.ToString())) is { } known)
+            return await OpenNodeAsync(name, known, line, cancel);
+        try
+        {
+            return await OpenAsync(host, line, cancel);
+        }
+        catch (CannotConnectException e) when (!e.IsRefusal && isRemote)
+        {
+            await using var directory = await OpenAsync(FromEnvironment()!.Value, line, cancel);
+            if (Listed(directory) is not { } listed)
+                throw;
+            return await OpenNodeAsync(name, listed, line, cancel);
+        }
+
+        string? Listed(PbmConnection? by) => by?.Hello.Nodes?.FirstOrDefault(node => string.Equals(node.Name, name, StringComparison.Ordinal))?.Pbm;
+    }
+
+    private async Task<PbmConnection> OpenNodeAsync(string name, string address, Invocation line, CancellationToken cancel)
+    {
+        var connection = await OpenAsync(NodeAddress.Parse(address) ?? throw new CannotConnectException($"{name} has no command port"), line, cancel);
+        if (string.Equals(connection.Hello.Node, name, StringComparison.Ordinal))
+            return connection;
+        await connection.DisposeAsync();
+        throw new CannotConnectException($"{address} is {connection.Hello.Node}, not {name}");
+    }
+
+    private static StreamWriter OpenOutput(string path, bool appends)
+    {
+        try
+        {
+            return new StreamWriter(path, appends) { AutoFlush = true };
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new UsageException($"cannot write '{path}': {e.Message}");
+        }
     }
 
     private Invocation Merge(Invocation line) => (line.Timeout is null ? line.WithTimeout(options.Timeout) : line) with

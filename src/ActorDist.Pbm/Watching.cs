@@ -28,7 +28,20 @@ internal static class Watching
             while (true)
             {
                 using var answer = new StringWriter { NewLine = "\n" };
-                var code = await session.Into(answer).RunAsync(connection, line with { Watch = null }, ending.Token);
+                using var notes = new StringWriter();
+                int code;
+                try
+                {
+                    connection.DetectsSilence = true;
+                    code = await session.Into(answer, isDrawn ? answer : notes).RunAsync(connection, line with { Watch = null }, ending.Token);
+                }
+                catch (CannotConnectException lost) when (!NodeCommands.DescribesNode(line.Words) && !NodeCommands.ActsOnNode(line.Words))
+                {
+                    connection = await session.FailOverAsync(connection, lost.Message, line, ending.Token);
+                    await Task.Delay(interval, ending.Token);
+                    continue;
+                }
+
                 ending.Token.ThrowIfCancellationRequested();
                 var text = answer.ToString();
                 if (code == ExitCode.Usage)
@@ -38,9 +51,15 @@ internal static class Watching
                 }
 
                 if (isDrawn)
-                    session.Output.Write($"\e[H\e[J{Title(line, interval)}\n\n{text}");
+                {
+                    session.Output.Write($"\e[H\e[J{Title(line, interval)} | {connection.Hello.Node}\n\n{text}");
+                }
                 else if (!string.Equals(text, last, StringComparison.Ordinal))
+                {
                     session.Output.Write(text);
+                    session.Errors.Write(notes);
+                }
+
                 last = text;
                 await Task.Delay(interval, ending.Token);
             }

@@ -250,9 +250,8 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
         var actors = Enumerable.Range(0, 20_000).Select(_ => fixture.Door.System.ActorOf(Props.Empty)).ToList();
         var (code, output, errors) = await Pbm("actor", "hierarchy", "-s", "/user", "-d", "1");
         actors.ForEach(fixture.Door.System.Stop);
-        Assert.Equal((0, ""), (code, errors));
-        Assert.Equal(20_001, output.Count('\n'));
-        Assert.Contains("truncated at 20000 rows", output, StringComparison.Ordinal);
+        Assert.Equal((0, 20_000), (code, output.Count('\n')));
+        Assert.Contains("truncated at 20000 rows", errors, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -25,7 +25,7 @@ public sealed class LocalClusterSpec : IClassFixture<AgainstANode.Host>, IDispos
         _survivor = host.Door;
         _first.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         File.WriteAllText(
-            _home["cluster.json"], $$"""{"nodes": [{"pbmPort": {{FirstPort}}}, {"host": "127.0.0.1", "pbmPort": {{_survivor.Port}}}]}""");
+            _home["cluster.json"], $$"""{"nodes": [{"pbmPort": {{FirstPort}}}, {"name": "n1", "host": "127.0.0.1", "pbmPort": {{_survivor.Port}}}]}""");
     }
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -48,6 +48,36 @@ public sealed class LocalClusterSpec : IClassFixture<AgainstANode.Host>, IDispos
 
         await Assert.ThrowsAsync<CannotConnectException>(
             () => session.RunAsync(Invocation.ParseLine($"127.0.0.1:{FirstPort} cluster show"), Cancel));
+    }
+
+    [Theory]
+    [InlineData("cluster leave")]
+    [InlineData("cluster down --force")]
+    [InlineData("log level -l error")]
+    public async Task A_command_for_this_node_does_not_fall_back(string line)
+    {
+        await using var session = Open(FirstPort);
+
+        var error = await Assert.ThrowsAsync<CannotConnectException>(() => session.RunAsync(Invocation.ParseLine(line), Cancel));
+
+        Assert.Contains($"pbm NAME {line}", error.Message, StringComparison.Ordinal);
+        Assert.Equal(Akka.Cluster.MemberStatus.Up, Akka.Cluster.Cluster.Get(_survivor.System).SelfMember.Status);
+    }
+
+    [Fact]
+    public async Task A_runbook_for_Petabridge_Cmd_works_on_a_named_node()
+    {
+        await using var session = Open(FirstPort);
+        foreach (var line in (string[])["n1 cluster-sharding regions", $"n1 actor alive > '{_home["a b"]}'", $"n1 cluster show >> '{_home["a b"]}' "])
+            Assert.Equal(0, await session.RunAsync(Invocation.ParseLine(line), Cancel));
+        Assert.Empty(_errors.ToString());
+        var written = await File.ReadAllLinesAsync(_home["a b"], Cancel);
+        Assert.Contains("CommandHost | ActorDist.Cluster.Commands.CommandHost | 1", written, StringComparer.Ordinal);
+        Assert.Equal("Count: 1 nodes", written[^1]);
+        Assert.Null(Invocation.ParseLine("register put -k a -v '>' b").Redirect);
+
+        Assert.Equal(1, await session.RunAsync(Invocation.ParseLine("n1 cluster leave n9"), Cancel));
+        Assert.Contains("no member has the address 'n9'", _errors.ToString(), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -14,7 +14,7 @@ internal sealed class ClientConversation(
     private const string Revoked = "the token was revoked; reconnect with a current token";
 
     private readonly LineReader _reader = new(connection.Transport.Input, options.MaxLineBytes);
-    private readonly ClientOutbox _outbox = new(connection, options);
+    private readonly ClientOutbox _outbox = new(connection, options, identity.Outage);
     private string? _token;
 
     /// <summary>Serves the client until either side ends it.</summary>

@@ -10,7 +10,7 @@ namespace ActorDist.Node.Commands;
 /// The frames on their way to one client. Bounded by bytes: a client that reads too slowly for what it asked for is dropped, and no actor
 /// ever waits for it. Progress is only a hint, so it is left out while half of the room is taken.
 /// </summary>
-internal sealed class ClientOutbox(ConnectionContext connection, ListenerSettings options) : ICommandSink
+internal sealed class ClientOutbox(ConnectionContext connection, ListenerSettings options, Func<string?> outage) : ICommandSink
 {
     private static readonly JsonSerializerOptions DataOptions = new(JsonSerializerDefaults.Web);
     private readonly Channel<byte[]> _lines = Channel.CreateUnbounded<byte[]>(new UnboundedChannelOptions { SingleReader = true });
@@ -28,13 +28,15 @@ internal sealed class ClientOutbox(ConnectionContext connection, ListenerSetting
     {
         if (response.Progress is not null && Volatile.Read(ref _queuedBytes) > options.MaxQueuedBytes / 2)
             return;
+        var note = response is ErroredCommandResponse { IsUsage: false, Fault: not CommandFault.Absent, Msg.Length: > 0 } ? outage() : null;
         byte[] line;
         try
         {
             line = Line(new ServerFrame("response")
             {
                 Id = id,
-                Msg = response.Msg,
+                Msg = note is null ? response.Msg : $"{response.Msg}\n{note}",
+                Note = note ?? response.Note,
                 Data = response.Data is { } data ? JsonSerializer.SerializeToElement(data, DataOptions) : null,
                 Progress = response.Progress is { } p ? new ProgressFrame(p.Done, p.Total, p.Label) : null,
                 Final = response.Final,

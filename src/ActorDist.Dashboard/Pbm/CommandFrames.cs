@@ -32,6 +32,9 @@ internal static class CommandFrames
 
         public string? Msg { get; init; }
 
+        /// <summary>The end of <see cref="Msg"/>, if it belongs on standard error. It is in both, so that an older client still shows it.</summary>
+        public string? Note { get; init; }
+
         public JsonElement? Data { get; init; }
 
         public ProgressFrame? Progress { get; init; }

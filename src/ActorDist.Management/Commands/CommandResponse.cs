@@ -40,6 +40,13 @@ public class CommandResponse
     /// <summary>Set on responses that only report progress; the text is then empty.</summary>
     public CommandProgress? Progress { get; }
 
+    /// <summary>The end of <see cref="Msg"/> that is a remark and not a row. pbm prints it on standard error.</summary>
+    internal string? Note { get; private init; }
+
+    /// <summary>A final response of rows, followed by a note unless that is null.</summary>
+    internal static CommandResponse Rows(IEnumerable<string> rows, string? note, object data) =>
+        new(string.Join('\n', note is null ? rows : rows.Append(note)), data: data) { Note = note };
+
     /// <summary>A response that only reports progress.</summary>
     public static CommandResponse ProgressOf(long done, long total, string label) =>
         new("", final: false, progress: new CommandProgress(done, total, label));

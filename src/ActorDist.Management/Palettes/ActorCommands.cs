@@ -17,6 +17,7 @@ internal sealed class ActorCommands : CommandHandlerActor
         : base(ActorPalette.Definition)
     {
         Process("hierarchy", (_, arguments) => Hierarchy(arguments.Integer("depth", 1, 64), arguments.ArgumentValue("start")));
+        Process("alive", _ => Alive());
         Process("system", _ => Reply(_system.Provider.DefaultAddress.ToString(), new { Address = _system.Provider.DefaultAddress.ToString() }));
     }
 
@@ -27,8 +28,27 @@ internal sealed class ActorCommands : CommandHandlerActor
         foreach (var root in roots)
             Walk(root, depth, paths);
         var truncated = paths.Count == MaxRows;
-        var rows = truncated ? paths.Append($"(truncated at {MaxRows} rows; narrow it with -s or -d)") : paths;
-        Reply(string.Join('\n', rows), new { Actors = paths, Truncated = truncated });
+        var note = truncated ? $"(truncated at {MaxRows} rows; narrow it with -s or -d)" : null;
+        Sender.Tell(CommandResponse.Rows(paths, note, new { Actors = paths, Truncated = truncated }));
+    }
+
+    private void Alive()
+    {
+        var counts = new Dictionary<Type, int>();
+        var pending = new Stack<IActorRef>([_system.SystemGuardian, _system.Guardian]);
+        while (pending.TryPop(out var actor))
+        {
+            // An actor that stops meanwhile loses its props.
+            if (actor is not ActorRefWithCell { Underlying: { IsTerminated: false, Props.Type: { } type } } cell)
+                continue;
+            counts[type] = counts.GetValueOrDefault(type) + 1;
+            foreach (var child in cell.Children)
+                pending.Push(child);
+        }
+
+        var types = counts.Select(each => new { each.Key.Name, Type = each.Key.ToString(), Count = each.Value })
+            .OrderByDescending(each => each.Count).ThenBy(each => each.Type, StringComparer.Ordinal).ToList();
+        Reply(string.Join('\n', types.Select(each => $"{each.Name} | {each.Type} | {each.Count}")), new { Types = types });
     }
 
     private static void Walk(IActorRef actor, int depth, List<string> paths)

@@ -14,6 +14,7 @@ public sealed class ActorPalette() : CommandPaletteHandler(Definition)
             .WithArgument(b => b.WithName("start").WithDescription("the start path (default: /system and /user)")
                 .WithSwitch("-s").WithSwitch("-S").WithSwitch("--start")).Build(),
         new CommandDefinitionBuilder().WithName("system").WithDescription("address of the actor system").Build(),
+        new CommandDefinitionBuilder().WithName("alive").WithDescription("the number of live actors of each type").Build(),
     ]);
 
     /// <inheritdoc/>

@@ -14,12 +14,12 @@ public sealed class ClusterPalette() : CommandPaletteHandler(Definition)
         new CommandDefinitionBuilder().WithName("join").WithDescription("join the cluster of the node at an address")
             .WithArgument(b => AddressArgument(b, "address of a member to join").IsMandatory(true)).Build(),
         new CommandDefinitionBuilder().WithName("leave").WithDescription("leave gracefully: this node, or the member at -a")
-            .WithArgument(b => AddressArgument(b, "address of the member to remove"))
+            .WithArgument(b => AddressArgument(b, "name or address of the member to remove"))
             .WithArgument(b => b.WithName("wait").WithDescription("report each step and return when the member is removed")
                 .WithSwitch("--wait").WithSwitch("-w").WithSwitch("-W").IsFlag())
             .IsStreaming().Build(),
         new CommandDefinitionBuilder().WithName("down").WithDescription("mark a member down: this node, or the member at -a")
-            .WithArgument(b => AddressArgument(b, "address of the member to down"))
+            .WithArgument(b => AddressArgument(b, "name or address of the member to down"))
             .WithArgument(b => b.WithName("force").WithDescription("down it even though it is reachable").WithSwitch("--force").IsFlag()).Build(),
         new CommandDefinitionBuilder().WithName("down-unreachable").WithDescription("mark every unreachable member down").Build(),
         new CommandDefinitionBuilder().WithName("tail").WithDescription("membership events as they happen, until Ctrl+C")

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using ActorDist.Cluster.Membership;
 using Akka.Actor;
 using Akka.Cluster;
 
@@ -35,10 +36,14 @@ public sealed record MemberRow(string Address, IReadOnlyList<string> Roles, stri
     /// <summary>The status as rows and events print it.</summary>
     public static string StatusName(MemberStatus status) => status.ToString().ToLowerInvariant();
 
-    /// <summary>The member that a person means by <c>akka.tcp://system@host:port</c>, <c>system@host:port</c> or <c>host:port</c>.</summary>
+    /// <summary>The member that a person means by its node name, <c>akka.tcp://system@host:port</c>, <c>system@host:port</c> or <c>host:port</c>.</summary>
     /// <exception cref="CommandRefusedException">No member has that address; the message lists those there are.</exception>
     public static Address Find(ClusterEvent.CurrentClusterState state, string text)
     {
+        // A node that returns on another port shares its name with its dead predecessor.
+        var named = state.Members.Where(member => string.Equals(MemberNames.FromRole(member), text, StringComparison.Ordinal)).Select(member => member.Address).ToList();
+        if (named.Count > 0)
+            return named is [var only] ? only : throw new CommandRefusedException($"several members are named '{text}'; use one of {string.Join(", ", named)}");
         foreach (var member in state.Members)
         {
             var full = member.Address.ToString();
@@ -50,6 +55,7 @@ public sealed record MemberRow(string Address, IReadOnlyList<string> Roles, stri
             }
         }
 
-        throw new CommandRefusedException($"no member has the address '{text}'; members: {string.Join(", ", state.Members.Select(m => m.Address))}");
+        var members = state.Members.Select(member => $"{MemberNames.FromRole(member)} {member.Address}".Trim());
+        throw new CommandRefusedException($"no member has the address '{text}' or that name; members: {string.Join(", ", members)}");
     }
 }

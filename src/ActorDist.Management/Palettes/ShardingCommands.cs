@@ -16,6 +16,7 @@ internal sealed class ShardingCommands : CommandHandlerActor
     {
         var cluster = AkkaCluster.Get(Context.System);
         Process("list-regions", _ => ListRegions());
+        Process("regions", _ => ListRegions());
         Process("region-stats", (_, arguments) =>
         {
             var region = arguments.Required("region");

@@ -18,6 +18,7 @@ public sealed class ShardingPalette() : CommandPaletteHandler(Definition)
             .WithArgument(RegionArgument)
             .WithArgument(b => b.WithName("entity").WithDescription("entity ID")
                 .WithSwitch("-e").WithSwitch("-E").WithSwitch("--entity").IsMandatory(true)).Build(),
+        new CommandDefinitionBuilder().WithName("regions").WithDescription("the same as list-regions").Build(),
     ]);
 
     /// <inheritdoc/>

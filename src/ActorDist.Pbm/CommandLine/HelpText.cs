@@ -16,9 +16,10 @@ internal static class HelpText
           pbm [host:port] -f FILE                     run a file with one command per line; - is standard input
           pbm help [PALETTE [COMMAND]]                show this text, or help for the node's commands
 
-        The node is host:port, else the environment's PBM_ADDRESS, else 127.0.0.1:9110.
+        The node is host:port or a name such as n2, else the environment's PBM_ADDRESS, else 127.0.0.1:9110.
         If you give no address and 127.0.0.1:9110 does not answer, pbm uses another node of the local cluster
-        (listed in $ACTORDIST_HOME, else .actordist) and names it. It never sends a command twice.
+        (listed in $ACTORDIST_HOME, else .actordist) and names it. It never sends a change twice, and never
+        moves a command such as `cluster leave` to another node. The prompt and watches outlive their node.
         pbm downloads the list of commands from the node.
 
         Passing values to a command's switches:

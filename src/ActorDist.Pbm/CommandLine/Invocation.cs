@@ -17,6 +17,12 @@ internal sealed record Invocation
 
     public NodeAddress? Address { get; private init; }
 
+    /// <summary>The address as typed, if it has no dot or port and so may be a node's name.</summary>
+    public string? Name { get; private init; }
+
+    /// <summary>The file that a line's <c>&gt;</c> or <c>&gt;&gt;</c> sends the output to.</summary>
+    public (string File, bool Appends)? Redirect { get; init; }
+
     /// <summary>The words from the palette's name on.</summary>
     public IReadOnlyList<string> Words { get; private init; } = [];
 
@@ -63,7 +69,7 @@ internal sealed record Invocation
             if (invocation.Address is null && NodeAddress.TryParse(word, out var address))
                 invocation = invocation with { Address = address };
             else if (invocation.Address is null && NodeAddress.Parse(word) is { } host && IsBeforeCommand(arguments, i))
-                invocation = invocation with { Address = host };
+                invocation = invocation with { Address = host, Name = word };
             else if (word.StartsWith('-'))
                 throw new UsageException($"unknown option '{word}'; `pbm help` lists the options");
             else if (word.Contains(':'))
@@ -85,7 +91,14 @@ internal sealed record Invocation
     public static Invocation ParseLine(string line)
     {
         var words = CommandLine.Words.Split(line);
-        var invocation = Parse(words is ["pbm", ..] ? [.. words.Skip(1)] : words);
+        (string, bool)? redirect = null;
+        if (words is [_, .., (">" or ">>") and var arrow, [not '-', ..] file]
+            && line[..CommandLine.Words.LastStart(line.TrimEnd())].TrimEnd().EndsWith($" {arrow}", StringComparison.Ordinal))
+        {
+            (redirect, words) = ((file, arrow is ">>"), [.. words.SkipLast(2)]);
+        }
+
+        var invocation = Parse(words is ["pbm", ..] ? [.. words.Skip(1)] : words) with { Redirect = redirect };
         return invocation.Script is null ? invocation : throw new UsageException("-f cannot be used in a script or at the prompt");
     }
 
@@ -107,6 +120,9 @@ internal sealed record Invocation
             i++;
         }
 
+        // As in "cluster leave n2".
+        if (words is ["cluster", "join" or "leave" or "down", _])
+            words.Insert(2, "-a");
         var switches = new SwitchReader(Command(palettes, words)?.Arguments ?? []);
         for (; i < Words.Count; i++)
         {
@@ -142,6 +158,7 @@ internal sealed record Invocation
         return arguments.Skip(next).ToArray() switch
         {
             ["-f", ..] => true,
+            [] or ["top" or "help", ..] => arguments[index] is ['n', _, ..] name && name.Skip(1).All(char.IsAsciiDigit),
             [var palette, [not '-', ..], ..] => IsPalette(palette),
             _ => false,
         };

@@ -8,13 +8,13 @@ internal sealed class Repl(Session session, PbmConnection connection)
 {
     private readonly History _history = History.Load();
 
-    /// <returns>Ok when the user left, <see cref="ExitCode.CannotConnect"/> when the node went away.</returns>
+    /// <returns>Ok, when the user leaves.</returns>
     public async Task<int> RunAsync()
     {
         session.Output.WriteLine($"pbm of ActorDist, connected to node {connection.Hello.Node} {connection.Hello.Version} at {connection.Address}");
         session.Output.WriteLine("`help` lists the palettes, Tab completes, `exit` leaves.");
-        var editor = new LineEditor($"[{connection.Address}] pbm> ", _history, new Completion(connection.Palettes, (kind, begins) => KnownNames.Ask(connection, kind, begins)));
-        while (editor.ReadLine() is { } line)
+        session.IsInteractive = true;
+        while (ReadLine(session.Current ?? connection) is { } line)
         {
             if (string.IsNullOrWhiteSpace(line))
                 continue;
@@ -33,11 +33,21 @@ internal sealed class Repl(Session session, PbmConnection connection)
             catch (CannotConnectException lost)
             {
                 session.Errors.WriteLine($"error: {lost.Message}");
-                return ExitCode.CannotConnect;
+            }
+            catch (OperationCanceledException)
+            {
+                session.Errors.WriteLine("cancelled before anything was sent");
             }
         }
 
         return ExitCode.Ok;
+    }
+
+    private string? ReadLine(PbmConnection node)
+    {
+        node.DetectsSilence = true;
+        var completion = new Completion(node.Palettes, (kind, begins) => KnownNames.Ask(node, kind, begins));
+        return new LineEditor($"[{node.Address}] pbm> ", _history, completion).ReadLine();
     }
 
     private async Task RunInterruptibleAsync(Invocation invocation)

@@ -13,8 +13,19 @@ internal sealed class AnswerWriter(TextWriter output, TextWriter errors, bool js
 {
     private ProgressBar? _bar;
 
+    /// <summary>Receives notes instead of the error stream.</summary>
+    public TextWriter? Notes { get; init; }
+
     public void Write(PbmFrames.Incoming response)
     {
+        if (response is { Note: { } note, Msg: { } whole } && whole.EndsWith(note, StringComparison.Ordinal))
+        {
+            Write(response with { Note = null, Msg = whole[..^note.Length].TrimEnd('\n') });
+            if (!json || response.Error == true)
+                WriteRows(Notes ?? errors, note);
+            return;
+        }
+
         if (response.Progress is { } progress)
         {
             if (json)

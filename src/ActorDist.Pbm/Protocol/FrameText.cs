@@ -70,6 +70,7 @@ internal static class FrameText
         Find(frame, "fatal")?.GetBoolean())
     {
         Fault = Text(frame, "fault"),
+        Note = Text(frame, "note"),
     };
 
     private static PbmFrames.Palette Palette(JsonElement palette) =>

@@ -8,8 +8,9 @@ namespace ActorDist.Pbm.Protocol;
 /// <summary>A connection to one node: says hello, keeps the palettes, runs one command at a time.</summary>
 internal sealed class PbmConnection : IAsyncDisposable
 {
+    private const int MaxUnansweredPings = 2;
     private const int MaxLineBytes = 16 * 1024 * 1024;
-    private static readonly TimeSpan PingInterval = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan PingInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan CancelPatience = TimeSpan.FromSeconds(2);
 
     private readonly Stream _stream;
@@ -19,10 +20,19 @@ internal sealed class PbmConnection : IAsyncDisposable
     private Task _receiving = Task.CompletedTask;
     private Task _pinging = Task.CompletedTask;
     private long _lastId;
+    private int _unansweredPings;
 
     private PbmConnection(Stream stream, NodeAddress address) => (_stream, Address) = (stream, address);
 
     public NodeAddress Address { get; }
+
+    /// <summary>The node that was meant, if pbm chose this one in its place.</summary>
+    public string? InsteadOf { get; set; }
+
+    /// <summary>Whether a node that stops answering pings, as a paused one does, counts as lost.</summary>
+    public bool DetectsSilence { get; set; }
+
+    public bool IsLost => _receiving.IsCompleted || _frames.Reader.Completion.IsCompleted;
 
     /// <summary>What the node said about itself: its name, version, palettes and the nodes it knows.</summary>
     public PbmFrames.Incoming Hello { get; private set; } = null!;
@@ -167,6 +177,7 @@ internal sealed class PbmConnection : IAsyncDisposable
             while (await lines.ReadAsync(_stream, _closing.Token) is { } line)
             {
                 var frame = FrameText.Read(line.Span);
+                Volatile.Write(ref _unansweredPings, 0);
                 if (frame is not { Type: "pong" })
                     await _frames.Writer.WriteAsync(frame, _closing.Token);
             }
@@ -194,7 +205,12 @@ internal sealed class PbmConnection : IAsyncDisposable
         try
         {
             while (await timer.WaitForNextTickAsync(_closing.Token))
+            {
+                // Unread frames may hold the answers back.
+                if (Interlocked.Increment(ref _unansweredPings) > MaxUnansweredPings && DetectsSilence && _frames.Reader.Count == 0)
+                    _frames.Writer.TryComplete(new CannotConnectException($"{Address} has stopped answering"));
                 await SendAsync(new PbmFrames.Outgoing("ping"), _closing.Token);
+            }
         }
         catch (Exception ended) when (ended is OperationCanceledException or CannotConnectException or ObjectDisposedException)
         {

@@ -37,6 +37,9 @@ internal static class PbmFrames
     {
         /// <summary>What is known of a command that failed: absent, refused, unknown; null where the node does not say.</summary>
         public string? Fault { get; init; }
+
+        /// <summary>The end of the message, if it belongs on standard error.</summary>
+        public string? Note { get; init; }
     }
 
     public sealed record Node(string Name, string Address, string Pbm);

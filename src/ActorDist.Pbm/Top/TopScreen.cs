@@ -31,7 +31,7 @@ internal sealed class TopScreen
         {
             await AnsiConsole.Live(new Markup($"Asking {Markup.Escape(connection.Address.ToString())} ...")).AutoClear(enabled: true).StartAsync(async live =>
             {
-                await foreach (var response in connection.RunAsync(invocation.Words, cancel))
+                await foreach (var response in session.FollowAsync(connection, invocation, cancel, next => connection = next))
                 {
                     if (response.Error == true)
                         failure = response.Msg ?? "the command failed";

@@ -20,6 +20,7 @@ public sealed class RegisterApiSpec(ThreeNodes cluster) : ClusterTest(cluster)
         Assert.Equal(names, listed.Select(entry => entry.Key), StringComparer.Ordinal);
         Assert.True(listed.TrueForAll(entry => entry.Value.Bytes.Span.SequenceEqual(binary)));
         Assert.Equal("a&b/+1\n(continue with --after 'a&b/+1')", await PbmAsync("register list -p a&b -a a&b/+0 -n 1 --keys-only"));
+        Assert.Equal("a&b/+0\n", await Cluster.PbmAsync(Cluster.Nodes[0], "register", "list", "-p", "a&b", "-n", "1", "--keys-only"));
         Assert.Null(await client.Registers.GetAsync("", Cancellation));
 
         foreach (var name in (string[])["p1", "p2", "q"])

@@ -27,8 +27,7 @@ internal sealed class NamesCommands : CommandHandlerActor
 
     private static CommandResponse Page(string kind, string[] names, string? next)
     {
-        string[] rows = next is null ? names : [.. names, $"(more names follow; continue with --after \"{next}\")"];
-        return new CommandResponse(
-            rows.Length == 0 ? "none" : string.Join('\n', rows.Select(TerminalText.Escape)), data: new { Kind = kind, Names = names, Next = next });
+        var note = next is null ? null : TerminalText.Escape($"(more names follow; continue with --after \"{next}\")");
+        return CommandResponse.Rows(names.Select(TerminalText.Escape).DefaultIfEmpty("none"), note, new { Kind = kind, Names = names, Next = next });
     }
 }

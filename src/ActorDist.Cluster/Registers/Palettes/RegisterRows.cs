@@ -48,9 +48,8 @@ internal static class RegisterRows
     public static CommandResponse Listing(RegisterListing page, bool withValues)
     {
         var rows = page.Registers.Select(entry => withValues ? Entry(entry) : entry.Key);
-        if (page.Next is { } next)
-            rows = rows.Append($"(continue with --after '{next.Replace("'", @"'\''", StringComparison.Ordinal)}')");
-        return new CommandResponse(string.Join('\n', rows), data: RegisterListingJson.Of(page, withValues));
+        var note = page.Next is not { } next ? null : $"(continue with --after '{next.Replace("'", @"'\''", StringComparison.Ordinal)}')";
+        return CommandResponse.Rows(rows, note, RegisterListingJson.Of(page, withValues));
     }
 
     /// <summary>A row a replica of the configuration; those that did not answer say so.</summary>
