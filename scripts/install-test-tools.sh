@@ -25,7 +25,7 @@ if [[ ${#missing[@]} -gt 0 ]]; then
   DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
 fi
 
-for folder in tests/lint tests/ActorDist.SystemTests/{Page,Deploy}; do
+for folder in tests/lint tests/ActorDist.SystemTests/{Page,Deploy,OpenApi}; do
   if [[ $folder/package-lock.json -nt $folder/node_modules ]]; then
     echo "Installing the npm packages of $folder"
     npm ci --prefix "$folder" --ignore-scripts --no-audit --no-fund --loglevel error

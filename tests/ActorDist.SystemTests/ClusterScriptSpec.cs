@@ -31,6 +31,9 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
         Assert.All(started, process => Assert.True(process.IsAlive));
 
         await DoneAsync("The cluster is up: n1, n2, n3", "up", "3");
+        var changed = await Script.RunAsync("scripts/cluster.sh", _home, "up", "2", "--free-ports", "--profile", "stage");
+        Assert.Contains("Warning: --profile cannot change", changed.Error);
+        Assert.Contains("does not stop n3", changed.Error);
         Assert.Equal(started, Home.Nodes.Select(node => node.Identity!.Value));
 
         await DoneAsync("n2 is paused", "pause", "n2");
@@ -52,7 +55,7 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
         await DoneAsync("n4 has left", "stop", "n4");
 
         await DoneAsync(" info ", "logs", "n1");
-        await DoneAsync("n1", "status");
+        await DoneAsync("n4: ended: it left the cluster.", "status");
         var last = Home.Alive.Select(node => node.Identity!.Value).ToArray();
         Assert.Equal(3, last.Length);
         await DoneAsync("3 nodes ended", "down");
@@ -60,12 +63,13 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
         await DoneAsync("No node is running", "down");
 
         // One of three replicas can do nothing, and nobody waits a minute to hear it.
-        await RefusedAsync("holds a cluster of 3 replicas, n1, n2, n3, and more than half of them must run; n1 would. Start them all: cluster.sh up 3", "up", "1", "--free-ports");
-        await RefusedAsync("n2 would. Start them all: cluster.sh up 3", "start", "n2");
+        await RefusedAsync("holds a cluster of 3 replicas, n1, n2, n3, and more than half of them must run; n1 would. Start them all: cluster.sh up 3", ["up", "1", .. Options]);
         Assert.Empty(Home.Alive);
-        await DoneAsync("2 nodes are up", ["up", "2", .. Options]);
-
-        await DoneAsync("Not waiting for its shards: no majority is left (1 of 2 members)", "kill", "n2");
+        await DoneAsync("n2 is running and waiting for its peers", "start", "n2");
+        await DoneAsync("Started n1, n3.", "up");
+        await DoneAsync("3 nodes ended", "down");
+        await DoneAsync("2 of 3 replicas are available", ["up", "2", .. Options]);
+        await DoneAsync("Unavailable: registers", "kill", "n2");
         var unreported = await Script.RunAsync("scripts/cluster.sh", _home, "kill", "n1", "--no-wait");
         Assert.Equal((0, "n1 is dead. Bring it back with: cluster.sh start n1"), (unreported.ExitCode, unreported.LastLine));
     }
@@ -97,7 +101,7 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
         var grown = await Script.RunAsync("scripts/cluster.sh", _home, ["up", "2", .. Options]);
 
         Assert.True(grown.ExitCode == 0, $"{grown}");
-        Assert.Contains("has 1 replica (n1). To store data on the other nodes too, run: pbm replicas add -n n2", grown.Error);
+        Assert.Contains("run: pbm replicas add -n n2", grown.Output);
     }
 
     [Fact]

@@ -32,9 +32,17 @@ internal static class ClusterChecks
         int Spare(IEnumerable<Member> set) => set.Count(member => live.Contains(member.Id)) - (set.Count() / 2 + 1);
     }
 
+    /// <summary>Finds a partition between other members, which both still answer the doctor.</summary>
+    public static IEnumerable<HealthFinding> Links(IReadOnlyList<SeenNode> members) =>
+        from member in members
+        where member is { IsSuspected: true, State: not SeenNode.Unreachable }
+        select new HealthFinding("links", Warning, "Another member cannot reach it.", "Compare the views with '--all cluster doctor'.") { Node = member.Name };
+
     /// <summary>The worst case: every failed replica is a primary of the same key.</summary>
     private static HealthFinding QuorumStore(IReadOnlyList<Member> ring, BucketOptions bucket, HashSet<ReplicaId> live)
     {
+        if (ring.Count == 0)
+            return new("quorum-store", Critical, "This node does not know the store's replicas yet.", "Run the command again.");
         var (n, up) = (Math.Min(bucket.N, ring.Count), ring.Count(member => live.Contains(member.Id)));
         var primaries = n - (ring.Count - up);
         var spare = (bucket.Sloppy ? up : primaries) - Math.Max(Size(bucket.R), Size(bucket.W));

@@ -30,4 +30,4 @@ internal enum HealthStatus
 }
 
 /// <summary>All findings, and the worst status among them.</summary>
-internal sealed record Diagnosis(HealthStatus Status, IReadOnlyList<HealthFinding> Checks);
+internal sealed record Diagnosis(HealthStatus Status, IReadOnlyList<HealthFinding> Checks, HealthSummary Summary);

@@ -38,6 +38,8 @@ internal static class NodeVerbs
             Console.WriteLine(Installation.Current.Hint($"{node} is dead. Bring it back with: cluster.sh start {node}"));
             if (failover is not null)
                 await failover.ReportAsync(killedAt, cancellation);
+            if (!parsed.GetValue(noWait))
+                Console.WriteLine(await ClusterHealth.SettledAsync(home, cancellation));
             return CommandAction.Done;
         });
     }
@@ -51,6 +53,7 @@ internal static class NodeVerbs
             Console.Error.WriteLine($"{name} is leaving ...");
             await node.StopAsync(ClusterControl.LeaveTimeout, cancellation);
             Console.WriteLine($"{name} has left.");
+            Console.WriteLine(await ClusterHealth.SettledAsync(home, cancellation));
         });
 
     public static Command Start()
@@ -62,7 +65,7 @@ internal static class NodeVerbs
         };
         return new Command(
             "start",
-            "Restart a node with its old ports and data, or add a new node. Example: cluster.sh start n6")
+            "Restart a node with its old ports and data, or add a new node. Without a majority, it keeps waiting for its peers. Example: cluster.sh start n6")
         {
             name, clockSkew,
         }.WithAction(async (parsed, cancellation) =>
@@ -79,13 +82,18 @@ internal static class NodeVerbs
             }
 
             control.Place(node);
+            if (home.Node(node) is { State: not NodeState.Ended } alive)
+                throw new ClusterException(alive.State == NodeState.Paused ? $"{node} is paused. Run: cluster.sh resume {node}" : $"{node} runs already (pid {alive.Identity?.Pid}).");
             if (parsed.GetValue(clockSkew) is { } skew)
             {
                 home.Save(home.Spec.WithClockSkew(node, skew));
             }
 
-            await StartProgress.ShowAsync($"starting {node}", progress => control.StartAsync(node, progress, cancellation, isLast: true));
-            Console.WriteLine($"{node} is up: {home.Node(node).Spec.Http}");
+            var isReady = false;
+            await StartProgress.ShowAsync(
+                $"starting {node}", async progress => isReady = await new NodeStarter(home, progress).StartAsync([node], withReplicas: false, cancellation));
+            Console.WriteLine(isReady ? $"{node} is up: {home.Node(node).Spec.Http}" : $"{node} is running and waiting for its peers.");
+            Console.WriteLine(await ClusterHealth.SettledAsync(home, cancellation));
             return CommandAction.Done;
         });
     }
@@ -106,6 +114,7 @@ internal static class NodeVerbs
         {
             await home.Process(name).ResumeAsync(cancellation);
             Console.WriteLine($"{name} has resumed.");
+            Console.WriteLine(await ClusterHealth.SettledAsync(home, cancellation));
         });
 
     public static Command Logs()

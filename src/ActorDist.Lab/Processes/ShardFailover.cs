@@ -64,7 +64,7 @@ internal sealed class ShardFailover(ClusterHome home, NodeProcess victim)
             var view = await victim.Client.MembersAsync(cancellation);
             var survivors = home.Running.Count(node => node != victim && view.Member(node.Name) is not null);
             if (survivors * 2 <= view.Members.Count)
-                return $"no majority is left ({survivors} of {view.Members.Count} members)";
+                return $"only {survivors} of {view.Members.Count} members are left";
 
             // Listing the shards would wait seconds for that member, and delay the kill.
             if (survivors < view.Members.Count - 1 || view.Unreachable.Count > 0)

@@ -18,34 +18,37 @@ internal static class StatusCommand
     public static Command Create()
     {
         var json = new Option<bool>("--json") { Description = "Print one JSON object instead of the table." };
-        return new Command("status", "Show every node and the cloud: processes, membership, addresses and memory.") { json }
+        return new Command("status", "Show every node and the cloud: processes, membership, addresses, memory, and what works through each node.") { json }
             .WithAction(async (parsed, cancellation) =>
             {
                 var home = ClusterCommand.OpenHome(parsed);
                 _ = home.Spec;
+                var health = await ClusterHealth.ReadAsync(home, cancellation);
                 var nodes = await ClusterStatus.ReadAsync(home, cancellation);
                 var cloud = await ClusterStatus.ReadCloudAsync(home, cancellation);
                 if (parsed.GetValue(json))
                 {
-                    Console.WriteLine(JsonSerializer.Serialize(new { home = home.Folder, nodes, cloud }, Format));
+                    Console.WriteLine(JsonSerializer.Serialize(new { home = home.Folder, nodes, cloud, health }, Format));
                 }
                 else
                 {
-                    AnsiConsole.Write(TableOf(nodes));
+                    AnsiConsole.Write(TableOf(nodes, health));
                     if (cloud is not null)
                     {
                         Console.WriteLine(cloud);
                     }
+
+                    Console.WriteLine(health);
                 }
 
                 return CommandAction.Done;
             });
     }
 
-    private static Table TableOf(IReadOnlyList<NodeStatus> nodes)
+    private static Table TableOf(IReadOnlyList<NodeStatus> nodes, ClusterHealth health)
     {
         var table = new Table().Border(TableBorder.None);
-        foreach (var title in (string[])["node", "pid", "process", "member", "reachable", "http", "pbm", "MiB"])
+        foreach (var title in (string[])["node", "pid", "process", "member", "reaches", "http", "pbm", "MiB"])
         {
             table.AddColumn(new TableColumn(title).NoWrap());
         }
@@ -57,7 +60,9 @@ internal static class StatusCommand
                 node.Pid?.ToString() ?? "-",
                 node.Process.ToString().ToLowerInvariant(),
                 node.Member ?? "-",
-                node.Reachable switch { null => "-", true => "yes", false => "no" },
+                health.Views.FirstOrDefault(view => string.Equals(view.Node, node.Name, StringComparison.Ordinal)) is { } seen
+                    ? $"{seen.Reaches().Length} of {seen.Nodes.Count}"
+                    : node.Process == NodeState.Running ? "?" : "-",
                 node.Http,
                 node.Pbm,
                 node.ResidentMebibytes?.ToString("0") ?? "-");

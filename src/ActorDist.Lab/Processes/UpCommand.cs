@@ -8,11 +8,15 @@ namespace ActorDist.Lab.Processes;
 /// <summary><c>lab cluster up N</c>.</summary>
 internal static class UpCommand
 {
+    /// <summary>Makes the nodes recommend this command.</summary>
+    public static string StartCommandSetting => $"actordist.node.start-command=\"{ClusterHealth.StartCommand}\"";
+
     public static Command Create()
     {
-        var nodes = new Argument<int>("nodes")
+        var nodes = new Argument<int?>("nodes")
         {
-            Description = $"Number of nodes, 1 to {NodeSpec.MaxNodes}. They are named n1, n2 and so on."
+            Description = $"Number of nodes, 1 to {NodeSpec.MaxNodes}. They are named n1, n2 and so on. Omit it to start the existing cluster as it was.",
+            Arity = ArgumentArity.ZeroOrOne,
         };
         var profile = new Option<string>("--profile")
         {
@@ -41,26 +45,37 @@ internal static class UpCommand
             DefaultValueFactory = _ => CloudSpec.UsualBuildTime,
         };
 
-        return new Command("up", "Start a cluster and a simulated cloud, and wait until every node is ready. Example: cluster.sh up 5")
+        return new Command("up", "Start a cluster and a simulated cloud, and wait until every node is ready. "
+            + "If the cluster is running, start its ended nodes and resume its paused ones. Example: cluster.sh up 5")
         {
             nodes, profile, freePorts, settings, clockSkews, buildTime,
         }.WithAction(async (parsed, cancellation) =>
         {
             var home = ClusterCommand.OpenHome(parsed);
             using var change = home.Lock();
-            if (home.Alive.Count > 0)
+            var count = parsed.GetValue(nodes);
+            if (count is < 1 or > NodeSpec.MaxNodes)
+                throw new ClusterException($"A cluster has 1 to {NodeSpec.MaxNodes} nodes; {count} were asked for.");
+            if (home.Alive.Count > 0 || count is null)
             {
-                var ended = home.Nodes.Where(node => node.State == NodeState.Ended).Select(node => node.Name).ToArray();
-                Console.WriteLine($"The cluster is up: {Names.Of(home.Alive.Select(node => node.Name))}."
-                    + (ended.Length > 0 ? $" {Names.Of(ended)} ended; bring one back with: cluster.sh start {ended[0]}" : ""));
-                return CommandAction.Done;
+                var kept = home.Spec;
+                (Option Option, bool IsInEffect)[] options =
+                [
+                    (profile, string.Equals(parsed.GetValue(profile), kept.Profile, StringComparison.Ordinal)),
+                    (freePorts, parsed.GetValue(freePorts) == kept.FreePorts),
+                    (settings, !parsed.GetRequiredValue(settings).Except(kept.Settings, StringComparer.Ordinal).Any()),
+                    (clockSkews, !parsed.GetRequiredValue(clockSkews).Except(kept.Nodes.Select(node => $"{node.Name}={node.ClockSkew}"), StringComparer.Ordinal).Any()),
+                    (buildTime, string.Equals(parsed.GetValue(buildTime), kept.Cloud?.BuildTime, StringComparison.Ordinal)),
+                ];
+                var ignored = options.Where(each => !each.IsInEffect && parsed.GetResult(each.Option) is { Implicit: false }).Select(each => each.Option.Name);
+                return await CompleteAsync(home, count, [.. ignored], cancellation);
             }
 
             var spec = ClusterSpec.Of(
-                parsed.GetRequiredValue(nodes),
+                count.Value,
                 parsed.GetRequiredValue(profile),
                 parsed.GetValue(freePorts),
-                WithRecordFormat(home, parsed.GetRequiredValue(settings))) with
+                [StartCommandSetting, .. WithRecordFormat(home, parsed.GetRequiredValue(settings))]) with
             {
                 Cloud = CloudSpec.Of(parsed.GetValue(freePorts), parsed.GetRequiredValue(buildTime)),
             };
@@ -77,17 +92,44 @@ internal static class UpCommand
             }
 
             Console.WriteLine($"  cloud  {home.Cloud!.Spec.Http}");
-            var replicas = (await home.Nodes[0].Client.ReplicasAsync(cancellation)).Replicas;
-            if (home.Nodes.Select(node => node.Name).Except(replicas, StringComparer.Ordinal).ToArray() is { Length: > 0 } others)
-            {
-                await Console.Error.WriteLineAsync(
-                    $"Warning: this cluster has {replicas.Count} {(replicas.Count == 1 ? "replica" : "replicas")} ({Names.Of(replicas)}). "
-                    + $"To store data on the other nodes too, run: pbm replicas add -n {string.Join(" -n ", others)}");
-            }
-
+            Console.WriteLine(await ClusterHealth.SettledAsync(home, cancellation));
             Console.WriteLine(Installation.Current.Hint("Inspect: cluster.sh status   Kill a node: cluster.sh kill n2   Stop: cluster.sh down"));
             return CommandAction.Done;
         });
+    }
+
+    /// <summary>Brings back n1 to n<paramref name="count"/>, or all nodes, with the options that the cluster was started with.</summary>
+    private static async Task<int> CompleteAsync(ClusterHome home, int? count, string[] ignored, CancellationToken cancellation)
+    {
+        if (ignored.Length > 0)
+        {
+            await Console.Error.WriteLineAsync(Installation.Current.Hint($"Warning: {Names.Of(ignored)} cannot change the existing cluster. "
+                + $"Run cluster.sh down and then cluster.sh up {count ?? home.Nodes.Count} with your options. The data is kept."));
+        }
+
+        if (home.Alive.Where(node => node.Spec.Number > count).Select(node => node.Name).ToArray() is [var first, ..] extra)
+            await Console.Error.WriteLineAsync(Installation.Current.Hint($"Warning: up {count} does not stop {Names.Of(extra)}. Use: cluster.sh stop {first}"));
+
+        string[] names = [.. count is { } last ? Enumerable.Range(1, last).Select(number => $"n{number}") : home.Nodes.Select(node => node.Name)];
+        OwnedProcess?[] processes = [.. home.Nodes.IntersectBy(names, node => node.Name, StringComparer.Ordinal), home.Cloud];
+        foreach (var paused in processes.Where(process => process?.State == NodeState.Paused))
+        {
+            await paused!.ResumeAsync(cancellation);
+            Console.WriteLine($"Resumed {paused.Name}.");
+        }
+
+        await new ClusterControl(home).StartCloudAsync(cancellation);
+        var (isReady, started) = (false, (IReadOnlyCollection<string>)[]);
+        await StartProgress.ShowAsync("up", async progress =>
+        {
+            var starter = new NodeStarter(home, progress);
+            (isReady, started) = (await starter.StartAsync(names, withReplicas: count is null, cancellation), starter.Started);
+        });
+        if (started.Count > 0)
+            Console.WriteLine($"Started {Names.Of(started)}.");
+        Console.WriteLine(isReady ? $"The cluster is up: {Names.Of(home.Running.Select(node => node.Name))}." : "The nodes are running, but not all are ready.");
+        Console.WriteLine(await ClusterHealth.SettledAsync(home, cancellation));
+        return isReady ? CommandAction.Done : CommandAction.Failed;
     }
 
     /// <summary>A new cluster stores requests as one from <c>actordist init</c> does. An existing one keeps its format.</summary>

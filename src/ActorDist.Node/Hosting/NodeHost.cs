@@ -1,6 +1,7 @@
 using System.Reflection;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Commands.Palettes;
+using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Registers;
@@ -72,7 +73,10 @@ internal static class NodeHost
         }
 
         builder.Services.AddCommandDoor(settings.Pbm, services => new CommandDoorIdentity(
-            settings.Name, Version, () => CommandNodes(services.GetRequiredService<NodeDirectory>())));
+            settings.Name, Version, () => CommandNodes(services.GetRequiredService<NodeDirectory>()))
+        {
+            Outage = () => services.GetRequiredService<ClusterDoctor>().Outage(),
+        });
         AddActors(builder.Services, node, capabilities, resources.Log);
 
         var hasTelemetry = NodeTelemetry.IsEnabled(settings.Config);
@@ -88,6 +92,7 @@ internal static class NodeHost
         app.UseHeadRequests();
         app.UseWebSockets();
         app.UseRouting();
+        app.UseArgumentGuard();
         app.UseGate();
         app.UseNamedRequests([.. capabilities.SelectMany(each => each.RoutesAnsweredOnce)]);
         app.UseSpanNames();

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Storage;
+using ActorDist.Node.Access;
 using ActorDist.Node.Capabilities;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Logging;
@@ -82,7 +83,14 @@ public static class NodeProcess
                 }
 
                 if (failure.Reason is not { } reason)
+                {
+                    // cluster.sh status reads this line. Akka sets an exit code only after a downing.
+                    if (Environment.ExitCode == 0)
+                        log.Information("The node has shut down: it left the cluster");
+                    else
+                        log.Warning("The node has shut down: it was downed, by a command or after it lost contact with the majority");
                     return Environment.ExitCode;
+                }
                 // The last word, behind all that was logged while the node left; closing the storage may have failed too.
                 await Console.Error.WriteLineAsync($"actordist has ended: {reason}");
                 return ExitFailed;
@@ -121,6 +129,8 @@ public static class NodeProcess
         var (directory, failure) = (resources.Directory, resources.Failure);
         await using var app = NodeHost.Build(settings, capabilities, resources, replace);
         failure.StopOn(app.Lifetime, resources.Log);
+        if (OpenAccess.Applies(settings))
+            resources.Log.Warning($"{OpenAccess.Problem}. {OpenAccess.Remedy}");
         var endpoints = new EndpointsFile(directory.Path);
         app.Lifetime.ApplicationStarted.Register(() => NodeHost.Announce(app, settings, directory.Identity, endpoints));
         try

@@ -6,6 +6,7 @@ using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Faults.Control;
+using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Overview;
@@ -147,13 +148,27 @@ public static class NodeJson
     public static Task WriteAsync<T>(HttpContext http, int status, T body)
     {
         http.Response.StatusCode = status;
-        if (status == StatusCodes.Status503ServiceUnavailable)
-            http.Response.Headers.RetryAfter = Soon;
         var json = Line(body);
+        if (status == StatusCodes.Status503ServiceUnavailable)
+        {
+            http.Response.Headers.RetryAfter = Soon;
+            if (http.RequestServices?.GetService<ClusterDoctor>()?.Outage() is { } outage)
+                json = WithOutage(json, outage);
+        }
+
         http.Response.ContentType = "application/json; charset=utf-8";
         http.Response.ContentLength = json.Length;
         http.Response.BodyWriter.Write(json);
         return Task.CompletedTask;
+    }
+
+    /// <summary>Appends the doctor's summary to the error text, which is what every client shows.</summary>
+    private static byte[] WithOutage(byte[] json, string outage)
+    {
+        if (JsonNode.Parse(json) is not JsonObject body || (body["error"] is JsonObject otter ? otter["message"] : body["error"]) is not JsonValue text)
+            return json;
+        text.ReplaceWith($"{text.ToString().TrimEnd('.')}. {outage}");
+        return Line(body);
     }
 
     /// <summary>Writes an error.</summary>
@@ -165,6 +180,7 @@ public static class NodeJson
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     RespectNullableAnnotations = true, RespectRequiredConstructorParameters = true)]
 [JsonSerializable(typeof(KeptAnswer))]
+[JsonSerializable(typeof(HealthSummary))]
 [JsonSerializable(typeof(TransactionJson.TransactionBody))]
 [JsonSerializable(typeof(TransactionJson.TransactionAnswerBody))]
 [JsonSerializable(typeof(NodeJson.ErrorBody))]

@@ -7,6 +7,7 @@ using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Discovery;
 using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Tls;
+using ActorDist.Node.Access;
 using ActorDist.Node.Configuration;
 using ActorDist.Node.Hosting;
 using Akka.Actor;
@@ -72,6 +73,8 @@ internal sealed class NodeCheck(NodeSettings settings)
 
     private IEnumerable<Finding> Access()
     {
+        if (OpenAccess.Applies(settings))
+            yield return Finding.Doubt("access", $"{OpenAccess.Problem}. {OpenAccess.Remedy}");
         if (!settings.AuthenticatesReads && (!IPAddress.IsLoopback(settings.Http.Address) || settings.PublicUrl is not null))
             yield return Finding.Doubt("access", "stored data can be read without a token. Set actordist.http.authenticate-reads = on");
         foreach (var (index, token) in settings.HttpTokens.InFile.Index())

@@ -69,10 +69,9 @@ internal sealed class ClusterControl(ClusterHome home)
     /// <param name="progress">Told what is waited for.</param>
     /// <param name="cancellation">Ends it.</param>
     /// <param name="through">A command that prepares its surroundings and then becomes the node (exec); null for none.</param>
-    /// <param name="isLast">Whether nobody else is started meanwhile, so that a node that waits for others need not be waited for.</param>
     /// <exception cref="ClusterException">It runs already, it ended, or the time is over.</exception>
     public async Task StartAsync(
-        string name, IProgress<string> progress, CancellationToken cancellation, IReadOnlyList<string>? through = null, bool isLast = false)
+        string name, IProgress<string> progress, CancellationToken cancellation, IReadOnlyList<string>? through = null)
     {
         Place(name);
         var node = home.Node(name);
@@ -80,16 +79,7 @@ internal sealed class ClusterControl(ClusterHome home)
         node.Start(home.Spec, others.Length > 0 ? others : home.Spec.Seeds(), through);
         try
         {
-            await WaitAsync(
-                [node],
-                async () =>
-                {
-                    if (isLast)
-                        await RefuseMinorityAsync(cancellation);
-                    return await node.Client.IsReadyAsync(cancellation) ? [] : [name];
-                },
-                progress,
-                cancellation);
+            await WaitAsync([node], async () => await node.Client.IsReadyAsync(cancellation) ? [] : [name], progress, cancellation);
         }
         catch
         {
@@ -180,7 +170,8 @@ internal sealed class ClusterControl(ClusterHome home)
         }
     }
 
-    private static async Task<IReadOnlyList<string>> NotUpAsync(IReadOnlyList<NodeProcess> nodes, CancellationToken cancellation)
+    /// <summary>Those of the nodes that are not ready, or do not see all of them Up.</summary>
+    public static async Task<IReadOnlyList<string>> NotUpAsync(IReadOnlyList<NodeProcess> nodes, CancellationToken cancellation)
     {
         var up = await Task.WhenAll(nodes.Select(node => SeesAllUpAsync(node, nodes, cancellation)));
         return [.. nodes.Zip(up).Where(pair => !pair.Second).Select(pair => pair.First.Name)];
@@ -238,7 +229,8 @@ internal sealed class ClusterControl(ClusterHome home)
         }
     }
 
-    private static string Describe(NodeProcess node, string what) =>
+    /// <summary>An error about a node, with the end of its log.</summary>
+    public static string Describe(NodeProcess node, string what) =>
         $"{node.Name} {what}. Its log is {node.ConsoleLog} and ends with:{Environment.NewLine}"
         + string.Join(Environment.NewLine, node.LogTail(5).Select(line => "  " + line));
 }

@@ -119,6 +119,8 @@ internal static partial class ProgramSurfaces
         {
             "description" or "summary" or "title" or "tags" or "operationId" or "example" or "examples" or "required" => [],
             "properties" => field.Value!.AsObject().SelectMany(property => Facts($"{path} .{property.Key}", property.Value)),
+            "responses" when path.Length == 0 =>
+                Facts(" responses", field.Value).Concat(field.Value!.AsObject().Select(answer => $"responses {answer.Key}")),
             "content" or "schema" or "application/json" or "type" => Facts(path, field.Value),
             _ => Facts($"{path} {field.Key}", field.Value),
         }).DefaultIfEmpty(path.Trim()),

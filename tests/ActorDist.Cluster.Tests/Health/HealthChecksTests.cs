@@ -82,6 +82,25 @@ public sealed class HealthChecksTests
         }
     }
 
+    [Theory]
+    [InlineData(5, 5, true, "Ok", "Available: registers, scaling requests, quorum store, local CRDT access.")]
+    [InlineData(3, 3, true, "Warning", "Available: registers, scaling requests, quorum store, local CRDT access.")]
+    [InlineData(3, 5, true, "Warning", "May fail: scaling requests. Available: registers, quorum store, local CRDT access.")]
+    [InlineData(2, 2, false, "Critical", "Unavailable: registers, scaling requests. Available: quorum store, local CRDT access.")]
+    [InlineData(1, 2, false, "Critical", "Unavailable: registers, scaling requests, quorum store with default r and w. Available: local CRDT access.")]
+    [InlineData(5, 5, false, "Warning", "Unknown: registers, scaling requests. Available: quorum store, local CRDT access.")]
+    public void The_summary_counts_replicas_and_needs_a_real_read_to_agree(int up, int members, bool reads, string status, string services)
+    {
+        var replicas = Configuration.Stable(1, Members);
+        SeenNode[] seen = [.. Members[..members].Select((member, i) => new SeenNode(member.Name, i < up ? "up" : SeenNode.Unreachable))];
+        var findings = ClusterChecks.Of(Up(up), replicas, Members, new(), TimeSpan.FromSeconds(1));
+
+        var summary = new Assessment("n1", seen, Up(up), replicas, [.. findings]) { Probe = new(reads, NotReady: null), StartCommand = "start" }.Summarize();
+
+        Assert.Equal((status, $"{up} of 5 replicas are available. {services}"), ($"{summary.Status}", summary.Message));
+        Assert.Equal(up < 5 ? "start" : null, summary.Commands.SingleOrDefault());
+    }
+
     private static ExaminedNode[] Up(int count) =>
         [.. Members[..count].Select(member => new ExaminedNode(member.Name, member.Id, Answers: true, new("1", 0, 0, [])))];
 

@@ -29,7 +29,7 @@ public sealed class ReturningDiskSpec(RealCluster cluster) : SystemSpec(cluster)
         // What it says is what helps.
         node.WipeDisk();
         await Cluster.RestoreAsync(Cancellation);
-        await SaysAsync($"4 of 5 replicas answer: {node.Name} is up on another disk", answering: 4);
+        await SaysAsync($"{node.Name} is up on another disk", answering: 4);
         await Cluster.TakeInAsync(node, Cancellation);
         await SaysAsync(reason: null, answering: 5);
     }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
+using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.SystemTests.Page;
@@ -81,6 +82,8 @@ internal sealed class PageFeed : IAsyncDisposable
                     context.Response, JsonSerializer.SerializeToUtf8Bytes(Overview(isShort: context.Request.Url.Query.Length > 0), Format), "application/json");
             else if (path is "/cluster/groups" or "/v1/quorum")
                 await WriteAsync(context.Response, """{"groups": [], "limit": 1, "nodes": []}"""u8.ToArray(), "application/json");
+            else if (path is "/v1/health")
+                await WriteAsync(context.Response, JsonSerializer.SerializeToUtf8Bytes(Health(), Format), "application/json");
             else if (path is "/alive")
                 await WriteAsync(context.Response, [], "text/plain");
             else
@@ -161,6 +164,9 @@ internal sealed class PageFeed : IAsyncDisposable
 
     /// <summary>One pair in a hundred is suspected a little, never the same for long.</summary>
     private bool IsUnusual(int node, int peer) => (node * 31 + peer * 17 + Sent / 1000) % 100 == 0;
+
+    private HealthView Health() => new(
+        "n1", "ok", "", new Dictionary<string, string>(), [.. Enumerable.Range(1, _nodes).Select(i => new HealthView.Seen($"n{i}", "up", true, false))], [], [], []);
 
     private object Overview(bool isShort)
     {

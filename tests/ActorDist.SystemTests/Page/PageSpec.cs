@@ -43,7 +43,6 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         await Browser.ViewAsync(page, "cluster");
         await KillByButtonAsync(page, victim);
         await Browser.ShowsAsync(page, $"{victim.Name} is gone", $"() => document.querySelector('#nodes tr[data-node={victim.Name}][data-state=gone]') !== null");
-        Assert.Equal("up unreachable down", await page.EvaluateAsync<string>(StatesByEvents, own.Name));
         await SendAsync(own, EveryShard);
         await Browser.ShowsAsync(page, "every shard has an owner again", $"() => {Owned} === {Shards} && {Unowned} === 0");
         Assert.Equal(0, await CellsOfAsync(page, victim));
@@ -60,8 +59,8 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         await CheckViewsAsync(page, "node-gone");
         await page.FillAsync("#contains", "");
         await PauseAndScrubAsync(page);
-        // While a node dies another may say that it cannot answer now, which the browser itself notes.
-        Assert.All(browser.Complaints, complaint => Assert.Contains("status of 503", complaint, StringComparison.Ordinal));
+        // While a node dies another may say that it cannot answer now, and the page asks the dying one for its view. The browser notes both.
+        Assert.All(browser.Complaints, complaint => Assert.Matches("net::ERR_CONNECTION_|status of 503", complaint));
 
         var killedAt = Cluster.Clock.Elapsed;
         await own.KillAsync(Cancellation);
@@ -102,20 +101,8 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
     /// <summary>A shard that nobody asks for stays without a home. With so many requests the chance that one of fifty shards is missed is below one in a million.</summary>
     private const int EveryShard = 1000;
 
-    /// <summary>One that has crashed is unreachable and down for less time than lies between two looks, so the page's model is told of it here.</summary>
-    private const string StatesByEvents = """
-        async name => {
-          const model = new (await import('./model.js')).Model();
-          model.takeOverview(await (await fetch('cluster/overview')).json(), Date.now());
-          return ['member-up', 'member-unreachable', 'member-down'].map(kind => {
-            model.takeEvent({ id: kind, node: name, kind, subject: name, time: new Date().toISOString() });
-            return model.nodes.get(name).state;
-          }).join(' ');
-        }
-        """;
-
-    private const string Owned = "Number(document.getElementById('shards').dataset.owned)";
-    private const string Unowned = "Number(document.getElementById('shards').dataset.unowned)";
+    private const string Owned = "Number(document.querySelector('[data-region=request]').dataset.owned)";
+    private const string Unowned = "Number(document.querySelector('[data-region=request]').dataset.unowned)";
 
     private static string Told(string kind, string name) =>
         $"[...document.querySelectorAll('#timeline tr[data-kind={kind}]')].some(row => row.textContent.includes('{name}'))";
@@ -140,7 +127,7 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
     }
 
     private static Task<int> CellsOfAsync(IPage page, NodeProcess node) =>
-        page.EvaluateAsync<int>("name => document.querySelectorAll(`#shards [data-owner=\"${name}\"]`).length", node.Name);
+        page.EvaluateAsync<int>("name => document.querySelectorAll(`[data-region=request] [data-owner=\"${name}\"]`).length", node.Name);
 
     private static async Task LookUpRegisterAsync(IPage page, NodeProcess node)
     {

@@ -39,7 +39,7 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
     public async Task Should_show_that_a_stale_fencing_token_is_rejected()
     {
         var page = await stage.OpenAsync("data");
-        await Browser.ShowsAsync(page, "the cluster is healthy", "() => document.getElementById('story').textContent.includes('All 3 nodes are reachable')");
+        await Browser.ShowsAsync(page, "the cluster is healthy", "() => document.getElementById('story').textContent.includes('3 of 3 replicas are available. Available')");
         await FenceAsync(page);
         await page.ClickAsync("#key-kinds :text-is('Locks')");
         await InspectAsync(page, "stage", "holders");
@@ -192,12 +192,12 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
     private static async Task BreakAsync(IPage page)
     {
         await Browser.ShowsAsync(page, "three nodes are up in the picture", "() => document.querySelectorAll('#ring .node[data-state=up]').length === 3");
-        await Browser.ShowsAsync(page, "all is said to be well", "() => document.getElementById('story').textContent.includes('All 3 nodes are reachable')");
+        await Browser.ShowsAsync(page, "all is said to be well", "() => document.getElementById('story').textContent.includes('3 of 3 replicas are available. Available')");
         await Browser.ShowsAsync(page, "both stores answer", "() => ['registers', 'quorum'].every(store => document.getElementById(`count-${store}`).textContent.includes('answered'))");
         await page.Locator("#ring .node[data-node=n3]").ClickAsync();
         Assert.Equal("n3", await page.Locator("#fault-node").InputValueAsync());
         await page.ClickAsync("#fault-isolate");
-        await Browser.ShowsAsync(page, "n3 is said to refuse", "() => document.getElementById('story').textContent.includes('n3 sees 1 of 3 replicas: registers are unavailable')");
+        await Browser.ShowsAsync(page, "n3 is said to refuse", "() => document.getElementById('story').textContent.includes('Seen from n3: 1 of 3 replicas are available. Unavailable: registers')");
         Assert.Equal(2, await page.Locator("#ring .wire[data-look=cut]").CountAsync());
         await page.SelectOptionAsync("#work-node", "n3");
         await page.SelectOptionAsync("#work-do", "write");
@@ -209,7 +209,7 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
         await page.ClickAsync("#fault-kill");
         await Browser.ShowsAsync(page, "n3 is dead in the picture", "() => document.querySelector('#ring .node[data-node=n3]').dataset.state === 'dead'");
         await page.ClickAsync("#fault-start");
-        await Browser.ShowsAsync(page, "all is well again", "() => document.getElementById('story').textContent.includes('All 3 nodes are reachable')");
+        await Browser.ShowsAsync(page, "all is well again", "() => document.getElementById('story').textContent.includes('3 of 3 replicas are available. Available')");
     }
 
     /// <summary>Who stood still writes with an old token, and is refused.</summary>

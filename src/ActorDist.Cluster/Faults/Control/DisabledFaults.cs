@@ -15,7 +15,7 @@ public sealed class DisabledFaults : IFaults
 
     /// <summary>Why nothing is done.</summary>
     public static FaultRefusedException Refusal { get; } =
-        new("faults are not enabled: start the nodes with --set actordist.faults.enabled=on (the lab profile has it)");
+        new("faults are not enabled: start the nodes with --set actordist.faults.enabled=on or --profile stage (stop a running cluster first)");
 
     /// <inheritdoc/>
     public Task<FaultReport> MakeAsync(FaultShape shape, CancellationToken cancellation) => Task.FromException<FaultReport>(Refusal);

@@ -54,6 +54,8 @@ async function load() {
 
 /** @param {Overview} overview */
 function draw(overview) {
+  model.takeStates(new Map(overview.members.map(({ node, status, isReachable }) =>
+    [node, isReachable || status === 'Down' ? status.toLowerCase() : 'unreachable'])));
   model.takeOverview({ ...overview, shardCounts: {}, features: [], doors: [] }, performance.now());
   const reports = overview.nodes.map(({ report }) => report).filter(({ node }) => model.nodes.get(node).fresh);
   const silent = overview.members.map(({ node }) => node).filter(node => !model.nodes.get(node)?.fresh);

@@ -39,8 +39,11 @@ function drawTable(model, names, table) {
   });
 }
 
+/** A row is one node's own failure detector. Gossip counts only for a member that the node does not watch. */
+const isMissed = peer => !peer.isAvailable || ((peer.phi ?? null) === null && !peer.isReachable);
+
 function fill(cell, node, peer, history) {
-  const bad = Boolean(peer) && (!peer.isReachable || !peer.isAvailable);
+  const bad = Boolean(peer) && isMissed(peer);
   cell.classList.toggle('self', !peer);
   cell.classList.toggle('unavailable', bad && node.fresh);
   const phi = peer?.phi === 'Infinity' ? '∞' : typeof peer?.phi === 'number' ? peer.phi.toFixed(1) : '';
@@ -63,12 +66,12 @@ function drawMap(model, names, box) {
       const peer = node.peers.get(other);
       if (name === other) return;
       // Who is not told of is as usual.
-      const bad = Boolean(peer) && (!peer.isReachable || !peer.isAvailable);
+      const bad = Boolean(peer) && isMissed(peer);
       if (bad && node.fresh) wrong.push(`${name} → ${other}`);
       paint.fillStyle = !node.fresh || node.report.isIndirect ? '#9aa5b1' : bad ? '#d92d20' : `hsl(${150 - Math.min(typeof peer?.phi === 'number' ? peer.phi : 0, 8) * 14} 60% 50%)`;
       paint.fillRect(x * size, y * size, size - 1, size - 1);
     });
   });
   canvas.setAttribute('aria-label', `${names.length} by ${names.length} nodes, ${wrong.length} pairs unreachable`);
-  setText(list, wrong.length === 0 ? 'All nodes are reachable.' : `Unreachable: ${wrong.slice(0, 40).join(', ')}${wrong.length > 40 ? ' …' : ''}`);
+  setText(list, wrong.length === 0 ? 'No reporting node misses another.' : `Unreachable: ${wrong.slice(0, 40).join(', ')}${wrong.length > 40 ? ' …' : ''}`);
 }

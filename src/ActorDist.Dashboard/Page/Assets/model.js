@@ -21,6 +21,9 @@ export class Model {
   /** What is done to links, by from>to, and how wrong clocks are, by node; nothing where all is right. */
   rules = new Map();
   clocks = new Map();
+  /** The shard region that the ring and the totals count, or '' for all. */
+  region = '';
+  #states = new Map();
   #fresh = [];
   #ids = new Set();
   #colours = new Map();
@@ -40,13 +43,15 @@ export class Model {
     this.replicas = overview.nodes.reduce((last, { report }) => (report.replicasEpoch > last.replicasEpoch ? report : last), { replicasEpoch: 0, replicas: [] }).replicas;
     this.doors = new Map(overview.doors.map(door => [door.node, door.http]));
     const reports = new Map(overview.nodes.map(entry => [entry.report.node, entry]));
-    const seen = new Set(reports.keys());
+    const seen = new Set([...reports.keys(), ...this.#states.keys()]);
     for (const { report } of overview.nodes) for (const peer of report.peers) seen.add(peer.node);
     for (const name of [...this.nodes.keys()]) {
       const node = this.nodes.get(name);
       // On the stage a dead process can be started again, however soon the others have removed it.
       node.process = overview.processes?.[name];
+      // Without a list of the nodes, a missing report says nothing.
       if (seen.has(name)) continue;
+      if (this.#states.size === 0) { node.fresh = false; continue; }
       // A node that was removed is shown for a while as gone.
       if (!node.goneAt) { node.goneAt = now; node.state = 'gone'; node.fresh = false; }
       else if (now - node.goneAt > 60_000 && !node.process) this.nodes.delete(name);
@@ -58,12 +63,20 @@ export class Model {
       node.fresh = Boolean(entry) && entry.ageMs < 3000;
       node.process = overview.processes?.[name];
       if (entry) this.#takeReport(node, entry.report, now);
-      node.state = this.#stateOf(node, overview.nodes);
+      node.state = this.#states.get(name) ?? 'unknown';
     }
     this.#takeRate(now);
     this.#takeOwners(overview.nodes);
     this.version++;
     return isOther;
+  }
+
+  /** Takes each node's state as one observer reports it. Without a report, the map is empty and every state is unknown. */
+  takeStates(states) {
+    this.#states = states;
+    for (const node of this.nodes.values()) node.state = states.get(node.name) ?? (node.goneAt ? 'gone' : 'unknown');
+    if (states.size === 0) for (const node of this.nodes.values()) node.fresh &&= performance.now() - node.reportedAt < 3000;
+    this.version++;
   }
 
   /** Takes an event; false for one that is known. */
@@ -76,7 +89,6 @@ export class Model {
     let place = this.events.length;
     while (place > 0 && this.events[place - 1].at > event.at) place--;
     this.events.splice(place, 0, event);
-    this.#takeState(event);
     if (this.#fresh.length < keptFresh) this.#fresh.push(event);
     if (this.events.length > keptEvents + 500) {
       for (const old of this.events.splice(0, 500)) this.#ids.delete(old.id);
@@ -95,7 +107,10 @@ export class Model {
   /** The events since they were last asked for, of many only the first. */
   takeFresh() { return this.#fresh.splice(0); }
 
-  shardsOf(name) { return [...this.owners].filter(([, owner]) => owner === name).map(([shard]) => shard); }
+  shardsOf(name) {
+    return [...this.nodes.get(name)?.fresh ? this.owners : []]
+      .filter(([shard, owner]) => owner === name && (!this.region || shard.startsWith(`${this.region}/`))).map(([shard]) => shard);
+  }
 
   /** The node's place among all that were ever seen, which gives its colour. */
   colourOf(name) {
@@ -107,6 +122,7 @@ export class Model {
     this.nodes.clear();
     this.owners.clear();
     this.#ids.clear();
+    this.#states.clear();
     [this.events, this.rates, this.rules, this.clocks, this.position] = [[], [], new Map(), new Map(), ''];
   }
 
@@ -138,31 +154,6 @@ export class Model {
     node.peers = new Map(report.peers.map(peer => [peer.node, peer]));
   }
 
-  /** Events tell a change of state sooner than the next overview, which then has the last word. */
-  #takeState(event) {
-    const node = this.nodes.get(event.subject);
-    const state = { 'member-unreachable': 'unreachable', 'member-down': 'down' }[event.kind];
-    if (node && state && !node.goneAt && Date.now() - event.at < 5000) node.state = state;
-  }
-
-  #stateOf(node, entries) {
-    let status = '';
-    // One that is cut off reaches nobody, and gossip tells everybody of one broken link: what most have found out by themselves is what counts.
-    // Where nobody has, there is other evidence, such as a process that has ended.
-    let [reached, missed, isTold] = [0, 0, false];
-    for (const { report, ageMs } of entries) {
-      if (ageMs > 3000) continue;
-      if (report.node === node.name) { status ||= report.status; continue; }
-      const peer = report.peers.find(other => other.node === node.name);
-      if (!peer) continue;
-      if (peer.status === 'Down') return 'down';
-      status = status || peer.status;
-      isTold ||= !peer.isReachable;
-      if (!peer.isAvailable) missed++; else if (typeof peer.sinceLastHeartbeatMs === 'number') reached++;
-    }
-    return missed > reached || missed === 0 && isTold ? 'unreachable' : (status || 'unknown').toLowerCase();
-  }
-
   #takeRate(now) {
     let [rate, underWay] = [0, 0];
     for (const node of this.nodes.values()) {
@@ -183,5 +174,8 @@ export class Model {
     this.owners = owners;
   }
 }
+
+/** Whether a node may still own shards, although it does not report them. */
+export const isSilent = node => !node.fresh && node.state !== 'gone' && node.process !== 'ended';
 
 export const byName = (a, b) => a.localeCompare(b, undefined, { numeric: true });

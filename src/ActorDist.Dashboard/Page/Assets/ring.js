@@ -1,5 +1,5 @@
 import { colour, keyed, setText, svg } from './dom.js';
-import { byName } from './model.js';
+import { byName, isSilent } from './model.js';
 
 // The cluster as a ring: nodes, the links between them, shards as beads on their owners, and what travels.
 
@@ -113,7 +113,7 @@ export class Ring {
       set(drawn, 'data-state', state);
       set(drawn, 'data-look', look);
       set(body, 'd', shapes[shape](this.#radius));
-      const shards = this.#model.shardsOf(name).length;
+      const shards = isSilent(node) ? '?' : this.#model.shardsOf(name).length;
       const clock = this.#model.clocks.get(name);
       const label = labels[nodes.indexOf(node)];
       setText(title, few || look !== 'good' ? label : '');
@@ -229,7 +229,8 @@ export function linkState(model, a, b) {
   if (there === 'cut' && back === 'cut') return { look: 'cut', word: 'cut' };
   if (there === 'cut' || back === 'cut') return { look: 'cut', word: there === 'cut' ? `${a.name} ✕→ ${b.name}` : `${b.name} ✕→ ${a.name}` };
   if (there || back) return { look: 'slow', word: there ?? back };
-  if ([a, b].some(node => node.process === 'ended' || node.goneAt)) return { look: 'silent', word: '' };
+  if ([a, b].some(node => node.process === 'ended' || node.state === 'gone')) return { look: 'silent', word: '' };
+  if (!a.fresh && !b.fresh) return { look: 'doubt', word: 'unknown' };
   const sights = [a.fresh && a.peers.get(b.name), b.fresh && b.peers.get(a.name)].filter(Boolean);
   if (sights.some(peer => !peer.isAvailable)) return { look: 'silent', word: 'no heartbeat' };
   const phi = Math.max(0, ...sights.map(peer => (typeof peer.phi === 'number' ? peer.phi : 0)));

@@ -1,30 +1,31 @@
-import { byId, colour, element, keyed, setText } from './dom.js';
-import { byName } from './model.js';
+import { colour, element, keyed, setText } from './dom.js';
+import { byName, isSilent } from './model.js';
 
-// A shard starts when something in it is asked for, on one node after another when its own has died.
 const unasked = 'not started';
 const unowned = '(no owner)';
+const unknown = '(owner unknown)';
 const still = matchMedia('(prefers-reduced-motion: reduce)');
 const mostAnimated = 60;
 
 /** A lane a node with the shards that live there; a shard that moves is seen to move. */
-export function drawShards(model, place = byId('shards')) {
+export function drawShards(model, place) {
   const total = Object.entries(model.shardCounts).flatMap(([type, count]) => Array.from({ length: count }, (_, i) => `${type}/${i}`));
   const all = new Set([...total, ...model.owners.keys()]);
   const lanes = new Map([...model.nodes.values()].filter(node => node.fresh).map(node => [node.name, []]));
   // Another cluster starts afresh.
   if (place.scene !== model.scene) [place.scene, place.started] = [model.scene, null];
   const started = place.started ??= new Set();
+  const hasSilentNode = lanes.size === 0 || [...model.nodes.values()].some(isSilent);
   const homes = new Map();
   for (const shard of all) {
     const owner = model.owners.get(shard);
     if (owner) started.add(shard);
-    const home = lanes.has(owner) ? owner : started.has(shard) ? unowned : unasked;
+    const home = lanes.has(owner) ? owner : hasSilentNode ? unknown : started.has(shard) ? unowned : unasked;
     if (!lanes.has(home)) lanes.set(home, []);
     lanes.get(home).push(shard);
     homes.set(shard, home);
   }
-  const without = (lanes.get(unowned)?.length ?? 0) + (lanes.get(unasked)?.length ?? 0);
+  const without = [unowned, unasked, unknown].flatMap(lane => lanes.get(lane) ?? []).length;
   place.dataset.unowned = String(without);
   place.dataset.owned = String(all.size - without);
 
@@ -46,7 +47,7 @@ export function drawShards(model, place = byId('shards')) {
       if (cell.dataset.owner === name) return;
       cell.dataset.owner = name;
       cell.classList.toggle('unowned', name === unowned);
-      cell.style.background = name === unowned || name === unasked ? '' : colour(model.colourOf(name));
+      cell.style.background = [unowned, unasked, unknown].includes(name) ? '' : colour(model.colourOf(name));
     });
     while (list.children.length > shards.length) list.lastChild.remove();
   });

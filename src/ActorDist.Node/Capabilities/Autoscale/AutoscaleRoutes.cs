@@ -126,16 +126,11 @@ public static class AutoscaleRoutes
     private static JsonObject Description()
     {
         using var description = typeof(AutoscaleRoutes).Assembly.GetManifestResourceStream(Resource)!;
-        return JsonNode.Parse(description)!.AsObject();
+        return OpenApiDocument.WithGuards(JsonNode.Parse(description)!.AsObject(), "Error");
     }
 
     /// <summary>Answers with the document.</summary>
-    private static async Task ServeDescriptionAsync(HttpContext http)
-    {
-        await using var description = typeof(AutoscaleRoutes).Assembly.GetManifestResourceStream(Resource)!;
-        http.Response.ContentType = "application/json";
-        await description.CopyToAsync(http.Response.Body, http.RequestAborted);
-    }
+    private static Task ServeDescriptionAsync(HttpContext http) => NodeJson.WriteAsync(http, StatusCodes.Status200OK, Description());
 }
 
 /// <summary>Routes whose refusals are answered as Otter answers them.</summary>

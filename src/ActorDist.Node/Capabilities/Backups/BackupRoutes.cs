@@ -23,6 +23,7 @@ public static partial class BackupRoutes
             Answer = typeof(BackupJson.BackupBody),
             Status = StatusCodes.Status202Accepted,
             Refusals = [409],
+            OtherAnswers = [(200, typeof(BackupJson.BackupBody))],
         });
 
         RequestDelegate Serve(Func<HttpContext, BackupJobs, Task> serve) => RefusedRequestException.Answered(routes.ServiceProvider, serve);

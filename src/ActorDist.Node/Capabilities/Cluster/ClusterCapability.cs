@@ -2,6 +2,7 @@ using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Commands.Palettes;
 using ActorDist.Cluster.Faults;
+using ActorDist.Cluster.Faults.Table;
 using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Hocon;
 using ActorDist.Cluster.Membership;
@@ -22,6 +23,7 @@ namespace ActorDist.Node.Capabilities;
 internal sealed class ClusterCapability(Config config) : Capability
 {
     private readonly TakeoverSettings _takeover = TakeoverSettings.From(config);
+    private readonly string _startCommand = config.GetString("actordist.node.start-command", "");
 
     /// <inheritdoc/>
     public override void AddServices(IServiceCollection services, NodeFoundation node) => services
@@ -30,6 +32,11 @@ internal sealed class ClusterCapability(Config config) : Capability
         .AddSingleton<QuorumProbe>()
         .AddSingleton<NodeHealth>()
         .AddSingleton<RepairHealth>()
+        .AddSingleton(provider => new LocalHealth(
+            node.Settings.Name,
+            _startCommand,
+            () => provider.GetService<NodeFaults>()?.Rules().Any(fault => fault.Rule.IsCut) ?? false,
+            () => HealthRoutes.ProbeAsync(provider)))
         .AddSingleton<ClusterDoctor>();
 
     /// <inheritdoc/>

@@ -15,7 +15,7 @@ public static class HealthRoutes
 {
     private static readonly TimeSpan RegionTimeout = TimeSpan.FromSeconds(1);
 
-    /// <summary>Maps /alive, /ready and /v1/doctor.</summary>
+    /// <summary>Maps /alive, /ready, /v1/health and /v1/doctor.</summary>
     public static void MapHealthRoutes(this IEndpointRouteBuilder routes)
     {
         routes.MapGet("/alive", static http => NodeJson.WriteAsync(http, StatusCodes.Status200OK, new NodeJson.Liveness(true)))
@@ -25,7 +25,13 @@ public static class HealthRoutes
         routes.MapGet("/ready", ReadyAsync)
             .WithMetadata(new RouteDescription(
                 "cluster", "Returns 200 if the node can serve requests, else 503. The reasons list causes and warnings.")
-            { Answer = typeof(NodeJson.Readiness) });
+            { Answer = typeof(NodeJson.Readiness), OtherAnswers = [(503, typeof(NodeJson.Readiness))] });
+        routes.MapGet("/v1/health", RefusedRequestException.Answered<ClusterDoctor>(
+                routes.ServiceProvider,
+                static async (http, doctor) => await NodeJson.WriteAsync(http, StatusCodes.Status200OK, await doctor.SummarizeAsync())))
+            .WithMetadata(new RouteDescription(
+                "cluster", "Returns the doctor's summary: what works through this node, what does not, and the commands that repair it.")
+            { Answer = typeof(HealthSummary) });
         routes.MapGet("/v1/doctor", RefusedRequestException.Answered<ClusterDoctor>(
                 routes.ServiceProvider,
                 static async (http, doctor) => await NodeJson.WriteAsync(http, StatusCodes.Status200OK, await doctor.DiagnoseAsync())))
@@ -45,6 +51,13 @@ public static class HealthRoutes
         .. services.GetRequiredService<RepairHealth>().Check(),
     ];
 
+    internal static async Task<HealthProbe> ProbeAsync(IServiceProvider services)
+    {
+        var (read, reasons) = (services.GetRequiredService<QuorumProbe>().FaultAsync(), ReasonsAsync(services));
+        return new HealthProbe(
+            await read is null, await reasons is [var reason, ..] ? reason : null, services.GetService<ConsensusClient>() is { AwaitsRestore: true });
+    }
+
     private static async Task ReadyAsync(HttpContext http)
     {
         var reasons = await ReasonsAsync(http.RequestServices);
@@ -57,12 +70,8 @@ public static class HealthRoutes
     /// <summary>Problems that do not take the node out of service.</summary>
     private static IEnumerable<string> Warnings(IServiceProvider services)
     {
-        foreach (var wanting in (services.GetService<IReplicaCensus>()?.Count() ?? []).Where(count => count.Missing.Count > 0)
-            .GroupBy(count => $"{count.Answering} of {count.Replicas} replicas answer: {string.Join("; ", count.Missing)}", StringComparer.Ordinal))
-        {
-            yield return $"Of the {string.Join(" and the ", wanting.Select(count => count.Store))}, {wanting.Key}.";
-        }
-
+        if (services.GetService<ClusterDoctor>()?.Glance() is { } summary && summary.Causes.Count + summary.Commands.Count > 0)
+            yield return summary.ToString();
         foreach (var finding in services.GetService<NodeHealth>()?.Check().Where(each => each.Status != HealthStatus.Ok).Distinct() ?? [])
             yield return finding.ToString();
     }

@@ -5,6 +5,7 @@ using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Replicas.Streams;
 using ActorDist.Cluster.Storage;
+using ActorDist.Node.Access;
 using ActorDist.Node.Capabilities;
 using Akka.Actor;
 
@@ -15,7 +16,11 @@ internal sealed class NodeHealth(IServiceProvider services, NodeFoundation node,
 {
     private readonly long _keepFree = NodeStorageOptions.FromConfig(node.Settings.Config.GetConfig("actordist.storage")).KeepFree;
 
-    public IEnumerable<HealthFinding> Check() => [.. Disk(), .. Budgets(), .. Certificates(), .. Replication()];
+    public IEnumerable<HealthFinding> Check() => [.. Disk(), .. Budgets(), .. Certificates(), .. Replication(), .. Access()];
+
+    private IEnumerable<HealthFinding> Access() => OpenAccess.Applies(node.Settings)
+        ? [new("access", HealthStatus.Warning, $"{OpenAccess.Problem}.", $"{OpenAccess.Remedy}.")]
+        : [];
 
     private IEnumerable<HealthFinding> Disk()
     {

@@ -43,7 +43,7 @@ public static class CrdtRoutes
                 RouteInput.IdempotencyKey)
         {
             Status = 204,
-            Refusals = [409],
+            Refusals = [404, 409],
         });
         routes.MapPost(Route, Serve(async (http, crdts) =>
         {

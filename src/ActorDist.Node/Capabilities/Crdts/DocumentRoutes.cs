@@ -26,6 +26,7 @@ public static class DocumentRoutes
                 RouteInput.Header(ServerSentEvents.ResumeHeader, "Same as after. Browsers send it when they reconnect."))
         {
             Answer = typeof(DocumentJson.TextChangeBody),
+            OtherAnswers = [(200, typeof(DocumentJson.TextBody)), (200, typeof(DocumentJson.PresentBody)), (200, typeof(DocumentJson.DeletedBody))],
             IsStream = true,
             Refusals = [404, 409],
         });

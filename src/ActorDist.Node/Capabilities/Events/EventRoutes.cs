@@ -31,6 +31,7 @@ public static class EventRoutes
             {
                 Answer = typeof(EventRow),
                 IsStream = true,
+                OtherAnswers = [(200, typeof(NodeJson.LostBody))],
             });
     }
 

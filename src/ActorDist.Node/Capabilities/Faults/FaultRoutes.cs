@@ -43,7 +43,7 @@ public static class FaultRoutes
         routes.MapGet("/v1/faults", Serve<IFaults>(async (http, faults) =>
             await AnswerAsync(http, FaultJson.StatusBody.Of(await faults.StatusAsync(http.RequestAborted))))).WithMetadata(new RouteDescription(
                 "faults", "Returns the fault rules of every link, and the frames that each node passed and dropped.")
-            { Answer = typeof(FaultJson.StatusBody) });
+            { Answer = typeof(FaultJson.StatusBody), Refusals = [403] });
         routes.MapPost("/v1/faults", Serve<IFaults>(async (http, faults) =>
         {
             var body = await BodyAsync(http, NodeJsonContext.Default.ShapeBody, MaxShapeBody, ShapeExample);

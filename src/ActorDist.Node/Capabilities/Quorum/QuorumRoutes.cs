@@ -11,6 +11,7 @@ public static class QuorumRoutes
     {
         const string Key = QuorumKeyPath.Prefix + "{bucket}/{key}";
         var services = routes.ServiceProvider;
+        (int, Type?)[] returnedBody = [(200, typeof(QuorumJson.ObjectBody)), (200, RouteDescription.Bytes), (300, typeof(QuorumJson.ObjectBody))];
         var replicas = new Lazy<IQuorumReplicas>(services.GetRequiredService<IQuorumReplicas>, LazyThreadSafetyMode.PublicationOnly);
         var settings = new Lazy<QuorumSettings>(services.GetRequiredService<QuorumSettings>, LazyThreadSafetyMode.PublicationOnly);
         routes.MapGet(Key, Serve(async (http, quorum) =>
@@ -32,7 +33,8 @@ public static class QuorumRoutes
                 RouteInput.Header("Quorum-Session", "new, or the token from the previous reply, for read-your-writes and monotonic reads."))
         {
             Answer = typeof(QuorumJson.ObjectBody),
-            Refusals = [300, 404],
+            Refusals = [404],
+            OtherAnswers = [(200, RouteDescription.Bytes), (300, typeof(QuorumJson.ObjectBody))],
         });
         routes.MapPut(Key, Serve(async (http, quorum) =>
         {
@@ -57,6 +59,7 @@ public static class QuorumRoutes
             Body = RouteDescription.Bytes,
             Status = 204,
             Refusals = [413],
+            OtherAnswers = returnedBody,
         });
         routes.MapDelete(Key, Serve(async (http, quorum) =>
         {
@@ -74,7 +77,7 @@ public static class QuorumRoutes
                 RouteInput.IdempotencyKey,
                 RouteInput.Header("Quorum-Context", "The context from a get. The values that the get returned are replaced."),
                 RouteInput.Header("Quorum-Session", "new, or the token from the previous reply, for read-your-writes and monotonic reads."))
-        { Status = 204 });
+        { Status = 204, OtherAnswers = returnedBody });
         routes.MapGet("/v1/quorum", RefusedRequestException.Answered<IQuorumReplicas>(services, async (http, on) =>
             await NodeJson.WriteAsync(http, StatusCodes.Status200OK, new QuorumJson.ReportsBody(await on.SurveyAsync())))).WithMetadata(new RouteDescription(
                 "quorum", "Returns the status of each replica.")

@@ -52,6 +52,7 @@ public static class RecipeRoutes
             Body = typeof(RecipeJson.OpenBody),
             Answer = typeof(RecipeJson.SessionBody),
             Status = 201,
+            Refusals = [409, 507],
         });
         routes.MapPost(Prefix + "sessions/renew", Serve(RenewAsync)).WithMetadata(new RouteDescription(
                 "recipes", "Renews sessions and reports those that have ended.")
@@ -61,13 +62,14 @@ public static class RecipeRoutes
         });
         routes.MapDelete(Prefix + "sessions/{session}", Serve(CloseAsync)).WithMetadata(new RouteDescription(
                 "recipes", "Closes a session and releases everything that it holds.")
-        { Answer = typeof(System.Text.Json.Nodes.JsonObject), Refusals = [404] });
+        { Answer = typeof(System.Text.Json.Nodes.JsonObject), Refusals = [404, 410] });
         routes.MapGet(Prefix + "{kind}/{name}", Serve(ShowAsync)).WithMetadata(new RouteDescription(
                 "recipes", "Returns a recipe's state. With after, waits for a newer version and returns 304 on timeout.",
                 RouteInput.Whole("after", "The last version that the client has seen, or -1 for none."),
                 RouteInput.Whole("waitMs", $"With after, the milliseconds to wait for a newer version, up to {MaxWaitMs}."))
         {
             Answer = typeof(System.Text.Json.Nodes.JsonObject),
+            OtherAnswers = [(304, null)],
         });
         routes.MapPost(Prefix + "{kind}/{name}/{operation}", Serve(ExecuteAsync)).WithMetadata(new RouteDescription(
                 "recipes", "Executes a command, such as lock/deploy/acquire. With waitMs it waits in line. On timeout it leaves the line "
@@ -77,6 +79,7 @@ public static class RecipeRoutes
             Body = typeof(RecipeJson.CommandBody),
             Answer = typeof(System.Text.Json.Nodes.JsonObject),
             Refusals = [404, 409, 410, 412, 507],
+            OtherAnswers = [(202, typeof(JsonObject))],
         });
 
         RequestDelegate Serve(Func<HttpContext, IRecipes, Task> serve) => RefusedRequestException.Answered(routes.ServiceProvider, serve);

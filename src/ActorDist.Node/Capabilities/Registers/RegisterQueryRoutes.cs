@@ -35,9 +35,10 @@ internal static class RegisterQueryRoutes
             RouteInput.Whole("waitMs", $"How long to wait, up to {MaxWaitMs}. The default is {DefaultWaitMs}."))
         {
             Answer = typeof(RegisterEntryJson),
+            OtherAnswers = [(304, null)],
         });
         routes.MapGet("/v1/recipes/{kind}", Serve((http, _, _) => ListRecipesAsync(http))).WithMetadata(
-            new RouteDescription("recipes", "Lists the names of one kind of recipe, such as lock.", Paging) { Answer = typeof(NamePage) });
+            new RouteDescription("recipes", "Lists the names of one kind of recipe, such as lock.", Paging) { Answer = typeof(NamePage), Refusals = [404] });
 
         RequestDelegate Serve(Func<HttpContext, RegisterQueries, CancellationToken, Task> serve) =>
             RefusedRequestException.Answered<RegisterQueries>(routes.ServiceProvider, async (http, queries) =>

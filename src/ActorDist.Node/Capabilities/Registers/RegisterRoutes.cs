@@ -27,6 +27,7 @@ public static class RegisterRoutes
                 RouteInput.Query("read", "stale returns the local copy and its possible age, without a quorum.", "linearizable", "stale"))
             {
                 Answer = typeof(RegisterJson.ValueBody),
+                OtherAnswers = [(200, RouteDescription.Bytes)],
                 Refusals = [404],
             });
         routes.MapPut(Key, Serve(PutAsync))
@@ -66,7 +67,7 @@ public static class RegisterRoutes
             {
                 Body = typeof(RegisterJson.SwapBody),
                 Answer = typeof(RegisterJson.SwappedBody),
-                Refusals = [412],
+                Refusals = [404, 412],
             });
 
         RequestDelegate Serve(Func<HttpContext, IRegisters, Task> serve) => RefusedRequestException.Answered(routes.ServiceProvider, serve);

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using System.Text.Json.Schema;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.WebUtilities;
 
@@ -9,6 +8,8 @@ namespace ActorDist.Node.Http.Description;
 /// <summary>Writes what routes declare as an OpenAPI 3.1 document.</summary>
 internal static partial class OpenApiDocument
 {
+    private const string Problem = "Problem";
+
     /// <summary>The document of some routes.</summary>
     /// <param name="title">What they are.</param>
     /// <param name="routes">The routes; those without a description are left out.</param>
@@ -26,12 +27,38 @@ internal static partial class OpenApiDocument
                 item[method.ToLowerInvariant()] = Operation(path, method, description);
         }
 
-        return new JsonObject
+        var document = new JsonObject
         {
             ["openapi"] = "3.1.0",
             ["info"] = new JsonObject { ["title"] = title, ["version"] = "1" },
+            ["security"] = new JsonArray(new JsonObject { ["token"] = new JsonArray() }, new JsonObject()),
             ["paths"] = paths,
+            ["components"] = new JsonObject
+            {
+                ["securitySchemes"] = new JsonObject
+                {
+                    ["token"] = new JsonObject { ["type"] = "http", ["scheme"] = "bearer", ["description"] = "Required for changes if the node has a token." },
+                },
+                ["schemas"] = new JsonObject { [Problem] = BodySchemas.Problem() },
+            },
         };
+        return WithGuards(document, Problem);
+    }
+
+    /// <summary>Adds to each operation the errors that come before its handler: token, origin, host and body size.</summary>
+    /// <param name="document">The document to change.</param>
+    /// <param name="schema">The name of its error schema.</param>
+    public static JsonObject WithGuards(JsonObject document, string schema)
+    {
+        foreach (var (method, operation) in document["paths"]!.AsObject().SelectMany(path => path.Value!.AsObject()))
+        {
+            // Some generators read only an operation's own requirement.
+            operation!["security"] ??= document["security"]!.DeepClone();
+            foreach (var status in method is "get" ? [400, 401, 421, 503] : (int[])[400, 401, 403, 413, 421, 503])
+                operation["responses"]![Text(status)] ??= Error(status, schema);
+        }
+
+        return document;
     }
 
     /// <summary>The path as the document has it: without constraints.</summary>
@@ -47,14 +74,20 @@ internal static partial class OpenApiDocument
             ["parameters"] = new JsonArray([.. Parameters(path, description)]),
         };
         if (description.Body is { } body)
-            operation["requestBody"] = new JsonObject { ["content"] = Content(body, isStream: false) };
+            operation["requestBody"] = new JsonObject { ["content"] = Content([body], isAnswer: false, isStream: false) };
+        if (path is "/alive" or "/ready")
+            operation["security"] = new JsonArray();
+
         var answers = new JsonObject();
-        var success = new JsonObject { ["description"] = ReasonPhrases.GetReasonPhrase(description.Status) };
-        if (description.Answer is { } answer)
-            success["content"] = Content(answer, description.IsStream);
-        answers[Text(description.Status)] = success;
-        foreach (var refusal in description.Refusals.Append(StatusCodes.Status400BadRequest).Append(StatusCodes.Status503ServiceUnavailable).Distinct().Order())
-            answers[Text(refusal)] = new JsonObject { ["description"] = ReasonPhrases.GetReasonPhrase(refusal) };
+        foreach (var same in description.OtherAnswers.Prepend((Status: description.Status, Body: description.Answer)).GroupBy(each => each.Status, each => each.Body))
+        {
+            var answer = answers[Text(same.Key)] = new JsonObject { ["description"] = ReasonPhrases.GetReasonPhrase(same.Key) };
+            if (same.OfType<Type>().ToArray() is [_, ..] types)
+                answer["content"] = Content(types, isAnswer: true, description.IsStream);
+        }
+
+        foreach (var refusal in description.Refusals.Concat(description.Inputs.Contains(RouteInput.IdempotencyKey) ? [422] : []))
+            answers[Text(refusal)] ??= Error(refusal, Problem);
         operation["responses"] = answers;
         return operation;
     }
@@ -83,10 +116,29 @@ internal static partial class OpenApiDocument
         }),
     ];
 
-    private static JsonObject Content(Type type, bool isStream) => new()
+    private static JsonObject Content(Type[] types, bool isAnswer, bool isStream)
     {
-        [isStream ? "text/event-stream" : type == RouteDescription.Bytes ? "application/octet-stream" : "application/json"] =
-            new JsonObject { ["schema"] = type == RouteDescription.Bytes ? new JsonObject() : NodeJson.Answers.GetJsonSchemaAsNode(type) },
+        var content = new JsonObject();
+        foreach (var type in types)
+        {
+            var media = isStream ? "text/event-stream" : type == RouteDescription.Bytes ? "application/octet-stream" : "application/json";
+            var schema = type == RouteDescription.Bytes ? new JsonObject() : BodySchemas.Of(type, isAnswer);
+            if (content[media]?["schema"] is JsonObject first)
+                BodySchemas.AddKind(first, schema);
+            else
+                content[media] = new JsonObject { ["schema"] = schema };
+        }
+
+        return content;
+    }
+
+    private static JsonObject Error(int status, string schema) => new()
+    {
+        ["description"] = ReasonPhrases.GetReasonPhrase(status),
+        ["content"] = new JsonObject
+        {
+            ["application/json"] = new JsonObject { ["schema"] = new JsonObject { ["$ref"] = $"#/components/schemas/{schema}" } },
+        },
     };
 
     private static string Text(int status) => status.ToString(CultureInfo.InvariantCulture);

@@ -26,4 +26,7 @@ public sealed record RouteDescription(string Capability, string Summary, params 
 
     /// <summary>Refusals beside 400 and 503.</summary>
     public IReadOnlyList<int> Refusals { get; init; } = [];
+
+    /// <summary>Further answers that are not plain errors. A status may have both a JSON body and <see cref="Bytes"/>.</summary>
+    internal IReadOnlyList<(int Status, Type? Body)> OtherAnswers { get; init; } = [];
 }

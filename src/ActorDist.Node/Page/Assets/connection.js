@@ -64,6 +64,7 @@ export class Connection {
         if (this.#model.takeOverview(overview, performance.now()) || this.#needsToken) this.reopen();
         this.#needsToken = false;
         if (!this.#failing) this.#say();
+        if (this.isElsewhere) await this.#returnHome();
       } else if (overview === null) {
         await this.#fail();
       }
@@ -110,6 +111,14 @@ export class Connection {
       }
       await new Promise(done => setTimeout(done, retryPause));
     }
+  }
+
+  /** The buttons work again once the page's own node is back. */
+  async #returnHome() {
+    const isUp = [...this.#model.doors].some(([name, http]) => isOwn(`${location.protocol}//${http}`) && this.#model.nodes.get(name)?.state === 'up');
+    if (!isUp || !await answers('', firstProbeTimeout)) return;
+    this.base = '';
+    this.reopen();
   }
 
   #say() {

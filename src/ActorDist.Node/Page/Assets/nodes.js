@@ -1,5 +1,6 @@
 import { request } from './access.js';
 import { byId, colour, element, keyed, seconds, setText } from './dom.js';
+import { isSilent } from './model.js';
 
 const looks = { up: 'good', unreachable: 'bad', down: 'bad', gone: 'bad', unknown: 'warn' };
 
@@ -14,8 +15,8 @@ export function drawNodes(model, connection) {
     const cells = row.cells;
     setText(cells[1].firstChild, node.state);
     cells[1].firstChild.className = `state-${looks[node.state] ?? 'warn'}`;
-    setText(cells[2], node.fresh ? String(model.shardsOf(name).length) : '');
-    setText(cells[3], node.fresh ? String(report.shards.reduce((sum, shard) => sum + shard.entities, 0)) : '');
+    setText(cells[2], node.fresh ? String(model.shardsOf(name).length) : isSilent(node) ? '?' : '');
+    setText(cells[3], node.fresh ? String(report.shards.filter(shard => shard.type === model.region).reduce((sum, shard) => sum + shard.entities, 0)) : '');
     setText(cells[4], node.fresh ? String(report.requestsUnderWay) : '');
     setText(cells[5], node.fresh ? node.rate.toFixed(0) : '');
     setText(cells[6], node.fresh ? `${Math.round(report.memoryBytes / 1048576)} MiB` : '');

@@ -6,16 +6,16 @@ import { Faults } from './faults.js';
 import { startGroups } from './groups.js';
 import { startLock } from './lock.js';
 import { drawMatrix } from './matrix.js';
-import { Model } from './model.js';
+import { isSilent, Model } from './model.js';
 import { drawNodes } from './nodes.js';
 import { startQuorum } from './quorum.js';
+import { drawRegions } from './regions.js';
 import { startKeyBrowser } from './registers.js';
 import { drawRequests } from './requests.js';
 import { Ring } from './ring.js';
-import { drawShards } from './shards.js';
 import { SpaceTime } from './spacetime.js';
 import { Stores } from './stores.js';
-import { tell } from './story.js';
+import { startHealth } from './story.js';
 import { Timeline } from './timeline.js';
 import { startTour } from './tour.js';
 import { startViews } from './views.js';
@@ -26,10 +26,16 @@ const lookInterval = 50;
 
 startViews();
 const model = new Model();
+model.region = 'request';
 const connection = new Connection(model, new EventFeed(model), (state, sentence) => {
   const place = byId('connection');
   place.dataset.state = state;
   setText(place, sentence);
+  // A node accepts changes only from its own page.
+  const link = byId('elsewhere');
+  link.hidden = state !== 'elsewhere';
+  link.href = `${connection.base}/${location.hash}`;
+  setText(link, `Open ${connection.node}'s dashboard to use the buttons`);
 });
 const spaceTime = new SpaceTime(model);
 const timeline = new Timeline(model, subject => {
@@ -48,6 +54,7 @@ byId('accounts-details').addEventListener('toggle', startAccounts, { once: true 
 byId('writers-details').addEventListener('toggle', () => byId('two-writers').replaceChildren(
   ...['One', 'Other'].map(title => element('iframe', { title: `${title} writer`, src: 'document?name=stage' }))), { once: true });
 connection.start();
+startHealth(model, connection);
 
 let isDirected = false;
 let drawnVersion = -1;
@@ -63,7 +70,7 @@ setInterval(() => {
     drawScene();
     drawNodes(model, connection);
     drawMatrix(model);
-    drawShards(model);
+    drawRegions(model);
     drawRequests(model);
     timeline.follow(now);
     spaceTime.draw();
@@ -74,9 +81,6 @@ setInterval(() => {
 /** The picture, what it means, and what belongs to it. */
 function drawScene() {
   ring.draw();
-  const said = tell([...model.nodes.values()], model.replicas, model.clocks);
-  keyed(byId('story'), said.map(({ text }) => text), text => element('p', {}, text),
-    (line, text) => { line.dataset.look = said.find(each => each.text === text).look; });
   byId('on-stage').hidden = !model.processes && !model.features.includes('stage');
   if (isDirected || model.nodes.size === 0) return;
   byId('tour-hint').hidden = Boolean(model.processes);
@@ -100,7 +104,12 @@ function startLook() {
 
 function drawTotals() {
   const nodes = [...model.nodes.values()];
-  const totals = { 'nodes up': nodes.filter(node => node.state === 'up').length, shards: model.owners.size, events: model.events.length };
+  const shards = nodes.flatMap(node => model.shardsOf(node.name)).length;
+  const totals = {
+    'nodes up': nodes.every(node => node.state === 'unknown') ? '?' : nodes.filter(node => node.state === 'up').length,
+    'request shards': nodes.some(isSilent) ? `${shards} known` : shards,
+    events: model.events.length,
+  };
   keyed(byId('totals'), Object.keys(totals), name => element('div', {}, element('dt', {}, name), element('dd')),
     (entry, name) => setText(entry.lastChild, String(totals[name])));
 }

@@ -1,66 +1,77 @@
-// What the picture means, in plain words. No DOM here.
+import { request } from './access.js';
+import { find, h, render } from './render.js';
+
+// Shows the doctor's summary (/v1/health). The nodes decide what works. This file only fetches and prints their answers.
 
 /**
- * Sentences about a cluster, the gravest first.
- * @param nodes name, state, fresh, peers (a map of name to how the node sees it) and perhaps process (running, paused, ended)
- * @param replicas the names of those that must agree
- * @param clocks how wrong clocks are, by node, where they are
+ * @typedef {{ node: string, status: 'ok' | 'warning' | 'critical', message: string, causes: string[], commands: string[], notes: string[],
+ *   nodes: { name: string, state: string, isSuspected: boolean }[] }} Summary
  */
-export function tell(nodes, replicas, clocks = new Map()) {
-  const heard = nodes.filter(node => node.fresh && node.process !== 'ended');
-  if (heard.length === 0) return [{ look: 'warn', text: 'No node has reported yet.' }];
-  const said = [...sides(nodes, heard, replicas), ...silent(nodes, heard)];
-  for (const [node, skew] of clocks) {
-    said.push({ look: 'warn', text: `${node}'s clock is wrong by ${skew}. Last-write-wins can lose writes. Registers are not affected.` });
+/** @typedef {import('./model.js').Model} Model */
+
+const pollInterval = 1000;
+const mostOtherViews = 12;
+const looks = { ok: 'good', warning: 'warn', critical: 'bad' };
+
+/** @param {Model} model @param {import('./connection.js').Connection} connection */
+export async function startHealth(model, connection) {
+  /** Other nodes' views: null if a node did not answer. A paused node must not delay the others. @type {Map<string, Summary | null>} */
+  const others = new Map();
+  const asking = new Set();
+  /** @param {string} name @param {string} base */
+  const ask = async (name, base) => {
+    asking.add(name);
+    const summary = await load(base);
+    others.set(name, summary?.node === name ? summary : null);
+    asking.delete(name);
+  };
+  for (;; await new Promise(done => setTimeout(done, pollInterval))) {
+    // The probes would add traffic to a tour step or an experiment.
+    const isShown = !document.hidden && !['tour', 'experiments'].includes(document.body.dataset.shows ?? '');
+    const own = isShown ? await load(connection.base) : null;
+    model.takeStates(new Map(own?.nodes.map(({ name, state }) => [name, state])));
+
+    // The other side of a partition can only speak for itself.
+    const disputed = (own?.nodes ?? []).filter(node => node.name !== own?.node && (node.isSuspected || node.state !== 'up'))
+      .map(({ name }) => name).filter(name => baseOf(model, name)).slice(0, mostOtherViews);
+    for (const name of others.keys()) if (!disputed.includes(name)) others.delete(name);
+    for (const name of disputed) if (!asking.has(name)) ask(name, baseOf(model, name));
+    draw(own, disputed.flatMap(name => others.get(name) ?? []), disputed.filter(name => !others.get(name)));
   }
-  if (said.length > 0) return said;
-  return [{ look: 'good', text: `All ${nodes.length} nodes are reachable.` }];
 }
 
-/** Nodes that see the same others are a side; what a side can do depends on how many replicas it sees. */
-function sides(nodes, heard, replicas) {
-  const majority = Math.floor(replicas.length / 2) + 1;
-  const bySight = new Map();
-  for (const node of heard) {
-    const seen = nodes.map(other => other.name).filter(name => name === node.name || sees(node, name)).filter(name => replicas.includes(name));
-    const key = seen.join();
-    if (!bySight.has(key)) bySight.set(key, { members: [], seen });
-    bySight.get(key).members.push(node.name);
+/** Where the browser can ask a node, or '' if it cannot. @param {Model} model @param {string} name */
+function baseOf(model, name) {
+  if (model.processes) return model.processes[name] === 'running' ? `/stage/nodes/${name}/http` : '';
+  return model.doors?.has(name) ? `${location.protocol}//${model.doors.get(name)}` : '';
+}
+
+/** @param {string} base @returns {Promise<Summary | null>} null is shown as unknown */
+async function load(base) {
+  try {
+    const reply = await request(`${base}/v1/health`, { signal: AbortSignal.timeout(4000), cache: 'no-store' });
+    return reply.ok ? await reply.json() : null;
+  } catch {
+    return null;
   }
-  const all = [...bySight.values()];
-  if (replicas.length === 0 || all.every(side => side.seen.length === replicas.length)) return [];
-  all.sort((a, b) => a.seen.length - b.seen.length);
-  const fewest = all[0].seen.length;
-  const said = fewest >= majority ? [{ look: 'good', text: `Every node sees at least ${fewest} of ${replicas.length} replicas: a majority, so registers stay available.` }] : all.map(({ members, seen }) => {
-    const who = `${list(members)} ${members.length === 1 ? 'sees' : 'see'} ${seen.length} of ${replicas.length} replicas`;
-    return seen.length >= majority
-      ? { look: 'good', text: `${who}: a majority, so registers are available there.` }
-      : { look: 'bad', text: `${who}: registers are unavailable there. The quorum store answers but may be stale.` };
-  });
-  const believers = all.filter(side => side.seen.length >= majority);
-  const bridges = believers.length < 2 ? [] : believers[0].seen.filter(name => believers.every(side => side.seen.includes(name)));
-  const apart = believers.some(side => side.members.some(member => believers.some(other => !other.seen.includes(member))));
-  if (apart && bridges.length > 0) {
-    said.unshift({ look: 'warn', text: `${list(bridges)} ${bridges.length === 1 ? 'reaches' : 'reach'} both sides, so both count a majority. The quorum store can diverge. Registers cannot.` });
+}
+
+/** @param {Summary | null} own @param {Summary[]} others @param {string[]} silent */
+function draw(own, others, silent) {
+  /** @type {Map<string, Summary[]>} */
+  const sides = new Map();
+  for (const view of own ? [own, ...others] : []) {
+    const key = JSON.stringify([view.message, view.causes]);
+    sides.set(key, [...sides.get(key) ?? [], view]);
   }
-  return said;
-}
-
-function silent(nodes, heard) {
-  return nodes.filter(node => !heard.includes(node)).map(({ name, state, process }) =>
-    process === 'paused' ? { look: 'warn', text: `${name} is paused. The other nodes cannot tell that from a crash.` }
-      : process === 'ended' || state === 'down' || state === 'gone'
-        ? { look: 'bad', text: `${name} is dead. Its shards start on other nodes with their next request.` }
-        : { look: 'warn', text: `${name} is unreachable. It may be dead, slow or partitioned.` });
-}
-
-/** Of many nodes only the peers are told of that are not as usual. */
-function sees(node, name) {
-  const peer = node.peers.get(name);
-  return !peer || peer.isAvailable && peer.status !== 'Down';
-}
-
-function list(names) {
-  return names.length > 6 ? `${names.slice(0, 5).join(', ')} and ${names.length - 5} others`
-    : names.length > 1 ? `${names.slice(0, -1).join(', ')} and ${names.at(-1)}` : names[0];
+  const commands = [own, ...others].find(view => view?.commands.length)?.commands ?? [];
+  render(find('#story'), [
+    !own && h('p', { 'data-look': 'unknown' }, 'Health is unknown: no node has reported. For a local cluster, run ', h('code', {}, 'cluster.sh status'), '.'),
+    ...[...sides.values()].map(views => h('p', { 'data-look': looks[views[0].status] },
+      h('strong', {}, `Seen from ${views.map(({ node }) => node).join(', ')}: `), views[0].message, ' ',
+      h('small', {}, [...views[0].causes, ...views[0].notes].join(' ')))),
+    silent.length > 0 && h('p', { 'data-look': 'unknown' }, `No report from ${silent.join(', ')}. Health there is unknown.`),
+    commands.length > 0 && h('p', { 'data-look': 'warn' }, 'To repair, run: ', h('code', { id: 'repair' }, commands.join('; '))),
+    own && h('div', { class: 'hint' }, `Node states are shown as ${own.node} sees them. Small moving dots are heartbeats, and large ones are messages.`),
+  ]);
 }

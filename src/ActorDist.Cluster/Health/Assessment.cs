@@ -1,0 +1,154 @@
+using ActorDist.Core.Consensus;
+using ActorDist.Core.Quorum;
+using static ActorDist.Cluster.Health.Availability;
+
+namespace ActorDist.Cluster.Health;
+
+/// <summary>Decides from one node's observations which services work through it. It is pure, and the only place that decides this.</summary>
+internal sealed record Assessment(
+    string Self, IReadOnlyList<SeenNode> Members, IReadOnlyList<ExaminedNode> Nodes, Configuration Replicas, IReadOnlyList<HealthFinding> Findings)
+{
+    public BucketOptions Bucket { get; init; } = new();
+
+    /// <summary>Null if the caller cannot wait for one. The replica count then decides alone.</summary>
+    public HealthProbe? Probe { get; init; }
+
+    public bool HasCutLinks { get; init; }
+
+    public string StartCommand { get; init; } = "";
+
+    private bool IsMember => Members.Any(member => IsSelf(member.Name));
+
+    private IEnumerable<Member> Missing => Replicas.Members.Where(replica => !Nodes.Any(node => node.Answers && node.Disk == replica.Id));
+
+    private string[] OnNewDisks =>
+        Sorted(Missing.Select(replica => replica.Name).Intersect(Nodes.Where(node => node.Answers).Select(node => node.Name), StringComparer.Ordinal));
+
+    public HealthSummary Summarize()
+    {
+        var (services, seen) = (Services(), Seen());
+        var available = Replicas.Members.Count(replica => Nodes.Any(node => node.CanWrite && node.Disk == replica.Id));
+        var count = !IsMember ? "The node is waiting to join the cluster."
+            : Replicas.Epoch == 0 ? "The replica set is not known yet."
+            : $"{available} of {Replicas.Members.Length} replicas are available.";
+        var sentences = services.GroupBy(service => service.State, service => service.Label).OrderBy(same => same.Key)
+            .Select(same => $"{(same.Key == Partial ? "May fail" : same.Key)}: {string.Join(", ", same)}.");
+        string[] causes = [.. Causes(seen, services[0].State)];
+        var status = services.Any(service => service.State == Unavailable) ? HealthStatus.Critical
+            : OtherProblems().Select(finding => finding.Status)
+                .Append(causes.Length > 0 || services.Any(service => service.State != Available) ? HealthStatus.Warning : HealthStatus.Ok).Max();
+        return new HealthSummary(
+            Self,
+            status,
+            string.Join(' ', sentences.Prepend(count)),
+            services.ToDictionary(service => service.Name, service => service.State, StringComparer.Ordinal),
+            seen,
+            causes,
+            [.. Commands(seen)],
+            [.. Notes(seen)]);
+    }
+
+    private (string Name, string Label, Availability State)[] Services()
+    {
+        var hasMajority = Passes("registers");
+        var registers = Probe is { } probe && probe.ReadsQuorum != hasMajority ? Unknown : hasMajority ? Available : Unavailable;
+
+        // A request runs on the owner of its shard, so it depends on that node's majority. An unreachable member keeps its shards.
+        var hasReadyPeer = Findings.Any(finding => finding is { Check: "ready", Status: HealthStatus.Ok } && !IsSelf(finding.Node));
+        var isSplit = Members.Any(member => member.IsSuspected || member.State is SeenNode.Unreachable or "down");
+        var hasFullDisk = Nodes.Any(node => node.Answers && !node.CanWrite);
+        var requests = registers switch
+        {
+            Unavailable => isSplit && hasReadyPeer ? Partial : Unavailable,
+            Available when isSplit || hasFullDisk || Probe?.NotReady is not null => Partial,
+            _ => registers,
+        };
+
+        // Unless it counts fallbacks, the check describes only the worst key.
+        var hasPeers = Nodes.Count(node => node.Answers) > 1;
+        var quorum = Passes("quorum-store") ? Available : hasPeers && Replicas.Epoch > 0 && DependsOnKey() ? Partial : Unavailable;
+        return
+        [
+            ("registers", "registers", Here(registers)),
+            ("requests", "scaling requests", Here(requests)),
+            ("quorum-store", quorum == Available ? "quorum store" : "quorum store with default r and w", Here(quorum)),
+            ("crdts", "local CRDT access", Here(IsMember ? Available : Unknown)),
+        ];
+
+        bool DependsOnKey() => !Bucket.Sloppy || hasFullDisk || Size(Bucket.PR) + Size(Bucket.PW) > 0 || Size(Bucket.R) != Size(Bucket.W);
+
+        int Size(QuorumSize size) => size.Resolve(Math.Min(Bucket.N, Replicas.Members.Length), QuorumSize.Default);
+
+        Availability Here(Availability state) => Probe is { AwaitsRestore: true } ? Unavailable
+            : state == Available && Nodes.Any(node => IsSelf(node.Name) && !node.CanWrite) ? Partial
+            : state;
+    }
+
+    private SeenNode[] Seen()
+    {
+        var replicas = Replicas.Members.Select(replica => replica.Name).ToHashSet(StringComparer.Ordinal);
+        return
+        [
+            .. Members.Append(new SeenNode(Self, SeenNode.Waiting))
+                .Concat(replicas.Select(name => new SeenNode(name, IsMember ? SeenNode.Gone : SeenNode.Unknown)))
+                .DistinctBy(node => node.Name, StringComparer.Ordinal)
+                .Select(node => node with { IsReplica = replicas.Contains(node.Name) })
+                .OrderBy(node => node.Name, StringComparer.Ordinal),
+        ];
+    }
+
+    private IEnumerable<string> Causes(SeenNode[] seen, Availability registers)
+    {
+        var unreachable = Names(seen, SeenNode.Unreachable);
+        var advice = StartCommand.Length > 0 || HasCutLinks ? "" : " Start each node, or fix its network.";
+        if (Names(seen, SeenNode.Gone) is { Length: > 0 } gone)
+            yield return $"Not in the cluster: {gone}.{advice}";
+        if (unreachable.Length > 0)
+            yield return $"Unreachable (dead, paused or partitioned): {unreachable}.{advice}";
+        else if (Sorted(seen.Where(node => node.IsSuspected).Select(node => node.Name)) is [_, ..] suspected)
+            yield return $"Unreachable from other members: {string.Join(", ", suspected)}.";
+        if (HasCutLinks)
+            yield return "An injected fault cuts links.";
+        foreach (var name in OnNewDisks)
+            yield return $"{name} is up on another disk, which is not a replica.";
+
+        // A lost majority already explains why a member is not ready.
+        if (Probe?.NotReady is { } reason && (registers != Unavailable || !IsMember || Probe.AwaitsRestore || Replicas.Epoch == 0))
+            yield return reason;
+        foreach (var same in OtherProblems().GroupBy(finding => finding.ToString(), finding => finding.Node, StringComparer.Ordinal))
+            yield return same.First() is null ? same.Key : $"{string.Join(", ", same)}: {same.Key}";
+    }
+
+    /// <summary>Findings that the replica count does not show. Repair and streams are left out: they follow from any restart, and pass.</summary>
+    private IEnumerable<HealthFinding> OtherProblems() => Probe is null ? [] : Findings.Where(finding => finding.Status != HealthStatus.Ok
+        && (finding.Check is NodeChecks.Disk or "certificates" or "budgets" or "restore" or "access" or NodeChecks.ReplicaChange
+            || (finding.Check is "clocks" && Nodes.Any(node => node.Report is not null))));
+
+    private IEnumerable<string> Commands(SeenNode[] seen)
+    {
+        if (HasCutLinks)
+            yield return $"pbm {Self} fault heal";
+        if (StartCommand.Length > 0 && seen.Any(node => node.State is SeenNode.Gone or SeenNode.Unreachable or SeenNode.Waiting))
+            yield return StartCommand;
+        foreach (var name in OnNewDisks)
+            yield return $"pbm {Self} replicas replace -o {name}";
+    }
+
+    private IEnumerable<string> Notes(SeenNode[] seen)
+    {
+        if (Findings.Any(finding => finding is { Check: "registers", Tolerates: 0 }))
+            yield return "The registers will not survive the failure of another replica.";
+        if (Replicas.Epoch > 0 && Sorted(seen.Where(node => node is { IsReplica: false, State: "up" }).Select(node => node.Name)) is [_, ..] others)
+            yield return $"Not in the replica set: {string.Join(", ", others)}. To store data there too, run: pbm replicas add -n {string.Join(" -n ", others)}";
+    }
+
+    private bool Passes(string check) =>
+        Findings.Any(finding => string.Equals(finding.Check, check, StringComparison.Ordinal) && finding.Tolerates is not null);
+
+    private bool IsSelf(string? name) => string.Equals(name, Self, StringComparison.Ordinal);
+
+    private static string Names(SeenNode[] seen, string state) =>
+        string.Join(", ", seen.Where(node => string.Equals(node.State, state, StringComparison.Ordinal)).Select(node => node.Name));
+
+    private static string[] Sorted(IEnumerable<string> names) => [.. names.Order(StringComparer.Ordinal)];
+}

@@ -1,0 +1,13 @@
+namespace ActorDist.Cluster.Health;
+
+/// <summary>What the doctor needs from the node that hosts it.</summary>
+/// <param name="Name">The node's name.</param>
+/// <param name="StartCommand">The command that starts missing nodes, or empty if the node does not know one.</param>
+/// <param name="HasCutLinks">Whether an injected fault cuts a link of this node.</param>
+/// <param name="ProbeAsync">Tries real operations.</param>
+internal sealed record LocalHealth(string Name, string StartCommand, Func<bool> HasCutLinks, Func<Task<HealthProbe>> ProbeAsync);
+
+/// <param name="ReadsQuorum">Whether a linearizable read succeeded.</param>
+/// <param name="NotReady">Why /ready returns 503, or null.</param>
+/// <param name="AwaitsRestore">Whether the node rejects all data requests until a restore.</param>
+internal sealed record HealthProbe(bool ReadsQuorum, string? NotReady, bool AwaitsRestore = false);

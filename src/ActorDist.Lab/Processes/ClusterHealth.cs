@@ -1,0 +1,83 @@
+using System.Text.Json.Serialization;
+using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.Lab.Processes;
+
+/// <summary>The doctor's summary from every running node, and what only this machine knows: which processes have ended, and why.</summary>
+/// <param name="Views">One for each node that answered.</param>
+/// <param name="Processes">One sentence for each process that gave no view.</param>
+/// <param name="Commands">The repair, in order.</param>
+internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyList<string> Processes, IReadOnlyList<string> Commands)
+{
+    /// <summary>Long enough for the failure detector of every profile.</summary>
+    private static readonly TimeSpan SettleTimeout = TimeSpan.FromSeconds(10);
+
+    public static string StartCommand => Installation.Current.Hint("cluster.sh up");
+
+    [JsonIgnore]
+    public bool HasCutLinks => Commands.Any(command => command.EndsWith(" fault heal", StringComparison.Ordinal));
+
+    public static async Task<ClusterHealth> ReadAsync(ClusterHome home, CancellationToken cancellation)
+    {
+        var answers = await Task.WhenAll(home.Running.Select(node => HealthView.ReadAsync(node.Spec.Http, cancellation)));
+        HealthView[] views = [.. answers.OfType<HealthView>()];
+        IEnumerable<OwnedProcess> silent = home.Nodes.ExceptBy(views.Select(view => view.Node), node => node.Name, StringComparer.Ordinal);
+        var commands = views.SelectMany(view => view.Commands);
+        if (home.Cloud is { State: not NodeState.Running } cloud)
+            silent = silent.Append(cloud);
+        if (home.Running.Count == 0 || home.Cloud is { State: not NodeState.Running })
+            commands = commands.Append(StartCommand);
+
+        // One node can run a pbm command for all. Links heal first, because a node cannot rejoin across a partition.
+        var distinct = commands.DistinctBy(command => command.Split(' ', 3) is ["pbm", _, var rest] ? rest : command, StringComparer.Ordinal)
+            .OrderBy(command => !command.EndsWith(" fault heal", StringComparison.Ordinal));
+        return new ClusterHealth(
+            views,
+            [.. silent.GroupBy(Describe, process => process.Name, StringComparer.Ordinal).Select(same => $"{Names.Of(same)}: {same.Key}")],
+            [.. distinct]);
+    }
+
+    /// <summary>Waits until the nodes have noticed what happened to the processes, so that a kill is not followed by the state before it.</summary>
+    public static async Task<ClusterHealth> SettledAsync(ClusterHome home, CancellationToken cancellation)
+    {
+        ClusterHealth? health = null;
+        await Polling.UntilAsync(
+            async _ => (health = await ReadAsync(home, cancellation)).IsSettled(home), SettleTimeout, TimeSpan.FromMilliseconds(250), cancellation);
+        return health!;
+    }
+
+    public override string ToString() => string.Join(Environment.NewLine, Lines());
+
+    private IEnumerable<string> Lines()
+    {
+        foreach (var side in Views.GroupBy(view => string.Join($"{Environment.NewLine}  ", [view.Message, .. view.Causes, .. view.Notes]), StringComparer.Ordinal))
+            yield return $"Seen from {Names.Of(side.Select(view => view.Node))}: {side.Key}";
+        foreach (var line in Processes)
+            yield return line;
+        if (Commands.Count > 0)
+            yield return $"To repair, run: {string.Join("; ", Commands)}";
+    }
+
+    private bool IsSettled(ClusterHome home)
+    {
+        var stopped = home.Nodes.Except(home.Running).Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
+        var members = Views.Where(view => view.Reaches().Length > 0).ToList();
+        return Views.Count == home.Running.Count && members.TrueForAll(view =>
+            !stopped.Overlaps(view.Reaches())
+            && view.Services["registers"] is not "unknown"
+            && (HasCutLinks || view.Reaches().SequenceEqual(members[0].Reaches(), StringComparer.Ordinal)));
+    }
+
+    private static string Describe(OwnedProcess process) => process.State switch
+    {
+        NodeState.Paused => "paused.",
+        NodeState.Running => "running, but gave no report. Health is unknown.",
+        _ when process is not NodeProcess => "not running, so scaling groups get no servers.",
+        _ when process.Identity is null => "never started.",
+        _ => process.LogTail(3).Select(line => line.Split(["The node has shut down: ", "actordist has ended: ", "actordist cannot start: "], 2, StringSplitOptions.None))
+            .LastOrDefault(parts => parts.Length == 2) is [_, var reason]
+            ? $"ended: {reason.TrimEnd('.')}."
+            : "ended without logging a shutdown, as after a kill or a crash.",
+    };
+}

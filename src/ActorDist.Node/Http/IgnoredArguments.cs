@@ -1,0 +1,95 @@
+using System.Collections.Concurrent;
+using System.Collections.Frozen;
+using System.Text.Json.Nodes;
+using ActorDist.Node.Http.Description;
+
+namespace ActorDist.Node.Http;
+
+/// <summary>Rejects a write with a condition or argument that its route would ignore. Parameters that mean nothing, such as a trace ID, pass.</summary>
+internal static class IgnoredArguments
+{
+    /// <summary>Some clients send <c>{}</c> or <c>null</c> instead of no body.</summary>
+    private const int LongestEmptyBody = 4;
+
+    private static readonly string[] Conditions = ["If-Match", "If-None-Match", "If-Unmodified-Since", "Quorum-Context"];
+
+    /// <summary>Names that change a write on another route, in pbm, or in etcd, Consul, Riak, Redis or Kubernetes.</summary>
+    private static readonly FrozenSet<string> Meaningful = FrozenSet.Create(
+        StringComparer.Ordinal,
+        "cas", "version", "revision", "etag", "expected", "expectedversion", "expectedvalue", "resourceversion", "nx", "xx",
+        "ifversion", "ifmatch", "ifnonematch", "ifabsent", "ifexists", "ifnotexists", "ifvalue", "ifnotmodified", "ifunmodifiedsince",
+        "prevexist", "previndex", "prevvalue", "acquire", "release", "context", "vclock", "ttl", "lease", "expires", "dryrun",
+        "idempotencykey", "recurse", "recursive", "prefix", "operation", "w", "pw", "dw", "value", "delta", "by", "amount", "change", "wait");
+
+    /// <summary>Runs after routing. It also explains a path that no route matches.</summary>
+    public static void UseArgumentGuard(this IApplicationBuilder app)
+    {
+        var routes = new ConcurrentDictionary<RouteEndpoint, Inputs?>();
+        app.Use((http, next) => http.GetEndpoint() switch
+        {
+            null => NodeJson.WriteErrorAsync(
+                http, StatusCodes.Status404NotFound, "No route has this path. Write a slash in a name as %2F. /api lists the routes."),
+            RouteEndpoint route when !TokenGuard.IsRead(http.Request.Method)
+                && routes.GetOrAdd(route, InputsOf, http)?.Ignored(http.Request) is { } error =>
+                NodeJson.WriteErrorAsync(http, StatusCodes.Status400BadRequest, $"{error} Nothing was done."),
+            _ => next(http),
+        });
+    }
+
+    /// <returns>Null for an application's own route, which may read inputs that it does not declare, and for webhooks, whose senders add their own.</returns>
+    private static Inputs? InputsOf(RouteEndpoint route, HttpContext http)
+    {
+        if (route.Metadata.GetMetadata<RouteDescription>() is { } described)
+        {
+            if (described.Capability is not ("backups" or "cluster" or "crdts" or "distributed-data" or "documents" or "faults" or "quorum"
+                or "recipes" or "registers" or "replicas" or "requests" or "transactions"))
+            {
+                return null;
+            }
+
+            var fields = described.Body is { } body && body != RouteDescription.Bytes ? NodeJson.Answers.GetTypeInfo(body).Properties : [];
+            return new Inputs(described.Inputs, [.. fields.Select(field => field.Name)], TakesBody: described.Body is not null);
+        }
+
+        if (http.Request.Path.StartsWithSegments(TokenGuard.WebhookPath, StringComparison.OrdinalIgnoreCase))
+            return null;
+        var operation = http.RequestServices.GetRequiredService<EndpointDataSource>().Endpoints
+            .Select(each => each.Metadata.GetMetadata<WrittenDescription>()?.Read()["paths"]![OpenApiDocument.PathOf(route)]?[http.Request.Method.ToLowerInvariant()])
+            .OfType<JsonObject>().FirstOrDefault();
+        var declared = (operation?["parameters"]?.AsArray() ?? []).Where(input => (string?)input!["in"] is "query" or "header")
+            .Select(input => new RouteInput((string)input!["name"]!, "", IsHeader: (string?)input["in"] is "header"));
+        var written = operation?["requestBody"]?["content"]?["application/json"]?["schema"]?["properties"]?.AsObject() ?? [];
+        return operation is null ? null : new Inputs([.. declared], [.. written.Select(field => field.Key)], TakesBody: true);
+    }
+
+    private static string Plain(string name) => string.Concat(name.Where(char.IsLetterOrDigit)).ToLowerInvariant();
+
+    private sealed record Inputs(IReadOnlyList<RouteInput> Declared, string[] BodyFields, bool TakesBody)
+    {
+        private string Supported => Declared.Count == 0
+            ? "It takes no parameters or conditions."
+            : $"It takes {string.Join(", ", Declared.Select(input => input.IsHeader ? $"the header {input.Name}" : $"?{input.Name}"))}.";
+
+        public string? Ignored(HttpRequest request)
+        {
+            foreach (var header in Conditions)
+            {
+                if (request.Headers.ContainsKey(header) && !Declares(header, isHeader: true))
+                    return $"This route does not support the header {header}. {Supported}";
+            }
+
+            return !TakesBody && request.ContentLength > LongestEmptyBody ? $"This route takes no body. {Supported}"
+                : request.QueryString.HasValue ? request.Query.Keys.Select(IgnoredParameter).FirstOrDefault(error => error is not null)
+                : null;
+        }
+
+        private string? IgnoredParameter(string name) => Declares(name, isHeader: false) ? null
+            : Array.Find(BodyFields, field => string.Equals(Plain(field), Plain(name), StringComparison.Ordinal)) is { } field
+                ? $"Send '{field}' in the JSON body, not in the query."
+            : Meaningful.Contains(Plain(name)) ? $"This route does not support the parameter '{name}'. {Supported}"
+            : null;
+
+        private bool Declares(string name, bool isHeader) =>
+            Declared.Any(input => input.IsHeader == isHeader && string.Equals(input.Name, name, StringComparison.OrdinalIgnoreCase));
+    }
+}

@@ -1,0 +1,38 @@
+using ActorDist.Client;
+using ActorDist.Testbed.Clients;
+using Xunit;
+
+namespace ActorDist.SystemTests.MainJob;
+
+[Collection(nameof(ThreeNodes))]
+public sealed class IgnoredArgumentsSpec(ThreeNodes cluster) : ClusterTest(cluster)
+{
+    [Theory]
+    [InlineData("PUT", "v1/quorum/lww/ignored", "", "If-None-Match", "If-None-Match")]
+    [InlineData("PUT", "v1/registers/ignored", "?if-version=99", null, "the header If-Match")]
+    [InlineData("PUT", "v1/registers/ignored", "?cas=99", null, "'cas'")]
+    [InlineData("PUT", "v1/registers/ignored", "?prevExist=true", null, "'prevExist'")]
+    [InlineData("PUT", "v1/registers/ignored", "?TTL=5", null, "'TTL'")]
+    [InlineData("PUT", "v1/registers/ignored", "", "If-Unmodified-Since", "If-Unmodified-Since")]
+    [InlineData("POST", "v1/registers/ignored", "/increment?delta=-5", null, "JSON body")]
+    [InlineData("PUT", "v1/crdts/pncounter/ignored", "", "If-Match", "If-Match")]
+    [InlineData("DELETE", "v1.0/acme/groups/ignored", "?dry_run=true", null, "'dry_run'")]
+    public async Task Should_reject_a_write_whose_condition_or_argument_would_be_ignored(string method, string path, string rest, string? header, string error)
+    {
+        var reply = await SendAsync(method, path + rest, header);
+
+        Assert.Equal(400, reply.Status);
+        Assert.Contains(error, reply.Error);
+        Assert.Equal(404, (await SendAsync("GET", path)).Status);
+    }
+
+    [Fact]
+    public async Task Should_accept_harmless_parameters_and_explain_an_unescaped_slash()
+    {
+        Assert.Equal(204, (await SendAsync("PUT", "v1/registers/harmless?source=script&_=17&trace-id=a")).Status);
+        Assert.Contains("%2F", (await SendAsync("GET", "v1/registers/job/001/watch")).Error);
+    }
+
+    private Task<Reply> SendAsync(string method, string route, string? header = null) => NodeHttp.SendAsync(
+        new HttpMethod(method), new Uri(Cluster.Nodes[0].Spec.Http, route), body: null, RealCluster.Deadline, Cancellation, header is null ? [] : [(header, "*")]);
+}
