@@ -168,8 +168,11 @@ internal sealed class CrdtClient(
         await catalogue.RequireRoomAsync(name, settings.MaxKeys, cancellation);
         if (!await MayAskAsync(level, cancellation))
             return NotJoined;
+        // Most deltas of our types take effect only together with earlier ones: a text edit waits for its predecessors, and a removal
+        // omits what an earlier update has removed. A replica that lacks those would confirm an update that it cannot show.
+        var sendsState = type.Family == CrdtFamily.State && (act is not "add" || type.Name is "rw-set" or "dag");
         var answer = await AskAsync(_replicas.UpdateAsync(
-            type.KeyOf(name.Name, part), state => change(state ?? type.Empty(_cluster.SelfUniqueAddress)), level, cancellation));
+            type.KeyOf(name.Name, part), state => change(state ?? type.Empty(_cluster.SelfUniqueAddress)), level, cancellation, sendsState));
         switch (answer)
         {
             case UpdateSuccess:

@@ -25,7 +25,7 @@ internal sealed class CrdtReplicator(ActorSystem system, TimeSpan timeout)
 
     /// <summary>Updates a key. <paramref name="modify"/> gets null if the key is new.</summary>
     public async Task<object> UpdateAsync(
-        string id, Func<IReplicatedData?, IReplicatedData> modify, CrdtLevel level, CancellationToken cancellation)
+        string id, Func<IReplicatedData?, IReplicatedData> modify, CrdtLevel level, CancellationToken cancellation, bool sendsState = false)
     {
         var key = new ReplicatorKey(id);
         if (level == CrdtLevel.Local)
@@ -42,7 +42,7 @@ internal sealed class CrdtReplicator(ActorSystem system, TimeSpan timeout)
         IReplicatedData Modify(IReplicatedData? state)
         {
             var next = modify(state);
-            applied.SetResult(next is IDeltaReplicatedData { Delta: { } delta and not IRequireCausualDeliveryOfDeltas } ? delta : null);
+            applied.SetResult(!sendsState && next is IDeltaReplicatedData { Delta: { } delta and not IRequireCausualDeliveryOfDeltas } ? delta : null);
             return next;
         }
     }

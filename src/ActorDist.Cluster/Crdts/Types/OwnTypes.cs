@@ -205,8 +205,8 @@ internal static class OwnTypes
         ["inc", "dec", "add", "remove", "set", "enable", "disable"],
         (state, origin, change, _) => change.Act switch
         {
-            "inc" => state.Increment(origin, change.Signed, change.Names),
-            "dec" => state.Increment(origin, checked(-change.Signed), change.Names),
+            "inc" => Count(state, origin, change.Signed, change.Names),
+            "dec" => Count(state, origin, checked(-change.Signed), change.Names),
             "add" => state.Add(origin, Element(change), change.Names),
             "set" => state.Set(origin, change.Need(change.Value, "value"), change.Names),
             "enable" => state.Enable(origin, change.Names),
@@ -237,6 +237,17 @@ internal static class OwnTypes
             _ => state.Transfer(origin, NodeOf(change, on), change.Amount),
         };
         return delta?.Merge(state);
+    }
+
+    /// <summary>
+    /// A counter's delta replaces only the node's previous total. A replica that missed that one would add an older total to the new one
+    /// until the next gossip, so a small map sends its whole state.
+    /// </summary>
+    private static ResetRemoveMap Count(ResetRemoveMap state, Origin origin, long by, string[] path)
+    {
+        const int SmallMap = 256;
+        var delta = state.Increment(origin, by, path);
+        return state.Store.Dots.Skip(SmallMap).Any() ? delta : state.Merge(delta);
     }
 
     private static string Element(CrdtChange change) => change.Need(change.Element, "element");
