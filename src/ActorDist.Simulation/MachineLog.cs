@@ -11,6 +11,8 @@ internal sealed class MachineLog(string folder) : TextWriter
     private readonly StreamWriter _file = new(Path.Combine(folder, FileName)) { AutoFlush = true };
     private readonly StringBuilder _line = new();
     private readonly Dictionary<string, string> _lastLines = new(StringComparer.Ordinal);
+    private TimeSpan _origin;
+    private Action<string, string>? _logged;
 
     public override Encoding Encoding => Encoding.UTF8;
 
@@ -26,6 +28,13 @@ internal sealed class MachineLog(string folder) : TextWriter
         return log;
     }
 
+    /// <summary>Empties the file, counts its times from now, and passes each further line with its machine to a listener.</summary>
+    public void Restart(Action<string, string> logged)
+    {
+        _file.BaseStream.SetLength(0);
+        (_origin, _logged) = (Scheduler.Now, logged);
+    }
+
     public string LastLineOf(string machine) => _lastLines.GetValueOrDefault(machine, "");
 
     public override void Write(char value)
@@ -38,8 +47,9 @@ internal sealed class MachineLog(string folder) : TextWriter
 
         var machine = Scheduler.Steps == 0 ? "simulator" : Machine.Current.Name;
         _lastLines[machine] = _line.ToString();
-        _file.WriteLine($"{Scheduler.Now.TotalSeconds,8:0.000} {machine} {_line}");
+        _file.WriteLine($"{(Scheduler.Now - _origin).TotalSeconds,8:0.000} {machine} {_line}");
         _line.Clear();
+        _logged?.Invoke(machine, _lastLines[machine]);
     }
 
     /// <summary>Blocks for ever, as programs often call Console.ReadLine to keep running.</summary>

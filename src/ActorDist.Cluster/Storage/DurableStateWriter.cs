@@ -1,3 +1,4 @@
+using ActorDist.Core;
 using Akka.DistributedData.Durable;
 
 namespace ActorDist.Cluster.Storage;
@@ -11,7 +12,8 @@ namespace ActorDist.Cluster.Storage;
 internal sealed class DurableStateWriter(DurableStates states, GossipPace pace)
 {
     /// <summary>Below so many bytes a whole state costs little more than a delta, which has its record too.</summary>
-    private const int SmallState = 2048;
+    /// <remarks>Only the simulator changes it.</remarks>
+    internal static int SmallState { get; set; } = 2048;
 
     private readonly Dictionary<string, Written> _large = new(StringComparer.Ordinal);
 
@@ -56,6 +58,7 @@ internal sealed class DurableStateWriter(DurableStates states, GossipPace pace)
         var delta = states.Serialize(new DurableDataEnvelope(growth.Delta));
         if (written.Deltas + delta.Length > written.Whole)
             return false;
+        BranchProbe.Reached(RareBranch.CrdtDeltaStored);
         states.Put(batch, key, written.Next, delta);
         written.Add(data, delta.Length);
         pace.Changed(key, written.Whole);

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Security.Cryptography;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Registers.GivingWay;
+using ActorDist.Core;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Registers;
@@ -103,6 +104,7 @@ internal sealed class TransactionLocks(ConsensusClient registers, Settlements se
     /// <summary>Ends a transaction in its coordinator's place, as far as its registers answer.</summary>
     public async Task EndAsync(TransactionLock transaction)
     {
+        BranchProbe.Reached(RareBranch.AbandonedTransactionEnded);
         var votes = await StepAllAsync(StepKind.Deny, transaction);
         if (Array.TrueForAll(votes, vote => vote?.Kind == VoteKind.Voted))
         {

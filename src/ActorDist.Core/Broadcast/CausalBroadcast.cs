@@ -329,6 +329,7 @@ public sealed class CausalBroadcast
         // Without what was compacted here it would be a step back: then the other one is in want, and will ask.
         if (Delivered.Descends(snapshot.Delivered) || !snapshot.Delivered.Descends(_floor))
             return;
+        BranchProbe.Reached(RareBranch.OperationSnapshotInstalled);
         _type.Install(snapshot.State.Span);
         (Delivered, _floor) = (snapshot.Delivered, snapshot.Delivered);
         _log = [.. _log.Where(operation => !snapshot.Delivered.Contains(operation.Dot))];

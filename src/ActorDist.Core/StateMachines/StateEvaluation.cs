@@ -235,6 +235,7 @@ public sealed class StateEvaluation
 
         var oldest = Math.Max(_operations.FindIndex(CanBeForgotten), 0);
         _forgotten = Math.Max(_forgotten, _operations[oldest].Version);
+        BranchProbe.Reached(RareBranch.RegisterForgotOperation);
         _operations.RemoveAt(oldest);
 
         static bool CanBeForgotten(OperationRecord operation) => !operation.IsKeyed && !operation.IsReleaseMark;

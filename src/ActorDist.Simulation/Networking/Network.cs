@@ -41,4 +41,7 @@ internal static class Network
     }
 
     public static void CloseSockets(SimulatedProcess process) => Sockets.FindAll(socket => socket.Owner == process).ForEach(socket => socket.Close());
+
+    /// <summary>Resets a machine's open connections, and returns their number.</summary>
+    public static int ResetConnections(Machine machine) => Sockets.Count(socket => socket.Owner.Machine == machine && socket.Reset());
 }

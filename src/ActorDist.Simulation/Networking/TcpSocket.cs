@@ -111,7 +111,7 @@ internal sealed class TcpSocket
 
     public void EndReceiving()
     {
-        _receiveEnded = true;
+        _receiveEnded |= Error == Errno.None;
         Notify();
     }
 
@@ -145,6 +145,16 @@ internal sealed class TcpSocket
 
         if (_closed && _unsent.Count == 0)
             Network.Sockets.Remove(this);
+    }
+
+    /// <summary>Breaks an open connection at both ends and drops the data in flight. Returns whether it was open.</summary>
+    public bool Reset()
+    {
+        if (Peer is null || _closed || Error != Errno.None)
+            return false;
+        Fail(Errno.ConnectionReset);
+        Peer.Fail(Errno.ConnectionReset);
+        return true;
     }
 
     private void SendSyn(int port, int attempt)
@@ -187,7 +197,7 @@ internal sealed class TcpSocket
         Trace.Packet(Peer!.Local.Port, Local.Port, bytes);
         if (_closed)
             SendReset();
-        else
+        else if (Error == Errno.None)
             _received.Enqueue(bytes);
         Notify();
     }

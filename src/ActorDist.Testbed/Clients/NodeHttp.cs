@@ -48,7 +48,7 @@ internal static class NodeHttp
                 request.Headers.TryAddWithoutValidation(name, value);
         }
 
-        return await Shared.SendAsync(LabCredentials.Authorize(request), patience, cancellation);
+        return await Shared.SendAsync(LabCredentials.Authorize(RequestTrail.Note(request)), patience, cancellation);
     }
 
     /// <summary>Opens a stream.</summary>

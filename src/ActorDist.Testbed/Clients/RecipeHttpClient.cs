@@ -75,6 +75,6 @@ internal sealed class RecipeHttpClient(Uri node, TimeSpan? patience = null, Sing
     private async Task<Reply> SendAsync(HttpMethod method, string route, HttpContent? body, CancellationToken cancellation)
     {
         using var request = new HttpRequestMessage(method, new Uri(node, $"v1/recipes/{route}")) { Content = body };
-        return await (http ?? NodeHttp.Shared).SendAsync(LabCredentials.Authorize(request), patience ?? Longest, cancellation);
+        return await (http ?? NodeHttp.Shared).SendAsync(LabCredentials.Authorize(RequestTrail.Note(request)), patience ?? Longest, cancellation);
     }
 }

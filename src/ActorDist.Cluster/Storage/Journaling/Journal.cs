@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Runtime.ExceptionServices;
+using ActorDist.Core;
 
 namespace ActorDist.Cluster.Storage.Journaling;
 
@@ -70,6 +71,7 @@ internal sealed class Journal
 
         if (remains.After(db.Sequence).ToList() is [.., var last] records)
         {
+            BranchProbe.Reached(RareBranch.JournalReplayed);
             var writes = records.SelectMany(record => JournalFormat.WritesOf(record, familyOf));
             WriteUpTo(db, [.. writes.Reverse().DistinctBy(write => (write.Family, Convert.ToBase64String(write.Key.Span)))], last.Sequence);
         }
@@ -204,6 +206,7 @@ internal sealed class Journal
     private void ChangeSegments()
     {
         _settling.GetAwaiter().GetResult();
+        BranchProbe.Reached(RareBranch.JournalSwitched);
         var (full, sequence) = (_current, _sequence);
         lock (_readGate)
             _current = 1 - full;

@@ -3,7 +3,8 @@ namespace ActorDist.Cluster.Storage.Journaling;
 /// <summary>One lap through a journal file, in memory: its bytes as they are there, and the last write of each key among them.</summary>
 internal sealed class Segment
 {
-    private const int Size = 4 * 1024 * 1024;
+    /// <summary>Must exceed the largest record. Only the simulator changes it.</summary>
+    internal static int Size { get; set; } = 4 * 1024 * 1024;
 
     private readonly byte[] _bytes = GC.AllocateUninitializedArray<byte>(Size);
     private readonly Dictionary<IColumnFamily, LatestWrites> _families = [];

@@ -62,6 +62,7 @@ internal sealed class HintedHandOff(
             if (handed.Refused.Contains(key) || store.Load(from, key, out _) is not { } hint || hint.Object.Digest != sent.Digest)
                 continue;
             copies.Remove(from, key);
+            BranchProbe.Reached(RareBranch.HintDelivered);
             HandedOff++;
             port.Notice(QuorumNoticeKind.HintDelivered, key, from);
         }
@@ -129,6 +130,7 @@ internal sealed class HintedHandOff(
     private void Reassign(ReplicaId target)
     {
         _underWay.Remove(target);
+        BranchProbe.Reached(RareBranch.HintReassigned);
         foreach (var (key, record) in NextPage(target, out _))
             builder.Move(target, key, record);
         LookSoon();

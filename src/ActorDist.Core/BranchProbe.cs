@@ -1,0 +1,28 @@
+namespace ActorDist.Core;
+
+/// <summary>Marks rare branches, so that a simulation can report those that it never reached. It does not affect behaviour.</summary>
+internal static class BranchProbe
+{
+    /// <summary>Only the simulator sets this.</summary>
+    public static Action<RareBranch>? Listener { get; set; }
+
+    public static void Reached(RareBranch branch) => Listener?.Invoke(branch);
+}
+
+internal enum RareBranch
+{
+    ProposerBackedOff,
+    RegisterForgotOperation,
+    TombstoneCollected,
+    RegisterRepaired,
+    AbandonedTransactionEnded,
+    HintDelivered,
+    HintReassigned,
+    OperationSnapshotInstalled,
+    CrdtDeltaStored,
+    JournalSwitched,
+    JournalReplayed,
+    LedgerDroppedEntry,
+    LedgerReserved,
+    RequestMovedToAnotherGroup,
+}

@@ -1,0 +1,16 @@
+namespace ActorDist.Testbed.Clients;
+
+/// <summary>Collects the HTTP requests behind one operation of a history, so that a failure can name its nodes and keys.</summary>
+internal static class RequestTrail
+{
+    private static readonly AsyncLocal<Action<HttpRequestMessage>?> Current = new();
+
+    /// <summary>Applies to the rest of the calling async method.</summary>
+    public static void Follow(Action<HttpRequestMessage> sent) => Current.Value = sent;
+
+    public static HttpRequestMessage Note(HttpRequestMessage request)
+    {
+        Current.Value?.Invoke(request);
+        return request;
+    }
+}
