@@ -5,7 +5,7 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.SimulationHost;
 
 /// <summary>Takes backups, keeps the latest one away from the cluster, and restores it.</summary>
-internal sealed class BackupOperator(IReadOnlyList<SimulatedNode> nodes, Operator @operator, RunRecorder run)
+internal sealed class BackupOperator(RunRecorder run)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(120);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(2);
@@ -15,12 +15,15 @@ internal sealed class BackupOperator(IReadOnlyList<SimulatedNode> nodes, Operato
     /// <summary>When the latest backup began, on the run's clock.</summary>
     public long? Began { get; private set; }
 
+    /// <summary>Whether every replica took part in it.</summary>
+    public bool IsComplete { get; private set; }
+
     /// <summary>Returns the effect, or null if no attempt succeeded.</summary>
     public Task<string?> SaveAsync(SimulatedNode node) => RetryAsync(async () =>
     {
         var (began, file) = (run.Now, new MemoryStream());
         var report = await node.CallAsync((IBackups backups) => backups.SaveAsync(file, progress: null, CancellationToken.None));
-        (Began, _file) = (began, file.ToArray());
+        (Began, _file, IsComplete) = (began, file.ToArray(), report.Missing.Count == 0);
         return $"saved {report.Registers} registers, {report.Objects} objects and {report.Replicated} CRDTs";
     });
 
@@ -30,20 +33,6 @@ internal sealed class BackupOperator(IReadOnlyList<SimulatedNode> nodes, Operato
         var report = await node.CallAsync((IBackups backups) => backups.RestoreAsync(new MemoryStream(_file!), options, progress: null, CancellationToken.None));
         return $"restored {report.Restored} entries and kept {report.Kept}";
     });
-
-    /// <summary>Destroys every disk, and follows the runbook for a lost cluster. Returns whether the restore succeeded.</summary>
-    public async Task<bool> RebuildAsync()
-    {
-        foreach (var machine in nodes.Select(node => node.Machine))
-        {
-            machine.LosePower();
-            machine.Disk.Wipe();
-        }
-
-        await @operator.RequireHealthyAsync();
-        return await RestoreAsync(nodes[0], new RestoreOptions { DryRun = true }) is not null
-            && await RestoreAsync(nodes[^1], new RestoreOptions()) is not null;
-    }
 
     private static async Task<string?> RetryAsync(Func<Task<string>> attempt)
     {

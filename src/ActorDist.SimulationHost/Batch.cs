@@ -13,15 +13,15 @@ internal static class Batch
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    public static async Task<ClusterOutcome> RunAsync(ClusterPlan first, string folder, MachineLog log)
+    /// <summary>Returns the last outcome, and adds the others to <paramref name="earlier"/>.</summary>
+    public static async Task<ClusterOutcome> RunAsync(ClusterPlan first, string folder, MachineLog log, List<ClusterOutcome> earlier)
     {
-        List<ClusterOutcome> earlier = [];
         for (var plan = first; ; plan = first.Then[earlier.Count - 1])
         {
             var isLast = earlier.Count == first.Then.Count;
-            var outcome = await RunAsync(() => new Scenario(plan, folder, log, earlier.Count * PortsPerPlan).RunAsync(reportIfHeld: isLast));
+            var outcome = await RunAsync(() => new Scenario(plan, folder, log, earlier.Count * PortsPerPlan).RunAsync(reportIfHeld: first.Then.Count == 0));
             if (isLast || outcome.Verdict != Verdict.Held)
-                return outcome with { Earlier = earlier };
+                return outcome;
             earlier.Add(outcome);
         }
     }

@@ -1,3 +1,5 @@
+using System.Diagnostics;
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using ActorDist.Lab.Demo;
 using ActorDist.Lab.Simulation.WholeNode;
@@ -47,20 +49,36 @@ internal static class Launcher
             return Reject($"'{plan.Mutant}' is not a mutant. Choose one of: {string.Join(", ", mutants)}");
 
         var (exitCode, error) = await runtime.RunAsync(
-            plan.Seed, folder, [typeof(Launcher).Assembly.Location, folder], configure: null, CancellationToken.None);
+            plan.Seed, folder, [typeof(Launcher).Assembly.Location, folder], Tune, CancellationToken.None);
         await Console.Error.WriteAsync(error);
         return exitCode;
     }
+
+    /// <summary>These settings save CPU time and leave the trace as it is. Their numbers are hexadecimal.</summary>
+    private static void Tune(ProcessStartInfo start)
+    {
+        const int BatchPolicy = 3;
+        // By default, optimization waits until no new method has run for a while, and a simulation keeps reaching new ones.
+        start.Environment.TryAdd("DOTNET_TC_CallCountingDelayMs", "0");
+        start.Environment["DOTNET_TC_CallCountThreshold"] = "1000";
+        start.Environment["DOTNET_GCgen0size"] = Environment.GetEnvironmentVariable("DOTNET_GCgen0size") ?? "2000000";
+        // The child inherits the policy. Without it, each woken thread preempts the one that is about to sleep. A refusal costs only speed.
+        _ = SetScheduler(pid: 0, BatchPolicy, priority: [0]);
+    }
+
+    [DllImport("libc", EntryPoint = "sched_setscheduler")]
+    private static extern int SetScheduler(int pid, int policy, int[] priority);
 
     private static void Simulate(string folder)
     {
         StartupHook.Initialize();
         var (plan, log) = (ReadPlan(folder), MachineLog.Capture(folder));
         ClusterOutcome? outcome = null;
-        var failure = Simulator.Run(plan.Seed, async () => outcome = await Batch.RunAsync(plan, folder, log));
+        List<ClusterOutcome> earlier = [];
+        var failure = Simulator.Run(plan.Seed, async () => outcome = await Batch.RunAsync(plan, folder, log, earlier));
         if (failure is not null && outcome?.Verdict != Verdict.Violated)
-            outcome = new ClusterOutcome(plan.Seed, Verdict.Unknown, $"simulator: {failure}");
-        File.WriteAllText(Path.Combine(folder, ClusterOutcome.OutcomeFile), JsonSerializer.Serialize(outcome, ClusterPlan.Json));
+            outcome = new ClusterOutcome(plan.Then.Prepend(plan).ElementAt(earlier.Count).Seed, Verdict.Unknown, $"simulator: {failure}");
+        File.WriteAllText(Path.Combine(folder, ClusterOutcome.OutcomeFile), JsonSerializer.Serialize(outcome! with { Earlier = earlier }, ClusterPlan.Json));
         SaveCoverage();
         Simulator.Exit(0);
     }

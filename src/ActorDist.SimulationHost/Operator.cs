@@ -8,7 +8,7 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.SimulationHost;
 
 /// <summary>Watches the cluster and changes its replica set through the HTTP API.</summary>
-internal sealed class Operator(IReadOnlyList<SimulatedNode> nodes, MachineLog log)
+internal sealed class Operator(IReadOnlyList<SimulatedNode> all, MachineLog log)
 {
     /// <summary>How long a cluster without faults may take to serve again.</summary>
     public static readonly TimeSpan RecoveryTimeout = TimeSpan.FromSeconds(180);
@@ -42,7 +42,7 @@ internal sealed class Operator(IReadOnlyList<SimulatedNode> nodes, MachineLog lo
 
     private async Task<(Reply Reply, string Text)> SendAsync(object change)
     {
-        var node = nodes.Shuffle().OrderBy(each => !each.Machine.IsRunning).First();
+        var node = all.Shuffle().OrderBy(each => !each.Machine.IsRunning).First();
         var reply = await NodeHttp.SendAsync(
             HttpMethod.Post, new Uri(node.Spec.Http, "v1/replicas"), NodeHttp.Json(change), RequestTimeout, CancellationToken.None);
         var text = $"{node.Name} answered {JsonSerializer.Serialize(change, NodeHttp.Format)}: {(reply.IsDone ? "done" : reply.Error)}";
@@ -52,6 +52,7 @@ internal sealed class Operator(IReadOnlyList<SimulatedNode> nodes, MachineLog lo
 
     private async Task<string?> RepairOnceAsync(bool addReplicas)
     {
+        var nodes = all.Where(node => node.IsInService).ToList();
         if (nodes.FirstOrDefault(node => !node.Machine.IsRunning) is { } ended)
             return $"{ended.Name} is not running. Its log ends with: {log.LastLineOf(ended.Name)}";
         try
@@ -70,8 +71,10 @@ internal sealed class Operator(IReadOnlyList<SimulatedNode> nodes, MachineLog lo
             var view = await nodes[0].Client.ReplicasAsync(CancellationToken.None);
             if (view.Joint)
                 return await ChangeReplicasAsync(new { Cancel = true });
-            string[] missing = [.. view.Reports.Where(report => !report.IsMember).Select(report => report.Node)];
-            return missing.Length > 0 ? await ChangeReplicasAsync(new { Add = missing, Remove = missing.Intersect(view.Replicas, StringComparer.Ordinal) })
+            var spares = all.Where(node => node.IsSpare).Select(node => node.Name).ToList();
+            string[] missing = [.. view.Reports.Where(report => !report.IsMember).Select(report => report.Node).Except(spares, StringComparer.Ordinal)];
+            string[] surplus = [.. missing.Concat(spares).Intersect(view.Replicas, StringComparer.Ordinal)];
+            return missing.Length + surplus.Length > 0 ? await ChangeReplicasAsync(new { Add = missing, Remove = surplus })
                 : view.Reports.Count < nodes.Count ? $"only {view.Reports.Count} replicas answer"
                 : null;
         }

@@ -1,3 +1,5 @@
+using System.Text.Json;
+using ActorDist.Core;
 using ActorDist.Lab.Cloud;
 using ActorDist.Lab.Demo;
 using ActorDist.Lab.Runs;
@@ -6,6 +8,8 @@ using ActorDist.Lab.Soak;
 using ActorDist.Lab.Soak.Workloads;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Scheduling;
+using ActorDist.SimulationHost.Checks;
+using ActorDist.SimulationHost.Faults;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using Checked = ActorDist.Verification.Judgements.Verdict;
@@ -13,15 +17,14 @@ using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
 
 namespace ActorDist.SimulationHost;
 
-/// <summary>One run: bootstrap, the soak's workloads under the plan's faults, recovery, final reads and the checkers.</summary>
+/// <summary>One run: bootstrap, the soak's workloads under the plan's faults, and the checks that need simulated machines.</summary>
 internal sealed class Scenario
 {
     private const string Claim = "No acknowledged operation is lost, repeated or reordered, and the cluster serves again after the faults end.";
 
-    private static readonly TimeSpan RecoveryTimeout = Operator.RecoveryTimeout;
     private static readonly TimeSpan BootstrapTimeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
-    private static readonly TimeSpan ObserveInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ObserveInterval = TimeSpan.FromSeconds(2);
 
     private readonly RunRecorder _run = new(new DemoTimeline(silent: true));
     private readonly ClusterHome _home = new(Machine.Current.Disk.Root);
@@ -31,25 +34,41 @@ internal sealed class Scenario
     private readonly List<SimulatedNode> _nodes;
     private readonly Operator _operator;
     private readonly BackupOperator _backups;
+    private readonly NodeMonitor _monitor;
+    private readonly FaultInjector _faults;
+    private readonly WorkloadPlace _place;
+    private readonly DiskAudit _disks;
+    private readonly WorkloadRun _runner;
     private readonly List<(string Name, ISoakWorkload Clients)> _workloads;
+    private readonly Dictionary<RareBranch, int> _probes = Enum.GetValues<RareBranch>().ToDictionary(branch => branch, _ => 0);
+    private List<WorkloadResult>? _results;
+    private Verification.Judgements.Judgement? _worst;
 
     public Scenario(ClusterPlan plan, string folder, MachineLog log, int portOffset)
     {
-        (_plan, _folder) = (plan, folder);
+        (_plan, _folder, _monitor) = (plan, folder, new NodeMonitor(_run));
+        log.Restart(_monitor.Logged);
+        BranchProbe.Listener = branch => _probes[branch]++;
+        TinyLimits.ApplyShared(plan.TinyLimit);
         var cluster = ClusterSpec.Of(plan.Nodes, plan.Profile, freePorts: false, plan.Settings);
         var nodes = cluster.Nodes.Select(node => node with { HttpPort = node.HttpPort + portOffset, Http2Port = node.Http2Port + portOffset });
         // The workloads take their addresses from a cluster home. Nothing is started through it.
         _home.Save(cluster with { Nodes = [.. nodes], Cloud = new CloudSpec(CloudSpec.DefaultPort + portOffset, CloudSpec.UsualBuildTime) });
-        _nodes = [.. _home.Spec.Nodes.Select(node => new SimulatedNode(node, _home.Spec, plan))];
+        _nodes = [.. _home.Spec.Nodes.Select(node => new SimulatedNode(node, _home.Spec, plan, _monitor, log))];
         _operator = new Operator(_nodes, log);
-        _backups = new BackupOperator(_nodes, _operator, _run);
-        var place = new WorkloadPlace(_home.Nodes, _home.Cloud, _run, "", plan.Seed)
+        _backups = new BackupOperator(_run);
+        _place = new WorkloadPlace(_home.Nodes, _home.Cloud, _run, "", plan.Seed)
         {
-            Think = plan.Think is { } seconds ? TimeSpan.FromSeconds(seconds) : null,
+            Pace = usual => _faults!.Pause(usual),
+            Faults = new FaultWindows(() => _run.Now) { Replicas = plan.Replicas, ClocksAgreeUntil = long.MaxValue },
+            RegisterClients = plan.RegisterClients,
             HotKeys = plan.HotKeys,
             RetryFor = plan.ShortRetention ? LeakCheck.RetryFor : WorkloadPlace.Convergence,
         };
-        _workloads = [.. plan.Workloads.Select(name => (name, SoakWorkloads.All[name](place with { Name = name })))];
+        _faults = new FaultInjector(plan, _nodes, _operator, _backups, _place);
+        _disks = new DiskAudit(_place, _nodes);
+        _workloads = [.. SoakWorkloads.Create(plan.Workloads, _place), (DiskAudit.Name, _disks)];
+        _runner = new WorkloadRun(_faults, _workloads, _run, Console.WriteLine);
     }
 
     public async Task<ClusterOutcome> RunAsync(bool reportIfHeld)
@@ -58,23 +77,49 @@ internal sealed class Scenario
         var cloud = new Machine(CloudSpec.Name);
         cloud.Start(RunCloudAsync);
         var exercise = ExerciseAsync();
+        var alarm = Polling.UntilAsync(_ => Task.FromResult(EarlyViolation() is not null), TimeSpan.MaxValue, Interval, CancellationToken.None);
         // Supervisors and observers end only by throwing.
-        await await Task.WhenAny([exercise, .. _nodes.Select(node => node.SuperviseAsync()), .. _nodes.Select(ObserveAsync)]);
-        var (problem, traceHash) = (await exercise, Trace.Hash);
+        await await Task.WhenAny([exercise, alarm, .. _nodes.Select(node => node.SuperviseAsync()), .. _nodes.Select(ObserveAsync)]);
+        var ((verdict, reason), traceHash) = (EarlyViolation() is { } early ? (Verdict.Violated, early) : await exercise, Trace.Hash);
 
-        _run.Phase(RunRecorder.Judging);
         _nodes.ForEach(node => node.HeldDown++);
         _nodes.ForEach(node => node.Machine.Kill());
         cloud.Kill();
-        var results = _workloads.ConvertAll(each => WorkloadResult.Of(each.Name, each.Clients, _run));
-        var (verdict, reason) = Decide(results, problem);
+        var results = _results ?? _runner.Judge();
+        var timeline = new FailureTimeline(_nodes, _run.Faults, results);
+        reason = reason is null ? null : timeline.InSeconds(reason);
+        if (reportIfHeld || verdict != Verdict.Held)
+            await File.WriteAllLinesAsync(Path.Combine(_folder, FailureTimeline.FileName), timeline.All);
+        ReleaseDisks(keep: verdict != Verdict.Held);
         return new ClusterOutcome(_plan.Seed, verdict, reason)
         {
             TraceHash = traceHash,
             Operations = results.Sum(each => each.Operations.Count),
             Faults = _run.Faults.Count(fault => fault.Evidence.Count > 0),
+            Probes = _probes.ToDictionary(each => JsonNamingPolicy.KebabCaseLower.ConvertName($"{each.Key}"), each => each.Value, StringComparer.Ordinal),
+            Timeline = verdict == Verdict.Held ? [] : [.. timeline.Around(_worst)],
             Report = reportIfHeld || verdict != Verdict.Held ? WriteReport(results, verdict, reason) : null,
         };
+    }
+
+    private string? EarlyViolation()
+    {
+        if (_monitor.Violation is not null || _workloads.Find(each => each.Clients.HasFailed) is not (var name, { } clients))
+            return _monitor.Violation;
+        _worst = clients.Judge().First();
+        return $"{name}: {_worst.Sentence}";
+    }
+
+    private void ReleaseDisks(bool keep)
+    {
+        var kept = Path.Combine(_folder, "disks");
+        if (Directory.Exists(kept))
+            Directory.Delete(kept, recursive: true);
+        foreach (var machine in _nodes.Where(_ => keep).Select(node => node.Machine))
+        {
+            machine.Disk.Remount();
+            Folders.Copy(machine.Disk.Root, Path.Combine(kept, machine.Name));
+        }
     }
 
     private string WriteReport(List<WorkloadResult> results, Verdict verdict, string? reason)
@@ -115,81 +160,53 @@ internal sealed class Scenario
         }
     }
 
-    /// <summary>Returns what kept the run from reaching its end, or null.</summary>
-    private async Task<(Verdict, string)?> ExerciseAsync()
+    private async Task<(Verdict Verdict, string? Reason)> ExerciseAsync()
     {
-        if (await _operator.RepairAsync(BootstrapTimeout, addReplicas: !_plan.GrowsFromOne) is { } notStarted)
-            return (Verdict.Unknown, $"bootstrap: {notStarted}");
+        // Spares join after the bootstrap, or they could become replicas.
+        var notStarted = await _operator.RepairAsync(BootstrapTimeout, addReplicas: !_plan.GrowsFromOne);
+        _nodes.ForEach(node => node.IsInService = true);
+        if ((notStarted ?? await _operator.RepairAsync(BootstrapTimeout, addReplicas: false)) is { } problem)
+            return (Verdict.Unknown, $"bootstrap: {problem}");
+
+        await _runner.RunAsync(CancellationToken.None);
+        _results = _runner.Judge();
+        _worst = new RunCoverage().Faults(_run.Faults)
+            .Apply(_results.SelectMany(each => each.Judgements, (each, judgement) => judgement with { Sentence = $"{each.Name}: {judgement.Sentence}" }));
         try
         {
-            await Task.WhenAll(_workloads.Select(each => each.Clients.StartAsync(CancellationToken.None))).WaitAsync(RecoveryTimeout);
-            using var stop = new CancellationTokenSource();
-            var working = Task.WhenAll(_workloads.Select(each => each.Clients.RunAsync(stop.Token)));
-
-            _run.Phase("faults");
-            await new FaultInjector(_nodes, _operator, _backups, _run).RunAsync(_plan);
-
-            _run.Phase("recovery");
-            var stuck = await _operator.RepairAsync(RecoveryTimeout) ?? await UnansweredAsync();
-            await stop.CancelAsync();
-            if (stuck is null)
-            {
-                await working.WaitAsync(RecoveryTimeout, CancellationToken.None);
-                // A node that was downed during the last fault may have learned of it only now.
-                stuck = await _operator.RepairAsync(RecoveryTimeout);
-            }
-
-            if (stuck is not null)
-                return (Verdict.Violated, $"liveness: {RecoveryTimeout.TotalSeconds:0} s after the last fault, {stuck}");
-
-            _run.Phase("final reads");
-            await Task.WhenAll(_workloads.Select(each => each.Clients.FinishAsync(CancellationToken.None))).WaitAsync(RecoveryTimeout, CancellationToken.None);
-            return (await ReplicaCheck.RunAsync(_nodes) ?? await CheckLeaksAsync() ?? await CheckBackupAsync()) is { } violation ? (Verdict.Violated, violation) : null;
+            return _worst.Verdict == Checked.Violated ? (Verdict.Violated, _worst.Sentence)
+                : _runner.Stuck is { } stuck ? (Verdict.Violated, $"liveness: {stuck}")
+                : _runner.Trouble is { } trouble ? (Verdict.Unknown, $"workloads: {trouble}")
+                : await CheckClusterAsync() is { } violation ? (Verdict.Violated, violation)
+                : _worst.Verdict == Checked.Held ? (Verdict.Held, null) : (Verdict.Unknown, _worst.Sentence);
         }
-        catch (Exception e) when (e is HttpRequestException or ClusterException or TimeoutException)
+        catch (Exception e) when (e is HttpRequestException or ClusterException)
         {
-            return (Verdict.Unknown, $"{_run.CurrentPhase}: the run could not finish: {e.Message}");
+            return (Verdict.Violated, $"liveness: in the {_run.CurrentPhase} check, {e.Message}");
         }
     }
 
-    private async Task<string?> CheckLeaksAsync()
+    /// <summary>The checks after the final reads. Returns the first violation, or null.</summary>
+    private async Task<string?> CheckClusterAsync()
     {
-        if (!_plan.ShortRetention)
-            return null;
-        _run.Phase("retention");
-        return await new LeakCheck(_nodes, _operator).RunAsync() is { } leak ? $"leak: {leak}" : null;
-    }
+        var (replicas, disaster) = (_nodes.FindAll(node => !node.IsSpare), new DisasterCheck(_nodes, _operator, _disks, _place));
+        (string Phase, bool Applies, Func<Task<string?>> Run)[] checks =
+        [
+            ("outage", _plan.Outage is not null, () => new OutageCheck(_plan.Outage!, _nodes, _disks, _run).RunAsync(_faults)),
+            ("replicas", true, () => ReplicaCheck.RunAsync(replicas)),
+            ("retention", _plan.ShortRetention, async () => await new LeakCheck(replicas, _faults).RunAsync() is { } leak ? $"leak: {leak}" : null),
+            ("recover", _plan.RecoverFrom is not null, () => disaster.RecoverAsync(_nodes[NodeSpec.NumberOf(_plan.RecoverFrom!) - 1])),
+            ("restore", _backups.Began is not null && _plan.Faults.Any(fault => fault.Nemesis.Name is "backup"),
+                () => disaster.RestoreAsync(_backups, _workloads.Select(each => each.Clients))),
+        ];
+        foreach (var check in checks.Where(each => each.Applies))
+        {
+            _run.Phase(check.Phase);
+            Console.WriteLine($"checking: {check.Phase}");
+            if (await check.Run() is { } violation)
+                return violation;
+        }
 
-    private async Task<string?> CheckBackupAsync()
-    {
-        if (_backups.Began is not { } began || !_plan.Faults.Any(fault => fault.Kind == ClusterFault.Backup))
-            return null;
-        _run.Phase("restore");
-        if (!await _backups.RebuildAsync())
-            return "restore: a healthy new cluster could not restore the backup. See nodes.log";
-        var violations = await Task.WhenAll(_workloads.Select(each => each.Clients.CheckRestoredAsync(began)));
-        return violations.OfType<string>().Select(violation => $"restore: {violation}").FirstOrDefault();
-    }
-
-    /// <summary>Waits until each kind of operation has succeeded again. Returns one that has not, or null.</summary>
-    private async Task<string?> UnansweredAsync()
-    {
-        var before = _workloads.SelectMany(each => each.Clients.Kinds, (each, kind) => (each.Name, each.Clients, Kind: kind, Count: each.Clients.AnsweredOf(kind))).ToList();
-        var unanswered = before.Where(each => each.Clients.AnsweredOf(each.Kind) == each.Count).Select(each => $"no {each.Kind} of {each.Name} has succeeded");
-        await Polling.UntilAsync(_ => Task.FromResult(!unanswered.Any()), RecoveryTimeout, Interval, CancellationToken.None);
-        return unanswered.FirstOrDefault();
-    }
-
-    private (Verdict Verdict, string? Reason) Decide(List<WorkloadResult> results, (Verdict, string)? problem)
-    {
-        var worst = new RunCoverage().Faults(_run.Faults)
-            .Apply(results.SelectMany(each => each.Judgements, (each, judgement) => judgement with { Sentence = $"{each.Name}: {judgement.Sentence}" }));
-        if (worst.Verdict == Checked.Violated)
-            return (Verdict.Violated, worst.Sentence);
-        if (_nodes.Find(node => node.Crash is not null) is { Crash: { } crash } crashed)
-            return (Verdict.Violated, $"crash: {crashed.Name} ended with an unhandled {crash.GetType().Name}: {crash.Message}");
-        if (problem is not null)
-            return problem.Value;
-        return worst.Verdict == Checked.Held ? (Verdict.Held, null) : (Verdict.Unknown, worst.Sentence);
+        return null;
     }
 }

@@ -1,8 +1,12 @@
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Storage;
 using ActorDist.Lab.Simulation.WholeNode;
 using ActorDist.Mutants;
 using ActorDist.Node.Configuration;
+using ActorDist.Node.Recovery;
 using ActorDist.Simulation;
+using ActorDist.SimulationHost.Checks;
+using ActorDist.SimulationHost.Faults;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using Microsoft.Extensions.DependencyInjection;
@@ -16,6 +20,9 @@ internal sealed class SimulatedNode
     /// <summary>Meters are static, so each node would report the measurements of all.</summary>
     public const string NoTelemetry = "actordist.telemetry.enabled=off";
 
+    /// <summary>Exit codes.</summary>
+    public const int Failed = 1, CannotStart = 2;
+
     private static readonly TimeSpan RestartInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(120);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
@@ -24,15 +31,20 @@ internal sealed class SimulatedNode
     private readonly Mutant _mutant;
     private readonly int? _tinyLimit;
     private readonly bool _hasRequests;
+    private readonly int _replicas;
+    private readonly Action<int> _exited;
+    private string _data = "data";
     private CancellationTokenSource? _terminate;
     private IServiceProvider? _services;
 
-    public SimulatedNode(NodeSpec spec, ClusterSpec cluster, ClusterPlan plan)
+    public SimulatedNode(NodeSpec spec, ClusterSpec cluster, ClusterPlan plan, NodeMonitor monitor, MachineLog log)
     {
-        (Spec, _tinyLimit) = (spec, plan.TinyLimit);
+        (Spec, _tinyLimit, _replicas) = (spec, plan.TinyLimit, plan.Replicas);
+        IsInService = !IsSpare;
+        _exited = code => monitor.Exited(this, code, log.LastLineOf(Name));
         _hasRequests = plan.Workloads.Contains("requests", StringComparer.Ordinal);
         Client = new NodeClient(spec.Http);
-        Machine = new Machine(spec.Name) { Crashed = OnCrash };
+        Machine = new Machine(spec.Name) { Crashed = exception => monitor.Crashed(this, exception) };
         // On real processes this mutant filters system calls. Here the disk plays its part.
         Machine.Disk.IgnoresSyncs = plan.Mutant is "syncs-ignored";
         _mutant = Mutant.All.FirstOrDefault(each => !Machine.Disk.IgnoresSyncs && string.Equals(each.Name, plan.Mutant, StringComparison.Ordinal))
@@ -45,7 +57,7 @@ internal sealed class SimulatedNode
             Http = spec.HttpPort,
             Http2 = spec.Http2Port,
             Pbm = spec.PbmPort,
-            Replicas = plan.GrowsFromOne ? 1 : plan.Nodes,
+            Replicas = plan.GrowsFromOne ? 1 : plan.Replicas,
             Seeds = [.. cluster.Seeds().Select(seed => seed.Address)],
             Profile = plan.Profile,
             Overrides =
@@ -70,20 +82,70 @@ internal sealed class SimulatedNode
     /// <summary>The trap of its latest process. Null if the plan sends no scaling requests.</summary>
     public RequestTrap? Trap { get; private set; }
 
-    /// <summary>The first unhandled exception of any of its processes.</summary>
-    public Exception? Crash { get; private set; }
+    public bool IsSpare => Spec.Number > _replicas;
+
+    /// <summary>Whether the operator wants it to run.</summary>
+    public bool IsInService { get; set; }
+
+    /// <summary>While this is set, no fault explains an exit.</summary>
+    public bool MustStayUp { get; set; }
+
+    public bool IsDamaged { get; set; }
+
+    public bool AwaitsRestore { get; set; }
+
+    public int Starts { get; private set; }
+
+    /// <summary>How often it has refused to start.</summary>
+    public int Refusals { get; private set; }
+
+    public string DataFolder => Path.Combine(Machine.Disk.Root, _data);
+
+    /// <summary>Shows only committed writes. Null unless the node is serving.</summary>
+    public INodeStorage? Storage => Machine.IsRunning ? _services?.GetRequiredService<INodeStorage>() : null;
 
     /// <summary>Runs until the simulation ends.</summary>
     public async Task SuperviseAsync()
     {
         for (; ; await Task.Delay(RestartInterval, CancellationToken.None))
+            StartIfDue();
+    }
+
+    public void StartIfDue()
+    {
+        if (Machine.IsRunning || HeldDown > 0 || !IsInService)
+            return;
+        Console.WriteLine($"starting {Name}");
+        (_terminate, _services, Starts) = (new CancellationTokenSource(), null, Starts + 1);
+        var options = AwaitsRestore ? _options with { Replicas = _replicas, Overrides = [.. _options.Overrides, "actordist.registers.await-restore=on"] } : _options;
+        Machine.Start(async () =>
         {
-            if (Machine.IsRunning || HeldDown > 0)
-                continue;
-            Console.WriteLine($"starting {Name}");
-            (_terminate, _services) = (new CancellationTokenSource(), null);
-            Machine.Start(() => Node.Hosting.NodeProcess.RunAsync(_options with { Data = Machine.Disk.Root }, Configure, _terminate.Token));
-        }
+            var code = await Node.Hosting.NodeProcess.RunAsync(options with { Data = DataFolder }, Configure, _terminate.Token);
+            // All simulated processes share Environment.ExitCode.
+            (Environment.ExitCode, Refusals) = (0, Refusals + (code == CannotStart ? 1 : 0));
+            _exited(code);
+        });
+    }
+
+    public void LoseDisk()
+    {
+        Machine.LosePower();
+        Machine.Disk.Wipe();
+        IsDamaged = false;
+    }
+
+    /// <summary>Runs <c>actordist recover</c> on the stopped node, which then uses the new directory. Returns whether that succeeded.</summary>
+    public async Task<bool> RecoverAsync()
+    {
+        const string Recovered = "recovered";
+        _services = null;
+        Machine.Start(async () =>
+        {
+            await ForcedRecovery.RunAsync(
+                _options with { Data = DataFolder }, Path.Combine(Machine.Disk.Root, Recovered), holdsGroups: true, Console.Out, CancellationToken.None);
+            _data = Recovered;
+        });
+        return await MachineFaults.UntilAsync(() => !Machine.IsRunning) && _data is Recovered;
     }
 
     /// <summary>Asks the node to leave and exit, as SIGTERM does.</summary>
@@ -117,11 +179,5 @@ internal sealed class SimulatedNode
             lifetime.ApplicationStopping.Register(() => _services = null);
             return lifetime;
         });
-    }
-
-    private void OnCrash(Exception exception)
-    {
-        Console.WriteLine($"Unhandled exception. {exception}");
-        Crash ??= exception;
     }
 }

@@ -11,9 +11,9 @@ internal static class NemesesCommand
     public static Command Create() => new Command(
         "nemeses", "List the faults and whether each works on this machine.").WithAction((_, _) =>
     {
-        foreach (var nemesis in KnownNemeses.All)
+        foreach (var nemesis in KnownNemeses.Catalogue)
         {
-            Console.WriteLine($"{nemesis.Name,-14} {nemesis.Does}");
+            Console.WriteLine($"{nemesis.Name,-14} {nemesis.Does}{(nemesis.Alias is null ? "" : $" Alias: {nemesis.Alias}.")}{(nemesis.Draw is null ? " Simulator only." : "")}");
             var lacks = new[] { Worlds.Processes, Worlds.Namespaces }.Select(world => (World: world, Lack: nemesis.Lacks(Machine.Own, world))).ToList();
             if (lacks.TrueForAll(each => each.Lack is not null))
                 Console.WriteLine($"{"",-14} unavailable: {lacks[0].Lack}");

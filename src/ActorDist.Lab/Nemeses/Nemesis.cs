@@ -1,12 +1,26 @@
+using ActorDist.Lab.Nemeses.Links;
+
 namespace ActorDist.Lab.Nemeses;
 
 /// <summary>One way to break a cluster.</summary>
 /// <param name="Name">Its name, of letters and hyphens.</param>
 /// <param name="Does">What it does, as a sentence.</param>
 /// <param name="Away">Who is away while its fault lasts.</param>
-/// <param name="Draw">Draws a fault, of nodes by chance.</param>
-internal sealed record Nemesis(string Name, string Does, Away Away, Func<IReadOnlyList<string>, Random, Fault> Draw)
+/// <param name="Draw">Draws a fault of real processes. Null if only the simulator can inject it.</param>
+internal sealed record Nemesis(string Name, string Does, Away Away, Func<IReadOnlyList<string>, Random, Fault>? Draw = null)
 {
+    /// <summary>Another released name.</summary>
+    public string? Alias { get; init; }
+
+    /// <summary>The links that it cuts, given the chosen nodes and the others. Both back ends use it.</summary>
+    public Func<IReadOnlyList<string>, IReadOnlyList<string>, BrokenLinks>? Shape { get; init; }
+
+    /// <summary>The range of seconds from which a simulated fault draws its amount. Null if it has none.</summary>
+    public (double Least, double Most)? Amounts { get; init; }
+
+    /// <summary>Whether the amount is a clock error, which can be negative.</summary>
+    public bool ShiftsClock { get; init; }
+
     /// <summary>Whether a disk is lost by it: what was on two disks may be gone with both at once, and not with one after another.</summary>
     public bool LosesDisk { get; init; }
 

@@ -72,7 +72,7 @@ internal static class SoakCommand
                 parsed.GetValue(seed),
                 parsed.GetValue(nodes),
                 parsed.GetRequiredValue(workloads),
-                parsed.GetRequiredValue(nemeses),
+                [.. parsed.GetRequiredValue(nemeses).Select(name => KnownNemeses.Of(name).Name)],
                 parsed.GetRequiredValue(world),
                 parsed.GetRequiredValue(settings))
             {

@@ -47,7 +47,7 @@ public sealed class RoundPlanSpec
         Assert.True(overlaps > Seeds / 2, $"{overlaps} faults overlap");
 
         Assert.True(workloads.SetEquals(SoakWorkloads.Names), string.Join(' ', workloads));
-        Assert.True(nemeses.SetEquals(KnownNemeses.Names));
+        Assert.True(nemeses.SetEquals(KnownNemeses.All.Select(nemesis => nemesis.Name)));
     }
 
     [Fact]

@@ -10,14 +10,23 @@ public sealed class SimulatedClusterSpec : SimulationTest
 {
     private static readonly ClusterPlan Blackout = new(
         Seed: 1, Nodes: 3, GrowsFromOne: false, "production", [], ["registers"],
-        [new(ClusterFault.PowerLoss, At: 2, For: 1, ["n1", "n2", "n3"]), new(ClusterFault.Pause, At: 6, For: 0.5, ["n2"])]);
+        [new("power-loss", At: 2, For: 1, ["n1", "n2", "n3"]), new("pause", At: 6, For: 0.5, ["n2"])]);
 
     [Fact]
     public async Task A_seed_gives_the_same_trace_under_other_compiler_and_collector_settings()
     {
-        var other = new Dictionary<string, string?> { ["DOTNET_GCgen0size"] = "400000", ["DOTNET_TC_CallCountThreshold"] = "64" };
+        var other = new Dictionary<string, string?> { ["DOTNET_GCgen0size"] = "400000", ["DOTNET_TC_CallCountingDelayMs"] = "64" };
+        var drawn = ClusterPlan.Of(2);
+        var plan = await SaveAsync(Blackout with
+        {
+            Settings = drawn.Settings,
+            Workloads = drawn.Workloads,
+            Faults = [.. drawn.Faults.Take(10), new("power-loss", At: 0.4, For: 1, ["n2"], Aim: CrashAim.Reply)],
+            Bursts = [new(At: 0, For: 0.5)],
+            Think = 2,
+        });
 
-        var runs = await Task.WhenAll(SimulateAsync([], 0, "--seed", "2"), SimulateAsync(other, 0, "--seed", "2"));
+        var runs = await Task.WhenAll(SimulateAsync([], 0, "--plan", plan), SimulateAsync(other, 0, "--plan", plan));
 
         Assert.Equal("held", (string?)runs[0]["verdict"]);
         Assert.Matches("^[0-9a-f]{16}$", (string?)runs[0]["traceHash"]);
@@ -25,6 +34,7 @@ public sealed class SimulatedClusterSpec : SimulationTest
     }
 
     [Fact]
+    [FullTier]
     public async Task A_sweep_reports_each_seed()
     {
         var runs = (await SimulateAsync([], 0, "--seed", "3", "--count", "2", "--batch", "2"))["runs"]!.AsArray();
@@ -35,11 +45,20 @@ public sealed class SimulatedClusterSpec : SimulationTest
 
     [Fact]
     [FullTier]
-    public async Task The_patches_that_bring_back_old_bugs_still_apply()
+    public async Task Plans_that_once_failed_hold()
     {
-        var patches = Directory.GetFiles(Path.Combine(Script.Root, "tests/old-bugs"));
+        var plans = Directory.GetFiles(Path.Combine(Script.Root, "tests/simulation-plans")).Order(StringComparer.Ordinal).Select(ClusterPlan.Read).ToList();
 
-        var result = await Script.RunAsync("/usr/bin/env", Folder.Path, ["git", "-C", Script.Root, "apply", "--check", .. patches]);
+        var runs = (await SimulateAsync([], 0, "--plan", await SaveAsync(ClusterPlan.Batch(plans))))["runs"]!.AsArray();
+
+        Assert.Equal(plans.Count, runs.Count);
+    }
+
+    [Fact]
+    [FullTier]
+    public async Task The_seeded_bugs_still_apply()
+    {
+        var result = await Script.RunAsync("scripts/seeded-bugs.sh", Folder.Path, "--check");
 
         Assert.True(result.ExitCode == 0, result.Error);
     }
@@ -55,6 +74,11 @@ public sealed class SimulatedClusterSpec : SimulationTest
         Assert.Equal(["held", "violated"], runs.Select(run => (string?)run["verdict"]));
         Assert.Contains("--plan", (string?)runs[1]["replay"], StringComparison.Ordinal);
         Assert.True(File.Exists((string?)runs[1]["report"]));
+        var folder = Path.GetDirectoryName((string)runs[1]["report"]!)!;
+        var fault = Assert.Single(runs[1]["timeline"]!.AsArray(), line => $"{line}".EndsWith("FAULT power-loss n1,n2,n3", StringComparison.Ordinal));
+        Assert.Contains($"{$"{fault}"[..8]} clients FAULT power-loss n1,n2,n3", File.ReadLines(Path.Combine(folder, "nodes.log")), StringComparer.Ordinal);
+        Assert.Contains(File.ReadLines(Path.Combine(folder, "timeline.log")), line => line.Contains("n2 PUT /v1/registers/registers-1-", StringComparison.Ordinal));
+        Assert.True(Directory.Exists(Path.Combine(folder, "disks/n1/data")));
     }
 
     [Theory]
@@ -64,7 +88,7 @@ public sealed class SimulatedClusterSpec : SimulationTest
     [InlineData("retry-applies-again")]
     public async Task A_kill_under_scaling_requests_is_violated_only_if_groups_repeat_them(string? mutant)
     {
-        var plan = Blackout with { Workloads = ["requests"], Faults = [new(ClusterFault.Kill, At: 2, For: 1, ["n2"])], Think = 0.4, Mutant = mutant };
+        var plan = Blackout with { Workloads = ["requests"], Faults = [new("kill", At: 2, For: 1, ["n2"])], Think = 0.4, Mutant = mutant };
 
         var run = await SimulateAsync([], mutant is null ? 0 : 1, "--plan", await SaveAsync(plan));
 
@@ -93,9 +117,9 @@ public sealed class SimulatedClusterSpec : SimulationTest
         var sweep = new ClusterSweep(Folder.Path, TextWriter.Null);
         var failure = Assert.Single(await sweep.RunAsync([plan], count: 1, jobs: 1, keepGoing: false, cancellation));
 
-        var minimized = await sweep.MinimizeAsync(plan, failure, cancellation);
+        var minimized = await sweep.MinimizeAsync(failure, cancellation);
 
-        Assert.Equal(ClusterFault.PowerLoss, Assert.Single(minimized.Plan.Faults).Kind);
+        Assert.Equal("power-loss", Assert.Single(minimized.Plan.Faults).Kind);
         Assert.True(minimized.Outcome.FailsLike(failure), $"{minimized.Outcome}");
     }
 

@@ -23,9 +23,12 @@ internal sealed class StorageJournal
     public string Name => Path.GetFileName(_path);
 
     /// <summary>Finds that of a node; null where its last commit went to RocksDB's log.</summary>
-    public static StorageJournal? Of(NodeProcess node)
+    public static StorageJournal? Of(NodeProcess node) => In(node.DataFolder);
+
+    /// <inheritdoc cref="Of"/>
+    public static StorageJournal? In(string dataFolder)
     {
-        var folder = Path.Combine(node.DataFolder, "storage");
+        var folder = Path.Combine(dataFolder, "storage");
         var files = Directory.Exists(folder) ? Directory.GetFiles(folder, "*.journal") : [];
         if (files.Length == 0)
             return null;

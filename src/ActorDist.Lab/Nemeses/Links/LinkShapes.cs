@@ -3,46 +3,42 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Nemeses.Links;
 
-/// <summary>Which links are broken, drawn by chance.</summary>
+/// <summary>The links that a fault cuts, given its chosen nodes and the others.</summary>
 internal static class LinkShapes
 {
     /// <summary>A minority and the others do not hear each other.</summary>
-    public static BrokenLinks Cut(IReadOnlyList<string> nodes, Random random)
-    {
-        var (minority, majority) = Sides(nodes, random);
-        return new BrokenLinks(
-            [new LinkFault.Partition(majority, minority)], $"partition {Names.Of(majority)} / {Names.Of(minority)}");
-    }
+    public static BrokenLinks Cut(IReadOnlyList<string> minority, IReadOnlyList<string> majority) =>
+        new([new LinkFault.Partition(majority, minority)], $"partition {Sorted(majority)} / {Sorted(minority)}");
 
     /// <summary>The others do not hear a minority, which hears them.</summary>
-    public static BrokenLinks OneWay(IReadOnlyList<string> nodes, Random random)
-    {
-        var (minority, majority) = Sides(nodes, random);
-        return new BrokenLinks(
-            [.. minority.SelectMany(from => majority.Select(to => new LinkFault.OneWay(from, to)))],
-            $"messages from {Names.Of(minority)} to {Names.Of(majority)} are dropped");
-    }
+    public static BrokenLinks OneWay(IReadOnlyList<string> minority, IReadOnlyList<string> majority) => new(
+        [.. minority.SelectMany(from => majority.Select(to => new LinkFault.OneWay(from, to)))],
+        $"messages from {Sorted(minority)} to {Sorted(majority)} are dropped");
 
     /// <summary>One node and the others do not hear each other.</summary>
-    public static BrokenLinks Isolate(IReadOnlyList<string> nodes, Random random)
+    public static BrokenLinks Isolate(IReadOnlyList<string> chosen, IReadOnlyList<string> others) =>
+        new([new LinkFault.Partition(chosen, others)], $"{Names.Of(chosen)} is isolated");
+
+    /// <summary>The first two nodes do not hear each other.</summary>
+    public static BrokenLinks OneLink(IReadOnlyList<string> chosen, IReadOnlyList<string> others)
     {
-        var drawn = Shuffled(nodes, random);
-        return new BrokenLinks([new LinkFault.Partition([drawn[0]], drawn[1..])], $"{drawn[0]} is isolated");
+        string[] drawn = [.. chosen, .. others];
+        return new BrokenLinks([new LinkFault.Partition([drawn[0]], [drawn[1]])], $"the link between {drawn[0]} and {drawn[1]} is cut");
     }
 
     /// <summary>Two sides hear one node in common, and not each other.</summary>
-    public static BrokenLinks Bridge(IReadOnlyList<string> nodes, Random random)
+    public static BrokenLinks Bridge(IReadOnlyList<string> chosen, IReadOnlyList<string> others)
     {
-        var drawn = Shuffled(nodes, random);
+        string[] drawn = [.. chosen, .. others];
         var (left, right) = (drawn[1..((drawn.Length / 2) + 1)], drawn[((drawn.Length / 2) + 1)..]);
         return new BrokenLinks(
             [new LinkFault.Partition(left, right)], $"partition {Names.Of(left)} / {Names.Of(right)}, bridged by {drawn[0]}");
     }
 
     /// <summary>Each node hears as many neighbours on either side as make a majority with itself, and no two the same: of five, one.</summary>
-    public static BrokenLinks Ring(IReadOnlyList<string> nodes, Random random)
+    public static BrokenLinks Ring(IReadOnlyList<string> chosen, IReadOnlyList<string> others)
     {
-        var drawn = Shuffled(nodes, random);
+        string[] drawn = [.. chosen, .. others];
         var heard = ((drawn.Length / 2) + 1) / 2;
         var cuts =
             from first in Enumerable.Range(0, drawn.Length)
@@ -52,17 +48,23 @@ internal static class LinkShapes
         return new BrokenLinks([.. cuts], $"each node in the ring {string.Join(", ", drawn)} reaches only its neighbours");
     }
 
-    private static (string[] Minority, string[] Majority) Sides(IReadOnlyList<string> nodes, Random random)
-    {
-        var drawn = Shuffled(nodes, random);
-        var few = (drawn.Length - 1) / 2;
-        return ([.. drawn[..few].Order(StringComparer.Ordinal)], [.. drawn[few..].Order(StringComparer.Ordinal)]);
-    }
-
-    private static string[] Shuffled(IReadOnlyList<string> nodes, Random random)
+    /// <summary>Applies a shape to so many random nodes.</summary>
+    public static BrokenLinks Draw(Func<IReadOnlyList<string>, IReadOnlyList<string>, BrokenLinks> shape, int chosen, IReadOnlyList<string> nodes, Random random)
     {
         string[] drawn = [.. nodes];
         random.Shuffle(drawn);
-        return drawn;
+        return shape(drawn[..chosen], drawn[chosen..]);
     }
+
+    public static BrokenLinks Cut(IReadOnlyList<string> nodes, Random random) => Draw(Cut, (nodes.Count - 1) / 2, nodes, random);
+
+    public static BrokenLinks OneWay(IReadOnlyList<string> nodes, Random random) => Draw(OneWay, (nodes.Count - 1) / 2, nodes, random);
+
+    public static BrokenLinks Isolate(IReadOnlyList<string> nodes, Random random) => Draw(Isolate, 1, nodes, random);
+
+    public static BrokenLinks Bridge(IReadOnlyList<string> nodes, Random random) => Draw(Bridge, 1, nodes, random);
+
+    public static BrokenLinks Ring(IReadOnlyList<string> nodes, Random random) => Draw(Ring, 1, nodes, random);
+
+    private static string Sorted(IEnumerable<string> nodes) => Names.Of(nodes.Order(StringComparer.Ordinal));
 }

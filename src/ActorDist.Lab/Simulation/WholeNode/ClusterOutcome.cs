@@ -33,6 +33,13 @@ internal sealed record ClusterOutcome(int Seed, Verdict Verdict, string? Reason)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<ClusterOutcome>? Earlier { get; init; }
 
-    public bool FailsLike(ClusterOutcome other) =>
-        Verdict == other.Verdict && string.Equals(Reason?.Split(':')[0], other.Reason?.Split(':')[0], StringComparison.Ordinal);
+    /// <summary>How often the run reached each rare branch.</summary>
+    public IReadOnlyDictionary<string, int> Probes { get; init; } = new Dictionary<string, int>(StringComparer.Ordinal);
+
+    /// <summary>The faults and operations that led to a violation.</summary>
+    public IReadOnlyList<string> Timeline { get; init; } = [];
+
+    internal string? Check => Reason?.Split(':')[0];
+
+    public bool FailsLike(ClusterOutcome other) => (Seed, Verdict, Check) == (other.Seed, other.Verdict, other.Check);
 }

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorDist.Lab.Demo;
 
 namespace ActorDist.Lab.Simulation.WholeNode;
@@ -10,14 +11,15 @@ internal sealed class ClusterSweep(string folder, TextWriter progress)
     /// <summary>The number of plans that share a process.</summary>
     public int BatchSize { get; init; } = 1;
 
-    private string Minimized => Path.Combine(folder, "minimized");
+    /// <summary>No batch starts after this time.</summary>
+    public TimeSpan TimeLimit { get; init; } = TimeSpan.MaxValue;
 
     /// <summary>Returns the outcomes in the order of their seeds. A sweep of several plans keeps only the runs that did not hold.</summary>
     public async Task<IReadOnlyList<ClusterOutcome>> RunAsync(
         IEnumerable<ClusterPlan> plans, int count, int jobs, bool keepGoing, CancellationToken cancellation)
     {
         List<ClusterOutcome> outcomes = [];
-        var violated = false;
+        var (violated, clock) = (false, Stopwatch.StartNew());
         await Parallel.ForEachAsync(
             plans.Chunk(BatchSize).TakeWhile(_ => GoesOn()),
             new ParallelOptions { MaxDegreeOfParallelism = jobs, CancellationToken = cancellation },
@@ -41,21 +43,16 @@ internal sealed class ClusterSweep(string folder, TextWriter progress)
             });
         return [.. outcomes.OrderBy(outcome => outcome.Seed)];
 
-        bool GoesOn() => keepGoing || !Volatile.Read(ref violated);
+        bool GoesOn() => (keepGoing || !Volatile.Read(ref violated)) && clock.Elapsed < TimeLimit;
     }
 
-    /// <summary>Drops each fault without which the same check still fails. Later faults go first, as they cannot change earlier events.</summary>
-    public async Task<(ClusterPlan Plan, ClusterOutcome Outcome)> MinimizeAsync(ClusterPlan plan, ClusterOutcome failure, CancellationToken cancellation)
+    /// <summary>Minimizes a run of this sweep, with the earlier seeds of its batch if it needs them.</summary>
+    public Task<(ClusterPlan Plan, ClusterOutcome Outcome)> MinimizeAsync(ClusterOutcome failure, CancellationToken cancellation)
     {
-        foreach (var fault in plan.Faults.Reverse())
-        {
-            var smaller = plan with { Faults = [.. plan.Faults.Where(other => !ReferenceEquals(other, fault))] };
-            var stillFails = (await RunAsync(smaller, Minimized, cancellation)).FailsLike(failure);
-            await progress.WriteLineAsync($"minimizing: {(stillFails ? "dropped" : "kept")} the fault {fault}");
-            plan = stillFails ? smaller : plan;
-        }
-
-        return (plan, await RunAsync(plan, Minimized, cancellation));
+        var first = ClusterPlan.Read(failure.Plan!);
+        List<ClusterPlan> batch = [first, .. first.Then];
+        return new Minimizer(plan => RunAsync(plan, Path.Combine(folder, "minimized"), cancellation), progress)
+            .RunAsync(batch[..(batch.FindLastIndex(plan => plan.Seed == failure.Seed) + 1)], failure);
     }
 
     private static async Task<ClusterOutcome> RunAsync(ClusterPlan plan, string own, CancellationToken cancellation) =>
@@ -65,7 +62,7 @@ internal sealed class ClusterSweep(string folder, TextWriter progress)
     private async Task<List<ClusterOutcome>> RunBatchAsync(List<ClusterPlan> plans, bool keepIfHeld, CancellationToken cancellation)
     {
         var own = Path.Combine(folder, $"seed-{plans[0].Seed}");
-        var last = await RunAsync(plans[0] with { Then = plans[1..] }, own, cancellation);
+        var last = await RunAsync(ClusterPlan.Batch(plans), own, cancellation);
         if (last.Verdict == Verdict.Held && !keepIfHeld)
         {
             Directory.Delete(own, recursive: true);
@@ -76,7 +73,7 @@ internal sealed class ClusterSweep(string folder, TextWriter progress)
     }
 
     private static string Describe(ClusterPlan plan, ClusterOutcome outcome) =>
-        $"seed {plan.Seed}: {outcome.Verdict.ToString().ToLowerInvariant()}; {plan.Nodes} nodes, {string.Join(", ", plan.Workloads)}; "
+        $"seed {plan.Seed}: {outcome.Verdict.ToString().ToLowerInvariant()}; {plan.Nodes} nodes, {plan.Workloads.Count} workloads; "
         + $"{outcome.Faults} faults, {outcome.Operations} operations; {outcome.SimulatedSeconds:0} s simulated in {outcome.CpuSeconds:0.0} s of CPU time; "
         + $"trace {outcome.TraceHash}{(outcome.Reason is null ? "" : $"{Environment.NewLine}  {outcome.Reason}")}";
 }

@@ -1,56 +1,69 @@
-using System.Text.Json;
+using ActorDist.Lab.Nemeses;
 
 namespace ActorDist.Lab.Simulation.WholeNode;
 
 /// <summary>A fault or an operator action in a simulated cluster.</summary>
-/// <param name="Kind">The kind of fault.</param>
+/// <param name="Kind">A name or an alias from <see cref="KnownNemeses.Catalogue"/>.</param>
 /// <param name="At">Seconds after the workloads start.</param>
 /// <param name="For">Its duration in seconds.</param>
 /// <param name="Nodes">The affected nodes. For a partition, one side.</param>
 /// <param name="Amount">Seconds of delay, of each pause or of clock error, for the kinds that have one.</param>
-internal sealed record ScheduledFault(ClusterFault Kind, double At, double For, IReadOnlyList<string> Nodes, double Amount = 0)
+/// <param name="Aim">The moment for which a crash waits.</param>
+internal sealed record ScheduledFault(string Kind, double At, double For, IReadOnlyList<string> Nodes, double Amount = 0, CrashAim? Aim = null)
 {
-    internal string KindName => JsonNamingPolicy.KebabCaseLower.ConvertName($"{Kind}");
+    internal Nemesis Nemesis => KnownNemeses.Of(Kind);
 
-    public override string ToString() =>
-        $"at {At:0.0} s for {For:0.0} s: {KindName} {string.Join(',', Nodes)}"
-        + (Amount == 0 ? "" : $" by {Amount:0.###} s");
+    internal string Label =>
+        $"{Kind} {string.Join(',', Nodes)}{(Amount == 0 ? "" : $" by {Amount:0.###} s")}{(Aim is null ? "" : $" at a {Aim}".ToLowerInvariant())}";
+
+    internal bool IsCrash => Nemesis.Name is "kill" or "restart" or "power-loss" or "blackout" or "torn-log";
+
+    internal bool IsByOperator => Nemesis.LosesDisk || Nemesis.Name is "cancel-change" or "backup" or "restore";
+
+    /// <summary>Without the journal only RocksDB syncs, and the simulator cannot interrupt native code.</summary>
+    internal bool NeedsJournal => Nemesis.Name is "slow-disk" or "torn-log" or "damaged-log" || Aim == CrashAim.Sync;
+
+    public override string ToString() => $"at {At:0.0##} s for {For:0.0##} s: {Label}";
+
+    /// <summary>Why it is invalid or would have no effect in a plan, or null.</summary>
+    public string? Problem(ClusterPlan plan)
+    {
+        const double Day = 86_400, Century = 36_500 * Day;
+        if (KnownNemeses.Find(Kind) is not { } nemesis)
+            return "has an unknown kind. 'lab.sh nemeses' lists the kinds";
+        if (At is < 0 or > Day || For is < 0 or > Day || Nodes.Count == 0 || Nodes.Intersect(plan.Names, StringComparer.Ordinal).Count() < Nodes.Count)
+            return $"requires times from 0 to {Day} s and distinct nodes from n1 to n{plan.Nodes}";
+        var others = plan.Names.Except(Nodes, StringComparer.Ordinal).ToList();
+        var spares = Nodes.Intersect(plan.Names.Skip(plan.Replicas), StringComparer.Ordinal).Count();
+        return nemesis.Name switch
+        {
+            _ when Math.Abs(Amount) > (nemesis.ShiftsClock ? Century : Day) => "has too large an amount",
+            not "replace" when nemesis.Amounts is not null && (nemesis.ShiftsClock ? Amount == 0 : Amount <= 0) => "would have no effect. Set its 'amount' in seconds",
+            "pause" when For == 0 => "would have no effect. Set 'for' above 0",
+            "cut-link" when Nodes.Count != 2 => "requires the two ends of the link as its nodes",
+            "blackout" when others.Count > 0 => "requires all nodes. Use power-loss for fewer",
+            _ when nemesis.IsOfLinks && (nemesis.Shape is { } shape ? !shape(Nodes, others).Faults.Any(each => each.On(plan.Names).Any()) : others.Count == 0) =>
+                "would have no effect, because it affects no link in this cluster",
+            "grow" when spares < Nodes.Count => "would have no effect on a replica. Set 'spares' and name one of the last nodes",
+            not "grow" when IsByOperator && spares > 0 => "requires replicas, but names a spare",
+            _ when NeedsJournal && plan.Settings.Contains(ClusterPlan.NoJournal, StringComparer.Ordinal) => $"would have no effect with {ClusterPlan.NoJournal}",
+            _ when Aim is not null && !IsCrash => "is not a crash, so it cannot have an 'aim'",
+            _ => null,
+        };
+    }
 }
 
-internal enum ClusterFault
+internal enum CrashAim
 {
-    Partition,
-    OneWayPartition,
-    Delay,
-    Pause,
-    Kill,
-    Stop,
-    PowerLoss,
-    FullDisk,
-    SlowDisk,
-    ClockStep,
+    /// <summary>While one of the nodes waits for an fsync.</summary>
+    Sync,
 
-    /// <summary>Short pauses of one random node after another, too short for a failover.</summary>
-    Stutter,
+    /// <summary>Just after one of the nodes has answered a client.</summary>
+    Reply,
 
-    /// <summary>The operator removes a replica, and adds it again later.</summary>
-    RemoveReplica,
-
-    /// <summary>The operator starts to remove a replica, and cancels the change.</summary>
-    CancelChange,
-
-    /// <summary>A disk is lost for good, and the operator replaces the replica.</summary>
-    LoseDisk,
-
-    /// <summary>A disk is lost for good, and the operator first asks to remove a healthy replica by mistake.</summary>
-    RemoveWrongReplica,
-
-    /// <summary>The operator replaces machines one after another by empty ones, whose clocks may be wrong.</summary>
-    ReplaceMachines,
-
-    /// <summary>The operator takes a backup. After the run, all disks are lost and the backup is restored to a new cluster.</summary>
-    Backup,
-
-    /// <summary>The operator takes a backup, and later restores it to the running cluster by mistake. That must change nothing.</summary>
-    Restore,
+    /// <summary>After a group has applied a scaling request, and before the outcome is recorded.</summary>
+    Request,
 }
+
+/// <summary>A time of dense load, in seconds after the workloads start.</summary>
+internal sealed record Burst(double At, double For);

@@ -19,6 +19,8 @@ internal sealed class SimulateClusterCommand
     private readonly Option<int> _jobs = BoundedOption.Number("--jobs", "The number of seeds to run at a time. 0 is one per core.", 0, 0, 1024);
     private readonly Option<int> _batch = BoundedOption.Number(
         "--batch", "The number of seeds per process. More are faster, but a replay then repeats the earlier seeds of the batch.", 1, 1, ClusterPlan.MostPerProcess);
+    private readonly Option<int?> _minutes = BoundedOption.Optional("--minutes", "Start no further batch after this many minutes.", 1, 7 * 24 * 60);
+    private readonly Option<bool?> _minimize = new("--minimize") { Description = "Whether to minimize the first violation. Default: true, except with --plan or --keep-going." };
     private readonly Option<bool> _keepGoing = new("--keep-going") { Description = "Run all seeds, instead of stopping to minimize the first violation." };
     private readonly Option<string[]> _workloads = new("--workload") { Description = "Run this workload instead of those that the seed draws. Repeatable.", HelpName = "NAME" };
     private readonly Option<string[]> _settings = new("--set") { Description = "A setting for every node, as path=value. Repeatable." };
@@ -37,7 +39,7 @@ internal sealed class SimulateClusterCommand
             + "A seed replays exactly on the same build. Exit code 0: held, 1: violated, 2: bad options, 3: unknown. "
             + "Examples: lab.sh simulate cluster --seed 7; lab.sh simulate cluster --count 100 --mutant syncs-ignored")
         {
-            _seed, _count, _jobs, _batch, _keepGoing, _workloads, _settings, _mutant, _plan, _report, _json,
+            _seed, _count, _jobs, _batch, _minutes, _minimize, _keepGoing, _workloads, _settings, _mutant, _plan, _report, _json,
         };
         command.Validators.Add(result =>
         {
@@ -52,18 +54,12 @@ internal sealed class SimulateClusterCommand
         return command.WithAction(RunAsync);
     }
 
-    private static ClusterPlan Read(FileInfo file)
-    {
-        var plan = JsonSerializer.Deserialize<ClusterPlan>(File.ReadAllText(file.FullName), ClusterPlan.Json) ?? throw new JsonException("it is null.");
-        return plan.Problem() is { } problem ? throw new JsonException($"{problem}.") : plan;
-    }
-
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
     {
         ClusterPlan? saved;
         try
         {
-            saved = parsed.GetValue(_plan) is { } file ? Read(file) : null;
+            saved = parsed.GetValue(_plan) is { } file ? ClusterPlan.Read(file.FullName) : null;
         }
         catch (JsonException e)
         {
@@ -81,6 +77,7 @@ internal sealed class SimulateClusterCommand
         var sweep = new ClusterSweep(parsed.GetValue(_report)?.FullName ?? Directory.CreateTempSubdirectory("actordist-simulation-").FullName, progress)
         {
             BatchSize = saved is null ? parsed.GetValue(_batch) : count,
+            TimeLimit = parsed.GetValue(_minutes) is { } minutes ? TimeSpan.FromMinutes(minutes) : TimeSpan.MaxValue,
         };
         var jobs = parsed.GetValue(_jobs) is > 0 and var asked ? asked : Environment.ProcessorCount;
         await progress.WriteLineAsync("Simulating ...");
@@ -89,8 +86,8 @@ internal sealed class SimulateClusterCommand
         if (worst.Verdict == Verdict.Held)
             return Conclude(parsed, worst, outcomes, []);
         var plan = WithOptions(plans.First(each => each.Seed == worst.Seed));
-        if (worst.Verdict == Verdict.Violated && !keepGoing && saved is null
-            && await sweep.MinimizeAsync(plan, worst, cancellation) is var minimized && minimized.Outcome.FailsLike(worst))
+        if (worst.Verdict == Verdict.Violated && (parsed.GetValue(_minimize) ?? (!keepGoing && saved is null))
+            && await sweep.MinimizeAsync(worst, cancellation) is var minimized && minimized.Outcome.FailsLike(worst))
         {
             (plan, worst) = minimized;
         }
@@ -101,6 +98,7 @@ internal sealed class SimulateClusterCommand
         {
             Workloads = parsed.GetValue(_workloads) is { Length: > 0 } names ? [.. names.Distinct(StringComparer.Ordinal)] : drawn.Workloads,
             Settings = [.. drawn.Settings, .. parsed.GetValue(_settings) ?? []],
+            Faults = [.. drawn.Faults.Where(fault => fault.Problem(drawn with { Settings = parsed.GetValue(_settings) ?? [] }) is null)],
             Mutant = parsed.GetValue(_mutant) ?? drawn.Mutant,
         };
     }
@@ -108,15 +106,22 @@ internal sealed class SimulateClusterCommand
     private int Conclude(ParseResult parsed, ClusterOutcome worst, IReadOnlyList<ClusterOutcome> runs, IReadOnlyList<ScheduledFault> faults)
     {
         var replay = worst.Verdict == Verdict.Held || worst.Plan is null ? null : ClusterPlan.ReplayCommand(worst.Plan);
+        string[] unreached = [.. runs.SelectMany(run => run.Probes).GroupBy(probe => probe.Key, StringComparer.Ordinal).Where(all => all.Sum(probe => probe.Value) == 0).Select(all => all.Key)];
         if (parsed.GetValue(_json))
         {
             Console.WriteLine(JsonSerializer.Serialize(
-                new { worst.Verdict, worst.Reason, worst.Seed, worst.TraceHash, worst.Report, replay, faults, runs }, ClusterPlan.Json));
+                new { worst.Verdict, worst.Reason, worst.Seed, worst.TraceHash, worst.Report, worst.Timeline, replay, faults, unreached, runs }, ClusterPlan.Json));
         }
         else
         {
-            foreach (var fault in faults)
-                Console.WriteLine($"fault {fault}");
+            if (runs.Sum(run => run.CpuSeconds) is > 0 and var cpu && runs.Count > 1)
+            {
+                Console.WriteLine($"{runs.Sum(run => run.Operations) / cpu:0} operations and {runs.Sum(run => run.Faults) / cpu:0.0} faults per CPU second");
+                Console.WriteLine($"rare branches that no seed reached: {string.Join(", ", unreached.DefaultIfEmpty("none"))}");
+            }
+
+            foreach (var line in worst.Timeline)
+                Console.WriteLine(line);
             if (replay is not null)
                 Console.WriteLine($"replay: {replay}");
             if (worst.Report is not null)

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using ActorDist.Lab.Runs;
+using ActorDist.Testbed.Clients;
 using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Soak.Workloads;
@@ -55,6 +56,11 @@ internal sealed class ClientHistory(RunRecorder run, int clients)
         int client, string function, string? key, JsonNode? input, Func<Task<(OperationOutcome Outcome, JsonNode? Output)>> ask)
     {
         var operation = Invoke(client, function, key, input);
+        RequestTrail.Follow(request =>
+        {
+            lock (_lock)
+                _operations[operation] = _operations[operation] with { Requests = [.. _operations[operation].Requests, (request.Method, request.RequestUri!)] };
+        });
         var (outcome, output) = await ask();
         End(client, operation, outcome, output);
         return outcome;

@@ -1,3 +1,5 @@
+using System.Text.Encodings.Web;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorDist.Verification.Histories;
 
@@ -11,6 +13,15 @@ namespace ActorDist.Lab.Soak.Workloads;
 /// <param name="Call">When, in nanoseconds since the round's start.</param>
 internal sealed record ClientOperation(int Process, string Function, string? Key, JsonNode? Input, long Call)
 {
+    /// <summary>For JSON in messages. Reports escape it when they show it.</summary>
+    public static readonly JsonSerializerOptions Format = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
+    /// <summary>The HTTP requests that it took.</summary>
+    public IReadOnlyList<(HttpMethod Method, Uri At)> Requests { get; init; } = [];
+
+    public string Summary =>
+        $"{Function} {Input?.ToJsonString(Format)} -> {Outcome.ToString().ToLowerInvariant()} {(Output is JsonValue ? $"{Output}" : Output?.ToJsonString(Format))}".TrimEnd();
+
     /// <summary>What it was told; null where it was told nothing.</summary>
     public JsonNode? Output { get; init; }
 

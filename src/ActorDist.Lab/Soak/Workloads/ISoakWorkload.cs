@@ -20,6 +20,9 @@ internal interface ISoakWorkload
     /// <summary>Of its judges, those to which the events alone say enough, as <c>lab judge</c> names them.</summary>
     IReadOnlyList<string> Judges => [];
 
+    /// <summary>Whether a checker has already found a violation, so that the run can end early.</summary>
+    bool HasFailed => false;
+
     /// <summary>Answers so far, from which progress is seen.</summary>
     long Answered => History.Answered;
 

@@ -8,7 +8,7 @@ using ActorDist.Verification.Models.VersionedRegister;
 namespace ActorDist.Lab.Soak.Workloads;
 
 /// <summary>Registers through any node: reads, writes, conditional writes, compare-and-swap, appends and deletions are linearizable.</summary>
-internal class RegisterClients(WorkloadPlace place) : ISoakWorkload
+internal class RegisterClients(WorkloadPlace place, int? clients = null) : ISoakWorkload
 {
     private const string Judged = "versioned-register";
     private const int Registers = 6;
@@ -16,11 +16,11 @@ internal class RegisterClients(WorkloadPlace place) : ISoakWorkload
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(100);
     private static readonly RegisterCodec Codec = new();
     private readonly RegisterHttpClient[] _doors = [.. place.Nodes.Select(node => new RegisterHttpClient(node.Spec.Http, Patience))];
-    private readonly Dictionary<int, RegisterReply>[] _seen = [.. place.Nodes.Select(_ => new Dictionary<int, RegisterReply>())];
-    private readonly int[] _written = new int[place.Nodes.Count];
+    private readonly Dictionary<int, RegisterReply>[] _seen = [.. Enumerable.Range(0, clients ?? place.Nodes.Count).Select(_ => new Dictionary<int, RegisterReply>())];
+    private readonly int[] _written = new int[clients ?? place.Nodes.Count];
 
     /// <inheritdoc/>
-    public ClientHistory History { get; } = place.History(place.Nodes.Count);
+    public ClientHistory History { get; } = place.History(clients ?? place.Nodes.Count);
 
     /// <inheritdoc/>
     public virtual IReadOnlyList<string> Kinds { get; } = ["get", "put", "cas", "append", "delete"];
@@ -44,7 +44,7 @@ internal class RegisterClients(WorkloadPlace place) : ISoakWorkload
 
     private async Task StepAsync(int client, ClientChance random)
     {
-        var register = random.Next(Registers);
+        var register = random.Next(Math.Max(Registers, History.Clients / 3));
         var (name, seen) = ($"{place.Prefix}-{register}", _seen[client]);
         var command = RegisterWorkload.Next(random, seen.GetValueOrDefault(register), $"{client}.{_written[client]++}");
         var (function, value) = Codec.WriteInput(command);

@@ -1,3 +1,5 @@
+using ActorDist.Lab.Soak.Workloads.Crdts;
+using ActorDist.Lab.Soak.Workloads.Scripted;
 using ActorDist.Lab.Soak.Workloads.Streams;
 using ActorDist.Lab.Soak.Workloads.Transactions;
 
@@ -10,12 +12,16 @@ internal static class SoakWorkloads
     public static IReadOnlyDictionary<string, Func<WorkloadPlace, ISoakWorkload>> All { get; } =
         new SortedDictionary<string, Func<WorkloadPlace, ISoakWorkload>>(StringComparer.Ordinal)
         {
-            ["registers"] = place => new RegisterClients(place),
+            ["registers"] = place => new RegisterClients(place, place.RegisterClients),
+            ["register-queries"] = place => new ScriptedClients(place, clients: 1, RegisterScript.RunAsync),
             ["keyed-registers"] = place => new KeyedRegisterClients(place),
             ["client"] = place => new LibraryRegisterClients(place),
             ["quorum-objects"] = place => new QuorumObjectClients(place),
             ["quorum-set"] = place => new QuorumSetClients(place),
             ["quorum-sessions"] = place => new QuorumSessionClients(place),
+            ["quorum-siblings"] = place => new QuorumSiblingClients(place),
+            ["recipes"] = place => new ScriptedClients(place, clients: 2, RecipeScripts.All),
+            ["long-locks"] = place => new ScriptedClients(place, clients: 1, LeaseScript.RunAsync),
             ["lock"] = place => new LockClients(place),
             ["semaphore"] = place => new PermitClients(place, "semaphore"),
             ["rwlock"] = place => new PermitClients(place, "rwlock"),
@@ -27,15 +33,22 @@ internal static class SoakWorkloads
             ["op-counter"] = place => new CounterClients(place, "op-counter"),
             ["aw-set"] = place => new SetClients(place, "aw-set"),
             ["op-set"] = place => new SetClients(place, "op-set"),
+            ["akka-crdts"] = place => new CrdtClients(place, CrdtDefinitions.Akka),
+            ["state-crdts"] = place => new CrdtClients(place, CrdtDefinitions.StateBased),
+            ["op-crdts"] = place => new CrdtClients(place, CrdtDefinitions.OperationBased),
             ["txn-lists"] = place => new ListTransactions(place),
             ["txn-registers"] = place => new RegisterTransactions(place),
             ["bank"] = place => new BankClients(place),
             ["duty"] = place => new DutyClients(place),
             ["requests"] = place => new RequestClients(place),
             ["groups"] = place => new GroupClients(place),
+            ["group-lifecycle"] = place => new ScriptedClients(place, clients: 1, script => new GroupScript(script).RunAsync()),
             ["streams"] = place => new StreamClients(place),
         };
 
     /// <summary>Their names, in order.</summary>
     public static IReadOnlyList<string> Names { get; } = [.. All.Keys];
+
+    public static List<(string Name, ISoakWorkload Clients)> Create(IEnumerable<string> names, WorkloadPlace place) =>
+        [.. names.Select(name => (name, All[name](place with { Name = name })))];
 }

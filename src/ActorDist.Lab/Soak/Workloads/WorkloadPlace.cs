@@ -20,6 +20,14 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
     /// <summary>How long clients think between two steps, where that is not left to the workload.</summary>
     public TimeSpan? Think { get; init; }
 
+    /// <summary>Maps a workload's own time between two steps to the time to wait now. It takes precedence over <see cref="Think"/>.</summary>
+    public Func<TimeSpan, TimeSpan>? Pace { get; init; }
+
+    /// <summary>The number of clients of the <c>registers</c> workload. Null is one per node.</summary>
+    public int? RegisterClients { get; init; }
+
+    public FaultWindows Faults { get; init; } = new(() => Run.Now);
+
     /// <summary>Transaction clients share two keys and mix in many plain writes. Two stay with each node, so a pause stops only those.</summary>
     public bool HotKeys { get; init; }
 
@@ -28,6 +36,9 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
 
     /// <summary>The first part of the names of what it works on, which no other round has.</summary>
     public string Prefix => $"{Name}-{Seed}";
+
+    /// <summary>The time until a client's next step.</summary>
+    public TimeSpan Pause(TimeSpan usual) => Pace?.Invoke(usual) ?? Think ?? usual;
 
     /// <summary>A new history.</summary>
     public ClientHistory History(int clients) => new(Run, clients);
@@ -64,7 +75,7 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
             while (!stop.IsCancellationRequested)
             {
                 await step(client, random);
-                await Task.Delay(Think ?? think, CancellationToken.None);
+                await Task.Delay(Pause(think), CancellationToken.None);
             }
         }));
 }

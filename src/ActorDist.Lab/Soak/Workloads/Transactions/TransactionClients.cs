@@ -47,7 +47,7 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
 
     /// <inheritdoc/>
     public Task RunAsync(CancellationToken stop) =>
-        (place.HotKeys ? place with { Think = HotThink } : place).EachAsync(History.Clients, Think, StepAsync, stop);
+        (place.HotKeys ? place with { Pace = usual => TimeSpan.FromTicks(Math.Min(HotThink.Ticks, place.Pause(usual).Ticks)) } : place).EachAsync(History.Clients, Think, StepAsync, stop);
 
     /// <inheritdoc/>
     public async Task FinishAsync(CancellationToken cancellation)

@@ -2,7 +2,7 @@ using ActorDist.Autoscale.Groups;
 using ActorDist.Cluster.Registers;
 using ActorDist.Core.Consensus;
 
-namespace ActorDist.SimulationHost;
+namespace ActorDist.SimulationHost.Faults;
 
 /// <summary>
 /// Holds back a group's answer to scaling requests on a node that is about to crash. A crash at a random time would almost never fall

@@ -5,12 +5,14 @@ using ActorDist.Core.Recipes.Sessions;
 using ActorDist.Core.StateMachines;
 using ActorDist.Core.StateMachines.Receipts;
 using ActorDist.Core.Transactions;
+using ActorDist.Lab.Simulation.WholeNode;
+using ActorDist.SimulationHost.Faults;
 using ActorDist.Testbed.Processes;
 
-namespace ActorDist.SimulationHost;
+namespace ActorDist.SimulationHost.Checks;
 
 /// <summary>Reads the disks after the clients have stopped, until everything with a retention is gone.</summary>
-internal sealed class LeakCheck(IReadOnlyList<SimulatedNode> nodes, Operator @operator)
+internal sealed class LeakCheck(IReadOnlyList<SimulatedNode> nodes, FaultInjector faults)
 {
     /// <summary>The shortest retention that the node accepts.</summary>
     public static readonly string[] Settings =
@@ -27,12 +29,13 @@ internal sealed class LeakCheck(IReadOnlyList<SimulatedNode> nodes, Operator @op
     {
         // Expiry needs only a majority. Collecting tombstones needs every replica.
         var down = nodes.Shuffle().First();
-        down.HeldDown++;
-        down.Machine.Kill();
-        if (await WaitForNoneAsync(nodes.Where(node => node != down), node => FindAsync(node, Expiring)) is { } unexpired)
+        string? unexpired = null;
+        await faults.ApplyAsync(
+            new ScheduledFault("kill", At: 0, For: 0, [down.Name]),
+            async () => unexpired = await WaitForNoneAsync(nodes.Where(node => node != down), node => FindAsync(node, Expiring)));
+        if (unexpired is not null)
             return $"with {down.Name} down, {unexpired}";
-        down.HeldDown--;
-        await @operator.RequireHealthyAsync();
+        await faults.HealAsync(CancellationToken.None);
         return await WaitForNoneAsync(nodes, node => FindAsync(node, Garbage))
             ?? await WaitForNoneAsync(nodes, node => node.CallAsync((QuorumStore store) => Task.FromResult(store.Hints.Count > 0 ? "hints" : null)));
     }

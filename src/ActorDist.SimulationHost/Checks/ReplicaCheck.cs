@@ -3,7 +3,7 @@ using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines;
 using ActorDist.Testbed.Processes;
 
-namespace ActorDist.SimulationHost;
+namespace ActorDist.SimulationHost.Checks;
 
 /// <summary>Reads the disks after the clients have stopped, until all replicas hold the same registers.</summary>
 internal static class ReplicaCheck

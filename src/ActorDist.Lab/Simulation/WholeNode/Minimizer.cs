@@ -1,0 +1,41 @@
+namespace ActorDist.Lab.Simulation.WholeNode;
+
+/// <summary>Drops the parts of a failed plan without which the same check still fails.</summary>
+/// <param name="run">Runs a plan, with those that follow it, in a new process.</param>
+/// <param name="progress">Gets a line for each attempt.</param>
+internal sealed class Minimizer(Func<ClusterPlan, Task<ClusterOutcome>> run, TextWriter progress)
+{
+    /// <summary>An attempt that repeats the earlier seeds of a batch counts once for each.</summary>
+    private const int MostRuns = 60;
+
+    /// <summary>The batch ends with the plan that failed. The result is that plan's remainder and its outcome, which replays.</summary>
+    public async Task<(ClusterPlan Plan, ClusterOutcome Outcome)> RunAsync(IReadOnlyList<ClusterPlan> batch, ClusterOutcome failure)
+    {
+        var (earlier, plan, runs) = (batch.SkipLast(1).ToArray(), batch[^1], 0);
+        // Earlier seeds change the order of events, so a failure may need them.
+        if (earlier.Length > 0 && await FailsAsync([], plan, "the earlier seeds of the batch"))
+            earlier = [];
+        if (plan.Workloads.Count > 1)
+            await FailsAsync(earlier, plan with { Workloads = [.. plan.Workloads.Intersect([failure.Check!], StringComparer.Ordinal)] }, "the other workloads");
+        for (var size = plan.Faults.Count; size > 0; size = Math.Min(size / 2, plan.Faults.Count))
+        {
+            // Later faults go first, because they cannot change earlier events.
+            foreach (var dropped in plan.Faults.Reverse().Chunk(size).TakeWhile(_ => runs < MostRuns))
+            {
+                var what = dropped is [var only] ? $"the fault {only}" : $"{dropped.Length} of {plan.Faults.Count} faults";
+                await FailsAsync(earlier, plan with { Faults = [.. plan.Faults.Where(fault => !dropped.Contains(fault))] }, what);
+            }
+        }
+
+        return (plan, await run(ClusterPlan.Batch([.. earlier, plan])));
+
+        async Task<bool> FailsAsync(ClusterPlan[] before, ClusterPlan smaller, string dropped)
+        {
+            runs += before.Length + 1;
+            var stillFails = (await run(ClusterPlan.Batch([.. before, smaller]))).FailsLike(failure);
+            await progress.WriteLineAsync($"minimizing: {(stillFails ? "dropped" : "kept")} {dropped}");
+            plan = stillFails ? smaller : plan;
+            return stillFails;
+        }
+    }
+}

@@ -1,0 +1,164 @@
+using System.Security.Cryptography;
+using ActorDist.Lab.Nemeses;
+
+namespace ActorDist.Lab.Simulation.WholeNode;
+
+/// <summary>Draws the plan of a seed: a few bursts of load, each with many short faults and the start of one or two long ones.</summary>
+internal sealed class PlanGenerator(int seed)
+{
+    /// <summary>A seed runs one workload from each row. A repeated name is more likely.</summary>
+    public static readonly string[][] Workloads =
+    [
+        ["registers"],
+        ["keyed-registers", "client", "register-queries", "register-queries"],
+        ["quorum-siblings", "quorum-siblings", "quorum-siblings", "quorum-sessions", "quorum-sessions", "quorum-set", "quorum-objects"],
+        ["txn-lists", "txn-registers", "bank", "duty"],
+        ["recipes", "recipes", "long-locks"],
+        ["lock", "lock", "semaphore", "rwlock", "election", "work-queue", "barrier", "partition", "streams"],
+        ["akka-crdts", "state-crdts"],
+        ["op-crdts", "op-crdts", "op-crdts", "state-crdts", "state-crdts", "akka-crdts", "pncounter", "op-counter", "aw-set", "op-set"],
+        ["group-lifecycle", "group-lifecycle", "group-lifecycle", "groups"],
+    ];
+
+    private const double BurstSeconds = 1.5;
+
+    private static readonly string[] ShortFaults = ["cut", "one-way", "cut-link", "delay", "pause", "slow-disk"];
+    private static readonly string[] Crashes = ["kill", "kill", "restart", "power-loss", "blackout"];
+
+    /// <summary>Small limits and short intervals, so that eviction, overflow and collection run all the time.</summary>
+    private static readonly string[] Variations =
+    [
+        "actordist.registers.spread-proposers=on",
+        "actordist.registers.hedge-after=10ms",
+        "actordist.registers.prepared-bytes=4KiB",
+        "actordist.registers.recent-bytes=4KiB",
+        "actordist.registers.collect-after=12s",
+        "actordist.registers.max-waiting=4",
+        "actordist.recipes.max-waits=2",
+        "actordist.quorum.exchange-every=2s",
+        "actordist.quorum.max-hints=4",
+    ];
+
+    /// <summary>Messages over Akka.Remote take most of a run's CPU time. Few seeds draw the choices that send many.</summary>
+    private static readonly (string Usual, string Costly)[] Costs =
+    [
+        ("actordist.registers.channel=auto", "actordist.registers.channel=akka"),
+        ("actordist.requests.shards=4", "actordist.requests.shards=50"),
+        ("actordist.autoscale.convergence.shards=2", "actordist.autoscale.convergence.shards=50"),
+        ("actordist.recipes.sweep-interval=2s", "actordist.recipes.sweep-interval=500ms"),
+    ];
+
+    // System.Random gives correlated numbers for consecutive seeds.
+    private readonly Random _random = new(BitConverter.ToInt32(SHA256.HashData(BitConverter.GetBytes(seed))));
+
+    public ClusterPlan Draw()
+    {
+        var isDemo = OneIn(16);
+        var plan = WithFaults(isDemo ? new(seed, 5, GrowsFromOne: false, "demo", ["actordist.requests.single-record=on"], ["requests", "registers"], []) : DrawCluster());
+        // Resending requests after a restore requires their idempotency records.
+        var backsUp = plan.Faults.Any(fault => fault.Kind is "backup" or "restore");
+        var shortRetention = !backsUp && plan.Profile is "production" && OneIn(8);
+        var away = Some(plan.Names.Take(plan.Replicas), plan.Replicas / 2);
+        return plan with
+        {
+            Workloads = [.. plan.Workloads.Union(plan.Faults.SelectMany(SensitiveTo), StringComparer.Ordinal)],
+            ShortRetention = shortRetention,
+            Think = _random.Next(3, 7),
+            RegisterClients = Any(32, 64, 96),
+            HotKeys = plan.Faults.Any(fault => fault.Kind is "stutter") || OneIn(4),
+            Outage = plan.Spares > 0 || OneIn(3) ? new(Any("cut", "cut", "cut", "kill", "pause", "power-loss"), 0, 20, [.. away, .. plan.Names.Skip(plan.Replicas)]) : null,
+            RecoverFrom = !backsUp && OneIn(10) ? away[0] : null,
+        };
+
+        // The workload that notices if such an action goes wrong.
+        static string[] SensitiveTo(ScheduledFault fault) =>
+            fault.Kind is "backup" ? ["bank"] : fault.Kind is "stutter" ? ["txn-lists"] : fault.Nemesis.LosesDisk ? ["quorum-objects"] : [];
+    }
+
+    private ClusterPlan DrawCluster()
+    {
+        var (replicas, spares) = OneIn(12) ? (5, 0) : (3, OneIn(6) ? 2 : 0);
+        return new ClusterPlan(
+            seed,
+            replicas + spares,
+            GrowsFromOne: OneIn(6),
+            OneIn(6) ? "demo" : "production",
+            [
+                .. Variations.Where(_ => OneIn(3)),
+                .. OneIn(12) ? (string[])[ClusterPlan.NoJournal] : [],
+                .. Costs.Select(choice => OneIn(24) ? choice.Costly : choice.Usual),
+                $"actordist.requests.single-record={Any("on", "off")}",
+            ],
+            [.. OneIn(3) ? [] : (string[])["requests"], .. Workloads.Select(row => Any(row))],
+            [])
+        {
+            Spares = spares,
+            TinyLimit = OneIn(4) ? null : _random.Next(2, 5),
+        };
+    }
+
+    private ClusterPlan WithFaults(ClusterPlan plan)
+    {
+        // A few kinds per run make each of them frequent enough to interact (swarm testing; Groce and others, 2012).
+        var (brief, lasting) = (Some(ShortFaults, _random.Next(2, 6)), Some(KnownNemeses.Catalogue.Select(each => each.Name), 3));
+        List<ScheduledFault> faults = [];
+        List<Burst> bursts = [];
+        for (var (at, crashIn) = (0.0, _random.Next(3)); bursts.Count < 3; at = Math.Round(at + BurstSeconds + LogUniform(1, 12), 1))
+        {
+            for (var left = _random.Next(20, 48); left > 0; left--)
+                Add(OneIn(60) ? "reset" : Any(brief), at + (_random.NextDouble() * BurstSeconds), isShort: true);
+            if (bursts.Count == crashIn)
+                Add(Any(Crashes), at + LogUniform(0.8, BurstSeconds - 0.2), isShort: false);
+            // Backups and replica changes have much code behind few kinds.
+            Add(OneIn(12) ? Any("backup", "backup", "replace") : Any(lasting), at + LogUniform(0.6, BurstSeconds - 0.2), isShort: false);
+            bursts.Add(new Burst(at, BurstSeconds));
+        }
+
+        return plan with { Faults = [.. faults.OrderBy(fault => fault.At)], Bursts = bursts };
+
+        void Add(string kind, double at, bool isShort)
+        {
+            var fault = DrawFault(plan, KnownNemeses.Of(kind), Math.Round(at, 3), isShort);
+            // A write that two disks acknowledged need not survive the loss of both.
+            if (fault.Problem(plan) is null && !(fault.Nemesis.LosesDisk && faults.Exists(other => other.Nemesis.LosesDisk)))
+                faults.Add(fault);
+        }
+    }
+
+    private ScheduledFault DrawFault(ClusterPlan plan, Nemesis nemesis, double at, bool isShort)
+    {
+        var amount = nemesis.Amounts is not var (least, most) ? 0 : isShort ? LogUniform(0.003, 0.06) : LogUniform(least, most);
+        var duration = isShort ? LogUniform(0.002, 0.1) : LogUniform(nemesis.Name is "stutter" ? 10 : 0.3, 20);
+        var fault = new ScheduledFault(nemesis.Name, at, duration, [], nemesis.ShiftsClock && OneIn(2) ? -amount : amount);
+        var replicas = plan.Names.Take(plan.Replicas);
+        return fault with
+        {
+            Aim = !fault.IsCrash ? null
+                : nemesis.Name is "kill" or "restart" && plan.Workloads.Contains("requests", StringComparer.Ordinal) ? CrashAim.Request
+                : nemesis.Name is "torn-log" ? CrashAim.Sync : Any(CrashAim.Sync, CrashAim.Reply),
+            Nodes = nemesis.Name switch
+            {
+                "blackout" or "stutter" => plan.Names,
+                "kill" when OneIn(6) => plan.Names,
+                "replace" when OneIn(2) => [.. replicas],
+                "grow" => [plan.Names[^1]],
+                "cut-link" => Some(plan.Names, 2),
+                "isolate" or "bridge" or "ring" => Some(plan.Names, 1),
+                _ => fault.IsByOperator ? Some(replicas, 1) : Some(plan.Names, _random.Next(1, (plan.Nodes / 2) + 1)),
+            },
+        };
+    }
+
+    private bool OneIn(int odds) => _random.Next(odds) == 0;
+
+    private T Any<T>(params T[] choices) => choices[_random.Next(choices.Length)];
+
+    private double LogUniform(double least, double most) => Math.Round(least * Math.Pow(most / least, _random.NextDouble()), 3);
+
+    private string[] Some(IEnumerable<string> all, int count)
+    {
+        string[] shuffled = [.. all];
+        _random.Shuffle(shuffled);
+        return [.. shuffled.Take(count).Order(StringComparer.Ordinal)];
+    }
+}

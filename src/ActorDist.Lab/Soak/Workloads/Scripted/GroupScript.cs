@@ -1,0 +1,135 @@
+using ActorDist.Client;
+
+namespace ActorDist.Lab.Soak.Workloads.Scripted;
+
+/// <summary>
+/// One tenant's groups are renamed, deleted, created again, paused and given cooldowns. A scaling request must change exactly the group
+/// that has its name now, and an old request ID must change nothing.
+/// </summary>
+internal sealed class GroupScript(Script script)
+{
+    private const int MaxSize = 4;
+
+    private static readonly string[] Names = ["web", "api"];
+
+    /// <summary>Nodes stamp commands in whole milliseconds.</summary>
+    private static readonly TimeSpan Rounding = TimeSpan.FromMilliseconds(5);
+
+    private readonly string _path = $"v1.0/{script.Name}/groups";
+    private readonly List<Group> _groups = [];
+    private readonly List<(string Id, object Body, bool IsExecuted)> _requests = [];
+
+    public async Task RunAsync()
+    {
+        while (await script.NextAsync(steps: 25))
+        {
+            var group = _groups.Count == 0 ? null : script.Any<Group>(_groups);
+            await (group is null ? SubmitAsync(script.Any(Names)) : script.Random.Next(12) switch
+            {
+                0 or 1 or 2 => ConfigureAsync(group),
+                3 => DeleteAsync(group),
+                4 => PauseAsync(group),
+                5 => ScaleAsync(group),
+                6 => RepeatAsync(),
+                _ => SubmitAsync(script.Any(Names)),
+            });
+            await CompareAsync();
+        }
+    }
+
+    private async Task CompareAsync()
+    {
+        var listed = ((await script.GetAsync(_path)).Json["groups"]?.AsArray() ?? [])
+            .Select(each => (Id: $"{each!["id"]}", State: each["state"]!)).Where(each => $"{each.State["status"]}" is not "DELETING").ToList();
+        script.ExpectAll(
+            "the list of groups",
+            _groups.Select(each => $"{each.Name} of size {each.Size}, paused: {each.IsPaused}").Order(StringComparer.Ordinal),
+            listed.Select(each => $"{each.State["name"]} of size {each.State["desiredCapacity"]}, paused: {(bool?)each.State["paused"]}").Order(StringComparer.Ordinal));
+        foreach (var (id, state) in listed)
+            script.Expect($"the ID of {state["name"]}", Find($"{state["name"]}")!.Id ??= id, id);
+    }
+
+    private Group? Find(string name) => _groups.Find(each => string.Equals(each.Name, name, StringComparison.Ordinal));
+
+    private async Task SubmitAsync(string name)
+    {
+        var (id, change, sent) = ($"{script.Name}-{script.Step}", script.Any(2, 1, 1, -1), script.Now);
+        var body = new { GroupId = $"{script.Name}/{name}", change };
+        var reply = await script.SendAsync(HttpMethod.Put, $"v1/requests/{id}", body, isKeyed: false);
+        // A retried request does not follow a name to another group, and a late copy can create a group whose name is free by then.
+        if (reply.Error.Contains("NoSuchGroup", StringComparison.Ordinal) && script.WasInterrupted)
+            throw new ScriptEndedException();
+        if (Find(name) is null)
+            _groups.Add(new Group { Name = name });
+        _requests.Add((id, body, reply.IsDone));
+        Apply(Find(name)!, change, sent, reply);
+    }
+
+    private async Task ScaleAsync(Group group)
+    {
+        var (change, sent) = (group.Size > 0 ? -1 : 1, script.Now);
+        Apply(group, change, sent, await script.PostAsync($"{_path}/{group.Id}/scale", new { change }));
+    }
+
+    private void Apply(Group group, int change, TimeSpan sent, Reply reply)
+    {
+        var cooldown = TimeSpan.FromSeconds(group.Cooldown);
+        var mayCool = group.Cooldown > 0 && (!script.ClocksAgree || sent < group.Scaled?.To + cooldown + Rounding);
+        var mustCool = group.Cooldown > 0 && script.ClocksAgree && script.Now < group.Scaled?.From + cooldown - Rounding;
+        if (!reply.IsDone)
+        {
+            script.Require(group.IsPaused || mayCool, $"{group.Name} is neither paused nor in its cooldown, but rejected a request: {reply.Error}");
+            return;
+        }
+
+        script.Require(!group.IsPaused && !mustCool, $"{group.Name} accepted a request {(group.IsPaused ? "while paused" : "in its cooldown")}");
+        if (Math.Clamp(group.Size + change, 0, group.Max) is var size && size != group.Size)
+            (group.Size, group.Scaled) = (size, (sent, script.Now));
+    }
+
+    private async Task RepeatAsync()
+    {
+        var (id, body, isExecuted) = _requests[script.Random.Next(_requests.Count)];
+        script.Expect($"the status of looking up {id}", isExecuted ? 200 : 404, (await script.GetAsync($"v1/requests/{id}")).Status);
+        script.Expect($"the success of repeating {id}", isExecuted, (await script.SendAsync(HttpMethod.Put, $"v1/requests/{id}", body, isKeyed: false)).IsDone);
+    }
+
+    private async Task ConfigureAsync(Group group)
+    {
+        group.Name = script.Any<string>([group.Name, .. Names.Append("old").Where(name => Find(name) is null)]);
+        (group.Cooldown, group.Max, group.Size) = (script.Any(0, 1, 3), MaxSize, Math.Min(group.Size, MaxSize));
+        var reply = await script.SendAsync(
+            HttpMethod.Put, $"{_path}/{group.Id}/config", new { group.Name, group.Cooldown, MinEntities = 0, MaxEntities = MaxSize, Metadata = new { } });
+        script.Expect($"the status of configuring {group.Name}", 204, reply.Status);
+    }
+
+    private async Task PauseAsync(Group group)
+    {
+        group.IsPaused = !group.IsPaused;
+        script.Expect($"the status of pausing or resuming {group.Name}", 204, (await script.PostAsync($"{_path}/{group.Id}/{(group.IsPaused ? "pause" : "resume")}")).Status);
+    }
+
+    private async Task DeleteAsync(Group group)
+    {
+        _groups.Remove(group);
+        script.Expect($"the status of deleting {group.Name}", 204, (await script.SendAsync(HttpMethod.Delete, $"{_path}/{group.Id}?force=true")).Status);
+    }
+
+    private sealed class Group
+    {
+        public required string Name { get; set; }
+
+        public string? Id { get; set; }
+
+        public int Size { get; set; }
+
+        public int Max { get; set; } = int.MaxValue;
+
+        public int Cooldown { get; set; }
+
+        public bool IsPaused { get; set; }
+
+        /// <summary>The call and the return of the request that last changed its size.</summary>
+        public (TimeSpan From, TimeSpan To)? Scaled { get; set; }
+    }
+}

@@ -1,0 +1,42 @@
+using ActorDist.Verification.Judgements;
+
+namespace ActorDist.Lab.Soak.Workloads.Scripted;
+
+/// <summary>Clients that each own their objects and settle every request before the next, so a sequential model predicts each answer.</summary>
+/// <param name="place">The cluster.</param>
+/// <param name="clients">The number of clients.</param>
+/// <param name="scripts">Each draws operations on new objects and compares the answers with its model. The clients take turns through them.</param>
+internal sealed class ScriptedClients(WorkloadPlace place, int clients, params Func<Script, Task>[] scripts) : ISoakWorkload
+{
+    private int _started = place.Chance(0).Next(scripts.Length);
+
+    public ClientHistory History { get; } = place.History(clients);
+
+    public IReadOnlyList<string> Kinds { get; } = [Script.Function];
+
+    public bool NeedsMajorityOnly => false;
+
+    public bool HasFailed => Findings.HasFailed;
+
+    private ModelFindings Findings => LazyInitializer.EnsureInitialized(ref field, () => new ModelFindings(History));
+
+    public Task RunAsync(CancellationToken stop) => place.EachAsync(clients, Script.Think, (client, random) => PlayAsync(client, random, stop), stop);
+
+    public IEnumerable<Judgement> Judge() => [Findings.Judge()];
+
+    private async Task PlayAsync(int client, ClientChance random, CancellationToken stop)
+    {
+        var number = Interlocked.Increment(ref _started);
+        try
+        {
+            await scripts[number % scripts.Length](new Script(place, History, Findings, client, random, $"{place.Prefix}-{number}", stop));
+        }
+        catch (ScriptEndedException)
+        {
+            // The history or the findings have the cause. The next script starts with new objects.
+        }
+    }
+}
+
+/// <summary>The model no longer knows the state of a script's objects.</summary>
+internal sealed class ScriptEndedException : Exception;

@@ -1,0 +1,77 @@
+using ActorDist.Cluster.Backups;
+using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.SimulationHost.Checks;
+
+/// <summary>Destroys the cluster and follows a runbook to get it back, while clients keep writing and asking for a lock.</summary>
+internal sealed class DisasterCheck(IReadOnlyList<SimulatedNode> nodes, Operator @operator, DiskAudit disks, WorkloadPlace place)
+{
+    private static readonly TimeSpan Lease = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>Restores the latest backup to empty disks. Returns the violation, or null.</summary>
+    public async Task<string?> RestoreAsync(BackupOperator backups, IEnumerable<ISoakWorkload> workloads)
+    {
+        var began = backups.Began!.Value;
+        disks.Writes.RemoveAll(write => write.Time >= began || (write.Store != DiskAudit.Store.Registers && !backups.IsComplete));
+        var problem = await RunAsync(survivor: null, async () =>
+        {
+            foreach (var node in nodes.Where(node => !node.IsSpare))
+                (node.AwaitsRestore, node.IsInService) = (true, true);
+            return await backups.RestoreAsync(nodes[0], new RestoreOptions { DryRun = true }) is not null
+                && await backups.RestoreAsync(nodes[1], new RestoreOptions()) is not null;
+        });
+        problem ??= (await Task.WhenAll(workloads.Select(each => each.CheckRestoredAsync(began)))).FirstOrDefault(violation => violation is not null);
+        return problem is null ? null : $"restore: {problem}";
+    }
+
+    /// <summary>Runs <c>actordist recover</c> on the only remaining disk. Returns the violation, or null.</summary>
+    public async Task<string?> RecoverAsync(SimulatedNode survivor)
+    {
+        // With more replicas than copies, one disk has only some of the objects.
+        disks.Writes.RemoveAll(write => write.Store == DiskAudit.Store.Quorum && place.Faults.Replicas > 3);
+        var problem = await RunAsync(survivor, async () =>
+        {
+            survivor.IsInService = await survivor.RecoverAsync();
+            return survivor.IsInService && await @operator.RepairAsync(Operator.RecoveryTimeout, addReplicas: false) is null;
+        });
+        return problem is null ? null : $"recover: {problem}";
+    }
+
+    private async Task<string?> RunAsync(SimulatedNode? survivor, Func<Task<bool>> runbook)
+    {
+        var oldToken = await LockAsync();
+        using var change = place.Faults.BeginReplicaChange();
+        foreach (var node in nodes)
+        {
+            node.IsInService = false;
+            node.Machine.LosePower();
+            if (node != survivor)
+                node.LoseDisk();
+        }
+
+        using var stop = new CancellationTokenSource();
+        var (writing, locking) = (disks.RunAsync(stop.Token), LockAsync());
+        if (!await runbook())
+            return "the runbook failed. See nodes.log";
+        foreach (var node in nodes)
+            node.IsInService = true;
+        await @operator.RequireHealthyAsync();
+        await stop.CancelAsync();
+        await writing;
+        return await locking is var newToken && newToken <= oldToken ? $"the lost cluster issued the fencing token {oldToken}, and the new one {newToken}"
+            : await disks.AwaitCopiesAsync() is { } missing ? disks.Describe(missing)
+            : null;
+    }
+
+    private async Task<long> LockAsync()
+    {
+        long? token = null;
+        await Polling.UntilAsync(async _ => (token = await TryAsync(new RecipeDoor(place.Nodes.Shuffle().First()))) is not null, Operator.RecoveryTimeout, Interval, CancellationToken.None);
+        return token ?? throw new ClusterException("no node granted a lock");
+
+        static async Task<long?> TryAsync(RecipeDoor node) => await node.OpenAsync(Lease) is { } session
+            && await node.DoAsync("lock/disaster", "acquire", new { session, WaitMs = 2000 }) is (_, { IsOk: true } grant) ? grant.Token : null;
+    }
+}

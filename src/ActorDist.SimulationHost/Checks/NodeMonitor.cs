@@ -1,0 +1,48 @@
+using ActorDist.Lab.Runs;
+
+namespace ActorDist.SimulationHost.Checks;
+
+/// <summary>Ends the run at the first exit, exception or logged error that no fault explains.</summary>
+internal sealed class NodeMonitor(RunRecorder run)
+{
+    /// <summary>A node may learn this many seconds late that a fault got it downed.</summary>
+    private const double Aftermath = 60;
+
+    private readonly List<string> _violations = [];
+
+    /// <summary>Errors that are the documented reaction to a fault, with the start of that fault's name. An empty name is any fault.</summary>
+    private static readonly (string Text, string Fault)[] Expected =
+    [
+        // Akka.Remote reports every lost connection like this.
+        ("Akka.Remote.EndpointDisassociatedException", ""),
+        ("No space left on device", "full-disk"),
+    ];
+
+    public string? Violation => _violations.FirstOrDefault();
+
+    public void Crashed(SimulatedNode node, Exception exception)
+    {
+        Console.WriteLine($"Unhandled exception. {exception}");
+        Report("crash", node.Name, $"ended with an unhandled {exception.GetType().Name}: {exception.Message}");
+    }
+
+    public void Exited(SimulatedNode node, int code, string lastLine)
+    {
+        var isExplained = !node.MustStayUp && (code is SimulatedNode.Failed or SimulatedNode.CannotStart ? node.IsDamaged || Follows("full-disk") : Follows(""));
+        if (!isExplained)
+            Report("exit", node.Name, $"exited with code {code}{(node.MustStayUp ? " on the side of the majority" : "")}. Its log ends with: {lastLine}");
+    }
+
+    public void Logged(string machine, string line)
+    {
+        if (line.Split(' ', 3) is [_, "error" or "fatal", _]
+            && !Expected.Any(each => line.Contains(each.Text, StringComparison.Ordinal) && Follows(each.Fault)))
+        {
+            Report("error", machine, $"logged: {line}");
+        }
+    }
+
+    private bool Follows(string fault) => run.Faults.Any(each => each.What.StartsWith(fault, StringComparison.Ordinal) && each.To > (run.Now / 1e9) - Aftermath);
+
+    private void Report(string check, string node, string what) => _violations.Add($"{check}: at {run.Now / 1e9:0.000} s, {node} {what}");
+}

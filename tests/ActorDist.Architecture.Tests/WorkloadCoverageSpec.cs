@@ -1,0 +1,79 @@
+using System.Text.Json;
+using ActorDist.Architecture.Tests.Compatibility;
+using ActorDist.Cluster.Crdts.Types;
+using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Soak.Workloads.Crdts;
+using Xunit;
+
+namespace ActorDist.Architecture.Tests;
+
+/// <summary>Everything that a client can do has a workload of the soak and the simulator, or a reason why not.</summary>
+public sealed class WorkloadCoverageSpec
+{
+    private const string Group = "/v1.0/{tenant}/groups/{groupId}";
+
+    private static readonly Dictionary<string, string[]> Workloads = new(StringComparer.Ordinal)
+    {
+        ["registers"] = ["GET,PUT,DELETE /v1/registers/{key}", "POST /v1/registers/{key}/append", "POST /v1/registers/{key}/cas"],
+        ["register-queries"] = ["GET /v1/registers", "GET /v1/registers/{key}/watch", "POST /v1/registers/{key}/increment"],
+        ["txn-lists"] = ["POST /v1/transactions"],
+        ["quorum-siblings"] = ["GET,PUT,DELETE /v1/quorum/{bucket}/{key}", "GET /v1/quorum-replicas/{bucket}/{key}"],
+        ["state-crdts"] = ["GET,PUT,POST,DELETE /v1/crdts/{type}/{name}"],
+        ["streams"] = ["GET /v1/crdts/{type}/{name}/changes"],
+        ["recipes"] = ["GET /v1/recipes/{kind}", "GET /v1/recipes/{kind}/{name}", "POST /v1/recipes/{kind}/{name}/{operation}"],
+        ["long-locks"] = ["POST /v1/recipes/sessions", "POST /v1/recipes/sessions/renew"],
+        ["lock"] = ["DELETE /v1/recipes/sessions/{session}"],
+        ["requests"] = ["PUT /v1/requests/{requestId}", $"GET {Group}"],
+        ["groups"] = ["POST /v1.0/{tenant}/groups", $"POST {Group}/policies/{{policyId}}/execute", $"GET {Group}/state", $"GET {Group}/explain"],
+        ["group-lifecycle"] =
+        [
+            "GET /v1/requests/{requestId}", "GET /v1.0/{tenant}/groups", $"DELETE {Group}", $"PUT {Group}/config", $"POST {Group}/pause", $"POST {Group}/resume",
+            $"POST {Group}/scale",
+        ],
+    };
+
+    /// <summary>A trailing asterisk matches the rest of a path.</summary>
+    private static readonly Dictionary<string, string[]> Reasons = new(StringComparer.Ordinal)
+    {
+        ["The simulator's operator and its health check use them."] = ["GET,POST /v1/replicas", "GET /v1/doctor"],
+        ["The simulator's operator calls the same service inside the node."] = ["GET,PUT /v1/backups/{name}"],
+        ["They control or inspect a node, and promise nothing about data."] =
+            ["GET,PUT,POST,DELETE /v1/faults*", "GET,PUT /v1/log/level", "GET /v1/quorum", "POST /v1/quorum/repair", "GET /v1/registers/{key}/replicas", "GET /v1/crdts"],
+        ["They are constant."] = ["GET /v1/crdts/types", "GET /v1.0/openapi.json", "GET /v1.0/{tenant}/limits"],
+        ["It is a benchmark baseline, and off by default."] = ["GET,PUT /v1/distributed-data/{key}"],
+        ["They show the nodes' own records. The workloads check the effects instead."] =
+            ["GET /v1/requests", "GET /v1/groups", "GET /v1/transactions/{name}", $"GET {Group}/history"],
+        ["A document is a text CRDT, which state-crdts covers. Revisions and cursors belong to one node."] = ["GET,POST /v1/documents/*"],
+        ["Each reads or edits one group's definition by the path that group-lifecycle covers. OtterBehaviourSpec checks their rules."] =
+        [
+            $"GET {Group}/config", $"GET,PUT {Group}/launch", $"POST {Group}/converge", $"GET,PUT,POST,DELETE {Group}/policies*", $"GET,PUT,DELETE {Group}/servers*",
+            "POST /v1.0/execute/*",
+        ],
+    };
+
+    [Fact]
+    public async Task Every_route_has_a_workload_or_a_reason()
+    {
+        var routes = (await ProgramSurfaces.RoutesAsync()).Lines.Where(line => line.Split(' ') is [not "", ['/', 'v', '1', ..]]).ToList();
+        var listed = Workloads.Values.Concat(Reasons.Values).SelectMany(entries => entries).Select(entry => entry.Split(' '))
+            .SelectMany(entry => entry[0].Split(','), (entry, method) => $"{method} {entry[1]}").ToList();
+
+        Assert.All(routes, route => Assert.True(listed.Exists(entry => Matches(entry, route)), $"Give {route} a workload, or a reason in this file."));
+        Assert.All(listed, entry => Assert.True(routes.Exists(route => Matches(entry, route)), $"{entry} is not a route."));
+        Assert.Empty(Workloads.Keys.Except(SoakWorkloads.Names, StringComparer.Ordinal));
+
+        static bool Matches(string entry, string route) =>
+            entry.EndsWith('*') ? route.StartsWith(entry[..^1], StringComparison.Ordinal) : route.Equals(entry, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Every_operation_of_every_crdt_type_is_drawn()
+    {
+        var random = new Random(1);
+
+        var drawn = CrdtDefinitions.All.SelectMany(
+            _ => Enumerable.Range(0, 300), (type, number) => $"{type.Type} {JsonSerializer.SerializeToNode(type.Draw(random, number).Body)!["Act"]}");
+
+        Assert.Empty(CrdtTypes.All.SelectMany(type => type.Acts, (type, act) => $"{type.Name} {act}").Except(drawn, StringComparer.Ordinal));
+    }
+}

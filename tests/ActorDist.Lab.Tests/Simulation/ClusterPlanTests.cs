@@ -1,0 +1,60 @@
+using ActorDist.Lab.Demo;
+using ActorDist.Lab.Nemeses;
+using ActorDist.Lab.Simulation.WholeNode;
+using ActorDist.Lab.Soak.Workloads;
+using Xunit;
+
+namespace ActorDist.Lab.Tests.Simulation;
+
+public sealed class ClusterPlanTests
+{
+    private static readonly ClusterPlan Empty = new(Seed: 1, Nodes: 3, GrowsFromOne: false, "production", [], [], []);
+
+    [Fact]
+    public void Seeds_draw_every_fault_and_workload_and_mostly_the_main_job()
+    {
+        var plans = Enumerable.Range(1, 500).Select(ClusterPlan.Of).ToList();
+
+        Assert.All(plans, plan => Assert.Null(plan.Problem()));
+        Assert.Empty(KnownNemeses.Catalogue.Except(plans.SelectMany(plan => plan.Faults).Select(fault => fault.Nemesis)));
+        Assert.Empty(SoakWorkloads.Names.Except(plans.SelectMany(plan => plan.Workloads), StringComparer.Ordinal));
+        var mainJob = plans.FindAll(plan => plan.Workloads.Contains("requests", StringComparer.Ordinal) && plan.Faults.Any(fault => fault.IsCrash));
+        Assert.InRange(mainJob.Count, 250, 500);
+        Assert.Contains(mainJob, plan => plan is { Replicas: 5, Profile: "demo", TinyLimit: null, Settings.Count: 1 });
+    }
+
+    [Theory]
+    [InlineData("delay", "n1", "no effect")]
+    [InlineData("clock-step", "n1", "no effect")]
+    [InlineData("partition", "n1 n2 n3", "no effect")]
+    [InlineData("ring", "n1", "no effect")]
+    [InlineData("grow", "n1", "no effect")]
+    [InlineData("cut-link", "n1", "two ends")]
+    [InlineData("kill", "n4", "n1 to n3")]
+    [InlineData("explode", "n1", "unknown kind")]
+    public void A_fault_that_cannot_work_is_rejected(string kind, string nodes, string problem) =>
+        Assert.Contains(problem, (Empty with { Faults = [new(kind, At: 1, For: 1, nodes.Split(' '))] }).Problem(), StringComparison.Ordinal);
+
+    [Fact]
+    public void The_released_fault_names_are_valid() => Assert.All(
+        ("partition one-way-partition delay pause kill stop power-loss full-disk slow-disk clock-step stutter remove-replica cancel-change lose-disk "
+            + "remove-wrong-replica replace-machines backup restore").Split(' '),
+        kind => Assert.Null((Empty with { Faults = [new(kind, At: 1, For: 1, ["n1"], Amount: 1)] }).Problem()));
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Minimizing_keeps_the_earlier_seeds_only_if_the_failure_needs_them(bool needsThem)
+    {
+        var (plan, failure, last) = (ClusterPlan.Of(2), new ClusterOutcome(2, Verdict.Violated, "registers: lost"), Empty);
+        var minimizer = new Minimizer(
+            batch => Task.FromResult(
+                (last = batch).Then.Prepend(batch).Last().Faults.Contains(plan.Faults[7]) && (!needsThem || batch.Then.Count > 0) ? failure : new(2, Verdict.Held, null)),
+            TextWriter.Null);
+
+        var minimized = await minimizer.RunAsync([Empty, plan], failure);
+
+        Assert.Equal((plan.Faults[7], "registers"), (Assert.Single(minimized.Plan.Faults), Assert.Single(minimized.Plan.Workloads)));
+        Assert.Equal((failure, needsThem ? 1 : 0), (minimized.Outcome, last.Then.Count));
+    }
+}
