@@ -12,7 +12,7 @@ namespace ActorDist.Coordination;
 /// <summary>The node in this process. Its operations cannot be cancelled, and end after their own timeout.</summary>
 internal sealed class EmbeddedLockNode(ActorSystem system) : ILockNode
 {
-    private readonly IRecipes _recipes = RecipesOf(system);
+    private IRecipes Recipes => field ??= RecipesOf(system);
 
     public static IRecipes RecipesOf(ActorSystem system) => DependencyResolver.For(system).Resolver.GetService<IRecipes>()
         ?? throw new ConfigurationException(
@@ -20,13 +20,13 @@ internal sealed class EmbeddedLockNode(ActorSystem system) : ILockNode
 
     public async Task<bool> IsHeldAsync(string name, CancellationToken cancellation)
     {
-        var read = await _recipes.ExecuteAsync(LockMachine.KindName, name, new RecipeCommand(RecipeOperation.Get));
+        var read = await Recipes.ExecuteAsync(LockMachine.KindName, name, new RecipeCommand(RecipeOperation.Get));
         return RecipeMachine<GrantState>.StateOf(Expect(read, RecipeStatus.NotFound).Data).Holders.Count > 0;
     }
 
     public async Task<string> OpenAsync(TimeSpan lease, string owner, CancellationToken cancellation)
     {
-        var (session, result) = await _recipes.OpenAsync(lease, owner);
+        var (session, result) = await Recipes.OpenAsync(lease, owner);
         Expect(result);
         return $"{session}";
     }
@@ -34,19 +34,19 @@ internal sealed class EmbeddedLockNode(ActorSystem system) : ILockNode
     public async Task<long?> AcquireAsync(string name, string session, string owner, CancellationToken cancellation)
     {
         var command = new RecipeCommand(RecipeOperation.Acquire) { Session = session, Name = owner, NoWait = true };
-        var reply = Expect(await _recipes.ExecuteAsync(LockMachine.KindName, name, command), RecipeStatus.AlreadyHeld, RecipeStatus.Busy);
+        var reply = Expect(await Recipes.ExecuteAsync(LockMachine.KindName, name, command), RecipeStatus.AlreadyHeld, RecipeStatus.Busy);
         return reply.Status == RecipeStatus.Busy ? null : reply.Token;
     }
 
     public async Task<string[]> RenewAsync(string[] sessions, CancellationToken cancellation)
     {
-        var (lost, result) = await _recipes.RenewAsync([.. sessions.Select(SessionId.Parse)]);
+        var (lost, result) = await Recipes.RenewAsync([.. sessions.Select(SessionId.Parse)]);
         Expect(result);
         return [.. lost.Select(session => $"{session}")];
     }
 
     public async Task CloseAsync(string session, CancellationToken cancellation) =>
-        Expect(await _recipes.CloseAsync(SessionId.Parse(session)), RecipeStatus.NotFound);
+        Expect(await Recipes.CloseAsync(SessionId.Parse(session)), RecipeStatus.NotFound);
 
     private static RecipeReply Expect(RecipeResult result, params RecipeStatus[] besidesOk)
     {

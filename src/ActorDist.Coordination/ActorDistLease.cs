@@ -84,6 +84,7 @@ public class ActorDistLease : Lease
             var session = _session;
             (_session, _listener, _releases) = (null, null, _releases + 1);
             session?.End("it was released");
+            session?.OutlivesActors = false;
             var released = Enqueue(async (_, deadline) =>
             {
                 if (session is not null)
@@ -174,6 +175,8 @@ public class ActorDistLease : Lease
             if (releases == _releases)
             {
                 Volatile.Write(ref _token, token);
+                session.OutlivesActors =
+                    _slots is null && !Settings.LeaseName.StartsWith($"{_system.Name}-singleton-", StringComparison.Ordinal);
                 (_session, _listener) = (session, callback is null ? null : (callback, acquired));
                 LeaseRegistry.Get(_system).Granted[Settings.LeaseName] = this;
                 _ = WatchAsync(session);

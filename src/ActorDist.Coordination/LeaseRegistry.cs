@@ -41,6 +41,10 @@ internal sealed class LeaseRegistry : IExtension
         return _sessions.GetOrAdd(key, new Lazy<LeaseSessions>(() => new LeaseSessions(_system, timeouts, connect(_system, config)))).Value;
     }
 
+    /// <inheritdoc cref="LeaseSessions.Unreleased"/>
+    public IEnumerable<string> Unreleased<TNode>() =>
+        _sessions.Values.Where(each => each.IsValueCreated).SelectMany(each => each.Value.Unreleased<TNode>());
+
     private sealed class Provider : ExtensionIdProvider<LeaseRegistry>
     {
         public override LeaseRegistry CreateExtension(ExtendedActorSystem system) => new(system);

@@ -18,6 +18,11 @@ internal sealed class LeaseSession
 
     public string Id { get; }
 
+    /// <summary>True if its lease must stay taken after the actor system has ended, as the resolver's does to keep the other side out.</summary>
+    public bool OutlivesActors { get; set; }
+
+    public TimeSpan SinceRenewal => Stopwatch.GetElapsedTime(Volatile.Read(ref _renewedAt));
+
     /// <summary>Completes with the reason.</summary>
     public Task<string> Ended => _ended.Task;
 

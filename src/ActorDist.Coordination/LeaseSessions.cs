@@ -14,7 +14,11 @@ namespace ActorDist.Coordination;
 internal sealed class LeaseSessions
 {
     private const int RenewalBatch = 50;
+    private static readonly TimeSpan ForgetAfter = TimeSpan.FromHours(1);
+
+    /// <summary>The sessions that may be open in the cluster, including ended ones whose closing is not confirmed.</summary>
     private readonly ConcurrentDictionary<string, LeaseSession> _sessions = new(StringComparer.Ordinal);
+    private readonly Func<IEnumerable<ILockNode>> _nodes;
     private readonly HedgedRequests _requests;
     private readonly TimeoutSettings _timeouts;
     private readonly ILoggingAdapter _log;
@@ -25,7 +29,7 @@ internal sealed class LeaseSessions
             throw new ConfigurationException($"The lease's heartbeat-timeout must be from 500ms to 24h; it is {timeouts.HeartbeatTimeout}.");
         if (timeouts.HeartbeatInterval.TotalMilliseconds < 10 || timeouts.OperationTimeout.TotalMilliseconds < 10)
             throw new ConfigurationException($"The lease's heartbeat-interval and lease-operation-timeout must be at least 10ms: {timeouts}.");
-        (_timeouts, _log) = (timeouts, Logging.GetLogger(system, typeof(ActorDistLease)));
+        (_nodes, _timeouts, _log) = (nodes, timeouts, Logging.GetLogger(system, typeof(ActorDistLease)));
         _requests = new HedgedRequests(nodes, new[] { timeouts.OperationTimeout / 10, timeouts.HeartbeatTimeout / 20 }.Min());
         var timer = new Timer(_ => Renew(), state: null, timeouts.HeartbeatInterval, timeouts.HeartbeatInterval);
         system.RegisterOnTermination(timer.Dispose);
@@ -36,6 +40,11 @@ internal sealed class LeaseSessions
 
     /// <summary>Limits concurrent operations of shards. Other leases do not queue: the resolver downs its side if it times out.</summary>
     public SemaphoreSlim ShardSlots { get; } = new(64);
+
+    /// <summary>The sessions on a kind of node that may be closed once the actor system has ended.</summary>
+    public IEnumerable<string> Unreleased<TNode>() => _nodes().OfType<TNode>().Any()
+        ? _sessions.Values.Where(session => !session.OutlivesActors).Select(session => session.Id)
+        : [];
 
     /// <returns>The session and its fencing token, or null if the lock is taken.</returns>
     public async Task<(LeaseSession Session, long Token)?> AcquireAsync(string name, string owner, CancellationToken deadline)
@@ -66,7 +75,7 @@ internal sealed class LeaseSessions
         async (node, stop) =>
         {
             await node.CloseAsync(session.Id, stop);
-            return true;
+            return _sessions.TryRemove(session.Id, out _);
         },
         deadline);
 
@@ -90,12 +99,13 @@ internal sealed class LeaseSessions
 
     private void Renew()
     {
-        foreach (var ended in _sessions.Where(each => !each.Value.IsLive))
+        foreach (var ended in _sessions.Where(each => each.Value.SinceRenewal > _timeouts.HeartbeatTimeout + ForgetAfter))
             _sessions.TryRemove(ended);
 
         // Sessions with a common prefix share a register, so a sorted batch takes few writes.
         var timeout = new[] { _timeouts.HeartbeatInterval, _timeouts.OperationTimeout }.Max();
-        foreach (var batch in _sessions.Values.OrderBy(session => session.Id, StringComparer.Ordinal).Chunk(RenewalBatch))
+        var live = _sessions.Values.Where(session => session.IsLive);
+        foreach (var batch in live.OrderBy(session => session.Id, StringComparer.Ordinal).Chunk(RenewalBatch))
             _ = InBackgroundAsync($"renew {batch.Length} leases", timeout, deadline => RenewAsync(batch, deadline));
     }
 

@@ -11,7 +11,8 @@ namespace ActorDist.Coordination.Tests;
 [FullTier]
 public sealed class FencingSpec
 {
-    private static int Shards => int.TryParse(Environment.GetEnvironmentVariable("LEASE_TEST_SHARDS"), out var count) ? count : 12;
+    [SimulatedFact]
+    public Task Should_accept_one_owner_at_a_time_for_a_thousand_shards() => SplitAndPauseAsync(isEmbedded: true, shards: 1000);
 
     [SimulatedFact]
     public Task Should_accept_one_owner_at_a_time_with_embedded_locks() => SplitAndPauseAsync(isEmbedded: true);
@@ -56,9 +57,9 @@ public sealed class FencingSpec
         Assert.Empty(cluster.Database.FencedOut());
     }
 
-    private static async Task SplitAndPauseAsync(bool isEmbedded)
+    private static async Task SplitAndPauseAsync(bool isEmbedded, int shards = 12)
     {
-        await using var cluster = new LeasedCluster(new LeasedApp { Shards = Shards });
+        await using var cluster = new LeasedCluster(new LeasedApp { Shards = shards });
         await cluster.StartAsync(isEmbedded);
         var (database, alone, before) = (cluster.Database, cluster.SingletonNode, cluster.Database.Running);
 
@@ -85,7 +86,7 @@ public sealed class FencingSpec
         Assert.Empty(database.Overlaps(isFenced: true));
         Assert.Empty(database.FencedOut());
         Assert.NotEmpty(database.Overlaps(isFenced: false));
-        Console.WriteLine($"{Shards} shards, {database.Count} writes, {database.Overlaps(isFenced: false).Count()} overlaps without fencing");
+        Console.WriteLine($"{shards} shards, {database.Count} writes, {database.Overlaps(isFenced: false).Count()} overlaps without fencing");
     }
 
     private static Lease SingletonLease(ActorSystem system) => LeaseRegistry.Get(system).Granted["app-singleton-akka://app/user/billing"];

@@ -10,6 +10,8 @@ internal sealed class LeasedCluster(LeasedApp app) : IAsyncDisposable
     private static readonly string[] Members = ["n1", "n2", "n3"];
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(4);
 
+    private bool _isEmbedded;
+
     public Database Database { get; } = new();
 
     public TestedCluster Nodes { get; private set; } = null!;
@@ -20,6 +22,7 @@ internal sealed class LeasedCluster(LeasedApp app) : IAsyncDisposable
 
     public async Task StartAsync(bool isEmbedded)
     {
+        _isEmbedded = isEmbedded;
         var program = typeof(LeasedApp).Assembly;
         Nodes = await (SimulatedCluster.IsActive
             ? SimulatedCluster.StartAsync(isEmbedded ? 3 : 6, program, Arguments)
@@ -92,7 +95,7 @@ internal sealed class LeasedCluster(LeasedApp app) : IAsyncDisposable
 
     private string[] Arguments(TestedNode node)
     {
-        var lockNodes = node.Cluster.Nodes.Skip(3).ToList();
+        var lockNodes = _isEmbedded ? [] : node.Cluster.Nodes.Skip(3).ToList();
         if (lockNodes.Contains(node))
         {
             return
@@ -109,7 +112,7 @@ internal sealed class LeasedCluster(LeasedApp app) : IAsyncDisposable
             Folder = node.Folder,
             Port = node.Port,
             DatabasePort = Database.Port,
-            Seeds = [.. Members.Select(name => TestedNode.AddressOf("app", node.Cluster[name]))],
+            Seeds = [.. node.Cluster.Nodes.Except(lockNodes).Select(member => TestedNode.AddressOf("app", member))],
             LockNodes = [.. lockNodes.Select(each => new Uri($"http://127.0.0.1:{each.HttpPort}"))],
         };
         return [JsonSerializer.Serialize(settings)];

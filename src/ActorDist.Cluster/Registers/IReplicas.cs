@@ -2,7 +2,7 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Registers;
 
-/// <summary>The replicas of the registers: who they are, how they are, and changes of the set, which only people ask for.</summary>
+/// <summary>The replicas of the registers: who they are, how they are, and changes of the set.</summary>
 public interface IReplicas
 {
     /// <summary>How the replicas stand, as far as this node knows without asking.</summary>
