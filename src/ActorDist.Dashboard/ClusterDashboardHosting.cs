@@ -2,10 +2,13 @@ using System.Text.Json;
 using ActorDist.Dashboard.Page;
 using Akka.Actor;
 using Akka.Hosting;
+using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
 
 namespace ActorDist.Dashboard;
 
@@ -22,24 +25,47 @@ public static class ClusterDashboardHosting
     /// <summary>Serves the read-only dashboard of the <see cref="ActorSystem"/> in the application's services.</summary>
     /// <param name="routes">The application or a route group.</param>
     /// <param name="prefix">The path of the page. Its files and its data, <c>overview</c>, are below that path.</param>
-    /// <param name="allowRemote">If false, requests from other machines or through a proxy get status 403.</param>
+    /// <param name="allowRemote">
+    /// If false, requests from other machines or from a recognizable proxy get status 403. Outside the Development environment, the rest
+    /// are redirected to a separate loopback port, unless the endpoints require authorization.
+    /// </param>
     /// <returns>A builder for all of the dashboard's endpoints, for example to call <c>RequireAuthorization</c>.</returns>
     public static IEndpointConventionBuilder MapClusterDashboard(
         this IEndpointRouteBuilder routes, string prefix = "/dashboard", bool allowRemote = false)
     {
         var assets = new PageAssets(typeof(PageAssets).Assembly);
+        var pages = assets.Names.ToDictionary(name => $"/{name}", RequestDelegate (name) => http => assets.ServeAsync(http, name), StringComparer.Ordinal);
+        pages["/"] = http => ServePageAsync(http, assets);
+        pages["/overview"] = ServeOverviewAsync;
+        var privateUrl = new Lazy<Task<string>>(new PrivatePort(routes.ServiceProvider, ServePrivatelyAsync).StartAsync);
         var group = routes.MapGroup(prefix).ExcludeFromDescription();
-        Map("", http => ServePageAsync(http, assets));
-        Map("overview", ServeOverviewAsync);
-        foreach (var name in assets.Names)
-            Map(name, http => assets.ServeAsync(http, name));
+        foreach (var (path, serve) in pages)
+            group.MapGet(path, allowRemote ? serve : http => ServeLocallyAsync(http, path));
         return group;
 
-        void Map(string path, RequestDelegate serve) => group.MapGet($"/{path}", http => allowRemote || LocalRequests.IsLocal(http)
-            ? serve(http)
-            : WriteErrorAsync(http, StatusCodes.Status403Forbidden, "The dashboard serves only direct requests to localhost. "
-                + "To serve others, call MapClusterDashboard(prefix, allowRemote: true).RequireAuthorization()."));
+        async Task ServeLocallyAsync(HttpContext http, string path)
+        {
+            if (!LocalRequests.IsLocal(http))
+                await RefuseAsync(http);
+            else if (http.RequestServices.GetRequiredService<IHostEnvironment>().IsDevelopment() || RequiresAuthorization(http))
+                await pages[path](http);
+            else
+                http.Response.Redirect($"{await privateUrl.Value}{path}{http.Request.QueryString}");
+        }
+
+        Task ServePrivatelyAsync(HttpContext http) => !LocalRequests.IsLocal(http) ? RefuseAsync(http)
+            : pages.TryGetValue($"{http.Request.Path}", out var serve) ? serve(http)
+            : WriteErrorAsync(http, StatusCodes.Status404NotFound, "This port serves only the dashboard.");
     }
+
+    private static bool RequiresAuthorization(HttpContext http) =>
+        http.GetEndpoint()?.Metadata is { } metadata && metadata.GetMetadata<IAllowAnonymous>() is null
+        && (metadata.GetMetadata<IAuthorizeData>() is not null
+            || http.RequestServices.GetService<IOptions<AuthorizationOptions>>()?.Value.FallbackPolicy is not null);
+
+    private static Task RefuseAsync(HttpContext http) => WriteErrorAsync(
+        http, StatusCodes.Status403Forbidden, "The dashboard serves only direct requests to localhost. "
+            + "To serve others, call MapClusterDashboard(prefix, allowRemote: true).RequireAuthorization().");
 
     private static Task ServePageAsync(HttpContext http, PageAssets assets)
     {

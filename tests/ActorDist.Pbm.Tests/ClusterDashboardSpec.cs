@@ -91,8 +91,27 @@ public sealed class ClusterDashboardSpec(ClusterDashboardSpec.Shop shop) : IClas
         Assert.True(code != 0 && text.Contains(expected, StringComparison.Ordinal), text);
     }
 
+    [Fact]
+    public async Task In_production_a_proxy_that_looks_local_gets_no_data()
+    {
+        await using var web = await ShopMember.StartAsync("web", seed: null, new() { PbmEnabled = false }, Map, "Production");
+        using var http = Client(web);
+
+        using var reply = await http.GetAsync("ops/akka/overview", Cancel);
+
+        var own = reply.Headers.Location;
+        Assert.Equal((HttpStatusCode.Redirect, "", "127.0.0.1"), (reply.StatusCode, await reply.Content.ReadAsStringAsync(Cancel), own?.Host));
+        Assert.NotEqual(web.Url.Port, own!.Port);
+        Assert.Contains(web.Name, await http.GetStringAsync(own, Cancel), StringComparison.Ordinal);
+        using var rebound = new HttpRequestMessage(HttpMethod.Get, own) { Headers = { Host = "shop.example" } };
+        using var nginx = new HttpRequestMessage(HttpMethod.Get, "ops/akka/overview") { Version = HttpVersion.Version10 };
+        foreach (var request in new[] { rebound, nginx })
+            Assert.Equal(HttpStatusCode.Forbidden, (await http.SendAsync(request, Cancel)).StatusCode);
+    }
+
     [Theory]
     [InlineData("Host", "shop.example")]
+    [InlineData("X-Forwarded-Proto", "https")]
     [InlineData("X-Forwarded-For", "192.0.2.1")]
     [InlineData("Forwarded", "for=192.0.2.1")]
     [InlineData("Test-Client-Address", "192.0.2.1")]

@@ -4,7 +4,7 @@ namespace ActorDist.Core.Quorum;
 public sealed class BucketSet
 {
     private readonly BucketOptions _others;
-    private readonly Dictionary<string, BucketOptions>.AlternateLookup<ReadOnlySpan<char>> _byName;
+    private readonly Dictionary<string, BucketOptions> _byName;
 
     /// <summary>From the buckets that have options of their own.</summary>
     /// <param name="others">The options of all buckets that are not named.</param>
@@ -17,14 +17,19 @@ public sealed class BucketSet
         Check("other buckets", others);
         foreach (var (name, options) in byName)
             Check($"bucket {name}", options);
-        _byName = byName.GetAlternateLookup<ReadOnlySpan<char>>();
+        _byName = byName;
     }
 
     /// <summary>The smallest n of any bucket.</summary>
-    internal int FewestCopies => _byName.Dictionary.Values.Append(_others).Min(bucket => bucket.N);
+    internal int FewestCopies => _byName.Values.Append(_others).Min(bucket => bucket.N);
 
     /// <summary>Options of a bucket.</summary>
-    public BucketOptions this[ReadOnlySpan<char> bucket] => _byName.TryGetValue(bucket, out var options) ? options : _others;
+    public BucketOptions this[ReadOnlySpan<char> bucket] =>
+#if NET9_0_OR_GREATER
+        _byName.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(bucket, out var options) ? options : _others;
+#else
+        _byName.GetValueOrDefault(bucket.ToString(), _others);
+#endif
 
     /// <summary>Options of a key's bucket.</summary>
     public BucketOptions Of(QuorumKey key) => this[key.Bucket];

@@ -17,5 +17,9 @@ public sealed class StateMachineSet
 
     /// <summary>Finds the machine of a kind.</summary>
     public bool TryGet(ReadOnlySpan<char> kind, [NotNullWhen(true)] out IStateMachine? machine) =>
+#if NET9_0_OR_GREATER
         _machines.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(kind, out machine);
+#else
+        _machines.TryGetValue(kind.ToString(), out machine);
+#endif
 }

@@ -6,7 +6,7 @@ namespace ActorDist.Dashboard.Page;
 /// <summary>Recognizes requests that were made on this machine.</summary>
 internal static class LocalRequests
 {
-    private static readonly string[] ProxyHeaders = ["Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Original-For", "X-Real-IP"];
+    private static readonly string[] ProxyHeaders = ["Forwarded", "Via", "X-Forwarded-", "X-Original-", "X-Real-IP"];
 
     /// <summary>
     /// A loopback connection is not enough. A reverse proxy connects from loopback too, and so does a browser that shows a foreign site
@@ -15,7 +15,9 @@ internal static class LocalRequests
     public static bool IsLocal(HttpContext http) =>
         http.Connection.RemoteIpAddress is { } client && IPAddress.IsLoopback(client)
         && IsLoopback(http.Request.Host.Host)
-        && !ProxyHeaders.Any(http.Request.Headers.ContainsKey);
+        // nginx adds no header by default, but most versions speak HTTP/1.0, which no browser does.
+        && !HttpProtocol.IsHttp10(http.Request.Protocol)
+        && !http.Request.Headers.Keys.Any(name => ProxyHeaders.Any(start => name.StartsWith(start, StringComparison.OrdinalIgnoreCase)));
 
     public static bool IsLoopback(string host) =>
         host is "127.0.0.1"

@@ -1,4 +1,4 @@
-using System.Runtime.CompilerServices;
+using System.Reflection;
 using Akka.Actor;
 using Akka.Remote;
 
@@ -12,8 +12,6 @@ namespace ActorDist.Cluster.Membership;
 /// </summary>
 internal static class PhiAccess
 {
-    private const string AccrualState = "Akka.Remote.PhiAccrualFailureDetector+AccrualState, Akka.Remote";
-
     /// <summary>Why the getters do not bind to the loaded Akka.Remote, or null if they do.</summary>
     public static string? BindingError { get; } = Probe();
 
@@ -31,7 +29,7 @@ internal static class PhiAccess
             ReadBound(detectors, Address.AllSystems);
             return null;
         }
-        catch (Exception e) when (e is MissingMemberException or TypeLoadException)
+        catch (Exception e) when (e is MissingMemberException or InvalidCastException)
         {
             return e.Message;
         }
@@ -39,27 +37,14 @@ internal static class PhiAccess
 
     private static (double?, double?) ReadBound(DefaultFailureDetectorRegistry<Address> detectors, Address address)
     {
-        if (Registry<Address>.GetFailureDetector(detectors, address) is not PhiAccrualFailureDetector detector)
+        if (Call(detectors, "GetFailureDetector", address) is not PhiAccrualFailureDetector detector)
             return (null, null);
-        var last = GetTimeStamp(GetState(detector));
+        var last = (long?)Call(Call(detector, "get_State")!, "get_TimeStamp");
         // Right after a heartbeat the chance is 1 and its negative logarithm is minus zero: adding zero drops the sign.
-        return (GetCurrentPhi(detector) + 0.0, last is null ? null : FailureDetector.DefaultClock() - last);
+        return ((double)Call(detector, "get_CurrentPhi")! + 0.0, last is null ? null : FailureDetector.DefaultClock() - last);
     }
 
-    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "get_CurrentPhi")]
-    private static extern double GetCurrentPhi(PhiAccrualFailureDetector detector);
-
-    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "get_State")]
-    [return: UnsafeAccessorType(AccrualState)]
-    private static extern object GetState(PhiAccrualFailureDetector detector);
-
-    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "get_TimeStamp")]
-    private static extern long? GetTimeStamp([UnsafeAccessorType(AccrualState)] object state);
-
-    // A generic accessor binds only from a type with the same type parameters.
-    private static class Registry<T>
-    {
-        [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "GetFailureDetector")]
-        public static extern FailureDetector? GetFailureDetector(DefaultFailureDetectorRegistry<T> registry, T resource);
-    }
+    /// <summary>On .NET 8, UnsafeAccessor can bind neither generic nor internal types.</summary>
+    private static object? Call(object target, string method, params object[] arguments) => target.GetType().InvokeMember(
+        method, BindingFlags.InvokeMethod | BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic, binder: null, target, arguments);
 }

@@ -43,9 +43,9 @@ internal sealed class ShopMember(WebApplication app) : IAsyncDisposable
     public Uri Url => new(app.Urls.Single());
 
     public static async Task<ShopMember> StartAsync(
-        string role, ShopMember? seed, ClusterDashboardOptions? dashboard, Action<WebApplication>? map = null)
+        string role, ShopMember? seed, ClusterDashboardOptions? dashboard, Action<WebApplication>? map = null, string environment = "Development")
     {
-        var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
+        var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { EnvironmentName = environment });
         builder.WebHost.UseKestrelCore().UseUrls("http://127.0.0.1:0");
         builder.Services.AddRouting().AddAuthorization().AddAuthentication().AddCookie();
         builder.Services.AddDataProtection().PersistKeysToFileSystem(new DirectoryInfo(Path.Combine(AppContext.BaseDirectory, "keys")));
