@@ -19,4 +19,19 @@ internal static partial class Libc
 
     [LibraryImport("libc", EntryPoint = "_exit")]
     public static partial void Exit(int code);
+
+    [LibraryImport("libc", EntryPoint = "geteuid")]
+    public static partial uint User();
+
+    /// <summary>The owner of a file or symbolic link, or null if it cannot be read.</summary>
+    public static uint? OwnerOf(string path)
+    {
+        // From statx(2), whose structure is the same on all architectures.
+        const int CurrentDirectory = -100, NoFollow = 0x100, WantOwner = 8, Words = 64, OwnerWord = 5;
+        Span<uint> status = stackalloc uint[Words];
+        return Status(CurrentDirectory, path, NoFollow, WantOwner, status) == 0 ? status[OwnerWord] : null;
+    }
+
+    [LibraryImport("libc", EntryPoint = "statx", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int Status(int directory, string path, int flags, uint mask, Span<uint> status);
 }

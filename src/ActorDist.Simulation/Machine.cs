@@ -1,4 +1,6 @@
+using System.Net;
 using System.Reflection;
+using System.Runtime.InteropServices;
 using ActorDist.Simulation.Disks;
 using ActorDist.Simulation.Networking;
 using ActorDist.Simulation.Scheduling;
@@ -17,7 +19,25 @@ internal sealed class Machine(string name)
     public Action? Ended { get; init; }
 
     /// <summary>The entry assembly of its processes.</summary>
-    public Assembly? Program { get; init; } = Assembly.GetEntryAssembly();
+    public Assembly? Program { get; set; } = Assembly.GetEntryAssembly();
+
+    /// <summary>Null if it is reached only through loopback, and is called localhost.</summary>
+    public IPAddress? Address { get; set; }
+
+    public List<string> Aliases { get; } = [];
+
+    public string HostName => Address is null ? "localhost" : name;
+
+    public bool HasOwnStatics { get; init; }
+
+    /// <summary>The parent of its home, content and temporary folders.</summary>
+    public string Files => $"{Simulator.WorkingDirectory}/machines/{Address?.ToString() ?? name}";
+
+    /// <summary>Its copy of the program's files, if it has one.</summary>
+    public string? Folder { get; set; }
+
+    /// <summary>The last line of its output that looks like an error.</summary>
+    public string? LastError { get; set; }
 
     /// <summary>The machine that runs the calling code.</summary>
     public static Machine Current => Scheduler.Current.Machine;
@@ -44,12 +64,28 @@ internal sealed class Machine(string name)
         Disk.Remount();
         HasPower = true;
         Network.Retransmit();
-        _process = new SimulatedProcess(this) { Variables = { ["HOME"] = CreateHome() } };
+        _process = new SimulatedProcess(this) { Variables = { ["HOME"] = CreateHome(), ["HOSTNAME"] = HostName } };
+        if (HasOwnStatics)
+            _process.Variables["TMPDIR"] = Directory.CreateDirectory($"{Files}/tmp").FullName;
         Scheduler.After(TimeSpan.Zero, _process, new Action(() => _ = RunAsync(main)));
     }
 
     /// <summary>Runs an action in the process, as a signal handler would.</summary>
     public void Signal(Action handler) => Scheduler.After(TimeSpan.Zero, _process!, handler);
+
+    /// <summary>Delivers SIGTERM, which ends the process unless a handler cancels it.</summary>
+    public void Terminate()
+    {
+        if (!IsRunning)
+            return;
+        Signal(() =>
+        {
+            var signal = new PosixSignalContext(PosixSignal.SIGTERM);
+            _process!.Terminating?.Invoke(signal);
+            if (!signal.Cancel)
+                Kill();
+        });
+    }
 
     /// <summary>Stops the process, like SIGSTOP. Its sockets still accept connections and data.</summary>
     /// <returns>The action that resumes it.</returns>
@@ -69,6 +105,7 @@ internal sealed class Machine(string name)
             return;
         Scheduler.End(_process!);
         Network.CloseSockets(_process!);
+        SqliteHandles.Close(_process!);
         Ended?.Invoke();
     }
 
@@ -90,7 +127,7 @@ internal sealed class Machine(string name)
     /// <summary>Keys that a program generates follow from the seed, so they must never reach the user's real home folder.</summary>
     private string CreateHome()
     {
-        var home = $"{Simulator.WorkingDirectory}/homes/{name}";
+        var home = $"{Files}/home";
         // Environment.GetFolderPath returns nothing for a folder that does not exist.
         Directory.CreateDirectory($"{home}/.local/share");
         Directory.CreateDirectory($"{home}/.config");

@@ -16,6 +16,9 @@ internal sealed class MachineLog(string folder) : TextWriter
 
     public override Encoding Encoding => Encoding.UTF8;
 
+    /// <summary>Sees each line of a machine.</summary>
+    public Action<Machine, string>? Written { get; set; }
+
     /// <summary>Redirects the console to a folder, and the trace too if ACTORDIST_SIMULATION_TRACE is 1.</summary>
     public static MachineLog Capture(string folder)
     {
@@ -50,6 +53,8 @@ internal sealed class MachineLog(string folder) : TextWriter
         _file.WriteLine($"{(Scheduler.Now - _origin).TotalSeconds,8:0.000} {machine} {_line}");
         _line.Clear();
         _logged?.Invoke(machine, _lastLines[machine]);
+        if (Scheduler.IsSimulatedThread)
+            Written?.Invoke(Machine.Current, _lastLines[machine]);
     }
 
     /// <summary>Blocks for ever, as programs often call Console.ReadLine to keep running.</summary>

@@ -4,6 +4,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Net.Sockets;
 using System.Runtime.CompilerServices;
 using ActorDist.Simulation.Disks;
+using ActorDist.Simulation.Isolation;
 using ActorDist.Simulation.Runtime;
 using ActorDist.Simulation.Scheduling;
 
@@ -69,6 +70,7 @@ internal static class Simulator
 
     private static void InitializeOutside()
     {
+        Content.Build = Path.TrimEndingDirectorySeparator(AppContext.BaseDirectory);
         // Not set by the parent process, because a debugger looks for the runtime's pipes in the real temporary folder.
         Environment.SetEnvironmentVariable("TMPDIR", WorkingDirectory);
         // The first call spins until the Stopwatch advances, which virtual time never does within a step.

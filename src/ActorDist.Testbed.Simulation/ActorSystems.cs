@@ -14,12 +14,17 @@ internal static class ActorSystems
         Array.Find(typeof(Mailbox).GetFields(BindingFlags.Instance | BindingFlags.NonPublic), field => field.FieldType == typeof(ActorCell))
         ?? throw new NotSupportedException($"The simulator does not support Akka.NET {typeof(Mailbox).Assembly.GetName().Version}.");
 
+    /// <summary>Sees each actor system before its first actor runs.</summary>
+    public static Action<ActorSystem>? Created { get; set; }
+
     public static SimulatedProcess? OwnerOf(object work)
     {
         if (work is not Mailbox || Cell.GetValue(work) is not ActorCell cell)
             return null;
         // A system schedules its guardians while it is being created.
-        return Owners.TryGetValue(cell.System, out var owner) ? owner : Owners[cell.System] = Scheduler.Current;
+        if (Owners.TryAdd(cell.System, Scheduler.Current))
+            Created?.Invoke(cell.System);
+        return Owners[cell.System];
     }
 
     /// <summary>The first actor system of a machine's running process.</summary>

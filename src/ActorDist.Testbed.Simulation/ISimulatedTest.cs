@@ -9,5 +9,9 @@ internal interface ISimulatedTest
 
     int MaxSimulatedMinutes { get; }
 
+    int MinimizeSeconds { get; }
+
+    bool CheckDeterminism { get; }
+
     bool RealTimeIfUnsupported { get; }
 }

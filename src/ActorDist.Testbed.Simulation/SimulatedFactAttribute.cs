@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using ActorDist.Simulation;
 using Xunit;
 using Xunit.v3;
 
@@ -18,6 +19,12 @@ public sealed class SimulatedFactAttribute([CallerFilePath] string? sourceFilePa
 
     /// <summary>Fails a seed that has not ended after this much virtual time. The default is 60.</summary>
     public int MaxSimulatedMinutes { get; set; } = ISimulatedTest.DefaultMinutes;
+
+    /// <inheritdoc cref="SimulationOptions.MinimizeSeconds"/>
+    public int MinimizeSeconds { get; set; } = new SimulationOptions().MinimizeSeconds;
+
+    /// <inheritdoc cref="SimulationOptions.CheckDeterminism"/>
+    public bool CheckDeterminism { get; set; }
 
     /// <summary>On a platform without the simulator, runs the test once in real time instead of skipping it.</summary>
     public bool RealTimeIfUnsupported { get; set; }

@@ -2,6 +2,7 @@ using ActorDist.Cluster.Faults.Links;
 using ActorDist.Faults;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Networking;
+using ActorDist.Simulation.Running;
 using ActorDist.Simulation.Scheduling;
 
 namespace ActorDist.Testbed;
@@ -18,7 +19,7 @@ internal sealed class SimulatedLink(Machine from, Machine to)
     {
         if (rule == _rule)
             return;
-        Console.WriteLine($"link {from.Name} -> {to.Name}: {rule}");
+        Timeline.Add(from.Name, $"-> {to.Name}: {rule}");
         var (link, pacer) = (Network.Between(from, to), new LinkPacer(rule, new Random().NextDouble));
         link.Shaper = rule.IsSlow ? Delay : null;
         if (rule.IsCut)

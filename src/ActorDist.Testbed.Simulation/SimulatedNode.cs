@@ -4,6 +4,7 @@ using System.Runtime.ExceptionServices;
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Faults;
 using ActorDist.Simulation;
+using ActorDist.Simulation.Running;
 using ActorDist.Testbed.Processes;
 using Akka.Actor;
 using Akka.Remote;
@@ -18,23 +19,29 @@ internal sealed class SimulatedNode : HostedNode
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(5);
 
     private readonly Dictionary<string, SimulatedLink> _links = new(StringComparer.Ordinal);
-    private readonly Func<HostedNode, Task> _main;
+    private readonly Func<HostedNode, SimulatedProgram> _program;
     private readonly Machine _machine;
     private readonly string _files;
     private IHost? _host;
     private IHostApplicationLifetime? _lifetime;
-    private Action? _resume;
+    private IDisposable? _pause;
     private ExceptionDispatchInfo? _startFailure;
     private bool _isStarting;
     private int _starts;
 
-    public SimulatedNode(TestedCluster cluster, string name, string folder, Assembly? program, Func<HostedNode, Task> main)
+    public SimulatedNode(TestedCluster cluster, string name, string folder, Func<HostedNode, SimulatedProgram> program, bool hasOwnStatics)
         : base(cluster, name, folder, new TestedNames(), configure: (_, _) => { })
     {
-        (_main, _files) = (main, folder);
-        _machine = new Machine(name) { Program = program, Crashed = OnCrashed, Ended = OnEnded };
+        (_program, _files) = (program, folder);
+        _machine = new Machine(name) { HasOwnStatics = hasOwnStatics, Crashed = OnCrashed, Ended = OnEnded };
+        Computer = new SimulatedMachine(_machine);
         DiagnosticListener.AllListeners.Subscribe(new HostObserver(OnHostBuilt));
     }
+
+    public SimulatedMachine Computer { get; }
+
+    /// <summary>Turns the next kill into a power loss.</summary>
+    public bool LosesPower { get; set; }
 
     private protected override IServiceProvider CurrentServices => _host?.Services ?? throw Missing("host");
 
@@ -45,8 +52,13 @@ internal sealed class SimulatedNode : HostedNode
 
     internal override IEnumerable<LineSeen> Seen => _links.Values.Select(link => link.Seen);
 
-    public static SimulatedNode OfServices(TestedCluster cluster, string name, string folder, Action<IServiceCollection, HostedNode> configure) =>
-        new(cluster, name, folder, Assembly.GetEntryAssembly(), async node =>
+    public static SimulatedNode OfServices(
+        TestedCluster cluster, string name, string folder, Action<IServiceCollection, HostedNode> configure, bool hasOwnStatics)
+    {
+        var tests = Assembly.GetEntryAssembly()!;
+        return new(cluster, name, folder, node => new(() => RunHostAsync(node)) { Assembly = tests, UsesTestContent = true }, hasOwnStatics);
+
+        async Task RunHostAsync(HostedNode node)
         {
             var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { ApplicationName = name });
             configure(builder.Services, node);
@@ -55,7 +67,8 @@ internal sealed class SimulatedNode : HostedNode
             var lifetime = host.Services.GetRequiredService<IHostApplicationLifetime>();
             _ = host.Services.GetService<ActorSystem>()?.WhenTerminated.ContinueWith(_ => lifetime.StopApplication(), TaskScheduler.Default);
             await host.RunAsync();
-        });
+        }
+    }
 
     internal override async Task StartAsync(CancellationToken cancellation)
     {
@@ -63,9 +76,10 @@ internal sealed class SimulatedNode : HostedNode
         if (++_starts > 1)
             Folder = Directory.CreateSymbolicLink($"{_files}.{_starts}", _files).FullName;
         await ApplyAsync(Cluster.LinksOf(Name));
-        Console.WriteLine($"starting {Name}");
+        _machine.Disk.Mount(Folder, _files);
+        var program = _program(this);
         (_isStarting, _startFailure) = (true, null);
-        _machine.Start(RunAsync);
+        Computer.Start(program, () => RunAsync(program));
         try
         {
             if (!await Polling.UntilAsync(() => !_machine.IsRunning || HasStarted(), Timeout, cancellation))
@@ -78,7 +92,7 @@ internal sealed class SimulatedNode : HostedNode
 
         _startFailure?.Throw();
         if (!IsThere)
-            throw new InvalidOperationException($"{Name} exited while it was starting. See the log.");
+            throw new InvalidOperationException($"{Name} exited while it was starting. {_machine.LastError ?? "See the log."}");
 
         bool HasStarted()
         {
@@ -91,38 +105,39 @@ internal sealed class SimulatedNode : HostedNode
 
     internal override async Task StopAsync(CancellationToken cancellation)
     {
-        Console.WriteLine($"stopping {Name}");
+        Timeline.Add(Name, "stops gracefully");
         var (lifetime, system) = (_lifetime, FindSystem());
         _machine.Signal(lifetime is null ? () => _ = ShutDownAsync(system) : lifetime.StopApplication);
         if (!await Polling.UntilAsync(() => lifetime is null ? !IsThere : !_machine.IsRunning, Timeout, cancellation))
             throw new TimeoutException($"{Name} did not stop within {Timeout.TotalMinutes} simulated minutes.");
     }
 
-    internal override Task<MemberView?> MembersAsync() => Task.FromResult(_resume is null && FindSystem() is { } system ? MemberView.Of(system) : null);
+    internal override Task<MemberView?> MembersAsync() => Task.FromResult(_pause is null && FindSystem() is { } system ? MemberView.Of(system) : null);
 
     internal override Task KillAsync()
     {
-        _machine.Kill();
+        if (LosesPower)
+            Computer.LosePower();
+        else if (IsThere && !Cluster.IsDisposed)
+            Computer.Kill();
+        else
+            _machine.Kill();
+        LosesPower = false;
         return Task.CompletedTask;
     }
 
     internal override Task PauseAsync()
     {
-        if (IsThere && _resume is null)
-        {
-            Console.WriteLine($"pausing {Name}");
-            _resume = _machine.Pause();
-        }
-
+        if (IsThere)
+            _pause ??= Computer.Pause();
         return Task.CompletedTask;
     }
 
     internal override Task ResumeAsync()
     {
-        if (Interlocked.Exchange(ref _resume, null) is { } resume)
+        if (Interlocked.Exchange(ref _pause, null) is { } pause)
         {
-            Console.WriteLine($"resuming {Name}");
-            resume();
+            pause.Dispose();
             Cluster.Faults.Recovered();
         }
 
@@ -144,9 +159,9 @@ internal sealed class SimulatedNode : HostedNode
         ? CoordinatedShutdown.Get(system).Run(CoordinatedShutdown.ClrExitReason.Instance)
         : Task.CompletedTask;
 
-    private async Task RunAsync()
+    private async Task RunAsync(SimulatedProgram program)
     {
-        await _main(this);
+        await program.Main();
         // Akka does this in a handler of ProcessExit, which the simulator does not raise.
         if (ActorSystems.On(_machine) is { } system && system.Settings.Config.GetBoolean("akka.coordinated-shutdown.run-by-clr-shutdown-hook"))
             await ShutDownAsync(system);
@@ -168,8 +183,9 @@ internal sealed class SimulatedNode : HostedNode
 
     private void OnEnded()
     {
-        Console.WriteLine(Machine.Current == _machine ? $"{Name} exited" : $"killed {Name}");
-        (_host, _lifetime, _resume) = (null, null, null);
+        if (Machine.Current == _machine)
+            Timeline.Add(Name, "exits");
+        (_host, _lifetime, _pause) = (null, null, null);
         Cluster.OnStopped(this);
     }
 

@@ -4,7 +4,7 @@ using Xunit.v3;
 
 namespace ActorDist.Testbed;
 
-/// <summary>Wraps an ordinary test case, and hands its tests to <see cref="SeedRunner"/> instead of calling them.</summary>
+/// <summary>Wraps an ordinary test case, and hands its tests to <see cref="XunitScenario"/> instead of calling them.</summary>
 internal sealed class SimulatedTestCase : XunitTestCase, ISelfExecutingXunitTestCase
 {
     private IXunitTestCase _inner = null!;
@@ -72,6 +72,6 @@ internal sealed class SimulatedTestCase : XunitTestCase, ISelfExecutingXunitTest
         protected override bool IsTestClassCreatable(XunitTestRunnerContext ctxt) => false;
 
         protected override ValueTask<TimeSpan> InvokeTest(XunitTestRunnerContext ctxt, object? testClassInstance) =>
-            ExecutionTimer.MeasureAsync(() => ctxt.Aggregator.RunAsync(() => new ValueTask(SeedRunner.RunAsync(ctxt.Test))));
+            ExecutionTimer.MeasureAsync(() => ctxt.Aggregator.RunAsync(() => new ValueTask(XunitScenario.SweepAsync(ctxt.Test))));
     }
 }

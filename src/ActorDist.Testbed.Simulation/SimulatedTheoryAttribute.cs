@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using ActorDist.Simulation;
 using Xunit;
 using Xunit.v3;
 
@@ -15,6 +16,12 @@ public sealed class SimulatedTheoryAttribute([CallerFilePath] string? sourceFile
 
     /// <inheritdoc cref="SimulatedFactAttribute.MaxSimulatedMinutes"/>
     public int MaxSimulatedMinutes { get; set; } = ISimulatedTest.DefaultMinutes;
+
+    /// <inheritdoc cref="SimulationOptions.MinimizeSeconds"/>
+    public int MinimizeSeconds { get; set; } = new SimulationOptions().MinimizeSeconds;
+
+    /// <inheritdoc cref="SimulationOptions.CheckDeterminism"/>
+    public bool CheckDeterminism { get; set; }
 
     /// <inheritdoc cref="SimulatedFactAttribute.RealTimeIfUnsupported"/>
     public bool RealTimeIfUnsupported { get; set; }

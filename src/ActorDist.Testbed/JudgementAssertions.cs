@@ -1,10 +1,12 @@
+using System.Diagnostics;
 using System.Globalization;
+using System.Text.RegularExpressions;
 using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Testbed;
 
 /// <summary>Lets a test fail by a judgement, whatever its framework.</summary>
-public static class JudgementAssertions
+public static partial class JudgementAssertions
 {
     /// <summary>Throws where it did not hold, and where the history is too small to say so: a test that tested nothing is not green.</summary>
     /// <param name="judgement">The judgement.</param>
@@ -15,18 +17,23 @@ public static class JudgementAssertions
         ArgumentNullException.ThrowIfNull(judgement);
         if (judgement.Verdict == Verdict.Held)
             return;
-        var began = judgement.Witness.Select(each => each.Call).DefaultIfEmpty(0).Min();
+        var began = TestedCluster.Simulator?.StartTimestamp ?? judgement.Witness.Select(each => each.Call).DefaultIfEmpty(0).Min();
+        var sentence = Timestamp().Replace(judgement.Sentence, found =>
+            began > 0 && long.TryParse(found.Value, out var time) && time >= began && time <= Stopwatch.GetTimestamp() ? Time(time) : found.Value);
         throw new NotHeldException(
             judgement,
             string.Join('\n', [
-                $"{judgement.Property} {judgement.Verdict.ToString().ToLowerInvariant()}: {judgement.Sentence}",
+                $"{judgement.Property} {judgement.Verdict.ToString().ToLowerInvariant()}: {sentence}",
                 .. judgement.Witness.Select(each => string.Create(
-                    CultureInfo.InvariantCulture, $"  {Ms(each.Call)} to {(each.Return is { } end ? Ms(end) : "never")}: {each.Text}")),
+                    CultureInfo.InvariantCulture, $"  {Time(each.Call)} to {(each.Return is { } end ? Time(end) : "never")}: {each.Text}")),
                 .. done?.Select(what => $"  fault at {what}") ?? [],
             ]));
 
-        string Ms(long time) => string.Create(CultureInfo.InvariantCulture, $"{(time - began) * 1000.0 / System.Diagnostics.Stopwatch.Frequency:0.0} ms");
+        string Time(long time) => string.Create(CultureInfo.InvariantCulture, $"{Stopwatch.GetElapsedTime(began, time).TotalSeconds:0.0000} s");
     }
+
+    [GeneratedRegex(@"(?<=\b(?:at|by) )\d+\b", RegexOptions.None, 60_000)]
+    private static partial Regex Timestamp();
 }
 
 /// <summary>Clients were told something impossible, or too little to say so.</summary>

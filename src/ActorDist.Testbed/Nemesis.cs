@@ -25,10 +25,11 @@ public sealed record Nemesis(string Name, Func<TestedCluster, Random, Task<Begun
     public static Nemesis Slow { get; } = OfLinks(
         "slow", (_, _) => (new FaultShape.Slow(LinkRule.Slow("100ms", "50ms", rate: null, loss: null), From: null, To: null, OneWay: false), "every link is slow"));
 
-    /// <summary>A node is killed, and started again later.</summary>
+    /// <summary>A node is killed, and started again later. In a simulation, two of three kills come just after a reply.</summary>
     public static Nemesis Kill { get; } = new("kill", async (cluster, random) =>
     {
         var node = cluster.Names[random.Next(cluster.Names.Count)];
+        await (TestedCluster.Simulator?.AimCrashAsync() ?? Task.CompletedTask);
         await cluster.KillAsync(node);
         return new BegunFault($"{node} was killed", () => cluster.StartAsync(node));
     });

@@ -86,6 +86,7 @@ public sealed class Recording<TInput, TOutput>(Predicate<Exception>? certainlyNo
         {
             var output = await ask();
             End(operation => operation with { Output = output, Return = Stopwatch.GetTimestamp(), Outcome = OperationOutcome.Ok });
+            TestedCluster.Simulator?.Replied();
             return true;
         }
         catch (Exception error)

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using ActorDist.Cluster.Faults.Links;
 using ActorDist.Faults;
 using Microsoft.Extensions.DependencyInjection;
@@ -43,8 +44,10 @@ public sealed partial class TestedCluster : IAsyncDisposable
     /// </summary>
     internal static TestedCluster? Current => InUse.Value;
 
-    /// <summary>Set by the simulator, which runs each hosted node on a simulated machine.</summary>
-    internal static Func<TestedCluster, string, string, Action<IServiceCollection, HostedNode>, HostedNode>? SimulatedNodes { get; set; }
+    /// <summary>Null outside a simulation.</summary>
+    internal static ISimulator? Simulator { get; set; }
+
+    internal bool IsDisposed => _isDisposed;
 
     internal FaultLog Faults { get; } = new();
 
@@ -66,7 +69,7 @@ public sealed partial class TestedCluster : IAsyncDisposable
         return StartCustomAsync(count, Create, cancellation);
 
         HostedNode Create(TestedCluster cluster, string name, string folder) =>
-            SimulatedNodes?.Invoke(cluster, name, folder, configure) ?? new HostedNode(cluster, name, folder, names, configure);
+            Simulator?.CreateNode(cluster, name, folder, configure) ?? new HostedNode(cluster, name, folder, names, configure);
     }
 
     /// <summary>Starts nodes as processes of their own.</summary>
@@ -190,13 +193,25 @@ public sealed partial class TestedCluster : IAsyncDisposable
         ArgumentOutOfRangeException.ThrowIfZero(nemeses?.Length ?? 0, nameof(nemeses));
         foreach (var nemesis in nemeses!)
             Nemeses.TryAdd(nemesis.Name, false);
-        var (random, done, clock) = (new Random(seed), new List<string>(), System.Diagnostics.Stopwatch.StartNew());
+        var (random, done, clock) = (new Random(seed), new List<string>(), Stopwatch.StartNew());
+        var (unused, began) = (nemeses.ToList(), Simulator?.StartTimestamp ?? Stopwatch.GetTimestamp());
         while (await PassedAsync())
         {
-            var nemesis = nemeses[random.Next(nemeses.Length)];
-            var fault = await Faults.RunAsync(nemesis.Name, () => nemesis.Begin(this, random));
+            // A sweep over many seeds would otherwise meet one that never draws some nemesis, which makes its verdict unknown.
+            var choice = Simulator is not null && unused.Count > 0 ? unused : [.. nemeses];
+            var nemesis = choice[random.Next(choice.Count)];
+            unused.Remove(nemesis);
+            // Leaving a fault out must not change the later ones.
+            var own = Simulator is null ? random : new Random(random.Next());
+            if (Simulator?.MayInjectFault() is false)
+            {
+                await PassedAsync();
+                continue;
+            }
+
+            var fault = await Faults.RunAsync(nemesis.Name, () => nemesis.Begin(this, own));
             Nemeses[nemesis.Name] = true;
-            done.Add(string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{clock.Elapsed.TotalSeconds:0.0} s: {fault.What}"));
+            done.Add(FormattableString.Invariant($"{Stopwatch.GetElapsedTime(began).TotalSeconds:0.0} s: {fault.What}"));
             await PassedAsync();
             await fault.EndAsync();
             Faults.Recovered();

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using System.Xml.Linq;
+using ActorDist.Simulation.Running;
 using Akka.Cluster.Hosting;
 using Akka.Hosting;
 using Akka.Remote.Hosting;
@@ -59,7 +60,7 @@ public sealed class SimulatedFailureSpec
     [InlineData(" 0 - 2 ", "0 1 2")]
     [InlineData("2147483647", "2147483647")]
     public void The_environment_selects_seeds(string? selection, string seeds) =>
-        Assert.Equal(seeds, string.Join(' ', SeedRunner.SeedsOf(selection, count: 2)));
+        Assert.Equal(seeds, string.Join(' ', SeedSweep.SeedsOf(selection, count: 2)));
 
     [Theory]
     [InlineData(null)]
@@ -68,7 +69,7 @@ public sealed class SimulatedFailureSpec
     [InlineData("1,2")]
     [InlineData("1-2-3")]
     public void An_empty_or_malformed_selection_is_rejected(string? selection) =>
-        Assert.Throws<ArgumentException>(() => SeedRunner.SeedsOf(selection, count: 0));
+        Assert.Throws<ArgumentException>(() => SeedSweep.SeedsOf(selection, count: 0));
 
     private static string MessageOf(XElement test) => test.Element("failure")!.Element("message")!.Value;
 

@@ -15,6 +15,7 @@ internal sealed class Disk(string name)
     private static int Mounts;
 
     private readonly Dictionary<string, UnsyncedFile> _unsynced = new(StringComparer.Ordinal);
+    private readonly List<(string Path, string Target)> _folders = [];
 
     /// <summary>The folder, which changes with each process. The path is the same in every run, as programs may send it to each other.</summary>
     public string Root { get; private set; } = "";
@@ -36,6 +37,9 @@ internal sealed class Disk(string name)
 
     /// <summary>How often a program was told that the disk is full.</summary>
     public long FullReports { get; set; }
+
+    /// <summary>Puts a folder outside <see cref="Root"/> on this disk. If it is a symbolic link, pass its target too.</summary>
+    public void Mount(string folder, string? target = null) => _folders.Add(($"{folder}/", $"{target ?? folder}/"));
 
     /// <summary>Moves the files to a new folder, away from the locks, descriptors and native threads of a killed process.</summary>
     public void Remount()
@@ -68,15 +72,15 @@ internal sealed class Disk(string name)
     {
         // A stream for each file: the size of one file, such as a log with stack traces, must not affect the others.
         var seed = Scheduler.Random.Next();
-        var lost = _unsynced.Where(file => File.Exists(Root + file.Key)).ToList()
-            .Sum(file => file.Value.Lose(Root + file.Key, new SplitMix(seed + (ulong)StringComparer.Ordinal.GetHashCode(file.Key))));
+        var lost = _unsynced.Where(file => File.Exists(PathOf(file.Key))).ToList()
+            .Sum(file => file.Value.Lose(PathOf(file.Key), new SplitMix(seed + (ulong)StringComparer.Ordinal.GetHashCode(file.Key))));
         _unsynced.Clear();
         return lost;
     }
 
     public void BeforeWrite(string? path, long offset, int length)
     {
-        if (Relative(path) is not { } key || new FileInfo(path!) is not { Exists: true } file)
+        if (KeyOf(path) is not { } key || new FileInfo(path!) is not { Exists: true } file)
             return;
         if (IsFull && offset + length > file.Length)
         {
@@ -100,11 +104,17 @@ internal sealed class Disk(string name)
     public void Rename(string from, string to)
     {
         Forget(to);
-        if (Forget(from) is { } unsynced && Relative(to) is { } key)
+        if (Forget(from) is { } unsynced && KeyOf(to) is { } key)
             _unsynced[key] = unsynced;
     }
 
-    public UnsyncedFile? Forget(string? path) => Relative(path) is { } key && _unsynced.Remove(key, out var unsynced) ? unsynced : null;
+    public UnsyncedFile? Forget(string? path) => KeyOf(path) is { } key && _unsynced.Remove(key, out var unsynced) ? unsynced : null;
 
-    private string? Relative(string? path) => path?.StartsWith($"{Root}/", StringComparison.Ordinal) == true ? path[Root.Length..] : null;
+    private string PathOf(string key) => key.StartsWith(Simulator.WorkingDirectory, StringComparison.Ordinal) ? key : Root + key;
+
+    /// <summary>A name for a file that survives a restart, or null if the file is not on this disk.</summary>
+    private string? KeyOf(string? path) => path is null ? null
+        : path.StartsWith($"{Root}/", StringComparison.Ordinal) ? path[Root.Length..]
+        : _folders.Find(each => path.StartsWith(each.Path, StringComparison.Ordinal)) is ({ } folder, var target) ? target + path[folder.Length..]
+        : null;
 }

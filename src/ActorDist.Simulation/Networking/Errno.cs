@@ -5,6 +5,7 @@ internal enum Errno
 {
     None = 0,
     AddressInUse = 0x10003,
+    AddressNotAvailable = 0x10004,
     WouldBlock = 0x10006,
     ConnectionRefused = 0x1000E,
     ConnectionReset = 0x1000F,

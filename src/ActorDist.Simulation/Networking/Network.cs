@@ -1,8 +1,9 @@
+using System.Net;
 using ActorDist.Simulation.Scheduling;
 
 namespace ActorDist.Simulation.Networking;
 
-/// <summary>The links between machines. All machines share the loopback address, and a port belongs to the one that last listened on it.</summary>
+/// <summary>The machines' addresses, their listeners and the links between them.</summary>
 internal static class Network
 {
     private const int FirstEphemeralPort = 32768;
@@ -13,14 +14,56 @@ internal static class Network
     private static readonly Dictionary<(Machine, Machine), Link> Links = [];
     private static int PortsUsed;
 
-    /// <summary>The last listener on each port, which may be closed.</summary>
-    public static Dictionary<int, TcpSocket> Listeners { get; } = [];
+    /// <summary>The listeners on each port, oldest first. A closed one stays until the next listens, as it tells whose port that is.</summary>
+    public static Dictionary<int, List<TcpSocket>> Listeners { get; } = [];
+
+    /// <summary>The machines that have an address.</summary>
+    public static List<Machine> Machines { get; } = [];
+
+    /// <summary>The source address of the scenario's connections to those machines.</summary>
+    public static IPAddress ScenarioAddress { get; } = new([10, 0, 0, 1]);
+
+    /// <summary>Runs when the scenario reads data from a socket.</summary>
+    public static Action? ScenarioReceived { get; set; }
 
     /// <summary>Sockets that are open, or that still have packets to send.</summary>
     public static List<TcpSocket> Sockets { get; } = [];
 
     /// <summary>The first attempt to connect to each port that has never had a listener. The program may expect a real server there.</summary>
     public static SortedDictionary<int, string> UnknownPorts { get; } = [];
+
+    public static IPAddress Attach(Machine machine)
+    {
+        var (subnet, host) = Math.DivRem(Machines.Count, 254);
+        Machines.Add(machine);
+        return machine.Address = new IPAddress([10, 0, (byte)(subnet + 1), (byte)(host + 1)]);
+    }
+
+    public static Machine? MachineAt(IPAddress address) => Machines.Find(machine => Plain(address).Equals(machine.Address));
+
+    /// <summary>If a test starts a second cluster with the same node names, they mean the newer machines.</summary>
+    public static IPAddress[] Resolve(string name) =>
+        Machines.FindLast(machine => string.Equals(machine.Name, name, StringComparison.OrdinalIgnoreCase)) is { } named
+            ? [named.Address!]
+            : [.. Machines.Where(machine => machine.Aliases.Contains(name, StringComparer.OrdinalIgnoreCase)).Select(machine => machine.Address!)];
+
+    /// <summary>The IPv4 form of an address. The simulator does not tell the two protocols apart.</summary>
+    public static IPAddress Plain(IPAddress address) => address.Equals(IPAddress.IPv6Any) ? IPAddress.Any
+        : address.Equals(IPAddress.IPv6Loopback) ? IPAddress.Loopback
+        : address.IsIPv4MappedToIPv6 ? address.MapToIPv4()
+        : address;
+
+    /// <summary>
+    /// The listener that a connection leads to, which may be closed. Loopback reaches other machines too, unless the caller's own listens
+    /// there, so settings for a cluster on one computer work as well.
+    /// </summary>
+    public static TcpSocket? ListenerFor(Machine caller, IPEndPoint remote)
+    {
+        var target = MachineAt(remote.Address);
+        var matches = Listeners.GetValueOrDefault(remote.Port, [])
+            .FindAll(each => each.Covers(remote.Address) && (target is null || each.Owner.Machine == target));
+        return matches.Find(each => !each.IsClosed && each.Owner.Machine == caller) ?? matches.Find(each => !each.IsClosed) ?? matches.LastOrDefault();
+    }
 
     public static Link Between(Machine from, Machine to) =>
         Links.TryGetValue((from, to), out var link) ? link : Links[(from, to)] = new Link(from, to);

@@ -73,8 +73,8 @@ internal static unsafe class SocketHooks
     public static Errno Connect(SafeHandle handle, byte* address, int length)
     {
         var remote = Read(new ReadOnlySpan<byte>(address, length));
-        if (!IPAddress.IsLoopback(remote.Address))
-            throw Simulator.Reject($"Socket.Connect({remote}) would leave the simulation. Use 127.0.0.1.");
+        if (!IPAddress.IsLoopback(Network.Plain(remote.Address)) && Network.MachineAt(remote.Address) is null)
+            throw Simulator.Reject($"Socket.Connect({remote}) would leave the simulation. Use 127.0.0.1 or the address of a machine.");
         Of(handle).Connect(remote);
         return Errno.InProgress;
     }
@@ -188,11 +188,8 @@ internal static unsafe class SocketHooks
         return (IPEndPoint)new IPEndPoint(IPAddress.Any, 0).Create(address);
     }
 
-    private static Errno WritePeer(TcpSocket socket, byte* address, int* length)
-    {
-        var loopback = socket.Local.AddressFamily == AddressFamily.InterNetwork ? IPAddress.Loopback : IPAddress.Loopback.MapToIPv6();
-        return socket.Peer is { } peer ? Write(new IPEndPoint(loopback, peer.Local.Port), address, length) : Errno.NotConnected;
-    }
+    private static Errno WritePeer(TcpSocket socket, byte* address, int* length) =>
+        socket.Remote is { } remote ? Write(remote, address, length) : Errno.NotConnected;
 
     private static Errno Write(IPEndPoint endPoint, byte* address, int* length)
     {

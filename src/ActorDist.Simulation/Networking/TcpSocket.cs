@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using ActorDist.Simulation.Scheduling;
 
 namespace ActorDist.Simulation.Networking;
@@ -16,7 +17,6 @@ internal sealed class TcpSocket
     private int _readOffset;
     private bool _sendEnded;
     private bool _receiveEnded;
-    private bool _closed;
 
     public TcpSocket(SimulatedProcess owner)
     {
@@ -29,6 +29,10 @@ internal sealed class TcpSocket
     public IPEndPoint Local { get; private set; } = new(IPAddress.Loopback, 0);
 
     public TcpSocket? Peer { get; private set; }
+
+    public IPEndPoint? Remote => Peer is null ? null : InFamilyOf(Local, Peer.Local.Address, Peer.Local.Port);
+
+    public bool IsClosed { get; private set; }
 
     public Errno Error { get; private set; }
 
@@ -43,11 +47,20 @@ internal sealed class TcpSocket
 
     private Link Link => Network.Between(Owner.Machine, Peer!.Owner.Machine);
 
+    /// <summary>Whether it is bound to an address, or to all of them.</summary>
+    public bool Covers(IPAddress address) =>
+        Network.Plain(Local.Address) is var own && (own.Equals(IPAddress.Any) || own.Equals(Network.Plain(address)));
+
     public Errno Bind(IPEndPoint address)
     {
+        var (machine, wanted) = (Owner.Machine, Network.Plain(address.Address));
+        var isAny = wanted.Equals(IPAddress.Any);
+        if (!isAny && !IPAddress.IsLoopback(wanted) && !wanted.Equals(machine.Address))
+            return Errno.AddressNotAvailable;
         // Kestrel listens on localhost with an IPv4 and an IPv6 socket. The first one gets all connections.
-        if (Network.Listeners.GetValueOrDefault(address.Port) is { _closed: false } other
-            && (other.Owner != Owner || other.Local.AddressFamily == address.AddressFamily))
+        if (Network.Listeners.GetValueOrDefault(address.Port, []).Exists(other =>
+            !other.IsClosed && (isAny || other.Covers(wanted)) && (machine.Address is null || other.Owner == Owner)
+            && (other.Owner != Owner || other.Local.AddressFamily == address.AddressFamily)))
         {
             return Errno.AddressInUse;
         }
@@ -58,8 +71,7 @@ internal sealed class TcpSocket
 
     public void Listen()
     {
-        if (Network.Listeners.GetValueOrDefault(Local.Port) is not { _closed: false })
-            Network.Listeners[Local.Port] = this;
+        Network.Listeners[Local.Port] = [.. Network.Listeners.GetValueOrDefault(Local.Port, []).Where(other => !other.IsClosed), this];
         Network.UnknownPorts.Remove(Local.Port);
     }
 
@@ -67,14 +79,16 @@ internal sealed class TcpSocket
 
     public void Connect(IPEndPoint remote)
     {
-        Bind(new IPEndPoint(remote.Address, 0));
+        var source = Network.MachineAt(remote.Address) is null ? remote.Address : Owner.Machine.Address ?? Network.ScenarioAddress;
+        Local = InFamilyOf(remote, source, Network.FreePort());
         if (!Network.Listeners.ContainsKey(remote.Port))
-            Network.UnknownPorts.TryAdd(remote.Port, $"Socket.Connect({IPAddress.Loopback}:{remote.Port}) on {Owner.Name}");
-        SendSyn(remote.Port, attempt: 0);
+            Network.UnknownPorts.TryAdd(remote.Port, $"Socket.Connect({Network.Plain(remote.Address)}:{remote.Port}) on {Owner.Name}");
+        SendSyn(remote, attempt: 0);
     }
 
     public Errno Send(byte[] bytes)
     {
+        RequireOwnMachine();
         if (Peer is null || _sendEnded || Error != Errno.None)
             return Errno.BrokenPipe;
         if (bytes.Length > 0)
@@ -87,6 +101,8 @@ internal sealed class TcpSocket
         count = 0;
         if (_received.Count == 0)
             return _receiveEnded ? Errno.None : Error != Errno.None ? Error : Errno.WouldBlock;
+        if (Owner.Id == 0)
+            Network.ScenarioReceived?.Invoke();
         while (count < buffer.Length && _received.TryPeek(out var packet))
         {
             var length = Math.Min(buffer.Length - count, packet.Length - _readOffset);
@@ -126,7 +142,7 @@ internal sealed class TcpSocket
         }
 
         EndSending();
-        _closed = true;
+        IsClosed = true;
         while (Accept() is { } waiting)
             waiting.Close();
         Transmit();
@@ -143,43 +159,61 @@ internal sealed class TcpSocket
             Scheduler.At(_lastArrival, () => packet(Peer!));
         }
 
-        if (_closed && _unsent.Count == 0)
+        if (IsClosed && _unsent.Count == 0)
             Network.Sockets.Remove(this);
     }
 
     /// <summary>Breaks an open connection at both ends and drops the data in flight. Returns whether it was open.</summary>
     public bool Reset()
     {
-        if (Peer is null || _closed || Error != Errno.None)
+        if (Peer is null || IsClosed || Error != Errno.None)
             return false;
         Fail(Errno.ConnectionReset);
         Peer.Fail(Errno.ConnectionReset);
         return true;
     }
 
-    private void SendSyn(int port, int attempt)
+    private static IPEndPoint InFamilyOf(IPEndPoint model, IPAddress address, int port) =>
+        new(model.AddressFamily == AddressFamily.InterNetwork ? Network.Plain(address) : Network.Plain(address).MapToIPv6(), port);
+
+    /// <summary>Packets take the links of the machine that opened the socket, so a borrowed socket would get around a partition.</summary>
+    private void RequireOwnMachine()
     {
-        var target = Network.Listeners.GetValueOrDefault(port)?.Owner.Machine ?? Owner.Machine;
+        var sender = Machine.Current;
+        if (sender == Owner.Machine || sender.Address is null || Peer is null)
+            return;
+        // The test opens connections for a node when it calls the node's services. That matters only during a partition.
+        if (Owner.Machine.Address is not null || !Network.Between(sender, Peer.Owner.Machine).IsUp)
+        {
+            throw Simulator.Reject(
+                $"{sender.Name} used a socket that {Owner.Name} opened, so partitions would not apply to it. They share an object, such as a "
+                + "static or captured HttpClient. Create one per node, or start the nodes with SimulatedCluster, which separates static fields.");
+        }
+    }
+
+    private void SendSyn(IPEndPoint remote, int attempt)
+    {
+        var target = Network.MachineAt(remote.Address) ?? Network.ListenerFor(Owner.Machine, remote)?.Owner.Machine ?? Owner.Machine;
         var link = Network.Between(Owner.Machine, target);
         link.CountPacket();
         Scheduler.At(Network.ArrivalOver(link), () =>
         {
-            if (_closed)
+            if (IsClosed)
                 return;
             if (attempt == ConnectAttempts)
                 Fail(Errno.TimedOut);
             else if (!link.IsUp || !Network.Between(target, Owner.Machine).IsUp)
-                Scheduler.At(Scheduler.Now + TimeSpan.FromSeconds(1 << attempt), () => SendSyn(port, attempt + 1));
-            else if (Network.Listeners.GetValueOrDefault(port) is { _closed: false } listener)
-                Establish(listener);
+                Scheduler.At(Scheduler.Now + TimeSpan.FromSeconds(1 << attempt), () => SendSyn(remote, attempt + 1));
+            else if (Network.ListenerFor(Owner.Machine, remote) is { IsClosed: false } listener)
+                Establish(listener, remote);
             else
                 Fail(Errno.ConnectionRefused);
         });
     }
 
-    private void Establish(TcpSocket listener)
+    private void Establish(TcpSocket listener, IPEndPoint remote)
     {
-        Peer = new TcpSocket(listener.Owner) { Local = listener.Local, Peer = this };
+        Peer = new TcpSocket(listener.Owner) { Local = InFamilyOf(listener.Local, remote.Address, remote.Port), Peer = this };
         listener._backlog.Enqueue(Peer);
         listener.Notify();
         Notify();
@@ -195,7 +229,7 @@ internal sealed class TcpSocket
     private void Deliver(byte[] bytes)
     {
         Trace.Packet(Peer!.Local.Port, Local.Port, bytes);
-        if (_closed)
+        if (IsClosed)
             SendReset();
         else if (Error == Errno.None)
             _received.Enqueue(bytes);
@@ -213,7 +247,7 @@ internal sealed class TcpSocket
     private void Notify()
     {
         Scheduler.Wake(this);
-        if (!_closed && Ready is not null)
+        if (!IsClosed && Ready is not null)
             Scheduler.After(TimeSpan.Zero, Owner, Ready);
     }
 }

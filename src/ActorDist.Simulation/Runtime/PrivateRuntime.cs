@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
-using System.Security.Cryptography;
-using System.Text;
+using ActorDist.Simulation.Isolation;
 
 namespace ActorDist.Simulation.Runtime;
 
@@ -33,8 +32,7 @@ internal sealed class PrivateRuntime
         var plain = Path.GetFullPath(Path.Combine(cache, $"{Environment.Version}-{Fingerprint()}"));
         var compiled = $"{plain}-compiled";
         var root = crossgen is not null || Directory.Exists(compiled) ? compiled : plain;
-        if (!Directory.Exists(root))
-            Create(root, crossgen);
+        Scratch.Ensure(root, staging => Create(staging, crossgen));
         return new PrivateRuntime(root);
     }
 
@@ -52,7 +50,7 @@ internal sealed class PrivateRuntime
         // Each collection scans the stacks of all simulated threads, so fewer are faster. This is 128 MiB in hexadecimal.
         start.Environment.TryAdd("DOTNET_GCgen0size", "8000000");
         // Settings from the caller's environment would make a seed mean different things to different people.
-        foreach (var name in start.Environment.Keys.Where(name => IsSetting(name) || OverridesHome(name)).ToList())
+        foreach (var name in start.Environment.Keys.Where(name => IsSetting(name) || IsProxy(name) || OverridesHome(name)).ToList())
             start.Environment.Remove(name);
         start.WorkingDirectory = Directory.CreateDirectory(Path.Combine(folder, $"disks-{Guid.NewGuid():N}")).FullName;
         try
@@ -73,6 +71,8 @@ internal sealed class PrivateRuntime
         }
 
         static bool IsSetting(string name) => name.Split('_') is ["OTEL", ..] or ["ACTORDIST", not "SIMULATION", ..];
+
+        static bool IsProxy(string name) => name.ToUpperInvariant() is "HTTP_PROXY" or "HTTPS_PROXY" or "ALL_PROXY";
 
         static bool OverridesHome(string name) => name.Split('_') is ["XDG", ..] or ["LOCALAPPDATA" or "APPDATA" or "USERPROFILE"];
     }
@@ -99,40 +99,34 @@ internal sealed class PrivateRuntime
     private static string Fingerprint()
     {
         var hooks = Hooks.All.Select(each => (each.Hook.Target, each.Hook.Before, each.Hook.Guarded, each.Method.GetParameters().Length));
-        var text = $"{Patcher.Version} {typeof(object).Module.ModuleVersionId} {string.Join(' ', hooks)}";
-        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, 6);
+        return Scratch.Hash($"{Patcher.Version} {typeof(object).Module.ModuleVersionId} {AspNetCore()} {string.Join(' ', hooks)}");
     }
+
+    /// <summary>The newest ASP.NET Core that the running version can host. Distributions update the two separately.</summary>
+    private static string? AspNetCore() => Directory.GetDirectories(Path.Combine(Installed, "shared"), "Microsoft.AspNetCore.App")
+        .SelectMany(folder => Directory.GetDirectories(folder, $"{Environment.Version.Major}.*"))
+        .Select(folder => (Folder: folder, Version: Version.TryParse(Path.GetFileName(folder).Split('-')[0], out var version) ? version : null))
+        .Where(each => each.Version <= Environment.Version).OrderBy(each => each.Version).LastOrDefault().Folder;
 
     private static void Create(string root, string? crossgen)
     {
-        var staging = $"{root}.{Guid.NewGuid():N}";
-        try
-        {
-            Folders.Copy(Path.Combine(Installed, "host"), Path.Combine(staging, "host"));
-            File.Copy(Path.Combine(Installed, "dotnet"), Path.Combine(staging, "dotnet"));
-            // Only the running version: the host would prefer a newer, unpatched one.
-            foreach (var folder in Directory.GetDirectories(Path.Combine(Installed, "shared"))
-                .Select(shared => Path.Combine(shared, Path.GetFileName(Framework))).Where(Directory.Exists))
-            {
-                Folders.Copy(folder, Path.Combine(staging, Path.GetRelativePath(Installed, folder)));
-            }
+        Folders.Copy(Path.Combine(Installed, "host"), Path.Combine(root, "host"));
+        File.Copy(Path.Combine(Installed, "dotnet"), Path.Combine(root, "dotnet"));
+        // Only the running version: the host would prefer a newer, unpatched one.
+        var copy = Copy(Framework);
+        if (AspNetCore() is { } web)
+            StaticsRewriter.Rewrite($"{web}/{TypeStatics.DataProtection}.dll", $"{Copy(web)}/{TypeStatics.DataProtection}.dll");
+        var patched = Patcher.Patch(Framework, Directory.CreateDirectory(Path.Combine(root, "patched")).FullName);
+        foreach (var file in patched)
+            File.Move(file, Path.Combine(copy, Path.GetFileName(file)), overwrite: true);
+        foreach (var file in crossgen is null ? [] : patched)
+            Compile(crossgen!, Path.Combine(copy, Path.GetFileName(file)), file);
 
-            var copy = Path.Combine(staging, Path.GetRelativePath(Installed, Framework));
-            var patched = Patcher.Patch(Framework, Directory.CreateDirectory(Path.Combine(staging, "patched")).FullName);
-            foreach (var file in patched)
-                File.Move(file, Path.Combine(copy, Path.GetFileName(file)), overwrite: true);
-            foreach (var file in crossgen is null ? [] : patched)
-                Compile(crossgen!, Path.Combine(copy, Path.GetFileName(file)), file);
-            Directory.Move(staging, root);
-        }
-        catch (IOException) when (Directory.Exists(root))
+        string Copy(string folder)
         {
-            // Another process finished the same copy first.
-        }
-        finally
-        {
-            if (Directory.Exists(staging))
-                Directory.Delete(staging, recursive: true);
+            var target = Path.Combine(root, Path.GetRelativePath(Installed, folder));
+            Folders.Copy(folder, target);
+            return target;
         }
     }
 

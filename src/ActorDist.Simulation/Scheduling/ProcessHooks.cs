@@ -55,7 +55,12 @@ internal static class ProcessHooks
     public static bool IsDebugged() => false;
 
     [Hook("Interop/Sys::GetCwd()")]
-    public static string CurrentDirectory() => Simulator.WorkingDirectory;
+    public static string CurrentDirectory() => Scheduler.Current.CurrentDirectory;
+
+    [Hook("System.Environment::set_CurrentDirectory")]
+    public static void ChangeDirectory(string path) => Scheduler.Current.CurrentDirectory = Directory.Exists(path)
+        ? Path.TrimEndingDirectorySeparator(Path.GetFullPath(path))
+        : throw new DirectoryNotFoundException($"Could not find a part of the path '{path}'.");
 
     /// <summary>The C library would draw a name that the seed does not decide.</summary>
     [Hook("System.IO.Directory::CreateTempSubdirectoryCore")]

@@ -23,6 +23,8 @@ internal static class Scheduler
 
     public static TimeSpan Now { get; private set; }
 
+    public static bool IsSimulatedThread => OwnBaton is not null;
+
     public static long Steps { get; private set; }
 
     public static SimulatedProcess Current { get => Ownership.Current ?? field; private set; } = null!;

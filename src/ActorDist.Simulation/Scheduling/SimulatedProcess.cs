@@ -1,4 +1,5 @@
 using System.Collections;
+using System.Runtime.InteropServices;
 
 namespace ActorDist.Simulation.Scheduling;
 
@@ -19,6 +20,13 @@ internal sealed class SimulatedProcess(Machine machine)
 
     /// <summary>The execution context that its steps start with. See <see cref="Ownership"/>.</summary>
     public ExecutionContext? Context { get; set; }
+
+    public string CurrentDirectory { get; set; } = machine.Folder ?? Simulator.WorkingDirectory;
+
+    /// <summary>Its handlers of SIGTERM.</summary>
+    public Action<PosixSignalContext>? Terminating { get; set; }
+
+    public List<SafeHandle> NativeHandles { get; } = [];
 
     public bool HasEnded { get; set; }
 

@@ -115,7 +115,12 @@ internal static class ThreadHooks
 
     /// <summary>Real signals are meant for the simulator, not for the programs in it.</summary>
     [Hook("System.Runtime.InteropServices.PosixSignalRegistration::Register")]
-    public static PosixSignalRegistration? IgnoreSignal() => null;
+    public static PosixSignalRegistration? RegisterSignal(PosixSignal signal, Action<PosixSignalContext> handler)
+    {
+        if (signal == PosixSignal.SIGTERM)
+            Scheduler.Current.Terminating += handler;
+        return null;
+    }
 
     /// <summary>A finalizer would close an abandoned socket or timer at a moment that the seed does not decide.</summary>
     [Hook("System.Threading.TimerHolder::.ctor", Before = true)]

@@ -16,6 +16,8 @@ internal static class TimeHooks
     private static readonly Dictionary<object, Step> Timers = new(ReferenceEqualityComparer.Instance);
     private static (long Step, int Count) Reads;
 
+    public static long StartTimestamp => Uptime.Ticks * TimeSpan.NanosecondsPerTick;
+
     [Hook("System.Diagnostics.Stopwatch::GetTimestamp")]
     public static long Nanoseconds() => (Uptime + Read()).Ticks * TimeSpan.NanosecondsPerTick;
 

@@ -8,15 +8,20 @@ internal static class Trace
     private const ulong FnvPrime = 1099511628211;
 
     private static ulong State;
+    private static ulong StepState;
 
     /// <summary>Receives a line for each step and packet. Compare two such files to find where two runs diverge.</summary>
     public static TextWriter? Log { get; set; }
 
     public static string Hash => $"{State:x16}";
 
+    /// <summary>Leaves out the bytes, which vary if a native library such as OpenSSL draws random numbers.</summary>
+    public static string StepHash => $"{StepState:x16}";
+
     public static void Step(TimeSpan time, SimulatedProcess process, object work)
     {
         State = SplitMix.Mix(SplitMix.Mix(State ^ (ulong)time.Ticks) + (ulong)process.Id);
+        StepState = SplitMix.Mix(SplitMix.Mix(StepState ^ (ulong)time.Ticks) + (ulong)process.Id);
         Log?.WriteLine($"{time} {process.Name} {work.GetType()}");
     }
 

@@ -20,9 +20,12 @@ public sealed partial class DurabilityTests
         await CheckAsync(cluster);
     }
 
-    /// <summary>Put your application's set-up here. It must listen on the node's port and call AddFaults.</summary>
+    /// <summary>
+    /// Put your application's set-up here. It must listen on the node's port and call AddFaults. In a simulation, each start of a node
+    /// gets new static fields. To run your unchanged Main instead, call SimulatedCluster.StartProgramsAsync.
+    /// </summary>
     internal static Task<TestedCluster> StartAsync(Func<TestedNode, Props> store) =>
-        TestedCluster.StartAsync(3, (services, node) => services.AddAkka("app", akka => akka
+        SimulatedCluster.StartHostsAsync(3, (services, node) => services.AddAkka("app", akka => akka
             .AddHocon("akka.remote.retry-gate-closed-for = 200ms", HoconAddMode.Prepend)
             // If two nodes dial each other at once, Akka can leave one connection unread. Replies over it would be lost.
             .AddHocon("akka.remote.use-passive-connections = off", HoconAddMode.Prepend)

@@ -1,67 +1,62 @@
-using System.Diagnostics;
 using System.Reflection;
 using System.Text;
 using System.Text.Json;
 using ActorDist.Simulation;
-using ActorDist.Simulation.Networking;
-using ActorDist.Simulation.Scheduling;
+using ActorDist.Simulation.Running;
+using ActorDist.Simulation.Runtime;
 using Xunit;
 using Xunit.Sdk;
 using Xunit.v3;
 
 namespace ActorDist.Testbed;
 
-/// <summary>Runs in a simulation process. Calls one test method with one seed, and saves the outcome.</summary>
-internal static class TestRun
+/// <summary>An xunit test method with its class and fixtures, as a scenario for the simulator.</summary>
+internal sealed record XunitScenario(string Class, string Method, IReadOnlyList<string> Arguments)
 {
-    private static readonly TimeSpan AttachTimeout = TimeSpan.FromMinutes(10);
-
-    public static void RunAndExit(string folder)
+    /// <summary>Runs in xunit's process.</summary>
+    public static async Task SweepAsync(IXunitTest test)
     {
-        var request = JsonSerializer.Deserialize<SeedRequest>(File.ReadAllText(Path.Combine(folder, SeedRequest.FileName)))!;
-        var failure = request.WaitsForDebugger && !WaitForDebugger(request)
-            ? $"No debugger attached to process {Environment.ProcessId} within {AttachTimeout.TotalMinutes} minutes."
-            : Simulate(request, folder);
-        var outcome = new SeedOutcome(
-            failure, Scheduler.Now.TotalSeconds, Environment.CpuUsage.TotalTime.TotalSeconds, ActorDist.Simulation.Scheduling.Trace.Hash);
-        File.WriteAllText(Path.Combine(folder, SeedOutcome.FileName), JsonSerializer.Serialize(outcome));
-        Simulator.Exit(0);
-    }
-
-    private static bool WaitForDebugger(SeedRequest request)
-    {
-        // Not Console.Out, whose initialization would change the run.
-        using var output = new StreamWriter(Console.OpenStandardOutput()) { AutoFlush = true };
-        output.WriteLine($"Seed {request.Seed} of {request.Method} waits for a debugger. Attach to process {Environment.ProcessId}.");
-        return SpinWait.SpinUntil(() => Debugger.IsAttached, AttachTimeout);
-    }
-
-    private static string? Simulate(SeedRequest request, string folder)
-    {
-        MachineLog.Capture(folder);
-        (SimulatedCluster.IsActive, SimulatedCluster.Seed) = (true, request.Seed);
-        TestedCluster.SimulatedNodes = SimulatedNode.OfServices;
-        // A retry loop or a recording would swallow the exception, and the test would then time out or even pass.
-        Simulator.Rejected = reason => Simulator.Stop($"{Machine.Current.Name}: {reason}\n{new StackTrace(2, fNeedFileInfo: true)}");
-        Scheduler.At(TimeSpan.FromMinutes(request.MaxSimulatedMinutes), () => Simulator.Stop(
-            $"The test did not end within {request.MaxSimulatedMinutes} simulated minutes. If it needs longer, set MaxSimulatedMinutes."));
-        var failure = Simulator.Run(request.Seed, async () =>
+        if (PrivateRuntime.Unsupported is { } reason)
+            throw new PlatformNotSupportedException(DynamicSkipToken.Value + reason);
+        var (type, method) = (test.TestMethod.TestClass.Class, test.TestMethod.MethodName);
+        var attribute = test.TestMethod.FactAttributes.OfType<ISimulatedTest>().Single();
+        var arguments = Array.ConvertAll(test.TestMethodArguments, each => SerializationHelper.Instance.Serialize(each));
+        var call = ScenarioCall.Of(RunAsync, JsonSerializer.Serialize(new XunitScenario(type.AssemblyQualifiedName!, method, arguments)));
+        var options = new SimulationOptions
         {
-            Ownership.Track(ActorSystems.OwnerOf);
-            try
-            {
-                await InvokeAsync(request);
-            }
-            catch (Exception e)
-            {
-                Simulator.Stop(e.Message.StartsWith(DynamicSkipToken.Value, StringComparison.Ordinal) ? e.Message : e.ToString());
-            }
-        });
-        return failure is null ? null : failure + string.Concat(Network.UnknownPorts.Values.Select(call =>
-            $"\n{call} was refused. Nothing in the simulation listens there, and real servers cannot be reached."));
+            Seeds = attribute.Seeds,
+            MaxSimulatedMinutes = attribute.MaxSimulatedMinutes,
+            MinimizeSeconds = attribute.MinimizeSeconds,
+            CheckDeterminism = attribute.CheckDeterminism,
+            Output = line => TestContext.Current.TestOutputHelper?.WriteLine(line),
+        };
+        var sweep = new SeedSweep(type.Assembly, $"{type.Name}.{method}-{test.UniqueID[..6]}", call, options)
+        {
+            Command = $"dotnet test --filter-method {type.FullName}.{method}",
+        };
+        try
+        {
+            await sweep.RunAsync(TestContext.Current.CancellationToken);
+        }
+        catch (SimulationFailedException e) when (e.Failure.StartsWith(DynamicSkipToken.Value, StringComparison.Ordinal))
+        {
+            throw new InvalidOperationException(e.Failure, e);
+        }
     }
 
-    private static async Task InvokeAsync(SeedRequest request)
+    private static async Task RunAsync(XunitScenario request)
+    {
+        try
+        {
+            await InvokeAsync(request);
+        }
+        catch (Exception e) when (e.Message.StartsWith(DynamicSkipToken.Value, StringComparison.Ordinal))
+        {
+            Simulator.Stop(e.Message);
+        }
+    }
+
+    private static async Task InvokeAsync(XunitScenario request)
     {
         var (type, created) = (Type.GetType(request.Class, throwOnError: true)!, new List<object> { new LogOutput() });
         var method = type.GetMethod(

@@ -1,0 +1,66 @@
+#!/usr/bin/env bash
+# Uses the packages in projects with other versions than this repository's: the dashboard on .NET 8 with the oldest supported
+# Akka.Hosting, and examples/simulation from xunit 2, xunit.v3 3 and NUnit. It requires Linux x64.
+#   try-existing-projects.sh FEED   the folder that try-packages.sh --pack-only FEED has filled
+set -euo pipefail
+if [[ $# != 1 || ! -d $1 ]]; then
+  sed -n '2,/^set /{s/^# \{0,1\}//p;}' "${BASH_SOURCE[0]}"
+  [[ ${1:-} == --help ]] && exit 0 || exit 2
+fi
+feed=$(cd "$1" && pwd)
+examples=$(cd "$(dirname "${BASH_SOURCE[0]}")/../examples" && pwd)
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+cd "$work"
+# Packages of an earlier try may have the same version, so the user's cache is not used.
+export NUGET_PACKAGES=$work/packages TMPDIR=$work
+
+# project NAME FRAMEWORK PACKAGE/VERSION...
+projects=''
+project() {
+  local name=$1 framework=$2 package references=''
+  for package in "${@:3}"; do
+    references+="<PackageReference Include=\"${package%/*}\" Version=\"${package#*/}\" />"
+  done
+  mkdir "$name"
+  projects+="<Project Path=\"$name/$name.csproj\" />"
+  cat >"$name/$name.csproj" <<XML
+<Project Sdk="Microsoft.NET.Sdk">
+  <PropertyGroup>
+    <OutputType>Exe</OutputType>
+    <TargetFramework>$framework</TargetFramework>
+    <SelfContained Condition="'$framework' == 'net8.0'">true</SelfContained>
+    <ImplicitUsings>enable</ImplicitUsings>
+    <InvariantGlobalization>true</InvariantGlobalization>
+    <NuGetAudit>false</NuGetAudit>
+    <NoWarn>NU1603</NoWarn>
+    <RestoreAdditionalProjectSources>$feed</RestoreAdditionalProjectSources>
+  </PropertyGroup>
+  <ItemGroup>$references</ItemGroup>
+</Project>
+XML
+}
+
+sdk=Microsoft.NET.Test.Sdk/18.12.0
+project Dashboard net8.0 'ActorDist.Dashboard/0.*' 'Akka.Hosting/[1.5.71]' 'Akka/[1.5.71]'
+project WithXunit2 net10.0 'ActorDist.Testbed.Simulation/0.*' $sdk xunit/2.9.3 xunit.runner.visualstudio/3.1.5
+project WithXunit3 net10.0 'ActorDist.Testbed.Simulation/0.*' $sdk xunit.v3/3.2.2 xunit.runner.visualstudio/3.1.5
+project WithNUnit net10.0 'ActorDist.Simulation/0.*' $sdk NUnit/4.6.1 NUnit3TestAdapter/6.3.1
+cp "$examples/dashboard/Program.cs" Dashboard
+cp "$examples"/simulation/{Ledger*,Xunit*}.cs WithXunit2
+cp "$examples"/simulation/{Ledger*,Xunit*}.cs WithXunit3
+cp "$examples"/simulation/{Ledger*,NUnit*}.cs WithNUnit
+echo "<Solution>$projects</Solution>" >all.slnx
+dotnet build all.slnx -v quiet -nologo -nodeReuse:false -p:RunAnalyzers=false
+
+Dashboard/bin/Debug/net8.0/*/Dashboard
+for tests in With*; do
+  touch before
+  dotnet test "$tests/bin/Debug/net10.0/$tests.dll" --nologo -- RunConfiguration.TreatNoTestsAsError=true
+  # NUnit's adapter keeps its own random seed there.
+  if find "$tests/bin" -type f -newer before ! -name 'nunit_random_seed.tmp' | grep .; then
+    echo "The simulation wrote these files to the build output." >&2
+    exit 1
+  fi
+done
+echo "the packages work in existing projects"

@@ -1,0 +1,116 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using ActorDist.Simulation.Runtime;
+using ActorDist.Simulation.Scheduling;
+
+namespace ActorDist.Simulation.Isolation;
+
+/// <summary>The static fields of one type. They hold the values of the process that used them last, and the others' values are saved.</summary>
+internal sealed class TypeStatics(Type type, Action initialize)
+{
+    public const string DataProtection = "Microsoft.AspNetCore.DataProtection";
+
+    private const BindingFlags Declared = BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+    private const int Scenario = 0;
+
+    /// <summary>Two static constructors may wait for each other. The runtime then lets one continue, and so does this timeout.</summary>
+    private static readonly TimeSpan CycleTimeout = TimeSpan.FromMinutes(1);
+
+    private readonly Dictionary<int, Copy> _copies = [];
+    private readonly Assembly _assembly = type.Assembly;
+    private readonly Type _definition = type.IsGenericType ? type.GetGenericTypeDefinition() : type;
+
+    // These libraries keep the machine's home folder and open files in static fields.
+    private readonly bool _isAlwaysOwn = type.Assembly.GetName().Name is DataProtection or "Microsoft.Data.Sqlite";
+    private Copy? _loaded;
+
+    private FieldInfo[] Fields => field ??= Array.FindAll(type.GetFields(Declared), each =>
+        each is { IsLiteral: false, IsInitOnly: false, FieldType: { IsPointer: false, IsFunctionPointer: false } }
+        && !each.Attributes.HasFlag(FieldAttributes.HasFieldRVA) && !each.IsDefined(typeof(ThreadStaticAttribute)));
+
+    /// <summary>Null if the type was not rewritten.</summary>
+    public static TypeStatics? Of(Type type) => !type.ContainsGenericParameters && type.GetMethod(StaticsRewriter.Initializer, Declared) is { } method
+        ? new TypeStatics(type, method.CreateDelegate<Action>())
+        : null;
+
+    [Hook("System.Reflection.RtFieldInfo::GetValue", Before = true)]
+    [Hook("System.Reflection.RtFieldInfo::SetValue", Before = true)]
+    public static void Reflect(FieldInfo field)
+    {
+        if (Statics.Tests is not null && field is { IsStatic: true, DeclaringType: { } owner })
+            Statics.Enter(owner.TypeHandle);
+    }
+
+    public void Enter()
+    {
+        // A finalizer or a native thread belongs to no process, and must not swap fields under the running one.
+        if (!Scheduler.IsSimulatedThread && _loaded is not null)
+            return;
+        var process = Scheduler.IsSimulatedThread ? OwnerFor(Scheduler.Current) : Scenario;
+        if (_loaded is { Initializing: null, Failure: null } && _loaded.Process == process)
+            return;
+        if (!_copies.ContainsKey(process) && type.Name is not StaticsRewriter.ModuleType)
+            Statics.EnterModule(_assembly);
+        var copy = _copies.GetValueOrDefault(process) ?? Create(process);
+        if (copy.Initializing is { } thread && thread != Thread.CurrentThread)
+            Scheduler.Block(copy, CycleTimeout);
+        Load(copy);
+        if (copy.Failure is not null)
+            throw new TypeInitializationException(type.FullName, copy.Failure);
+    }
+
+    private int OwnerFor(SimulatedProcess process)
+    {
+        var isOwn = _isAlwaysOwn || (process.Machine.HasOwnStatics && (_assembly != Statics.Tests || _assembly == process.Machine.Program));
+        return isOwn && !Statics.Shared.Contains(_definition) && !Statics.Shared.Contains(_assembly) ? process.Id : Scenario;
+    }
+
+    private Copy Create(int process)
+    {
+        var copy = _copies[process] = new Copy(process);
+        Load(copy);
+        // The real static constructor holds a native lock, so it should end before the initializer can block.
+        RuntimeHelpers.RunClassConstructor(type.TypeHandle);
+        try
+        {
+            initialize();
+        }
+        catch (Exception e)
+        {
+            copy.Failure = e;
+        }
+
+        copy.Initializing = null;
+        if (Scheduler.IsSimulatedThread)
+            Scheduler.Wake(copy);
+        return copy;
+    }
+
+    private void Load(Copy copy)
+    {
+        var previous = _loaded;
+        _loaded = copy;
+        if (previous is null || previous == copy)
+            return;
+        Hooks.Enable(false);
+        previous.Values ??= new object?[Fields.Length];
+        for (var i = 0; i < Fields.Length; i++)
+        {
+            previous.Values[i] = Fields[i].GetValue(null);
+            Fields[i].SetValue(null, copy.Values?[i]);
+        }
+
+        Hooks.Enable(true);
+    }
+
+    private sealed class Copy(int process)
+    {
+        public int Process => process;
+
+        public object?[]? Values { get; set; }
+
+        public Thread? Initializing { get; set; } = Thread.CurrentThread;
+
+        public Exception? Failure { get; set; }
+    }
+}

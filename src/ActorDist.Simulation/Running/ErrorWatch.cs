@@ -1,0 +1,32 @@
+using ActorDist.Simulation.Scheduling;
+
+namespace ActorDist.Simulation.Running;
+
+/// <summary>Remembers each machine's last logged error. Ends a run that fails in a loop, in which virtual time barely moves.</summary>
+internal sealed class ErrorWatch
+{
+    private const int MostErrorsPerSecond = 4000;
+    private const int MostLength = 400;
+
+    private static readonly string[] Markers = ["Exception: ", "Exception (", "[ERROR]", " ERR]", " FTL]", "Process terminated."];
+
+    private readonly Dictionary<string, int> _errors = new(StringComparer.Ordinal);
+    private long _second;
+    private bool _followsHeader;
+
+    public void Read(Machine machine, string line)
+    {
+        // Microsoft's console logger puts the message on the line after the level.
+        var isError = _followsHeader || Array.Exists(Markers, line.Contains);
+        _followsHeader = line.StartsWith("fail: ", StringComparison.Ordinal) || line.StartsWith("crit: ", StringComparison.Ordinal);
+        if (!isError)
+            return;
+        var now = Scheduler.Now.TotalSeconds;
+        machine.LastError = FormattableString.Invariant($"{line[..Math.Min(line.Length, MostLength)].Trim()} (at {now:0.000} s)");
+        if (_second != (long)now)
+            _errors.Clear();
+        _second = (long)now;
+        if ((_errors[machine.Name] = _errors.GetValueOrDefault(machine.Name) + 1) > MostErrorsPerSecond)
+            Simulator.Stop($"{machine.Name} fails in a loop: it logged {MostErrorsPerSecond} errors in one simulated second. {machine.LastError}");
+    }
+}

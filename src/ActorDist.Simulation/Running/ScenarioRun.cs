@@ -1,0 +1,72 @@
+using System.Diagnostics;
+using System.Reflection;
+using System.Text.Json;
+using ActorDist.Simulation.Isolation;
+using ActorDist.Simulation.Networking;
+using ActorDist.Simulation.Scheduling;
+using Trace = ActorDist.Simulation.Scheduling.Trace;
+
+namespace ActorDist.Simulation.Running;
+
+/// <summary>Runs in a simulation process. Calls one scenario with one seed, and saves the outcome.</summary>
+internal static class ScenarioRun
+{
+    private static readonly TimeSpan AttachTimeout = TimeSpan.FromMinutes(10);
+
+    /// <summary>The rule for <see cref="Ownership.Track"/>. The testbed sets it for Akka's mailboxes.</summary>
+    public static Func<object, SimulatedProcess?> OwnerOf { get; set; } = _ => null;
+
+    public static void RunAndExit(string folder)
+    {
+        var request = JsonSerializer.Deserialize<SeedRequest>(File.ReadAllText(Path.Combine(folder, SeedRequest.FileName)))!;
+        var failure = request.WaitsForDebugger && !WaitForDebugger(request)
+            ? $"No debugger attached to process {Environment.ProcessId} within {AttachTimeout.TotalMinutes} minutes."
+            : Simulate(request, folder);
+        var outcome = new SeedOutcome(failure, Scheduler.Now.TotalSeconds, Environment.CpuUsage.TotalTime.TotalSeconds, Trace.Hash, Trace.StepHash)
+        {
+            FaultsDrawn = RandomFaults.Drawn,
+            Events = [.. Timeline.Events],
+            Hints =
+            [
+                .. Network.Machines.Where(each => each.LastError is not null).Select(each => $"Last error on {each.Name}: {each.LastError}"),
+                .. Network.UnknownPorts.Values.Select(call =>
+                    $"{call} was refused. Nothing in the simulation listens there, and real servers cannot be reached."),
+            ],
+        };
+        File.WriteAllText(Path.Combine(folder, SeedOutcome.FileName), JsonSerializer.Serialize(outcome));
+        Simulator.Exit(0);
+    }
+
+    private static bool WaitForDebugger(SeedRequest request)
+    {
+        // Not Console.Out, whose initialization would change the run.
+        using var output = new StreamWriter(Console.OpenStandardOutput()) { AutoFlush = true };
+        output.WriteLine($"Seed {request.Seed} of {request.Name} waits for a debugger. Attach to process {Environment.ProcessId}.");
+        return SpinWait.SpinUntil(() => Debugger.IsAttached, AttachTimeout);
+    }
+
+    private static string? Simulate(SeedRequest request, string folder)
+    {
+        MachineLog.Capture(folder).Written = new ErrorWatch().Read;
+        (SimulatedWorld.IsActive, SimulatedWorld.Seed, RandomFaults.Selected) = (true, request.Seed, request.Faults);
+        if (request.IsCopy)
+            (Statics.Tests, Content.Original) = (Assembly.Load(AssemblyName.GetAssemblyName(request.Tests)), Path.GetDirectoryName(request.Tests));
+        // A retry loop or a recording would swallow the exception, and the test would then time out or even pass.
+        Simulator.Rejected = reason => Simulator.Stop($"{Machine.Current.Name}: {reason}\n{new StackTrace(2, fNeedFileInfo: true)}");
+        Network.ScenarioReceived = RandomFaults.Replied;
+        Scheduler.At(TimeSpan.FromMinutes(request.MaxSimulatedMinutes), () => Simulator.Stop(
+            $"The test did not end within {request.MaxSimulatedMinutes} simulated minutes. If it needs longer, set MaxSimulatedMinutes."));
+        return Simulator.Run(request.Seed, async () =>
+        {
+            Ownership.Track(OwnerOf);
+            try
+            {
+                await request.Call.InvokeAsync();
+            }
+            catch (Exception e)
+            {
+                Simulator.Stop(e.ToString());
+            }
+        });
+    }
+}

@@ -1,0 +1,96 @@
+using System.Collections.Immutable;
+using Akka.Actor;
+using Akka.Persistence;
+using Akka.Persistence.Journal;
+
+namespace ActorDist.Testbed;
+
+/// <summary>The journal plugin of <see cref="SimulatedDatabase"/>. As in SQL journals, a sequence number can be written only once.</summary>
+internal sealed class SimulatedJournal : AsyncWriteJournal
+{
+    private readonly SimulatedDatabase _database = SimulatedDatabase.Current!;
+    private readonly ActorSystem _system = Context.System;
+    private readonly string _plugin = Context.Self.Path.Name;
+    private readonly Dictionary<string, Task> _lastWrites = new(StringComparer.Ordinal);
+
+    public override async Task ReplayMessagesAsync(
+        IActorContext context, string persistenceId, long fromSequenceNr, long toSequenceNr, long max, Action<IPersistentRepresentation> recoveryCallback)
+    {
+        var table = TableOf(persistenceId);
+        var rows = await _database.RequestAsync(() => table.Rows.Values
+            .Where(row => row.SequenceNr >= fromSequenceNr && row.SequenceNr <= toSequenceNr && row.SequenceNr > table.DeletedTo)
+            .Take(int.CreateSaturating(max)).ToList());
+        foreach (var row in rows)
+            recoveryCallback(row.WithPayload(((StoredPayload)row.Payload).Read(_system)));
+    }
+
+    public override async Task<long> ReadHighestSequenceNrAsync(string persistenceId, long fromSequenceNr, CancellationToken cancellationToken)
+    {
+        var table = TableOf(persistenceId);
+        await EarlierWritesAsync(persistenceId);
+        return await _database.RequestAsync(() => table.Highest);
+    }
+
+    protected override async Task<IImmutableList<Exception>> WriteMessagesAsync(IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken)
+    {
+        var (rows, rejections) = (new List<IPersistentRepresentation>(), ImmutableList.CreateBuilder<Exception>());
+        foreach (var write in messages)
+        {
+            try
+            {
+                rows.AddRange(((IEnumerable<IPersistentRepresentation>)write.Payload).Select(ToRow).ToList());
+                rejections.Add(null!);
+            }
+            catch (Exception e)
+            {
+                rejections.Add(e);
+            }
+        }
+
+        await Task.WhenAll(rows.GroupBy(row => row.PersistenceId, StringComparer.Ordinal)
+            .Select(batch => _lastWrites[batch.Key] = InsertAsync(batch.Key, [.. batch])));
+        return rejections.ToImmutable();
+    }
+
+    protected override Task DeleteMessagesToAsync(string persistenceId, long toSequenceNr, CancellationToken cancellationToken)
+    {
+        var table = TableOf(persistenceId);
+        return _database.RequestAsync(() => table.DeletedTo = Math.Clamp(toSequenceNr, table.DeletedTo, table.Highest));
+    }
+
+    /// <summary>Akka requires this of a journal, because an actor can restart while its write is under way.</summary>
+    private Task<Task> EarlierWritesAsync(string id) => Task.WhenAny(_lastWrites.GetValueOrDefault(id, Task.CompletedTask));
+
+    private async Task InsertAsync(string id, List<IPersistentRepresentation> rows)
+    {
+        var table = TableOf(id);
+        await EarlierWritesAsync(id);
+        if (!await _database.RequestAsync(TryInsert))
+            throw new InvalidOperationException($"Another writer has already stored event {rows[0].SequenceNr} of '{id}'.");
+
+        bool TryInsert()
+        {
+            if (rows.Exists(row => table.Rows.ContainsKey(row.SequenceNr)))
+                return false;
+            rows.ForEach(row => table.Rows[row.SequenceNr] = row);
+            _database.StoredEvents += rows.Count;
+            return true;
+        }
+    }
+
+    private IPersistentRepresentation ToRow(IPersistentRepresentation message) => new Persistent(
+        StoredPayload.Of(message.Payload is Tagged tagged ? tagged.Payload : message.Payload, _system), message.SequenceNr,
+        message.PersistenceId, message.Manifest, writerGuid: message.WriterGuid, timestamp: DateTime.UtcNow.Ticks);
+
+    private Table TableOf(string id) =>
+        _database.Journals.TryGetValue((_plugin, id), out var table) ? table : _database.Journals[(_plugin, id)] = new Table();
+
+    internal sealed class Table
+    {
+        public SortedList<long, IPersistentRepresentation> Rows { get; } = [];
+
+        public long DeletedTo { get; set; }
+
+        public long Highest => Rows.Keys.LastOrDefault();
+    }
+}

@@ -1,0 +1,27 @@
+using ActorDist.Simulation.Running;
+using ActorDist.Simulation.Scheduling;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace ActorDist.Testbed;
+
+/// <inheritdoc/>
+internal sealed class TestbedSimulator : ISimulator
+{
+    public long StartTimestamp => TimeHooks.StartTimestamp;
+
+    public static void Install()
+    {
+        (TestedCluster.Simulator, ScenarioRun.OwnerOf) = (new TestbedSimulator(), ActorSystems.OwnerOf);
+        // The disk model sees the framework's sync, but not an embedded replica's direct call to libc.
+        AppContext.SetSwitch("ActorDist.Storage.PortableSync", isEnabled: true);
+    }
+
+    public HostedNode CreateNode(TestedCluster cluster, string name, string folder, Action<IServiceCollection, HostedNode> configure) =>
+        SimulatedNode.OfServices(cluster, name, folder, configure, hasOwnStatics: false);
+
+    public bool MayInjectFault() => RandomFaults.MayInject();
+
+    public Task AimCrashAsync() => RandomFaults.AimAsync();
+
+    public void Replied() => RandomFaults.Replied();
+}

@@ -1,0 +1,21 @@
+using Microsoft.Extensions.DependencyInjection;
+
+namespace ActorDist.Testbed;
+
+/// <summary>What the testbed does differently in a simulation.</summary>
+internal interface ISimulator
+{
+    /// <summary>The stopwatch timestamp from which the log counts.</summary>
+    long StartTimestamp { get; }
+
+    HostedNode CreateNode(TestedCluster cluster, string name, string folder, Action<IServiceCollection, HostedNode> configure);
+
+    /// <summary>False if minimization leaves the next random fault out.</summary>
+    bool MayInjectFault();
+
+    /// <summary>Waits for a moment at which a crash is likely to lose something.</summary>
+    Task AimCrashAsync();
+
+    /// <summary>A recorded operation has succeeded.</summary>
+    void Replied();
+}
