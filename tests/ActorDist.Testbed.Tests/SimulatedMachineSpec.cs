@@ -169,6 +169,27 @@ public sealed class SimulatedMachineSpec
         void Note(bool happened, string effect) => seen.UnionWith(happened ? [effect] : []);
     }
 
+    [SimulatedFact]
+    public async Task A_write_through_file_survives_a_power_loss()
+    {
+        var (machine, text) = (new SimulatedMachine("a"), new string('x', 20_000));
+        await OnAsync(machine, async () =>
+        {
+            foreach (var options in new[] { FileOptions.None, FileOptions.WriteThrough })
+            {
+                await using var file = new StreamWriter(File.Create($"{options}", bufferSize: 0, options));
+                await file.WriteAsync(text);
+            }
+
+            return true;
+        });
+
+        machine.LosePower();
+
+        Assert.Equal(text, await File.ReadAllTextAsync($"{machine.Folder}/WriteThrough"));
+        Assert.NotEqual(text, await File.ReadAllTextAsync($"{machine.Folder}/None"), StringComparer.Ordinal);
+    }
+
     internal static async Task<SimulatedMachine> StartWebAsync(string name)
     {
         var machine = new SimulatedMachine(name) { Aliases = { "shop.local" } };

@@ -24,9 +24,9 @@ public sealed class SimulatedNodeSpec
     [SimulatedFact]
     public async Task The_minority_shuts_down()
     {
-        await using var cluster = await TestedCluster.StartAsync(3, (services, node) => services.AddAkka("app", akka => akka
-            .WithRemoting("127.0.0.1", node.Port)
-            .WithClustering(new ClusterOptions { SeedNodes = [TestedNode.AddressOf("app", node.Cluster.First)] })));
+        await using var cluster = await SimulatedCluster.StartHostsAsync(3, (services, node) => services.AddAkka("app", akka => akka
+            .WithRemoting(node.Name, 4053)
+            .WithClustering(new ClusterOptions { SeedNodes = ["akka.tcp://app@n1:4053"] })));
         await cluster.WaitUntilUpAsync();
         await cluster.PartitionAsync("n3");
         await Task.Delay(TimeSpan.FromMinutes(2));

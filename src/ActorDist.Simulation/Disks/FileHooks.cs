@@ -9,14 +9,23 @@ internal static class FileHooks
 {
     private const string Drives = "System.IO.FileSystem.DriveInfo";
 
+    private static readonly ConditionalWeakTable<SafeFileHandle, string> WriteThrough = [];
+
     private static Disk Disk => Machine.Current.Disk;
 
+    [Hook("Microsoft.Win32.SafeHandles.SafeFileHandle::Init", Before = true)]
+    public static void Open(SafeFileHandle file, string path, FileMode mode, FileAccess access, FileShare share, FileOptions options)
+    {
+        if (options.HasFlag(FileOptions.WriteThrough))
+            WriteThrough.Add(file, path);
+    }
+
     [Hook("System.IO.RandomAccess::WriteAtOffset", Before = true)]
-    public static void Write(SafeFileHandle file, ReadOnlySpan<byte> bytes, long offset) => Disk.BeforeWrite(PathOf(file), offset, bytes.Length);
+    public static void Write(SafeFileHandle file, ReadOnlySpan<byte> bytes, long offset) => BeforeWrite(file, offset, bytes.Length);
 
     [Hook("System.IO.RandomAccess::WriteGatherAtOffset", Before = true)]
     public static void WriteGather(SafeFileHandle file, IReadOnlyList<ReadOnlyMemory<byte>> buffers, long offset) =>
-        Disk.BeforeWrite(PathOf(file), offset, buffers.Sum(buffer => buffer.Length));
+        BeforeWrite(file, offset, buffers.Sum(buffer => buffer.Length));
 
     [Hook("System.IO.Strategies.FileStreamHelpers::FlushToDisk")]
     public static void Sync(SafeFileHandle file) => Disk.Sync(PathOf(file));
@@ -39,6 +48,14 @@ internal static class FileHooks
 
     [Hook("System.IO.DriveInfo::get_TotalSize", Drives)]
     public static long TotalSize() => Disk.Size;
+
+    private static void BeforeWrite(SafeFileHandle file, long offset, int length)
+    {
+        Disk.BeforeWrite(PathOf(file), offset, length);
+        // No other step runs between the end of this wait and the write.
+        if (WriteThrough.TryGetValue(file, out var path))
+            Disk.Sync(path);
+    }
 
     [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "get_Path")]
     private static extern string? PathOf(SafeFileHandle file);

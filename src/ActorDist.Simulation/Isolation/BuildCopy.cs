@@ -14,6 +14,8 @@ internal static class BuildCopy
     /// <summary>A file beside an assembly that could not be rewritten.</summary>
     public const string WarningSuffix = ".warning";
 
+    private const int KeptCopies = 2;
+
     /// <summary>Packages whose objects pass between the test and the nodes, or that wrap a native library. Their statics are shared.</summary>
     private static readonly string[] Infrastructure =
     [
@@ -33,10 +35,11 @@ internal static class BuildCopy
         var copy = Path.Combine(copies, $"{rewriter}-{Scratch.Hash(string.Join('\n', files.Select(file => $"{file} {Written(file)}")))}");
         Scratch.Ensure(copy, staging =>
         {
-            var earlier = Directory.GetDirectories(copies).Except([staging], StringComparer.Ordinal).ToList();
-            Create(tests, staging, earlier.Find(each => each.Length == copy.Length && each.Contains(rewriter, StringComparison.Ordinal)));
+            var earlier = Directory.GetDirectories(copies).Where(each => each.Length == copy.Length)
+                .OrderByDescending(Directory.GetLastWriteTimeUtc).ToList();
+            Create(tests, staging, earlier.Find(each => each.Contains(rewriter, StringComparison.Ordinal)));
             // Another test run may still use a recent copy.
-            foreach (var old in earlier.Where(each => Directory.GetLastWriteTimeUtc(each) < DateTime.UtcNow.AddDays(-1)))
+            foreach (var old in earlier.Skip(KeptCopies))
                 Directory.Delete(old, recursive: true);
         });
         return Path.Combine(copy, Path.GetFileName(tests));
