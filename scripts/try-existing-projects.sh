@@ -53,7 +53,8 @@ cp "$examples"/simulation/{Ledger*,NUnit*}.cs WithNUnit
 echo "<Solution>$projects</Solution>" >all.slnx
 dotnet build all.slnx -v quiet -nologo -nodeReuse:false -p:RunAnalyzers=false
 
-Dashboard/bin/Debug/net8.0/*/Dashboard
+dashboard=(Dashboard/bin/Debug/net8.0/*/Dashboard)
+"${dashboard[0]}"
 for tests in With*; do
   touch before
   dotnet test "$tests/bin/Debug/net10.0/$tests.dll" --nologo -- RunConfiguration.TreatNoTestsAsError=true
