@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text;
 using ActorDist.Cluster.Storage;
+using Akka;
 using Akka.Actor;
 using Akka.Event;
 
@@ -21,7 +22,12 @@ internal sealed class UnfinishedReleases(ActorSystem system, string folder)
 
     public async Task RunAsync(CancellationToken terminated)
     {
-        system.RegisterOnTermination(Save);
+        // The process can exit before a termination callback ends. Saving earlier is safe, because only the next process reads the file.
+        CoordinatedShutdown.Get(system).AddTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate, "save-actordist-leases", () =>
+        {
+            Save();
+            return Task.FromResult(Done.Instance);
+        });
         if (!File.Exists(_file))
             return;
         if (await File.ReadAllLinesAsync(_file, terminated) is not [Header, .. var sessions])
