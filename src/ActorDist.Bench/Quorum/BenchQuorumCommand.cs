@@ -49,6 +49,11 @@ internal static class BenchQuorumCommand
         DefaultValueFactory = _ => [],
     };
 
+    private static readonly Option<string?> Beside = new("--beside")
+    {
+        Description = "Compare with the quorum store of another build's node program, instead of with DistributedData.",
+    };
+
     private static readonly Option<bool> Json = new("--json") { Description = "Print JSON instead of tables." };
 
     /// <summary>The command.</summary>
@@ -62,7 +67,7 @@ internal static class BenchQuorumCommand
             + "failed, had unknown outcomes or were incomplete. Examples: bench.sh quorum --rounds 1; bench.sh quorum --hints 100000; "
             + "bench.sh quorum --keys 1000000 --json")
         {
-            Seconds, Rounds, WarmUp, Hints, Keys, Clocks, Siblings, Profile, Set, Json,
+            Seconds, Rounds, WarmUp, Hints, Keys, Clocks, Siblings, Profile, Set, Beside, Json,
         }.WithAction(RunAsync);
     }
 
@@ -77,15 +82,16 @@ internal static class BenchQuorumCommand
             TimeSpan.FromSeconds(parsed.GetValue(WarmUp)),
             TimeSpan.FromSeconds(parsed.GetValue(Seconds)));
         var timeline = new BenchTimeline();
+        var beside = parsed.GetValue(Beside);
         var machine = BenchMachine.Here();
         timeline.Say(machine.ToString());
 
         var report = new QuorumBenchReport(
             machine,
-            Setting,
-            isAll ? await new StoreComparison(load, parsed.GetValue(Rounds), profile, settings, timeline).RunAsync(cancellation) : null,
-            isAll || clocks ? ClockFigures.Measure() : null,
-            isAll || siblings ? await new ResolutionRun(profile, settings, timeline).RunAsync(cancellation) : null,
+            beside is null ? Setting : $"this build beside {beside}: three nodes each, 64 clients over HTTP/2 with TLS, 256-byte values, r=2 and w=2.",
+            isAll ? await new StoreComparison(load, parsed.GetValue(Rounds), profile, settings, timeline) { Beside = beside }.RunAsync(cancellation) : null,
+            (isAll && beside is null) || clocks ? ClockFigures.Measure() : null,
+            (isAll && beside is null) || siblings ? await new ResolutionRun(profile, settings, timeline).RunAsync(cancellation) : null,
             hints is { } hintCount ? await new HandOffRun(hintCount, profile, settings, timeline).RunAsync(cancellation) : null,
             keys is { } keyCount ? await new KeysRun(keyCount, profile, settings, timeline).RunAsync(cancellation) : null);
         if (parsed.GetValue(Json))

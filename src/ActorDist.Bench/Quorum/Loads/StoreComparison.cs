@@ -22,15 +22,19 @@ internal sealed class StoreComparison(LoadOptions load, int rounds, string profi
     private static readonly string[] DistributedDataSettings =
         ["actordist.benchmark.distributed-data=on", """akka.cluster.distributed-data.durable.keys=["bench-*"]"""];
 
+    /// <summary>Another build's node program. If set, its quorum store is the baseline instead of DistributedData.</summary>
+    public string? Beside { get; init; }
+
     /// <summary>Measures; rows in the order of the workloads.</summary>
     public async Task<IReadOnlyList<StoreRow>> RunAsync(CancellationToken cancellation)
     {
-        var measured = await new Turns([SystemNames.Ours, Other], Create, load, rounds, timeline).MeasureAsync(StoreWorkload.All, Connect, cancellation);
+        var measured = await new Turns([SystemNames.Ours, Beside is null ? Other : SystemNames.Other], Create, load, rounds, timeline).MeasureAsync(StoreWorkload.All, Connect, cancellation);
         return
         [
             .. measured.OrderBy(windows => IsOther(windows.Key.System)).Select(windows => new StoreRow(
                 windows.Key.Workload.Name,
-                IsOther(windows.Key.System) ? StoreNames.DistributedData : windows.Key.Workload.HasSiblings ? StoreNames.Siblings : StoreNames.LastWriteWins,
+                IsOther(windows.Key.System) ? StoreNames.DistributedData : (windows.Key.Workload.HasSiblings ? StoreNames.Siblings : StoreNames.LastWriteWins)
+                    + (windows.Key.System is SystemNames.Other ? StoreNames.OtherBuild : ""),
                 Measurement.MedianOf([.. windows]),
                 [.. windows.Select(window => window.OpsPerSecond)])),
         ];
@@ -39,7 +43,7 @@ internal sealed class StoreComparison(LoadOptions load, int rounds, string profi
     private static bool IsOther(string system) => string.Equals(system, Other, StringComparison.Ordinal);
 
     private NodeSystem Create(string name, string[] more) =>
-        new(profile, [.. more, .. settings, .. IsOther(name) ? DistributedDataSettings : []]) { Name = name };
+        new(profile, [.. more, .. settings, .. IsOther(name) ? DistributedDataSettings : []], name is SystemNames.Other ? Beside : null) { Name = name };
 
     private StoreRun Connect(ISystemUnderTest system, IProgress<string> progress)
     {

@@ -11,4 +11,7 @@ internal static class StoreNames
 
     /// <summary>What it is compared with.</summary>
     public const string DistributedData = "Akka.DistributedData, LWWRegister";
+
+    /// <summary>Follows the name of a store in the build of <c>--beside</c>.</summary>
+    public const string OtherBuild = " (other build)";
 }

@@ -36,11 +36,12 @@ internal static class QuorumTables
 
     private static void Print(IReadOnlyList<StoreRow> rows)
     {
-        var table = new MarkdownTable("workload, 64 clients", "store", "ops/s", "p50 ms", "p99 ms", "CPU us/op", "times DistributedData", "rounds");
+        var baseline = rows.Any(row => row.Store is StoreNames.DistributedData) ? "DistributedData" : "the other build";
+        var table = new MarkdownTable("workload, 64 clients", "store", "ops/s", "p50 ms", "p99 ms", "CPU us/op", $"times {baseline}", "rounds");
         foreach (var row in rows.OrderByDescending(row => row.Workload, StringComparer.Ordinal))
         {
-            var other = rows.First(each => string.Equals(each.Workload, row.Workload, StringComparison.Ordinal)
-                && string.Equals(each.Store, StoreNames.DistributedData, StringComparison.Ordinal));
+            var other = rows.FirstOrDefault(each => string.Equals(each.Workload, row.Workload, StringComparison.Ordinal)
+                && (each.Store is StoreNames.DistributedData || string.Equals(each.Store, row.Store + StoreNames.OtherBuild, StringComparison.Ordinal))) ?? row;
             table.Add(
                 row.Workload,
                 row.Store,
