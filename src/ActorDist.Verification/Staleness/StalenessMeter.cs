@@ -47,7 +47,7 @@ public sealed class StalenessMeter(long? initial = null)
                 "stale-read",
                 $"{history.Accuse(stalest)}, which had been replaced at least {worst.Versions} times, first {worst.Age} before the call; "
                 + $"{reads.Count(read => read.Versions > 0)} of {reads.Length} reads were stale.",
-                history.Witness(stalest, history.Sources[stalest]),
+                history.Witness([stalest, history.Sources[stalest], .. Overwrite(history, stalest, worst.Age)]),
                 history.Size);
         }
         else
@@ -58,6 +58,15 @@ public sealed class StalenessMeter(long? initial = null)
         }
 
         return new StalenessResult(judgement, reads);
+    }
+
+    /// <summary>The write that first replaced a stale read's value, and the read that showed it if that returned before the write did.</summary>
+    private static IEnumerable<int> Overwrite(UniqueWriteHistory history, int read, long age)
+    {
+        var all = history.Operations;
+        var ended = Enumerable.Range(0, all.Length).Where(each => all[each].Outcome == OperationOutcome.Ok
+            && all[each].Return == all[read].Call - age && string.Equals(all[each].Key, all[read].Key, StringComparison.Ordinal));
+        return ended.SelectMany(each => (int[])[each, history.IsRead(each) ? history.Sources[each] : each]);
     }
 
     private static void MeasureKey(UniqueWriteHistory history, int[] operations, ReadStaleness?[] staleness)

@@ -210,6 +210,7 @@ public sealed class WorkloadJudgeTests
             [new ReadStaleness(1, 35, 2, 25), new ReadStaleness(1, 45, 0, 0), new ReadStaleness(1, 60, 2, 30), new ReadStaleness(1, 70, 0, 0)],
             found.Reads);
         Assert.Equal((2, 25L, 30L), (found.Stale, found.AgeAt(0.75), found.AgeAt(1)));
+        Assert.Equal([10L, 30L], found.Judgement.Witness.SkipLast(1).Select(write => write.Return!.Value));
         Assert.Equal(
             "Process 1 got an impossible reply on key \"k\": read returned 1 (called at 60, returned at 61), which had been replaced at least "
             + "2 times, first 30 before the call; 2 of 4 reads were stale.",
