@@ -1,3 +1,4 @@
+using ActorDist.Autoscale.Doors;
 using ActorDist.Cluster.Membership.Hurry;
 using Akka.Actor;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
@@ -60,6 +61,7 @@ public sealed class ScalingRequestClient(IActorRef region, ScalingRequestSetting
     private async Task<Reply> AskAsync(IToScalingRequest message, CancellationToken cancellation)
     {
         var (asker, copies) = (ActorRefs.NoSender, 1);
+        telemetry.Traces?.Sent("", RequestTrace.Describe(message));
         var answer = region.Ask<Reply>(
             sender =>
             {
@@ -77,6 +79,7 @@ public sealed class ScalingRequestClient(IActorRef region, ScalingRequestSetting
             await next.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (answer.IsCompleted || !(removal.IsCompleted || _resends.TryTake()))
                 continue;
+            telemetry.Traces?.Sent("", RequestTrace.Describe(message));
             region.Tell(message, asker);
             copies++;
         }
@@ -84,6 +87,7 @@ public sealed class ScalingRequestClient(IActorRef region, ScalingRequestSetting
         try
         {
             var reply = await answer;
+            telemetry.Traces?.Received(reply.Owner, RequestTrace.Describe(reply));
             return copies > 1 && reply.Cause == FailureCause.Unavailable ? InDoubt(reply) : reply;
         }
         catch (AskTimeoutException)

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using ActorDist.Cluster.Events;
+using ActorDist.Cluster.Tracing;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 
 namespace ActorDist.Autoscale.Requests;
@@ -46,6 +47,9 @@ public sealed class RequestTelemetry : IDisposable
 
     /// <summary>Requests answered here, since the start.</summary>
     public long Answered => Volatile.Read(ref _answered);
+
+    /// <summary>The recorder while a trace is open.</summary>
+    internal TraceRecorder? Traces => _events.Traces.IsOn ? _events.Traces : null;
 
     /// <summary>An outcome's name on every door.</summary>
     public static string NameOf(Outcome outcome) => outcome switch

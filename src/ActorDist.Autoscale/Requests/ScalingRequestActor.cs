@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ActorDist.Autoscale.Doors;
 using ActorDist.Cluster.Events;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
@@ -105,6 +106,13 @@ public sealed class ScalingRequestActor : UntypedActor
     /// <summary>What is recorded of the submission, when its acceptance was: the start of this entity, and later how it ended.</summary>
     private void Begin(Submit submit)
     {
+        if (_events.Traces is { IsOn: true } traces)
+        {
+            traces.Received(Sender.Path.Address.ToString(), RequestTrace.Describe(submit));
+            var known = _machine.Settled is null ? "" : ", knows the answer";
+            traces.Note(RequestTrace.SubjectOf(_requestId), $"owns shard {Context.Parent.Path.Name}{known}");
+        }
+
         _span ??= RequestTelemetry.StartOwned(submit);
         if (submit.CausedBy.IsNone)
         {
@@ -138,6 +146,8 @@ public sealed class ScalingRequestActor : UntypedActor
                 case ScalingRequestMachine<IActorRef>.Output.Answer answer:
                     var now = End(answer.Reply, wrote);
                     ended = now.IsNone ? ended : now;
+                    if (_events.Traces.IsOn)
+                        _events.Traces.Sent(answer.Waiter.Path.Address.ToString(), RequestTrace.Describe(answer.Reply));
                     answer.Waiter.Tell(ended.IsNone ? answer.Reply : answer.Reply with { CausedBy = ended });
                     break;
                 case ScalingRequestMachine<IActorRef>.Output.Read:

@@ -30,6 +30,7 @@ public static class ScalingRequestRegistration
         .WithActors((system, registry, services) =>
         {
             var store = services.GetService<IEffectStore>()!;
+            RequestTrace.AddDescribers(events.Traces);
             // Not WithShardRegion, whose options take no allocation strategy.
             registry.Register<ScalingRequestActor>(ClusterSharding.Get(system).Start(
                 TypeName,

@@ -83,10 +83,7 @@ internal sealed class CrdtClient(
         if (Refusal is { } refusal)
             return refusal;
         if (name.Type is not ReplicatedDataType type)
-        {
-            var outcome = await _operations.ChangeAsync(name, change, level, cancellation);
-            return outcome.Kind == OutcomeKind.Done ? Outcome(name, change.Act, level) : outcome;
-        }
+            return await _operations.ChangeAsync(name, change, level, cancellation);
 
         var context = new ChangeContext(_cluster.SelfUniqueAddress, Next, _cluster.Find, settings.MaxState);
         return await (type.Name is CounterRights.TypeName ? rights.SpendAsync(type, name.Name, ChangeOnceAsync, cancellation) : ChangeOnceAsync());
@@ -118,10 +115,7 @@ internal sealed class CrdtClient(
         if (Refusal is { } refusal)
             return refusal;
         if (name.Type is not ReplicatedDataType type)
-        {
-            var outcome = await _operations.DeleteAsync(name, level, cancellation);
-            return outcome.Kind == OutcomeKind.Done ? Outcome(name, "delete", level) : outcome;
-        }
+            return await _operations.DeleteAsync(name, level, cancellation);
 
         if (!await MayAskAsync(level, cancellation))
             return NotJoined;
@@ -131,7 +125,10 @@ internal sealed class CrdtClient(
             throw CrdtRefusedException.Deleted(name);
         catalogue.Remove(name);
         var failed = answers.FirstOrDefault(answer => answer is not DeleteSuccess);
-        return failed is null ? Outcome(name, "delete", level) : NotConfirmed(name, level, failed);
+        if (failed is not null)
+            return NotConfirmed(name, level, failed);
+        events.RecordChange(name, "delete", level);
+        return CrdtOutcome.Done;
     }
 
     /// <inheritdoc />
@@ -171,13 +168,12 @@ internal sealed class CrdtClient(
         // Most deltas of our types take effect only together with earlier ones: a text edit waits for its predecessors, and a removal
         // omits what an earlier update has removed. A replica that lacks those would confirm an update that it cannot show.
         var sendsState = type.Family == CrdtFamily.State && (act is not "add" || type.Name is "rw-set" or "dag");
-        var answer = await AskAsync(_replicas.UpdateAsync(
-            type.KeyOf(name.Name, part), state => change(state ?? type.Empty(_cluster.SelfUniqueAddress)), level, cancellation, sendsState));
+        var answer = await AskAsync(_replicas.UpdateAsync(type.KeyOf(name.Name, part), Modify, level, cancellation, sendsState));
         switch (answer)
         {
             case UpdateSuccess:
                 catalogue.Add(name);
-                return Outcome(name, act, level);
+                return CrdtOutcome.Done;
             case ModifyFailure { Cause: CrdtRefusedException refused }:
                 throw new CrdtRefusedException(refused.Reason, refused.Message);
             case ModifyFailure failure:
@@ -188,13 +184,13 @@ internal sealed class CrdtClient(
                 catalogue.Add(name);
                 return NotConfirmed(name, level, answer);
         }
-    }
 
-    private CrdtOutcome Outcome(CrdtName name, string act, CrdtLevel level)
-    {
-        if (events.TakesSample(EventKind.CrdtChanged))
-            events.Record(EventKind.CrdtChanged, name.ToString(), detail: $"{act}, {level.ToString().ToLowerInvariant()}");
-        return CrdtOutcome.Done;
+        IReplicatedData Modify(IReplicatedData? state)
+        {
+            var next = change(state ?? type.Empty(_cluster.SelfUniqueAddress));
+            events.RecordChange(name, act, level);
+            return next;
+        }
     }
 
     private static CrdtOutcome NotConfirmed(CrdtName name, CrdtLevel level, object answer) => new(

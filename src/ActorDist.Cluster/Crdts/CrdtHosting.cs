@@ -44,6 +44,7 @@ public static class CrdtHosting
         .WithActors((system, _, services) =>
         {
             CorrectingMailbox.WarnIfUnused(system);
+            services.GetService<NodeEventLog>()!.Traces.Describers["crdt"] = (key, state) => ReplicatorTrace.Describe(Akka.Cluster.Cluster.Get(system), key, state);
 
             // Before the replicator, which loads what is on disk when it starts.
             system.EventStream.Subscribe(system.ActorOf(CrdtMergeWatch.Props(services.GetService<NodeEventLog>()!), "crdt-merges"), typeof(DurableKeyChanged));

@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Tracing;
 using ActorDist.Core.Clocks;
 
 namespace ActorDist.Cluster.Events;
@@ -33,6 +34,7 @@ public sealed class NodeEventLog
         _ring = new NodeEvent[settings.Kept];
         _sampledPerSecond = settings.SampledPerSecond;
         _time = time;
+        Traces = new TraceRecorder(Tick, time);
     }
 
     /// <summary>The node's name.</summary>
@@ -56,6 +58,8 @@ public sealed class NodeEventLog
                 return _clock;
         }
     }
+
+    internal TraceRecorder Traces { get; }
 
     /// <summary>Records an event.</summary>
     /// <param name="kind">What happened; it says what the other values mean.</param>
@@ -125,6 +129,19 @@ public sealed class NodeEventLog
                 into[i] = _ring[(next + i) % _ring.Length];
             return count;
         }
+    }
+
+    /// <summary>Like <see cref="Observe"/> for a frame, which is too frequent to count as an event itself.</summary>
+    internal void CatchUp(ulong sent)
+    {
+        lock (_gate)
+            _clock = new LamportClock(Math.Max(_clock.Time, sent));
+    }
+
+    private ulong Tick()
+    {
+        lock (_gate)
+            return (_clock = _clock.Tick()).Time;
     }
 
     private static string Cut(string text) => text.Length <= NodeEvent.MaxText ? text : $"{text.AsSpan(0, NodeEvent.MaxText - 1)}…";

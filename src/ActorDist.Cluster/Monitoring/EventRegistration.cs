@@ -1,7 +1,12 @@
 using ActorDist.Cluster.Events.Gathering;
+using ActorDist.Cluster.Events.Tracing;
 using ActorDist.Cluster.Events.Watching;
+using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Replicas;
 using ActorDist.Cluster.Storage;
+using ActorDist.Cluster.Tracing;
+using Akka.Actor;
 using Akka.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -26,6 +31,10 @@ public static class EventRegistration
         .WithActors((system, _, services) =>
         {
             var log = services.GetService<NodeEventLog>()!;
+            var traces = SystemTraces.Get(system).Recorder = log.Traces;
+            if (services.GetService<NodeDirectory>() is { } directory)
+                traces.NameOfDisk = disk => ReplicaNodes.ByDisk(directory.Nodes).GetValueOrDefault(disk)?.Name ?? disk.ToString();
+            system.ActorOf(Props.Create(() => new TraceSource(traces)), TraceSource.Name);
             system.ActorOf(EventSource.Props(log), EventSource.Name);
             system.ActorOf(EventGatherer.Props(log, services.GetService<GatheredEvents>()!, TimeProvider.System), EventGatherer.Name);
             system.ActorOf(MemberWatch.Props(log), "event-members");

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using ActorDist.Cluster.Tracing;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.DistributedData.Durable;
@@ -31,6 +32,7 @@ public sealed class DurableDataStore : UntypedActor
     private readonly DurableStates _states;
     private readonly DurableStateWriter _writer;
     private readonly DurableKeys _keys = DurableKeys.Get(Context.System);
+    private readonly SystemTraces _traces = SystemTraces.Get(Context.System);
     private readonly bool _writeBehind;
 
     /// <summary>Created by the replicator.</summary>
@@ -96,6 +98,8 @@ public sealed class DurableDataStore : UntypedActor
         {
             var changed = new DurableKeyChanged(store.Key, store.Data.Data, IsLoaded: false);
             _keys.Note(changed);
+            if (_traces.Active is { } traces && !changed.IsDeleted && traces.Describers.TryGetValue("crdt", out var describe))
+                traces.Note(SystemTraces.CrdtSubject(store.Key), $"apply {describe(store.Key, changed.Data)}".TrimEnd());
             Commit(store, _writer.Write(store.Key, store.Data));
             Context.System.EventStream.Publish(changed);
         }
@@ -117,6 +121,8 @@ public sealed class DurableDataStore : UntypedActor
             failed = failure;
             if (failure is not null)
                 log.Error(failure, "Durable key {Key} was not stored", store.Key);
+            else if (_traces.Active is { } traces)
+                TraceSync(traces, store, isAcknowledged: waits);
             if (waits)
                 Answer(store.Reply, self, stored: failure is null);
         });
@@ -128,6 +134,13 @@ public sealed class DurableDataStore : UntypedActor
 
         if (_writeBehind || !accepted)
             Answer(store.Reply, self, stored: accepted && failed is null);
+    }
+
+    private static void TraceSync(TraceRecorder traces, Store store, bool isAcknowledged)
+    {
+        traces.Note(SystemTraces.CrdtSubject(store.Key), TraceRecorder.Fsync);
+        if (isAcknowledged && store.Reply?.ReplyTo.Path.Address is { HasGlobalScope: true } writer)
+            traces.Sent(writer.ToString(), new TracedMessage("", store.Key, "ack"));
     }
 
     private static void Answer(StoreReply? reply, IActorRef self, bool stored) =>

@@ -67,6 +67,10 @@ public sealed class QuorumReplica : IQuorumPort
         Math.Min(_coordinator.NextWake, _builder.NextWake),
         Math.Min(_handOver.NextWake, Math.Min(_handOff.NextWake, _antiEntropy.NextWake)));
 
+    /// <summary>The requests that it coordinates now, with the replicas' answers so far.</summary>
+    public IEnumerable<(QuorumRequest Request, IReadOnlyList<ReplicaAnswer> Answers)> Requests =>
+        _coordinator.Requests.Select(each => (each.Request, (IReadOnlyList<ReplicaAnswer>)each.Answers()));
+
     /// <summary>What it is doing and has done.</summary>
     public QuorumStatistics Statistics => new(
         _coordinator.Count,

@@ -23,6 +23,7 @@ internal static class NodeCapabilities
         new AutoscaleCapability(config),
         new BackupCapability(),
         new NameCapability(),
+        new PlaygroundCapability(),
         new DistributedDataCapability(config),
     ];
 }

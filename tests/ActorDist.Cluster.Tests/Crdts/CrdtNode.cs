@@ -2,8 +2,10 @@ using ActorDist.Cluster.Clocks;
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.Documents;
 using ActorDist.Cluster.Events;
+using ActorDist.Cluster.Events.Gathering;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Storage;
+using ActorDist.Cluster.Tracing;
 using Akka.Actor;
 using Akka.Cluster.Hosting;
 using Akka.Hosting;
@@ -35,6 +37,8 @@ internal sealed class CrdtNode : IAsyncDisposable
     public IDocuments Documents => _host.Services.GetRequiredService<IDocuments>();
 
     public CrdtCatalogue Catalogue => _host.Services.GetRequiredService<CrdtCatalogue>();
+
+    public NodeEventLog Log => _host.Services.GetRequiredService<NodeEventLog>();
 
     public Address Address => AkkaCluster.Get(System).SelfAddress;
 
@@ -78,6 +82,12 @@ internal sealed class CrdtNode : IAsyncDisposable
                 .WithClustering(new ClusterOptions { Roles = [NodeDirectory.RoleOf(name)] })
                 .AddHocon(TestProfile.NoResolver, HoconAddMode.Prepend)
                 .AddNodeStorage(storage)
+                .WithCustomSerializer("events", [typeof(EventProtocol.IEventMessage)], system => new EventsSerializer(system))
+                .WithActors((system, _, parts) =>
+                {
+                    SystemTraces.Get(system).Recorder = parts.GetService<NodeEventLog>().Traces;
+                    system.ActorOf(EventSource.Props(parts.GetService<NodeEventLog>()), EventSource.Name);
+                })
                 .AddCrdts()
                 .AddDocuments()));
         var node = new CrdtNode(directory, storage, builder.Build());

@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.Documents;
+using ActorDist.Cluster.Events;
 using Xunit;
 
 namespace ActorDist.Cluster.Tests.Crdts;
@@ -37,6 +38,8 @@ public sealed class CrdtNodes : IAsyncLifetime
     }
 
     public IReadOnlyList<string> EventsOf(string node, string subject) => Node(node).EventsOf(subject);
+
+    public NodeEventLog LogOf(string node) => Node(node).Log;
 
     /// <summary>Starts a node over the disk that it had.</summary>
     /// <param name="name">The node.</param>

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Crdts.Types;
+using ActorDist.Cluster.Events;
 using ActorDist.Core.Consensus;
 using Xunit;
 
@@ -161,6 +162,37 @@ public sealed class CrdtSpec(CrdtNodes nodes) : IClassFixture<CrdtNodes>
         await DoneAsync("n1", name, new("transfer") { To = "n2", By = 2 }, CrdtLevel.All);
         await DoneAsync("n2", name, new("dec") { By = 2 }, CrdtLevel.All);
         Assert.Equal(1, (await nodes["n3"].GetAsync(name, CrdtLevel.Local, Cancel)).Value!.GetValue<long>());
+    }
+
+    [Fact]
+    public async Task A_merge_has_a_later_Lamport_time_than_its_change()
+    {
+        var (random, elements) = (new Random(1), 0);
+        for (var i = 1; i <= 6; i++)
+        {
+            var (writer, name) = (nodes.Names[random.Next(3)], NewName("aw-set"));
+            nodes.LogOf(writer).CatchUp((ulong)i * 1_000_000);
+            await DoneAsync(writer, name, Add("x"), (CrdtLevel)random.Next(3));
+            foreach (var reader in nodes.Names.Except([writer], StringComparer.Ordinal))
+            {
+                // Events are sampled, and an earlier test may have used up this second's share.
+                await Eventually.HoldsAsync(async () =>
+                {
+                    if (TimeOn(writer) is not null && TimeOn(reader) is not null)
+                        return true;
+                    await DoneAsync(writer, name, Add($"{++elements}"), CrdtLevel.Local);
+                    return false;
+                });
+                Assert.True(TimeOn(reader) > (ulong)i * 1_000_000, $"{reader} merged at {TimeOn(reader)}, and {writer} wrote at {TimeOn(writer)}");
+            }
+
+            ulong? TimeOn(string node)
+            {
+                var events = new NodeEvent[EventSettings.Usual.Kept];
+                return events.Take(nodes.LogOf(node).Read(0, events)).Where(each => string.Equals(each.Subject, $"{name}", StringComparison.Ordinal))
+                    .Min(each => (ulong?)each.Lamport.Time);
+            }
+        }
     }
 
     [Fact]

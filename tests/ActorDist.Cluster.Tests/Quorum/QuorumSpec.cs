@@ -1,5 +1,7 @@
 using System.Text;
+using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Quorum;
+using ActorDist.Cluster.Tracing;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
 using Xunit;
@@ -31,6 +33,28 @@ public sealed class QuorumSpec(QuorumNodes nodes) : IClassFixture<QuorumNodes>
         var deleted = await GetAsync("n2", key);
         Assert.Empty(deleted.Siblings);
         Assert.NotNull(deleted.Context);
+    }
+
+    [Fact]
+    public async Task Every_receive_in_both_stores_has_a_later_Lamport_time_than_its_send()
+    {
+        var (random, logs) = (new Random(1), nodes.Cluster.Running.Select(node => node.Part<NodeEventLog>()).ToList());
+        for (var i = 1; i <= 30; i++)
+        {
+            var (key, entry) = (QuorumNodes.NewKey(), logs[random.Next(logs.Count)].Node);
+            logs.ForEach(log => log.CatchUp(log.Clock.Time + (ulong)random.Next(1_000_000)));
+            logs.ForEach(log => log.Traces.Open(key.Text, [$"quorum/{key}", $"register/{key}"]));
+            await (i % 2 == 0 ? nodes[entry].PutAsync(key, "v"u8.ToArray()) : (Task)nodes.Cluster[entry].Registers.PutAsync(key.Text, "v"u8.ToArray()));
+
+            var (receives, sends) = (Steps(StepKind.Receive), Steps(StepKind.Send));
+            logs.ForEach(log => log.Traces.Close(key.Text));
+            Assert.NotEmpty(receives);
+            Assert.All(receives, receive => Assert.Contains(sends, send =>
+                (send.Node, send.Step.Peer, send.Step.Message) == (receive.Step.Peer, receive.Node, receive.Step.Message) && send.Step.Lamport < receive.Step.Lamport));
+
+            List<(string Node, TraceStep Step)> Steps(StepKind kind) =>
+                [.. logs.SelectMany(log => log.Traces.Read(key.Text)!.Where(step => step.Kind == kind).Select(step => (log.Node, step)))];
+        }
     }
 
     [Fact]

@@ -31,6 +31,7 @@ public sealed class QuorumSupervisionSpec
 
         // This write is on n1 and waits for n2 when its coordinator fails.
         var interrupted = n1.Quorum.PutAsync(key, "c"u8.ToArray());
+        await Eventually.HoldsAsync(async () => (await ValuesAsync(n1)).Length == 3);
         await KillAsync(n1, "coordinator");
         Assert.Equal(OutcomeKind.Unknown, (await interrupted.WaitAsync(limit, cancel)).Kind);
         Assert.Equal(["a", "b", "c"], await ValuesAsync(n1));

@@ -1,6 +1,7 @@
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Events.Tracing;
 using ActorDist.Cluster.Registers.Receipts;
 using Akka.Actor;
 
@@ -63,7 +64,7 @@ public sealed class AutoscalePalette(
                 .WithSwitch("-g").WithSwitch("-G").WithSwitch("--group").IsMandatory(true).WithDefaultValue("acme/web"))
             .WithArgument(b => b.WithName("change").WithDescription("servers to add, or to remove if negative")
                 .WithSwitch("-c").WithSwitch("-C").WithSwitch("--change").IsMandatory(true).WithDefaultValues("1", "-1"))
-            .Build(),
+            .WithArgument(TracedCommands.Flag).Build(),
         new CommandDefinitionBuilder().WithName("request").WithDescription("shows the outcome of a request").WithArgument(Id).Build(),
         new CommandDefinitionBuilder().WithName("owner")
             .WithDescription("shows the shard of a request ID and the node that owns it").WithArgument(Id).Build(),
@@ -93,7 +94,9 @@ public sealed class AutoscalePalette(
     ]);
 
     /// <inheritdoc />
-    public override Props HandlerProps => Props.Create(() => new AutoscaleCommands(groups, explainer, requests, telemetry, effects, Admit));
+    public override Props HandlerProps => TracedCommands.Around(
+        Props.Create(() => new AutoscaleCommands(groups, explainer, requests, telemetry, effects, Admit)),
+        arguments => RequestTrace.SubjectsAsync(groups, arguments.Required("id"), arguments.Required("group")));
 
     /// <summary>Null in a host without admission control.</summary>
     internal RequestLoad.Admit? Admit { get; init; }

@@ -198,8 +198,15 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
     {
         var update = new DocumentUpdate(_type, write.Edit, _document.Version, _context);
         _underWay = new UnderWay(write, update);
-        _replicator.Tell(new Update(_key, WriteLocal.Instance, update.Apply, request: update));
+        _replicator.Tell(new Update(_key, WriteLocal.Instance, Modify, request: update));
         Timers.StartSingleTimer(nameof(Signal.TimeOut), Signal.TimeOut, Patience);
+
+        IReplicatedData Modify(IReplicatedData state)
+        {
+            var next = update.Apply(state);
+            _events.RecordChange(_name, "edit", CrdtLevel.Local);
+            return next;
+        }
     }
 
     private void Finish(IUpdateResponse response)
@@ -247,8 +254,6 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
         if (edit.Cursor is { } cursor)
             Announce(_presence.Move(edit.Session, cursor));
         _catalogue.Add(_name);
-        if (_events.TakesSample(EventKind.CrdtChanged))
-            _events.Record(EventKind.CrdtChanged, _name.ToString(), detail: "edit, local");
     }
 
     private void TakeElsewhere(Replicated<ReplicatedText> state)

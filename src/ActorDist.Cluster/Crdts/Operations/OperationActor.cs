@@ -4,6 +4,7 @@ using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Cluster.Storage;
+using ActorDist.Cluster.Tracing;
 using ActorDist.Core.Broadcast;
 using ActorDist.Core.Clocks;
 using ActorDist.Core.Consensus;
@@ -41,6 +42,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
     private readonly ReachableNodes _reachable;
     private readonly Dictionary<OperationObject, VectorClock> _owed = [];
     private readonly OperationObjects _shared;
+    private readonly OperationEvents _events;
     private BroadcastView _view = BroadcastView.None;
     private (long Epoch, long Round) _handingOver;
     private int _ticks;
@@ -48,6 +50,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
     public OperationActor(Parts parts)
     {
         _parts = parts;
+        _events = new OperationEvents(parts.Events, NameOf);
         _peers = new ReplicaPeers(Context.System, parts.Directory, Name);
         _reachable = new ReachableNodes(Akka.Cluster.Cluster.Get(Context.System), parts.Directory);
         var self = Self;
@@ -63,8 +66,8 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
                 throw CrdtRefusedException.Deleted(create.Name);
             Sender.Tell(CrdtOutcome.Done);
         }));
-        Receive<Change>(change => Answer(() => Make(change.Name, crdt => crdt.Change(change.What, change.Level, Sender, Until))));
-        Receive<Delete>(delete => Answer(() => Make(delete.Name, crdt => crdt.Delete(delete.Level, Sender, Until))));
+        Receive<Change>(change => Answer(() => Make(change.Name, change.What.Act, change.Level, crdt => crdt.Change(change.What, change.Level, Sender, Until))));
+        Receive<Delete>(delete => Answer(() => Make(delete.Name, "delete", delete.Level, crdt => crdt.Delete(delete.Level, Sender, Until))));
         Receive<Show>(show => Answer(() => Sender.Tell(
             _objects.TryGetValue(show.Name, out var crdt)
                 ? new Shown(crdt.Value, crdt.Raw())
@@ -110,15 +113,18 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
     /// <summary>When what is asked now is answered anyway.</summary>
     private long Until => Now + (long)_parts.Settings.Timeout.TotalMilliseconds;
 
-    private void Make(CrdtName name, Action<OperationObject> make)
+    private void Make(CrdtName name, string act, CrdtLevel level, Action<OperationObject> make)
     {
         var crdt = GetForClient(name);
         make(crdt);
+        _parts.Events.RecordChange(name, act, level);
+        _events.Note(name, "apply");
         Done(crdt);
     }
 
     private void Take(OperationFrame frame)
     {
+        _events.Received(frame);
         foreach (var item in frame.Items)
         {
             try
@@ -187,6 +193,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
             return;
         }
 
+        _events.Note(committed.Object.Name, TraceRecorder.Fsync);
         committed.Object.Durable(committed.Commit);
         Done(committed.Object);
         Flush();
@@ -252,7 +259,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         Flush();
     }
 
-    private void Flush() => _shared.Flush(replica => _peers.TryGet(replica, out var peer) ? peer : null);
+    private void Flush() => _shared.Flush(replica => _peers.TryGet(replica, out var peer) ? peer : null, _events);
 
     private void OnFollow(Follow follow)
     {

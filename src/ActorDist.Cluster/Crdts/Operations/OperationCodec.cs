@@ -14,7 +14,7 @@ internal static class OperationCodec
     /// <summary>A frame as its schema.</summary>
     public static Schema.Frame Encode(OperationFrame frame)
     {
-        var schema = new Schema.Frame { DiskHigh = frame.From.High, DiskLow = frame.From.Low };
+        var schema = new Schema.Frame { DiskHigh = frame.From.High, DiskLow = frame.From.Low, Lamport = frame.Lamport };
         schema.Items.AddRange(frame.Items.Select(Encode));
         return schema;
     }
@@ -25,7 +25,7 @@ internal static class OperationCodec
     {
         try
         {
-            return new OperationFrame(new ReplicaId(schema.DiskHigh, schema.DiskLow), [.. schema.Items.Select(Decode)]);
+            return new OperationFrame(new ReplicaId(schema.DiskHigh, schema.DiskLow), [.. schema.Items.Select(Decode)]) { Lamport = schema.Lamport };
         }
         catch (FormatException e)
         {

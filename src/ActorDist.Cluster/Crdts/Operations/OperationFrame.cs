@@ -12,6 +12,8 @@ internal sealed record OperationFrame(ReplicaId From, ImmutableArray<OperationFr
     /// <summary>An answer to <see cref="Question"/> with this many items may be incomplete.</summary>
     public const int MaxClocks = 4096;
 
+    public ulong Lamport { get; init; }
+
     /// <summary>An empty frame asks for the clocks of the objects that its sender may be behind on. Old versions ignore it.</summary>
     public static OperationFrame Question(ReplicaId from) => new(from, []);
 

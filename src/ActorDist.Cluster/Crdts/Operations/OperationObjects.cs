@@ -63,14 +63,15 @@ internal sealed class OperationObjects(
 
     /// <summary>Sends what has gathered. What goes to a replica that is not known yet is dropped; it will ask.</summary>
     /// <param name="peerOf">The actor of a replica, or null.</param>
-    public void Flush(Func<ReplicaId, IActorRef?> peerOf)
+    /// <param name="events">Stamps and traces the frames.</param>
+    public void Flush(Func<ReplicaId, IActorRef?> peerOf, OperationEvents events)
     {
         foreach (var (to, items) in _outgoing)
         {
             if (items.Count > 0 && peerOf(to) is { } peer)
             {
                 foreach (var frame in Frames(items))
-                    peer.Tell(frame, ActorRefs.NoSender);
+                    peer.Tell(events.Sent(to, frame), ActorRefs.NoSender);
             }
 
             items.Clear();

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Events.Tracing;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.Palettes;
@@ -43,7 +44,7 @@ public sealed class CrdtPalette(ICrdts crdts) : CommandPaletteHandler(Definition
     ]);
 
     /// <inheritdoc />
-    public override Props HandlerProps => Props.Create(() => new CrdtCommands(crdts));
+    public override Props HandlerProps => TracedCommands.Around(Props.Create(() => new CrdtCommands(crdts)), "crdt");
 
     private static CommandDefinitionBuilder Named(string name, string description) => new CommandDefinitionBuilder().WithName(name).WithDescription(description)
         .WithArgument(b => b.WithName("key").WithDescription("the object's name").WithSwitch("-k").WithSwitch("-K").WithSwitch("--key").IsMandatory(true))
@@ -51,7 +52,8 @@ public sealed class CrdtPalette(ICrdts crdts) : CommandPaletteHandler(Definition
 
     private static CommandDefinitionBuilder Change(string name, string description) => Named(name, description)
         .WithArgument(b => b.WithName("level").WithDescription("the nodes that must store the update before the reply: local, majority, all")
-            .WithSwitch("-w").WithSwitch("-W").WithSwitch("--write").WithDefaultValues("local", "majority", "all"));
+            .WithSwitch("-w").WithSwitch("-W").WithSwitch("--write").WithDefaultValues("local", "majority", "all"))
+        .WithArgument(TracedCommands.Flag);
 
     private static void By(ArgumentDefinitionBuilder argument) =>
         argument.WithName("by").WithDescription("how much").WithSwitch("-b").WithSwitch("-B").WithSwitch("--by").WithDefaultValue("1");

@@ -31,7 +31,7 @@ internal sealed class CorrectingMailbox(Settings settings, Config config)
     private const int MaxDeltaBytes = 16 * 1024;
 
     /// <inheritdoc/>
-    public override IMessageQueue Create(IActorRef owner, ActorSystem system) => new CorrectingQueue();
+    public override IMessageQueue Create(IActorRef owner, ActorSystem system) => new CorrectingQueue(new ReplicatorTrace(owner, system));
 
     /// <summary>Warns if the application has given the replicator a dispatcher with another mailbox.</summary>
     public static void WarnIfUnused(ActorSystem system)
@@ -77,9 +77,12 @@ internal sealed class CorrectingMailbox(Settings settings, Config config)
     private static ReplicatedDataType? AkkaTypeOf(string key) =>
         CrdtName.OfKey(key)?.Type is ReplicatedDataType { Family: CrdtFamily.Akka } type ? type : null;
 
-    internal sealed class CorrectingQueue : UnboundedDequeMessageQueue, IMessageQueue
+    internal sealed class CorrectingQueue(ReplicatorTrace trace) : UnboundedDequeMessageQueue, IMessageQueue
     {
-        void IMessageQueue.Enqueue(IActorRef receiver, Envelope envelope) =>
+        void IMessageQueue.Enqueue(IActorRef receiver, Envelope envelope)
+        {
+            trace.Received(envelope);
             Enqueue(receiver, new Envelope(Correct(envelope.Message), envelope.Sender));
+        }
     }
 }

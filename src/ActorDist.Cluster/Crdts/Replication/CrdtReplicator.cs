@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Tracing;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.DistributedData;
@@ -19,6 +20,7 @@ internal sealed class CrdtReplicator(ActorSystem system, TimeSpan timeout)
 
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(system);
     private readonly ReplicaMembership _replicas = ReplicaMembership.Get(system);
+    private readonly SystemTraces _traces = SystemTraces.Get(system);
     private readonly string _role = system.Settings.Config.GetString("akka.cluster.distributed-data.role") ?? "";
 
     private IActorRef Local => field ??= DistributedData.Get(system).Replicator;
@@ -80,10 +82,16 @@ internal sealed class CrdtReplicator(ActorSystem system, TimeSpan timeout)
         if (await EnvelopeAsync(id, cancellation) is not { } state)
             return false;
         var write = ReplicatorWire.Write(id, delta is null ? state : ReplicatorWire.WithData(state, delta), _cluster.SelfUniqueAddress);
-        return await GatherAsync(
-            level,
-            async (peer, token) => await AskPeerAsync(peer, write, token) is { } reply && ReplicatorWire.IsWriteAck(reply),
-            cancellation);
+        return await GatherAsync(level, WriteToAsync, cancellation);
+
+        async Task<bool> WriteToAsync(Address peer, CancellationToken token)
+        {
+            _traces.Active?.Sent(peer.ToString(), new TracedMessage(SystemTraces.CrdtSubject(id), id, "write", ExpectsReply: true));
+            if (await AskPeerAsync(peer, write, token) is not { } reply || !ReplicatorWire.IsWriteAck(reply))
+                return false;
+            _traces.Active?.Received(peer.ToString(), new TracedMessage("", id, "ack"));
+            return true;
+        }
     }
 
     /// <summary>Asks just enough peers for the level. After a tenth of the timeout it asks all that have not confirmed, with backoff.</summary>

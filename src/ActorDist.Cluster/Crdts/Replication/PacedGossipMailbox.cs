@@ -14,7 +14,8 @@ namespace ActorDist.Cluster.Crdts.Replication;
 internal sealed class PacedGossipMailbox(Settings settings, Config config) : MailboxType(settings, config), IProducesMessageQueue<PacedGossipMailbox.PacedQueue>
 {
     /// <inheritdoc/>
-    public override IMessageQueue Create(IActorRef owner, ActorSystem system) => new PacedQueue(GossipPace.Get(system), DurableKeys.Get(system));
+    public override IMessageQueue Create(IActorRef owner, ActorSystem system) =>
+        new PacedQueue(GossipPace.Get(system), DurableKeys.Get(system), new ReplicatorTrace(owner, system));
 
     /// <summary>Akka keeps the types to itself, and its scheduler wraps what it sends.</summary>
     internal static Walk? WalkOf(object message) => WrappedMessage.Unwrap(message).GetType().Name switch
@@ -25,12 +26,13 @@ internal sealed class PacedGossipMailbox(Settings settings, Config config) : Mai
         _ => null,
     };
 
-    internal sealed class PacedQueue(GossipPace pace, DurableKeys keys) : UnboundedDequeMessageQueue, IMessageQueue
+    internal sealed class PacedQueue(GossipPace pace, DurableKeys keys, ReplicatorTrace? trace = null) : UnboundedDequeMessageQueue, IMessageQueue
     {
         private readonly WalkPace _walks = new();
 
         void IMessageQueue.Enqueue(IActorRef receiver, Envelope envelope)
         {
+            trace?.Received(envelope);
             if (WalkOf(envelope.Message) is not { } walk || (walk is not Walk.Gossip || pace.Tick()) && _walks.Admits(walk, keys.Count))
                 Enqueue(receiver, new Envelope(CorrectingMailbox.Correct(envelope.Message), envelope.Sender));
         }

@@ -1,6 +1,9 @@
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Events;
+using ActorDist.Cluster.Events.Gathering;
 using ActorDist.Cluster.Storage;
+using ActorDist.Cluster.Tracing;
+using ActorDist.Core.Clocks;
 using Akka.Actor;
 using Akka.DistributedData;
 
@@ -15,6 +18,8 @@ internal sealed class CrdtMergeWatch : ReceiveActor, IWithTimers
     /// <summary>Changes within this time are one.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
+    private static readonly TimeSpan ClockTimeout = TimeSpan.FromSeconds(3);
+
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly Dictionary<string, IReplicatedData> _known = new(StringComparer.Ordinal);
     private readonly Dictionary<string, IReplicatedData> _changed = new(StringComparer.Ordinal);
@@ -24,6 +29,7 @@ internal sealed class CrdtMergeWatch : ReceiveActor, IWithTimers
     {
         _log = log;
         Receive<DurableKeyChanged>(Take);
+        Receive<Merged>(OnMerged);
         Receive<Look>(_ =>
         {
             foreach (var (key, data) in _changed)
@@ -62,8 +68,37 @@ internal sealed class CrdtMergeWatch : ReceiveActor, IWithTimers
         var others = new ChangeSource(type).Of(_known.GetValueOrDefault(key), data).Where(node => !node.Equals(_cluster.SelfUniqueAddress)).ToArray();
         _known[key] = data;
         if (others.Length > 0 && _log.TakesSample(EventKind.CrdtMerged))
-            _log.Record(EventKind.CrdtMerged, name.ToString(), from: string.Join(", ", others.Select(_cluster.NameOf).Order(StringComparer.Ordinal)));
+            _ = Task.WhenAll(others.Select(ClockOfAsync)).PipeTo(Self, success: clocks => new Merged(name, others, clocks));
     }
+
+    /// <summary>Akka's deltas and gossip cannot carry a Lamport time, so the writer is asked for it. Returns null if it does not answer.</summary>
+    private async Task<LamportClock?> ClockOfAsync(Akka.Cluster.UniqueAddress writer)
+    {
+        // An application without the event stream cannot send this question.
+        if (SystemTraces.Get(_cluster.System).Recorder is null || !_cluster.State.Members.Any(member => member.UniqueAddress.Equals(writer)))
+            return null;
+        try
+        {
+            var source = _cluster.System.ActorSelection(new RootActorPath(writer.Address) / "user" / EventSource.Name);
+            return (await source.Ask<EventProtocol.Batch>(EventSource.ClockOnly, ClockTimeout)).Lamport;
+        }
+        catch (AskTimeoutException)
+        {
+            return null;
+        }
+    }
+
+    private void OnMerged(Merged merged)
+    {
+        _log.CatchUp(merged.Clocks.Max(clock => clock?.Time ?? 0));
+        _log.Record(
+            EventKind.CrdtMerged,
+            merged.Name.ToString(),
+            from: string.Join(", ", merged.Writers.Select(_cluster.NameOf).Order(StringComparer.Ordinal)),
+            detail: Array.Exists(merged.Clocks, clock => clock is null) ? "a writer's Lamport time is unknown" : null);
+    }
+
+    private sealed record Merged(CrdtName Name, Akka.Cluster.UniqueAddress[] Writers, LamportClock?[] Clocks) : INoSerializationVerificationNeeded;
 
     private sealed record Look : INoSerializationVerificationNeeded
     {

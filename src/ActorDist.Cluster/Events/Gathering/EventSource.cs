@@ -14,10 +14,13 @@ public sealed class EventSource : ReceiveActor
         var buffer = new NodeEvent[EventProtocol.MaxBatch];
         Receive<EventProtocol.Pull>(pull =>
         {
-            var count = log.Read(pull.Incarnation == log.Incarnation ? pull.After : 0, buffer);
+            var count = pull == ClockOnly ? 0 : log.Read(pull.Incarnation == log.Incarnation ? pull.After : 0, buffer);
             Sender.Tell(new EventProtocol.Batch(log.Node, log.Incarnation, log.Clock, buffer[..count]));
         });
     }
+
+    /// <summary>Asks only for the Lamport time. Nodes of 0.1.868 and earlier also send their oldest events.</summary>
+    internal static EventProtocol.Pull ClockOnly { get; } = new(Incarnation: -1, After: 0);
 
     /// <summary>The actor's props.</summary>
     /// <param name="log">This node's events.</param>

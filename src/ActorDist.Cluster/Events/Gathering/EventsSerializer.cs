@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Events.Tracing;
 using ActorDist.Cluster.Serialization;
 using ActorDist.Core.Clocks;
 using Akka.Actor;
@@ -15,6 +16,11 @@ public sealed class EventsSerializer : ProtobufSerializer
             (EventProtocol.Pull m) => new Schema.Pull { Incarnation = m.Incarnation, After = m.After },
             s => new EventProtocol.Pull(s.Incarnation, s.After));
         Bind("eb", Schema.Batch.Parser, (EventProtocol.Batch m) => Encode(m), Decode);
+        Bind("to", Schema.TraceRequest.Parser, (TraceSource.Open m) => new Schema.TraceRequest { Id = m.Id, Subjects = { m.Subjects } },
+            s => new TraceSource.Open(s.Id, s.Subjects));
+        Bind("tr", Schema.TraceRequest.Parser, (TraceSource.Read m) => new Schema.TraceRequest { Id = m.Id }, s => new TraceSource.Read(s.Id));
+        Bind("tc", Schema.TraceRequest.Parser, (TraceSource.Close m) => new Schema.TraceRequest { Id = m.Id }, s => new TraceSource.Close(s.Id));
+        Bind("ts", Schema.TraceSteps.Parser, (TraceSource.Steps m) => m.Encode(), TraceSource.Steps.Decode);
     }
 
     /// <inheritdoc />

@@ -17,6 +17,7 @@ internal sealed class CoordinatorActor : ReceiveActor, IWithTimers
     private readonly HashSet<Client> _clients = [];
     private readonly WakeTimer _timer = new();
     private QuorumCoordinator _protocol = null!;
+    private bool _isFlushQueued;
 
     public CoordinatorActor(QuorumActors node, Memory memory)
     {
@@ -55,14 +56,15 @@ internal sealed class CoordinatorActor : ReceiveActor, IWithTimers
             var now = Now;
             foreach (var reply in replies.Envelopes)
                 _protocol.Receive(now, reply);
-            SendOutputs();
+            FlushSoon();
         });
         Receive<Wake>(_ =>
         {
             _timer.Fired();
             _protocol.Tick(Now);
-            SendOutputs();
+            FlushSoon();
         });
+        Receive<Flush>(_ => SendOutputs());
         Receive<RingChanged>(Follow);
         Receive<GetCoordinatorStatus>(_ => Sender.Tell(new CoordinatorStatus(_protocol.Requests, _protocol.Repairs, _protocol.FollowedEpoch)));
     }
@@ -80,13 +82,22 @@ internal sealed class CoordinatorActor : ReceiveActor, IWithTimers
         var client = new Client(Sender, execute.Request.Operation);
         _clients.Add(client);
         _protocol.Submit(Now, execute.Request with { Tag = client });
-        SendOutputs();
+        FlushSoon();
     }
 
     private void Reject(string reason) => Sender.Tell(new Completed(new QuorumOutcome(OutcomeKind.Failed, reason)));
 
+    /// <summary>The messages that are already in the mailbox run first, so their requests share frames and an fsync.</summary>
+    private void FlushSoon()
+    {
+        if (!_isFlushQueued)
+            Self.Tell(new Flush());
+        _isFlushQueued = true;
+    }
+
     private void SendOutputs()
     {
+        _isFlushQueued = false;
         if (_outbox.Messages.Count > 0)
             _node.Replica.Tell(new AskReplicas([.. _outbox.Messages]));
         foreach (var (request, outcome) in _outbox.Completions)

@@ -71,8 +71,10 @@ internal sealed class QuorumActors(QuorumNodeOptions options, QuorumStore store,
         List<QuorumEnvelope> replies = [], others = [];
         foreach (var frame in frames)
         {
+            log.CatchUp(frame.Lamport);
             foreach (var envelope in QuorumCodec.Envelopes(frame))
             {
+                Events.Received(envelope, frame.Lamport);
                 (QuorumCoordinator.Handles(envelope.Message) ? replies : others).Add(envelope);
             }
         }

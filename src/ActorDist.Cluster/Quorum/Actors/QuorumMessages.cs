@@ -31,6 +31,9 @@ internal static class QuorumMessages
     /// <summary>From an actor's timer: the protocol has a resend, timeout or repair due.</summary>
     public sealed record Wake : Local;
 
+    /// <summary>From the coordinator to itself: sends the outputs that have collected.</summary>
+    public sealed record Flush : Local;
+
     /// <summary>From the replica to itself: ends a batch.</summary>
     public sealed record Commit : Local;
 

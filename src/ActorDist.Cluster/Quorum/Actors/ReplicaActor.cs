@@ -28,7 +28,7 @@ internal sealed class ReplicaActor : UntypedActor, IWithTimers
     public ReplicaActor(QuorumActors node, QuorumStore store, IQuorumChannel channel)
     {
         (_node, _store) = (node, store);
-        _frames = new OutgoingQuorumFrames(channel);
+        _frames = new OutgoingQuorumFrames(channel, node.Events.Log);
         _maintenance = new ReplicaMaintenance(store, _frames, _outbox);
     }
 
@@ -102,7 +102,9 @@ internal sealed class ReplicaActor : UntypedActor, IWithTimers
         SendOutputs();
         if (_store.Unsynced > 0)
         {
+            var traced = _node.Events.TracedKeys(_store);
             _store.Sync();
+            _node.Events.Synced(traced);
             _protocol.Durable(Now, _store.DurableCommit, _outbox);
             SendOutputs();
         }
@@ -117,10 +119,14 @@ internal sealed class ReplicaActor : UntypedActor, IWithTimers
     {
         foreach (var envelope in envelopes)
         {
-            if (envelope.To == Id)
-                _protocol.Receive(Now, envelope, _outbox);
-            else
+            if (envelope.To != Id)
+            {
                 _outbox.Messages.Add(envelope);
+                continue;
+            }
+
+            _node.Events.Sent(envelope);
+            _protocol.Receive(Now, envelope, _outbox);
         }
     }
 
@@ -137,7 +143,10 @@ internal sealed class ReplicaActor : UntypedActor, IWithTimers
 
     private void SendOutputs()
     {
-        // This replica answers before the peers are asked. A read with r = 1 at one of the key's replicas thus sees that node's own writes.
+        foreach (var envelope in _outbox.Messages)
+            _node.Events.Sent(envelope);
+
+        // This replica's replies leave before the peers are asked, so a read with r = 1 prefers the local copy.
         if (_outbox.Messages.Where(envelope => envelope.To == Id).ToArray() is { Length: > 0 } own)
             _node.Coordinator.Tell(new ReplicaReplies(own));
         _node.Events.Record(_outbox.Notices);

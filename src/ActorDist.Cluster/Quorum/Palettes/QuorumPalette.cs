@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Events.Tracing;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Quorum.Palettes;
@@ -34,7 +35,7 @@ public sealed class QuorumPalette(IQuorum quorum, IQuorumReplicas replicas) : Co
     ]);
 
     /// <inheritdoc />
-    public override Props HandlerProps => Props.Create(() => new QuorumCommands(quorum, replicas));
+    public override Props HandlerProps => TracedCommands.Around(Props.Create(() => new QuorumCommands(quorum, replicas)), "quorum");
 
     private static CommandDefinitionBuilder Read(CommandDefinitionBuilder command) => Request(command)
         .WithArgument(Replies)
@@ -56,7 +57,8 @@ public sealed class QuorumPalette(IQuorum quorum, IQuorumReplicas replicas) : Co
             .WithDescription("new, or this key's last session token, for read-your-writes and monotonic reads")
             .WithSwitch("-s").WithSwitch("-S").WithSwitch("--session"))
         .WithArgument(b => b.WithName("timeout").WithDescription("the timeout, such as 500ms")
-            .WithSwitch("-t").WithSwitch("-T").WithSwitch("--timeout"));
+            .WithSwitch("-t").WithSwitch("-T").WithSwitch("--timeout"))
+        .WithArgument(TracedCommands.Flag);
 
     private static void Replies(ArgumentDefinitionBuilder argument) =>
         argument.WithName("r").WithDescription("replicas that must answer: a number, one, quorum, all")

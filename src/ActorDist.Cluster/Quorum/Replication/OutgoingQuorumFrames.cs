@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Quorum.Channel;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
@@ -9,7 +10,8 @@ namespace ActorDist.Cluster.Quorum.Replication;
 
 /// <summary>Gathers what this node has for each other replica, so that all of one turn travels as one frame.</summary>
 /// <param name="channel">Where frames leave.</param>
-internal sealed class OutgoingQuorumFrames(IQuorumChannel channel)
+/// <param name="events">Frames carry its Lamport time.</param>
+internal sealed class OutgoingQuorumFrames(IQuorumChannel channel, NodeEventLog events)
 {
     /// <summary>A frame leaves once it passes this many bytes; a message of more travels alone.</summary>
     private const int FrameBytes = 128 * 1024;
@@ -62,6 +64,7 @@ internal sealed class OutgoingQuorumFrames(IQuorumChannel channel)
 
     private void Send(ReplicaId to, ref Gathering gathering)
     {
+        gathering.Frame?.Lamport = events.Clock.Time;
         if (gathering.Frame is not null)
             channel.Send(to, gathering.Frame);
         gathering = default;

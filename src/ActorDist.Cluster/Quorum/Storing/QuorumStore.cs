@@ -66,6 +66,8 @@ internal sealed class QuorumStore : IQuorumStore
     /// <summary>Changes that wait for <see cref="Sync"/>.</summary>
     public int Unsynced => _unsynced.Count + (_isMetaUnsynced ? 1 : 0);
 
+    public IEnumerable<QuorumKey> UnsyncedKeys => _unsynced.Keys.Select(place => place.Key);
+
     private long OpenCommit => DurableCommit + 1;
 
     /// <summary>Makes every change so far durable.</summary>

@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Events.Tracing;
 using ActorDist.Cluster.Registers.Receipts;
 using Akka.Actor;
 
@@ -15,22 +16,23 @@ public sealed class RegisterPalette(IRegisters registers, IReplicas replicas) : 
         new CommandDefinitionBuilder().WithName("get").WithDescription("reads the value and its version").WithArgument(Key)
             .WithArgument(b => b.WithName("stale").WithDescription("reads the local copy without a quorum and reports its possible age")
                 .WithSwitch("-s").WithSwitch("-S").WithSwitch("--stale").IsFlag())
+            .WithArgument(TracedCommands.Flag)
             .Build(),
         new CommandDefinitionBuilder().WithName("put").WithDescription("replaces the value").WithArgument(Key).WithArgument(Value)
-            .WithArgument(IfVersion).WithArgument(Id).Build(),
+            .WithArgument(IfVersion).WithArgument(Id).WithArgument(TracedCommands.Flag).Build(),
         new CommandDefinitionBuilder().WithName("cas").WithDescription("replaces the value if it is the expected one").WithArgument(Key)
             .WithArgument(b => b.WithName("expected").WithDescription("the expected current value")
                 .WithSwitch("-e").WithSwitch("-E").WithSwitch("--expected").IsMandatory(true))
-            .WithArgument(Value).WithArgument(Id).Build(),
+            .WithArgument(Value).WithArgument(Id).WithArgument(TracedCommands.Flag).Build(),
         new CommandDefinitionBuilder().WithName("incr").WithDescription("adds to a decimal number; an absent register counts as 0")
             .WithArgument(Key)
             .WithArgument(b => b.WithName("delta").WithDescription("the amount to add, negative to subtract")
                 .WithSwitch("-d").WithSwitch("-D").WithSwitch("--delta").WithDefaultValues("1", "-1", "10"))
-            .WithArgument(Id).Build(),
+            .WithArgument(Id).WithArgument(TracedCommands.Flag).Build(),
         new CommandDefinitionBuilder().WithName("append").WithDescription("adds to the end of the value; an absent register counts as empty")
-            .WithArgument(Key).WithArgument(Value).WithArgument(Id).Build(),
+            .WithArgument(Key).WithArgument(Value).WithArgument(Id).WithArgument(TracedCommands.Flag).Build(),
         new CommandDefinitionBuilder().WithName("delete").WithDescription("removes the register; versions keep increasing if it is created again")
-            .WithArgument(Key).WithArgument(IfVersion).WithArgument(Id).Build(),
+            .WithArgument(Key).WithArgument(IfVersion).WithArgument(Id).WithArgument(TracedCommands.Flag).Build(),
         new CommandDefinitionBuilder().WithName("stat").WithDescription("shows each replica's ballots and version for a key")
             .WithArgument(Key).Build(),
         new CommandDefinitionBuilder().WithName("list").WithDescription("lists a page of registers by name: register list -p config/")
@@ -55,7 +57,7 @@ public sealed class RegisterPalette(IRegisters registers, IReplicas replicas) : 
     public RegisterQueries? Queries { get; init; }
 
     /// <inheritdoc />
-    public override Props HandlerProps => Props.Create(() => new RegisterCommands(registers, replicas, Queries));
+    public override Props HandlerProps => TracedCommands.Around(Props.Create(() => new RegisterCommands(registers, replicas, Queries)), "register");
 
     private static void Key(ArgumentDefinitionBuilder argument) =>
         argument.WithName("key").WithDescription("the register's name").WithSwitch("-k").WithSwitch("-K").WithSwitch("--key").IsMandatory(true);

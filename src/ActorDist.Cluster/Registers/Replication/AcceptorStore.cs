@@ -80,6 +80,8 @@ internal sealed class AcceptorStore : IAcceptorStore
     /// <summary>Changes that wait for <see cref="Sync"/>.</summary>
     public int Unsynced => _unsynced.Count + (_isMetaUnsynced || _isCleared ? 1 : 0);
 
+    public IEnumerable<RegisterKey> UnsyncedKeys => _unsynced.Keys;
+
     /// <summary>Rises once a tombstone may have come onto the disk. May be read on any thread.</summary>
     public long Deletions => Volatile.Read(ref _deletions);
 

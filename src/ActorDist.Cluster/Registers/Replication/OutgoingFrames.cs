@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Registers.Channel;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
@@ -21,6 +22,11 @@ internal sealed class OutgoingFrames(ReplicaId self, IReplicaChannel channel)
 
     private readonly Dictionary<ReplicaId, Gathering> _frames = [];
 
+    /// <summary>Frames carry its Lamport time.</summary>
+    public NodeEventLog? Events { get; init; }
+
+    public RegisterTrace? Trace { get; init; }
+
     /// <summary>The cluster named in every frame.</summary>
     public string Cluster { get; set; } = "";
 
@@ -29,6 +35,8 @@ internal sealed class OutgoingFrames(ReplicaId self, IReplicaChannel channel)
 
     public void Add(in Envelope envelope)
     {
+        if (Trace is { IsOn: true })
+            Trace.Sent(envelope);
         ref var gathering = ref At(envelope.To);
         if (gathering.Frame is { Messages.Count: > 0 } or { Repairs.Count: > 0 } && gathering.Frame.Epoch != envelope.Epoch)
             Send(envelope.To, ref gathering);
@@ -43,6 +51,8 @@ internal sealed class OutgoingFrames(ReplicaId self, IReplicaChannel channel)
 
     public void Add(ReplicaId to, Schema.Forward forward)
     {
+        if (Trace is { IsOn: true })
+            Trace.Sent(to, forward);
         ref var gathering = ref At(to);
         Open(to, ref gathering, mayWait: false).Forwards.Add(forward);
         Grow(to, ref gathering, forward.Body.Length);
@@ -50,6 +60,8 @@ internal sealed class OutgoingFrames(ReplicaId self, IReplicaChannel channel)
 
     public void Add(ReplicaId to, Schema.ForwardReply reply)
     {
+        if (Trace is { IsOn: true })
+            Trace.Sent(to, reply);
         ref var gathering = ref At(to);
         Open(to, ref gathering, mayWait: false).Replies.Add(reply);
         Grow(to, ref gathering, reply.Reply.Length);
@@ -107,6 +119,7 @@ internal sealed class OutgoingFrames(ReplicaId self, IReplicaChannel channel)
 
     private void Send(ReplicaId to, ref Gathering gathering)
     {
+        gathering.Frame?.Lamport = Events?.Clock.Time ?? 0;
         if (gathering.Frame is not null)
             channel.Send(to, gathering.Frame);
         gathering = default;

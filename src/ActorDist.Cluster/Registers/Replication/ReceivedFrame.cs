@@ -23,6 +23,8 @@ internal sealed record ReceivedFrame(
     IReadOnlyList<Schema.ForwardReply> Replies,
     WatchProtocol.Changed[] Changes) : IEngineInput<ReplicaEngine>
 {
+    public ulong Lamport { get; init; }
+
     /// <summary>Takes a frame apart.</summary>
     /// <exception cref="FormatException">A part of it is malformed.</exception>
     public static ReceivedFrame Decode(Schema.Frame frame)
@@ -37,7 +39,10 @@ internal sealed record ReceivedFrame(
             messages[i] = new Envelope(from, to, frame.Cluster, frame.Epoch, message);
         }
 
-        return new ReceivedFrame(from, frame.Cluster, to, messages, frame.Forwards, frame.Replies, frame.Changes.Count == 0 ? [] : [.. frame.Changes.Select(WatchWire.Decode)]);
+        return new ReceivedFrame(from, frame.Cluster, to, messages, frame.Forwards, frame.Replies, frame.Changes.Count == 0 ? [] : [.. frame.Changes.Select(WatchWire.Decode)])
+        {
+            Lamport = frame.Lamport,
+        };
     }
 
     /// <inheritdoc/>

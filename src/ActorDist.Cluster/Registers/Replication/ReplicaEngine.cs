@@ -22,6 +22,8 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
     private readonly OutgoingFrames _frames;
     private readonly OperationDesk _desk;
     private readonly ChosenFeed _feed;
+    private readonly NodeEventLog _events;
+    private readonly RegisterTrace _trace;
     private readonly Outbox _outbox = new();
     private long _holdUntil;
     private string? _waitingFor = "the registers are being bootstrapped";
@@ -34,7 +36,9 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
         _options = options;
         _store = store;
         _feed = feed;
-        _frames = new OutgoingFrames(options.Self, channel);
+        _events = events;
+        _trace = new RegisterTrace(events.Traces, options.Self, () => store.Meta.Configuration);
+        _frames = new OutgoingFrames(options.Self, channel) { Events = events, Trace = _trace };
         _desk = new OperationDesk(options, _frames, events, feed, receipts);
     }
 
@@ -112,6 +116,9 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
     {
         if (Replica is null || frame.To != _options.Self || !string.Equals(frame.Cluster, _store.Cluster, StringComparison.Ordinal))
             return;
+        _events.CatchUp(frame.Lamport);
+        if (_trace.IsOn)
+            _trace.Received(frame);
         _desk.Heard(frame.From, now);
         var shortage = _store.Shortage;
         foreach (ref readonly var envelope in frame.Messages.AsSpan())
@@ -166,7 +173,10 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
         if (!maySync || now < _holdUntil || PutsOffSync(_store.Unsynced))
             return false;
         _holdUntil = 0;
+        RegisterKey[]? traced = _trace.IsOn ? [.. _store.UnsyncedKeys] : null;
         _store.Sync();
+        if (traced is not null)
+            _trace.Synced(traced);
         now = Now;
         Replica.Durable(now, _store.DurableCommit, _outbox);
         Drain(now);

@@ -25,7 +25,7 @@ internal abstract class CoordinatedRequest(
         IsAnswered ? _lingersUntil : _deadline,
         (due, target) => target.IsWaiting ? Math.Min(due, Math.Min(target.ResendAt, target.ReplacedAt)) : due);
 
-    protected QuorumRequest Request { get; } = request;
+    public QuorumRequest Request { get; } = request;
 
     protected RequestSettings Settings { get; } = settings;
 
@@ -138,7 +138,8 @@ internal abstract class CoordinatedRequest(
             target.ResendAfter = Math.Min(2 * target.ResendAfter, options.MaxResendAfter);
         }
 
-        target.ResendAt = now + target.ResendAfter;
+        // A message to this node's own replica cannot be lost. Resends would only pile up behind a slow disk.
+        target.ResendAt = target.Replica.Id == options.Self ? long.MaxValue : now + target.ResendAfter;
         port.Send(target.Replica.Id, message);
     }
 
@@ -164,7 +165,7 @@ internal abstract class CoordinatedRequest(
         return SessionToken.Issue(guarantees, options.Cluster, Request.Key, Settings.Bucket.Mode, seen);
     }
 
-    protected ReplicaAnswer[] Answers() => [.. Targets.All.Select(target => target.Answer)];
+    public ReplicaAnswer[] Answers() => [.. Targets.All.Select(target => target.Answer)];
 
     protected void Answer(QuorumOutcome outcome)
     {

@@ -12,6 +12,8 @@ internal sealed class Coordinator(ICoordinatorPort port, QuorumReplicaOptions op
 
     public int Count => _requests.Count;
 
+    public IEnumerable<CoordinatedRequest> Requests => _requests.Values;
+
     /// <summary>Objects sent to replicas that a get found behind.</summary>
     public long Repairs { get; private set; }
 

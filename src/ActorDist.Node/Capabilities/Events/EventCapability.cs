@@ -33,5 +33,9 @@ internal sealed class EventCapability(Config config) : Capability
     public override IEnumerable<CommandPaletteHandler> Palettes(IServiceProvider services) => [new EventsPalette(services.GetRequiredService<GatheredEvents>())];
 
     /// <inheritdoc/>
-    public override void MapRoutes(IEndpointRouteBuilder routes) => routes.MapEventRoutes();
+    public override void MapRoutes(IEndpointRouteBuilder routes)
+    {
+        routes.MapEventRoutes();
+        routes.MapTraceRoutes();
+    }
 }

@@ -1,5 +1,7 @@
 import { h } from './render.js';
+import { drawModels } from './models.js';
 import { groupMarks, sortedNames } from './recording.js';
+import { drawSequence } from './sequence.js';
 
 // The charts and lists beside the picture. Each is laid out for the whole recording and filled up to the current moment.
 
@@ -19,11 +21,26 @@ const outcomes = [
 
 /** @param {Recording} recording @param {number} time */
 export function drawEvidence(recording, time) {
-  const height = recording.panels.length > 1 ? 195 : 430;
-  return recording.panels.map(marks => (
-    marks[0].kind === 'point' ? lineChart(recording, marks, time, recording.all('operation').length > 0 ? 350 : height)
+  const height = recording.panels.length > 1 ? 150 : 375;
+  const panels = recording.panels.map(marks => (
+    marks[0].kind === 'point' ? lineChart(recording, marks, time, recording.all('operation').length > 0 ? 255 : height)
       : marks[0].kind === 'operation' ? operationLanes(recording, marks, time, height)
-        : marks[0].kind === 'bar' ? barChart(marks, time) : replyList(marks, time)));
+        : marks[0].kind === 'bar' ? barChart(marks, time) : marks[0].kind === 'sequence' ? sequenceChart(marks, time)
+          : marks[0].kind === 'models' ? figure(marks[0].subject, [], ...drawModels()) : replyList(recording, marks, time)));
+  const hasBands = recording.all('point').length + recording.all('operation').length > 0;
+  const legend = recording.faults.filter(fault => hasBands && fault.from <= time).map((fault, i) => `(${i + 1}) ${fault.what}`).join('  ');
+  return [legend && h('p', { class: 'band-legend' }, legend), ...panels];
+}
+
+/** The newest diagram. Marks with the same title continue one another. @param {Mark[]} marks @param {number} time */
+function sequenceChart(marks, time) {
+  const title = marks.findLast(mark => mark.at <= time)?.subject;
+  const parts = marks.filter(mark => mark.subject === title);
+  const all = parts.flatMap(mark => mark.rows ?? []);
+  const span = 1 + Math.max(...all.map(row => row.received ?? row.sent));
+  const rows = parts.filter(mark => mark.at <= time).flatMap((mark, i) =>
+    (mark.rows ?? []).map(row => ({ ...row, sent: row.sent + i * span, received: row.received && row.received + i * span })));
+  return title && figure(title, [], drawSequence(rows, chartWidth, all.flatMap(row => [row.from, row.to ?? row.from])));
 }
 
 /** @param {string} title @param {Child[]} legend @param {Child[]} body */
@@ -34,10 +51,14 @@ const chartX = (recording, time) => Math.round(chartLeft + recording.fraction(ti
 
 /** A time chart with the faults as bands. @param {Recording} recording @param {number} time @param {number} height @param {Child[]} content */
 function timeChart(recording, time, height, content) {
-  const bands = recording.faults.filter(fault => fault.from <= time)
-    .map(fault => `M${chartX(recording, fault.from)} 0H${chartX(recording, Math.min(fault.to, time))}V${height}H${chartX(recording, fault.from)}z`);
-  return h('svg', { viewBox: `0 0 ${chartWidth} ${height}`, 'aria-hidden': 'true' },
-    h('path', { class: 'band', d: bands.join('') }), h('path', { class: 'cursor', d: `M${chartX(recording, time)} 0V${height}` }), content);
+  const bands = recording.faults.filter(fault => fault.from <= time).map(({ what, from, to }, i) => h('g', {},
+    h('path', { class: 'band', d: `M${chartX(recording, from)} 0H${chartX(recording, Math.min(to, time))}V${height}H${chartX(recording, from)}z` },
+      h('title', {}, what)),
+    h('text', { class: 'band-number', x: chartX(recording, from), y: -3 }, String(i + 1))));
+  return h('svg', { viewBox: `0 -16 ${chartWidth} ${height + 32}`, 'aria-hidden': 'true' },
+    h('g', {}, bands), h('path', { class: 'cursor', d: `M${chartX(recording, time)} 0V${height}` }), content,
+    [0, 0.5, 1].map(part => recording.start + part * (recording.end - recording.start))
+      .map(at => h('text', { x: chartX(recording, at) + 12, y: height + 15 }, recording.clock(at))));
 }
 
 /** @param {Recording} recording @param {Mark[]} marks @param {number} time @param {number} height */
@@ -85,10 +106,19 @@ function barChart(marks, time) {
   })));
 }
 
-/** @param {Mark[]} marks @param {number} time */
-function replyList(marks, time) {
-  return marks[0].at <= time && figure(marks[0].subject, [], h('ol', { class: 'replies' }, marks.filter(mark => mark.at <= time).map(mark =>
-    h('li', { class: mark.value ? 'highlight' : '' }, h('i', {}, mark.target), h('span', {}, mark.text), h('b', {}, mark.detail)))));
+/** The start and end of a fault appear in the list that was growing at the time. @param {Recording} recording @param {Mark[]} marks @param {number} time */
+function replyList(recording, marks, time) {
+  const { faults } = recording;
+  const event = (/** @type {number} */ at, /** @type {string} */ text) =>
+    ((recording.latest('reply', at) ?? recording.all('reply')[0]).subject === marks[0].subject ? [{ at, item: h('li', { class: 'event' }, text) }] : []);
+  const rows = [
+    ...marks.map(({ at, value, target, text, detail }) =>
+      ({ at, item: h('li', { class: value ? 'highlight' : '' }, h('i', {}, target), h('span', {}, text), h('b', {}, detail)) })),
+    ...faults.flatMap(fault => event(fault.from, `✕ ${fault.what}`)),
+    ...faults.slice(-1).filter(fault => fault.to < time).flatMap(fault => event(fault.to, '✓ Healed')),
+  ];
+  return marks[0].at <= time && figure(marks[0].subject, [],
+    h('ol', { class: 'replies' }, rows.filter(row => row.at <= time).sort((a, b) => a.at - b.at).map(row => row.item)));
 }
 
 /** What one node believed and held at a moment. @param {Recording} recording @param {number} time @param {string} node */

@@ -8,6 +8,7 @@ import { startLock } from './lock.js';
 import { drawMatrix } from './matrix.js';
 import { isSilent, Model } from './model.js';
 import { drawNodes } from './nodes.js';
+import { startPlayground } from './playground.js';
 import { startQuorum } from './quorum.js';
 import { drawRegions } from './regions.js';
 import { startKeyBrowser } from './registers.js';
@@ -18,6 +19,7 @@ import { Stores } from './stores.js';
 import { startHealth } from './story.js';
 import { Timeline } from './timeline.js';
 import { startTour } from './tour.js';
+import { startTrace } from './trace.js';
 import { startViews } from './views.js';
 
 // Events may come by the hundred; what is seen changes a few times a second.
@@ -45,6 +47,8 @@ const timeline = new Timeline(model, subject => {
 startKeyBrowser(connection);
 startQuorum(model, connection);
 startGroups(connection);
+startTrace();
+startPlayground();
 const faults = new Faults(model, connection);
 const ring = new Ring(byId('ring'), model, chosen => faults.choose(chosen));
 const stores = new Stores(model, connection);

@@ -46,13 +46,16 @@ export function drawPicture(recording, time, selected, select) {
 
 /** @param {Recording} recording @param {number} time @param {string} node @param {string} state */
 function drawCard(recording, time, node, state) {
-  const { text = '', detail, value } = recording.latest('holds', time, node) ?? {};
+  const seen = recording.nodes.flatMap(other => recording.latest('sees', time, node, other)?.text ?? []);
+  const view = recording.isNarrated || state === 'dead' || seen.length === 0 ? '' : `sees ${seen.filter(each => each === 'up').length} of ${seen.length} up`;
+  const { text = '', detail = view, value } = recording.latest('holds', time, node) ?? {};
+  const was = recording.faults.findLast(({ to, shape }) => to < time && shape?.effect === 'dead' && shape.targets.includes(node)) && 'killed';
   const values = [...new Set(recording.all('holds').filter(mark => mark.text && mark.value === undefined).map(mark => mark.text))];
   const fit = (/** @type {string} */ line, /** @type {number} */ size) => Math.min(size, 1.6 * cardWidth / line.length);
   return [
     h('rect', { class: `body tint${values.indexOf(text) % tints}`, width: cardWidth, height: cardHeight, rx: 12 }),
     h('text', { class: 'name', x: 12, y: 26 }, node),
-    h('text', { class: 'state', x: cardWidth - 12, y: 25 }, `${state === 'up' ? '●' : state === 'dead' ? '✕' : '◆'} ${state}`),
+    h('text', { class: 'state', x: cardWidth - 12, y: 25 }, `${state === 'up' ? '●' : state === 'dead' ? '✕' : '◆'} ${state}${state === 'up' && was ? `, was ${was}` : ''}`),
     h('text', { class: 'holds', x: cardWidth / 2, y: detail || value !== undefined ? 58 : 66, 'font-size': fit(text, 24) }, text),
     detail && h('text', { x: cardWidth / 2, y: 83, 'font-size': fit(detail, 18) }, detail),
     value !== undefined && h('rect', { class: 'track', x: 12, y: 70, width: cardWidth - 24, height: 14, rx: 4 }),
@@ -62,11 +65,15 @@ function drawCard(recording, time, node, state) {
 
 /** @param {Recording} recording @param {number} time @param {Places} places */
 function drawLinks(recording, time, places) {
+  const lastCut = recording.faults.findLast(fault => fault.shape?.effect === 'cut' && fault.from <= time);
   return [...places].flatMap(([from, a], i, all) => all.slice(i + 1).map(([to, b]) => {
     const [there, back] = [recording.effect(`${from}>${to}`, time), recording.effect(`${to}>${from}`, time)];
     if ([from, to].some(node => recording.state(node, time) === 'dead')) return null;
-    const look = there === 'cut' || back === 'cut' ? 'cut' : there || back ? 'slow' : 'whole';
-    const label = look !== 'cut' ? there ?? back : there === back ? '✕' : there === 'cut' ? `${from} ✕→ ${to}` : `${to} ✕→ ${from}`;
+    // The result stays on screen after the heal, and it makes sense only with the partition that caused it.
+    const wasCut = lastCut?.shape?.targets.some(link => link === `${from}>${to}` || link === `${to}>${from}`);
+    const look = there === 'cut' || back === 'cut' ? 'cut' : there || back ? 'slow' : wasCut ? 'healed' : 'whole';
+    const label = look === 'healed' ? 'was cut' : look !== 'cut' ? there ?? back
+      : there === back ? '✕' : there === 'cut' ? `${from} ✕→ ${to}` : `${to} ✕→ ${from}`;
     return h('g', { class: 'edge', 'data-look': look },
       h('line', { x1: a.x, y1: a.y, x2: b.x, y2: b.y }), h('text', { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 + 6 }, label));
   }));

@@ -89,7 +89,8 @@ export class Player {
   /** @param {number} seconds */
   #advance(seconds) {
     const to = this.#time + seconds * this.#pace;
-    const [reply, pace] = ['reply', 'pace'].map(kind => this.#recording.all(kind).find(mark => mark.at > this.#time)?.at ?? Infinity);
+    const [listed, drawn, pace] = ['reply', 'sequence', 'pace'].map(kind => this.#recording.all(kind).find(mark => mark.at > this.#time)?.at ?? Infinity);
+    const reply = Math.min(listed, drawn);
     if (reply <= Math.min(to, pace)) this.#restUntil = performance.now() + restMs / this.#speed;
     this.#show(Math.min(to, reply, pace));
   }

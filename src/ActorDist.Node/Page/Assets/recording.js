@@ -1,6 +1,9 @@
 // A recorded run, and its state at any moment. Mark.cs in the lab defines the marks. Times are in seconds.
 
-/** @typedef {{ at: number, kind: string, subject: string, target: string, text: string, detail?: string, value?: number, until?: number }} Mark */
+/**
+ * @typedef {{ at: number, kind: string, subject: string, target: string, text: string, detail?: string, value?: number, until?: number,
+ *   rows?: import('./sequence.js').Row[] }} Mark
+ */
 /** @typedef {{ what: string, from: number, to: number, notMade?: string, shape?: { effect: string, targets: string[] } }} Fault */
 /** @typedef {{ store: string, model: string, sentence: string, operations: Mark[] }} Violation */
 /** @typedef {{ seconds: number, what: string, detail: string }} RunEvent */
@@ -35,12 +38,16 @@ function shardBars(marks) {
   });
 }
 
+/** @param {Mark} mark */
+const isPanel = mark => ['point', 'bar', 'reply', 'operation', 'models'].includes(mark.kind) || (mark.kind === 'sequence' && mark.value === 1);
+
 export class Recording {
   #byKind;
 
   /** @param {Playback} playback @param {number} now how far a run that is still going has come */
   constructor({ nodes, marks, events, faults, violations }, now = 0) {
-    const captions = marks.some(mark => mark.kind === 'caption') ? []
+    this.isNarrated = marks.some(mark => mark.kind === 'caption');
+    const captions = this.isNarrated ? []
       : events.map(event => ({ at: event.seconds, kind: 'caption', subject: `${event.what}: ${event.detail}`, target: '', text: '' }));
     /** @type {Mark[]} */
     const all = [...marks, ...captions, ...shardBars(marks)].sort((a, b) => a.at - b.at);
@@ -49,9 +56,9 @@ export class Recording {
     this.violations = violations;
     this.nodes = sortedNames([...nodes, ...this.all('process').map(mark => mark.subject)]);
     /** The charts and lists, in the order of their first marks. */
-    this.panels = [...groupMarks(all.filter(mark => ['point', 'bar', 'reply', 'operation'].includes(mark.kind)), mark => mark.kind + mark.subject).values()];
+    this.panels = [...groupMarks(all.filter(isPanel), mark => (mark.kind === 'sequence' ? mark.kind : mark.kind + mark.subject)).values()];
     this.start = Math.min(all[0]?.at ?? 0, ...this.faults.map(fault => fault.from));
-    this.end = [...all, ...violations.flatMap(each => each.operations)]
+    this.end = this.all('end')[0]?.at ?? [...all, ...violations.flatMap(each => each.operations)]
       .reduce((last, mark) => Math.max(last, mark.until ?? mark.at), Math.max(now, ...this.faults.map(fault => fault.to)));
     /** The moments at which something changes, for stepping. */
     this.stops = [
@@ -86,7 +93,7 @@ export class Recording {
   }
 
   /** The position of a time in the run, from 0 to 1. @param {number} time */
-  fraction(time) { return this.end > this.start ? (time - this.start) / (this.end - this.start) : 1; }
+  fraction(time) { return this.end > this.start ? Math.min(1, (time - this.start) / (this.end - this.start)) : 1; }
 
   /** @param {number} time */
   clock(time) { return this.end < 1 ? `${(time * 1000).toFixed(0)} ms` : `${time.toFixed(1)} s`; }

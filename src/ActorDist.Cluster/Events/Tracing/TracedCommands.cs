@@ -1,0 +1,62 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Tracing;
+using Akka.Actor;
+
+namespace ActorDist.Cluster.Events.Tracing;
+
+/// <summary>Adds <c>--trace</c> to a palette's handler: runs the command as usual, and appends its path to the response.</summary>
+internal sealed class TracedCommands : ReceiveActor
+{
+    private const string FlagName = "trace";
+    private readonly ActorSystem _system = Context.System;
+    private readonly IActorRef _handler;
+    private readonly Func<CommandArguments, Task<string[]>> _subjectsOf;
+
+    public TracedCommands(Props handler, Func<CommandArguments, Task<string[]>> subjectsOf)
+    {
+        (_handler, _subjectsOf) = (Context.ActorOf(handler, "handler"), subjectsOf);
+        Receive<Command>(command =>
+        {
+            if (new CommandArguments(command) is var arguments && arguments.Takes(FlagName) && arguments.Has(FlagName))
+                _ = TraceAsync(command, arguments).PipeTo(Sender, Self, failure: Failure);
+            else
+                _handler.Forward(command);
+        });
+    }
+
+    public static void Flag(ArgumentDefinitionBuilder argument) =>
+        argument.WithName(FlagName).WithDescription("also prints the operation's path, message by message").WithSwitch("--trace").IsFlag();
+
+    /// <summary>Follows the command's <c>--key</c> in a store.</summary>
+    public static Props Around(Props handler, string store) =>
+        Around(handler, arguments => Task.FromResult<string[]>([$"{store}/{arguments.Required("key")}"]));
+
+    /// <summary>The subjects are computed again after the command, which may have created one.</summary>
+    public static Props Around(Props handler, Func<CommandArguments, Task<string[]>> subjectsOf) =>
+        Props.Create(() => new TracedCommands(handler, subjectsOf));
+
+    /// <summary>The session reports a handler's failure to its client.</summary>
+    protected override SupervisorStrategy SupervisorStrategy() => new OneForOneStrategy(_ => Directive.Escalate);
+
+    private static ErroredCommandResponse Failure(Exception e) =>
+        new(e.Message) { Fault = e is CommandRefusedException ? CommandFault.Refused : CommandFault.Unknown };
+
+    private async Task<CommandResponse> TraceAsync(Command command, CommandArguments arguments)
+    {
+        using var trace = new ClusterTrace(
+            _system, SystemTraces.Get(_system).Recorder ?? throw new CommandRefusedException("--trace needs the event stream. Call AddEvents"));
+        var words = command.Arguments.Where(each => each.Switch is not "--trace").Select(each => $" {each.Switch} {each.Value}".TrimEnd());
+        await trace.BeginAsync(await _subjectsOf(arguments), command.Name + string.Concat(words));
+        var response = await _handler.Ask<CommandResponse>(command, TraceSource.Lifetime);
+        var error = response as ErroredCommandResponse;
+        trace.Replied(error is null ? "done" : error.Fault?.ToString().ToLowerInvariant() ?? "error");
+        var path = await trace.CollectAsync(await _subjectsOf(arguments));
+
+        var data = JsonSerializer.SerializeToNode(response.Data, JsonSerializerOptions.Web) as JsonObject ?? [];
+        (data["reply"], data["trace"]) = (response.Msg, JsonSerializer.SerializeToNode(path, JsonSerializerOptions.Web));
+        var text = $"{response.Msg}\n\n{path.ToText()}";
+        return error is null ? new CommandResponse(text, data: data) : new ErroredCommandResponse(text, data: data) { Fault = error.Fault };
+    }
+}

@@ -1,0 +1,67 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Tracing;
+using ActorDist.Node.Http;
+using ActorDist.Node.Http.Description;
+using Akka.Actor;
+using Akka.Hosting;
+
+namespace ActorDist.Node.Capabilities;
+
+/// <summary>Runs a pbm command with <c>--trace</c> for the dashboard and the lab.</summary>
+internal static class TraceRoutes
+{
+    private const int MaxBodyBytes = 16 * 1024;
+    private const string Example = """{"command":["quorum","put","-k","cart/alice","-v","milk"]}""";
+
+    public static void MapTraceRoutes(this IEndpointRouteBuilder routes) => routes
+        .MapPost("/v1/traces", RefusedRequestException.Answered<ActorRegistry>(routes.ServiceProvider, ServeAsync))
+        .WithMetadata(new RouteDescription("cluster", "Runs a pbm command that accepts --trace, and returns its reply and its messages.")
+        {
+            Body = typeof(TraceCommandBody),
+            Answer = typeof(TracedBody),
+        });
+
+    private static async Task ServeAsync(HttpContext http, ActorRegistry registry)
+    {
+        // The HTTP token must not unlock pbm's administration. The flag comes first, so no switch can take it for its value.
+        var body = await RequestBody.ReadJsonAsync(http.Request, NodeJsonContext.Default.TraceCommandBody, MaxBodyBytes, Example);
+        if (body?.Command is not [("autoscale" or "register" or "quorum" or "crdt") and var palette, var name, .. var arguments])
+            throw RefusedRequestException.BadRequest($"command must be the words of an autoscale, register, quorum or crdt command, as in {Example}");
+
+        var sink = new LastResponse();
+        var host = await registry.GetAsync<CommandHost>(http.RequestAborted);
+        var session = (await host.Ask<CommandHostProtocol.Connected>(new CommandHostProtocol.Connect("http", sink), CancellationToken.None)).Session;
+        try
+        {
+            session.Tell(new CommandHostProtocol.Run(1, [palette, name, "--trace", .. arguments]));
+            var response = await sink.Task.WaitAsync(http.RequestAborted);
+            if (response.Data is not JsonObject data)
+            {
+                throw new RefusedRequestException(
+                    response switch
+                    {
+                        ErroredCommandResponse { IsUsage: true } => StatusCodes.Status400BadRequest,
+                        ErroredCommandResponse { Fault: CommandFault.Refused } => StatusCodes.Status503ServiceUnavailable,
+                        _ => StatusCodes.Status504GatewayTimeout,
+                    },
+                    response.Msg);
+            }
+
+            var trace = data["trace"].Deserialize<OperationTrace>(JsonSerializerOptions.Web)!;
+            await NodeJson.WriteAsync(http, StatusCodes.Status200OK, new TracedBody(!response.IsError, (string)data["reply"]!, trace));
+        }
+        finally
+        {
+            session.Tell(CommandHostProtocol.Disconnect.Instance);
+        }
+    }
+
+    private sealed class LastResponse() : TaskCompletionSource<CommandResponse>(TaskCreationOptions.RunContinuationsAsynchronously), ICommandSink
+    {
+        public void Deliver(long id, CommandResponse response) => TrySetResult(response);
+
+        public void Closed() => TrySetResult(new ErroredCommandResponse("This node is shutting down. The command may have run."));
+    }
+}

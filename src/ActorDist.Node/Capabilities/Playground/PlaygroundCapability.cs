@@ -1,0 +1,22 @@
+using ActorDist.Node.Http;
+using ActorDist.Node.Http.Description;
+
+namespace ActorDist.Node.Capabilities;
+
+/// <summary>Serves the dashboard's Playground view. A request replays all its moves, so the node keeps no state and any move can be undone.</summary>
+internal sealed class PlaygroundCapability : Capability
+{
+    /// <inheritdoc/>
+    public override void MapRoutes(IEndpointRouteBuilder routes) => routes
+        .MapGet("/v1/playground", RefusedRequestException.Answered<IServiceProvider>(routes.ServiceProvider, (http, _) => NodeJson.WriteAsync(
+            http,
+            StatusCodes.Status200OK,
+            Playground.Replay($"{http.Request.Query["protocol"]}", $"{http.Request.Query["moves"]}".Split(',', StringSplitOptions.RemoveEmptyEntries)))))
+        .WithMetadata(new RouteDescription(
+            "cluster", "Replays moves on three in-memory replicas. It does not touch the cluster.",
+            RouteInput.Query("protocol", "quorum (the default) or consensus."),
+            RouteInput.Query("moves", "Comma-separated, as in deliver.1,drop.2,duplicate.3,crash.n1,restart.n1,timer.n1,write.n2,read.n3."))
+        {
+            Answer = typeof(PlaygroundBody),
+        });
+}

@@ -1,0 +1,103 @@
+using System.Net;
+using System.Net.Http.Json;
+using ActorDist.Node.Http;
+using Microsoft.AspNetCore.Builder;
+using Xunit;
+
+namespace ActorDist.Node.Tests.Http;
+
+/// <summary>Plays the exercises of the Playground view, and random games.</summary>
+public sealed class PlaygroundSpec : IAsyncLifetime
+{
+    private WebApplication _app = null!;
+    private HttpClient _http = null!;
+
+    public async ValueTask InitializeAsync()
+    {
+        _app = LoopbackServer.Create().Build();
+        _app.UseRouting();
+        _app.MapNodeRoutes(hasFaults: false, hasDistributedData: false);
+        _http = await _app.StartWithClientAsync();
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        _http.Dispose();
+        return _app.DisposeAsync();
+    }
+
+    /// <summary><c>verb:12</c> applies to the newest message from n1 to n2. <c>all</c> delivers everything, and <c>wait.NODE</c> also fires its timer.</summary>
+    [Theory]
+    [InlineData("quorum", "drop:13 deliver:12", "")]
+    [InlineData("quorum", "drop:13 duplicate:12 all crash.n1 read.n3 all", "write \"A\": done, read: \"A\"")]
+    [InlineData("quorum", "write.n3 all read.n2 all write.n2 all read.n1 all", "write \"A\": done, write \"B\": done, read: \"A\" and \"B\", write \"C\": done, read: \"C\"")]
+    [InlineData("quorum", "crash.n2 crash.n3 wait.n1 restart.n2 read.n2 all", "write \"A\": unknown, read: \"A\"")]
+    [InlineData("consensus", "deliver:12 deliver:21 deliver:12 deliver:21", "write \"A\": done")]
+    [InlineData("consensus", "drop:13 deliver:12 deliver:21 drop:13 deliver:12 crash.n1 crash.n2 restart.n2 read.n3 wait.n3", "read: \"A\"")]
+    [InlineData("consensus", "drop:13 deliver:12 deliver:21 drop:13 drop:12 crash.n1 read.n3 wait.n3", "read: nothing")]
+    public async Task The_client_hears_what_the_protocol_promises(string protocol, string script, string replies)
+    {
+        var (moves, state) = ("", await GetAsync(protocol, ""));
+        foreach (var word in script.Split(' '))
+        {
+            if (word.Split(':') is [var verb, var link])
+                await PlayAsync($"{verb}.{state.InFlight.Last(each => (each.From[1], each.To[1]) == (link[0], link[1])).Id}");
+            else if (word.Split('.') is not ["all" or "wait", .. var node])
+                await PlayAsync(word);
+            else
+                await SettleAsync(node);
+        }
+
+        Assert.Equal(replies, string.Join(", ", state.Rows.Where(row => row.To is "client").Select(row => row.Text)));
+
+        async Task PlayAsync(string move) => state = await GetAsync(protocol, moves += $",{move}");
+
+        async Task SettleAsync(string[] waiting)
+        {
+            while (state.InFlight.Length > 0 || (waiting is [var name] && state.Nodes[name[1] - '1'].Moves.Contains("timer", StringComparer.Ordinal)))
+                await PlayAsync(state.InFlight is [var next, ..] ? $"deliver.{next.Id}" : $"timer.{waiting[0]}");
+        }
+    }
+
+    [Theory]
+    [InlineData("quorum")]
+    [InlineData("consensus")]
+    public async Task Every_offered_move_works_and_keeps_the_past(string protocol)
+    {
+        for (var seed = 0; seed < 5; seed++)
+        {
+            var (random, moves, state) = (new Random(seed), "", await GetAsync(protocol, ""));
+            for (var i = 0; i < 60; i++)
+            {
+                string[] offered =
+                [
+                    .. state.Nodes.SelectMany(node => node.Moves.Select(verb => $"{verb}.{node.Name}")),
+                    .. state.InFlight.SelectMany(each => ((string[])["deliver", "deliver", "deliver", "drop", "duplicate"]).Select(verb => $"{verb}.{each.Id}")),
+                ];
+                var before = state.Rows;
+                state = await GetAsync(protocol, moves += $",{offered[random.Next(offered.Length)]}");
+                Assert.Equal(before, state.Rows.Take(before.Length));
+            }
+        }
+    }
+
+    [Theory]
+    [InlineData("protocol=raft", "raft")]
+    [InlineData("moves=drop.1,deliver.1", "deliver.1")]
+    [InlineData("moves=crash.n2,write.n2", "write.n2")]
+    public async Task An_impossible_move_is_named(string query, string named)
+    {
+        using var response = await _http.GetAsync($"/v1/playground?{query}", TestContext.Current.CancellationToken);
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        Assert.Contains(named, await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken), StringComparison.Ordinal);
+    }
+
+    private async Task<State> GetAsync(string protocol, string moves) =>
+        (await _http.GetFromJsonAsync<State>($"/v1/playground?protocol={protocol}&moves={moves}", TestContext.Current.CancellationToken))!;
+
+    private sealed record State(Replica[] Nodes, Message[] InFlight, Message[] Rows);
+
+    private sealed record Replica(string Name, string[] Moves);
+
+    private sealed record Message(int Id, string From, string To, string Text);
+}
