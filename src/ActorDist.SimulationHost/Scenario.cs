@@ -79,7 +79,7 @@ internal sealed class Scenario
         var exercise = ExerciseAsync();
         var alarm = Polling.UntilAsync(_ => Task.FromResult(EarlyViolation() is not null), TimeSpan.MaxValue, Interval, CancellationToken.None);
         // Supervisors and observers end only by throwing.
-        await await Task.WhenAny([exercise, alarm, .. _nodes.Select(node => node.SuperviseAsync()), .. _nodes.Select(ObserveAsync)]);
+        await await Task.WhenAny([exercise, alarm, .. _nodes.Select(node => node.SuperviseAsync()), .. _nodes.Select(ObserveAsync), MessageSampler.RunAsync(_nodes, _run)]);
         var ((verdict, reason), traceHash) = (EarlyViolation() is { } early ? (Verdict.Violated, early) : await exercise, Trace.Hash);
 
         _nodes.ForEach(node => node.HeldDown++);
@@ -127,12 +127,14 @@ internal sealed class Scenario
         var report = new RunFolder(_folder);
         report.Write(
             new RunRecord(
-                "simulate cluster", Claim, "simulated", _plan.Seed, ClusterPlan.ReplayCommand(Path.Combine(_folder, ClusterOutcome.PlanFile)), _began,
+                _plan.Mutant is null ? "simulate cluster" : $"simulate cluster with the mutant {_plan.Mutant}",
+                Claim, "simulated", _plan.Seed, ClusterPlan.ReplayCommand(Path.Combine(_folder, ClusterOutcome.PlanFile)), _began,
                 [.. _nodes.Select(node => node.Name)], _plan.Settings, verdict, reason,
                 results.ToDictionary(each => $"operations of {each.Name}", each => (long)each.Operations.Count, StringComparer.Ordinal),
                 _run.Events, _run.Phases, _run.Faults, Availability: [])
             {
                 Marks = _run.Timeline.After(0),
+                Summary = $"No violation was found in {results.Sum(each => each.Operations.Count)} operations on {_nodes.Count} nodes under {_run.Faults.Count} faults.",
             },
             [.. results.Select(each => each.History!)]);
         return report.Report;

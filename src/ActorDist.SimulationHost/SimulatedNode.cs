@@ -76,6 +76,9 @@ internal sealed class SimulatedNode
 
     public Machine Machine { get; }
 
+    /// <summary>Null unless the node is serving.</summary>
+    public IServiceProvider? Services => Machine.IsRunning ? _services : null;
+
     /// <summary>The number of faults that keep the supervisor from restarting it.</summary>
     public int HeldDown { get; set; }
 

@@ -25,13 +25,25 @@ internal sealed record Playback(IReadOnlyList<string> Nodes, IReadOnlyList<Mark>
             .. histories.Where(history => !drawn.Contains(history.Store)).SelectMany(Operations),
             .. run.Messages.Select(each => new Mark(each.Sent / 1e9, MarkKind.Message, each.Source, each.Destination, each.Type, Until: each.Received / 1e9)),
         ];
+        if (run.Messages is [var first, ..])
+        {
+            marks.Add(new Mark(first.Sent / 1e9, MarkKind.Sequence, $"{run.Messages.Count} messages")
+            {
+                Rows =
+                [
+                    .. run.Messages.Select(each => new SequenceRow(
+                        each.Source, $"{each.Type} {each.InReplyTo ?? each.Number}", each.Sent, each.Destination, each.Received, each.Received is null ? "lost" : null)),
+                ],
+            });
+        }
+
         if (!marks.Exists(mark => mark.Kind is MarkKind.Point or MarkKind.Bar or MarkKind.Reply or MarkKind.Operation))
         {
             var end = run.Events.Select(each => each.Seconds).LastOrDefault();
             marks.AddRange(run.Counts.Select(count => new Mark(end, MarkKind.Bar, "Totals of the run", count.Key, Value: count.Value)));
         }
 
-        return new Playback(run.Nodes, marks, run.Events, run.Faults) { Violations = [.. histories.SelectMany(ShortestViolation)] };
+        return new Playback(run.Nodes, marks, run.Events, run.Faults) { Violations = [.. histories.SelectMany(history => ShortestViolation(history, run.Marks))] };
     }
 
     private static IEnumerable<Mark> Operations(JudgedHistory history)
@@ -50,15 +62,33 @@ internal sealed record Playback(IReadOnlyList<string> Nodes, IReadOnlyList<Mark>
     }
 
     /// <summary>The shortest counterexample, if any. A lone read is the last choice, because it does not show the write that it missed.</summary>
-    public static IEnumerable<Counterexample> ShortestViolation(JudgedHistory history) => history.Verdicts
+    public static IEnumerable<Counterexample> ShortestViolation(JudgedHistory history, IReadOnlyList<Mark> marks) => history.Verdicts
         .Where(each => each.Value is { Verdict: Verdict.Violated, Witness.Count: > 0 })
         .OrderBy(each => each.Value.Witness.Count == 1)
         .ThenBy(each => each.Value.Witness.Count)
         .Take(1)
-        .Select(each => new Counterexample(history.Store, each.Key, ReportPage.InSeconds(each.Value.Sentence), [
-            .. each.Value.Witness.Select(operation => new Mark(
-                operation.Call / 1e9, MarkKind.Operation, history.Store, $"process {operation.Process}", operation.Text, Until: operation.Return / 1e9)),
-        ]));
+        .Select(each => WithNodeNames(history.Store, each.Key, each.Value, marks));
+
+    /// <summary>A checker knows only process numbers. The timeline knows which node each operation was sent to.</summary>
+    private static Counterexample WithNodeNames(string store, string model, Verification.Judgements.Judgement judgement, IReadOnlyList<Mark> marks)
+    {
+        var (sentence, operations) = (ReportPage.InSeconds(judgement.Sentence), new List<Mark>());
+        foreach (var each in judgement.Witness)
+        {
+            var node = marks.FirstOrDefault(mark => (mark.Kind, mark.Subject, mark.At) == (MarkKind.Operation, store, each.Call / 1e9))?.Target;
+            var client = node is null ? $"process {each.Process}" : $"a client of {node}";
+            operations.Add(new Mark(each.Call / 1e9, MarkKind.Operation, store, client, each.Text, Until: each.Return / 1e9));
+        }
+
+        // A client that moved between nodes keeps its number.
+        foreach (var process in judgement.Witness.Zip(operations).GroupBy(pair => pair.First.Process, pair => pair.Second.Target))
+        {
+            if (process.Distinct(StringComparer.Ordinal).ToArray() is [{ } client])
+                sentence = sentence.Replace($"Process {process.Key} ", $"{char.ToUpperInvariant(client[0])}{client[1..]} ", StringComparison.Ordinal);
+        }
+
+        return new Counterexample(store, model, sentence, operations);
+    }
 }
 
 /// <summary>Operations that together violate a consistency model.</summary>

@@ -20,7 +20,7 @@ internal static partial class ReportPage
             <span class="source">{(run.World is "simulated" ? "Simulation" : "Real processes")}</span></div>
             <p class="conclusion">{T(InSeconds(conclusion ?? run.Claim))}</p>
             {(conclusion is null ? "" : $"<p class=\"quiet\">Claim: {T(run.Claim)}</p>")}
-            <div id="player"></div>
+            <div id="player"></div><div id="messages"></div>
             {(histories.Count == 0 ? "" : $"<h2>Consistency checks</h2>{string.Concat(histories.Select(Promised))}")}
             {AvailabilityTable.Of(run)}
             """);
@@ -37,7 +37,6 @@ internal static partial class ReportPage
         ]));
         foreach (var history in histories)
             Append(page, run, history);
-        page.Append(MessageDiagram.Draw(run));
         Table(page, "Events", ["time", "event", "detail"], run.Events.Select(each => (string[])[S(each.Seconds), T(each.What), T(each.Detail)]));
         if (run.Nodes.Count > 0 && run.Phases.Count > 1)
             Table(page, "Phases", ["phase", "from", "to"], run.Phases.Select(each => (string[])[T(each.Name), S(each.From), S(each.To)]));

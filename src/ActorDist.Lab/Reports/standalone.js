@@ -1,6 +1,7 @@
 import { Player } from '../../ActorDist.Node/Page/Assets/player.js';
 import { Recording } from '../../ActorDist.Node/Page/Assets/recording.js';
-import { find } from '../../ActorDist.Dashboard/Page/Assets/render.js';
+import { find, h, render } from '../../ActorDist.Dashboard/Page/Assets/render.js';
+import { drawSequence } from '../../ActorDist.Node/Page/Assets/sequence.js';
 import { Slides } from '../../ActorDist.Node/Page/Assets/slides.js';
 
 // Starts an exported tour or a report from the data in its own file.
@@ -10,6 +11,12 @@ if (embedded.steps) {
   new Slides(find('#tour'), embedded.steps, embedded.takes);
 } else {
   const player = new Player(find('#player'));
-  player.open(new Recording(embedded));
+  const recording = new Recording(embedded);
+  player.open(recording);
   player.toEnd();
+  const diagrams = recording.all('sequence').filter(mark => !mark.value);
+  const opened = diagrams.find(mark => mark.rows?.some(row => row.problem)) ?? diagrams[0];
+  render(find('#messages'), [opened && h('h2', {}, 'Messages'), ...diagrams.map(mark => h('details', { open: mark === opened },
+    h('summary', {}, [`${recording.clock(mark.at)}: ${mark.subject}`, ...recording.faultsAt(mark.at).map(fault => fault.what)].join('. Fault: ')),
+    h('section', { class: 'tall', tabindex: 0 }, mark.detail, drawSequence(mark.rows ?? [], 1000, recording.nodes))))]);
 }

@@ -11,7 +11,11 @@ internal sealed record Mark(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Text = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Detail = null,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] double? Value = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] double? Until = null);
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] double? Until = null)
+{
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<SequenceRow>? Rows { get; init; }
+}
 
 /// <summary>The meaning of a <see cref="Mark"/>.</summary>
 internal enum MarkKind
@@ -51,4 +55,13 @@ internal enum MarkKind
 
     /// <summary>Operation Text on store Subject, in lane Target, ended at Until as Detail: ok, stale, failed or unknown.</summary>
     Operation,
+
+    /// <summary>Sequence diagram Subject has Rows, and Detail says what is missing. Value 1 puts it beside the picture instead of below.</summary>
+    Sequence,
+
+    /// <summary>The map of consistency models, titled Subject.</summary>
+    Models,
+
+    /// <summary>The last frame that the player shows. Only clean-up follows.</summary>
+    End,
 }

@@ -56,6 +56,9 @@ internal sealed class Timeline(Func<double> clock)
     public void Reply(string list, string node, string request, string reply, bool highlight = false) =>
         Add(new Mark(Now, MarkKind.Reply, list, node, request, reply, highlight ? 1 : null));
 
+    /// <summary>Appends rows to a sequence diagram beside the picture.</summary>
+    public void Sequence(string title, IEnumerable<SequenceRow> rows) => Add(new Mark(Now, MarkKind.Sequence, title, Value: 1) { Rows = [.. rows] });
+
     /// <summary>Records one node's view of each of <paramref name="nodes"/>.</summary>
     public void Sees(string observer, MembersView view, IEnumerable<string> nodes)
     {

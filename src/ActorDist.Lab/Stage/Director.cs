@@ -178,7 +178,8 @@ internal sealed class Director(ClusterHome standing, string reports, bool withCl
         try
         {
             var finding = await find(new RunFolder(Path.Combine(reports, act.Id)));
-            act.End(finding, $"/stage/reports/{act.Id}", [.. act.Recorder.Histories().SelectMany(Playback.ShortestViolation)]);
+            var marks = act.Recorder.Timeline.After(0);
+            act.End(finding, $"/stage/reports/{act.Id}", [.. act.Recorder.Histories().SelectMany(history => Playback.ShortestViolation(history, marks))]);
         }
         catch (Exception e)
         {

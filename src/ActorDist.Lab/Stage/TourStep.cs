@@ -62,6 +62,10 @@ internal sealed record TourStep(string Title, string Claim, string Watch, string
             "the client's reads when it moves to another node.", "Write during a partition", "session-guarantees")
         { Live = QuorumSteps.StaleReadAsync },
         new(
+            "What stays available?", "Weaker guarantees survive a partition. A client that stays on one node keeps more of them.",
+            "a client read its own writes on its node, and then on another.", "Partition the cluster", "session-guarantees")
+        { Name = "consistency-map", Live = ConsensusSteps.StickyAsync },
+        new(
             "Reordered reads", "Two observers can see the same two writes in opposite orders.",
             "which write each side sees first.", "Write on both sides", "reorder")
         { Live = QuorumSteps.ReorderAsync },
@@ -71,14 +75,14 @@ internal sealed record TourStep(string Title, string Claim, string Watch, string
         { Live = QuorumSteps.LastWriteWinsAsync },
         new(
             "Serializable is not linearizable", "A read can fit some order of events and still be out of date.",
-            "the minority answer from its local copy.", "Read during a partition", "serializable-read")
+            "the same three operations in two orders.", "Read during a partition", "serializable-read")
         { Live = ConsensusSteps.LocalReadAsync },
         new(
             "Vector clocks", "Vector clocks detect concurrent writes, so that neither is lost.",
             "two clocks diverge, become siblings and get resolved.", "Write concurrently", "vector-clocks")
         { Live = QuorumSteps.VectorClocksAsync },
         new(
-            "Consensus may never finish (FLP)", "If any message can be late, no protocol is sure to decide. Random backoff ends the duel.",
+            "Consensus may never finish (FLP)", "If messages can be arbitrarily late and one node may crash, no deterministic protocol is sure to decide.",
             "two proposers overtake each other's ballots.", "Start the duel", "flp")
         { Source = "Simulation of the real protocol", Model = new DuellingProposers() },
         new(

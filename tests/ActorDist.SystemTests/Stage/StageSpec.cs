@@ -21,6 +21,18 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
 
     private const string CutLinks = ".edge[data-look=cut]";
 
+    /// <summary>What must stay on screen: the fault, and the step's idea.</summary>
+    private static readonly Dictionary<string, string[]> LastFrames = new(StringComparer.Ordinal)
+    {
+        ["remove-two"] = [".card:has-text('owner of ID 42')", ".sequence:has-text('executes: 8'):has-text('already done: 8') .trouble"],
+        ["reorder"] = [".edge[data-look=healed]", ".card:has-text('X, then Y')", ".card:has-text('Y, then X')"],
+        ["lww-loss"] = [".card:not([data-state=up]):has-text('stamped')", ".sequence:has-text('\"final\" at')"],
+        ["serializable-read"] = [CutLinks, "figure:has-text('A serial order') li:nth-child(2):has-text('read')"],
+        ["flp"] = [".sequence:has-text('reject 1')", ".bars:has-text('1000')"],
+        ["quorum-write"] = [".edge[data-look=slow]", ".sequence:has-text('{n1:1}')"],
+        ["consistency-map"] = [CutLinks, ".models a[href='#experiments/cap']"],
+    };
+
     public static TheoryData<string> Steps => [.. TourStep.All.Select(step => step.Name)];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -51,6 +63,8 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
     {
         var page = await StartAsync(step);
         await FinishAsync(page, step);
+        foreach (var part in LastFrames.GetValueOrDefault(step, []))
+            Assert.True(await page.Locator("#tour").Locator(part).CountAsync() > 0, $"The last frame lacks {part}");
 
         using var client = new HttpClient();
         Assert.Contains($"<title>{step}: held", await client.GetStringAsync(await ReportAsync(page), Cancellation), StringComparison.Ordinal);
@@ -83,7 +97,8 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
 
         await page.GetByText("Show the violation").ClickAsync();
         Assert.Contains("quorum-store violates", await page.TextContentAsync(".evidence"), StringComparison.Ordinal);
-        Assert.Contains("read", await page.TextContentAsync(".offenders"), StringComparison.Ordinal);
+        await Browser.PictureAsync(page, "stage-cap-violation");
+        Assert.Matches("read.* by a client of n", await page.TextContentAsync(".offenders"));
     }
 
     [Fact]
@@ -130,6 +145,42 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
     {
         var page = await stage.OpenAsync("experiments");
         await RunExperimentAsync(page, "lww-loss");
+    }
+
+    [Fact]
+    public async Task Should_send_a_traced_write_and_draw_it()
+    {
+        var page = await stage.OpenAsync("events");
+        await page.FillAsync("#trace-command", "./scripts/pbm quorum put -k cart/drawn -v '<b>oat milk' --trace");
+        await page.GetByText("Send and trace").ClickAsync();
+        await page.Locator("#trace .sequence").WaitForAsync();
+        await Browser.PictureAsync(page, "trace");
+        Assert.Contains("store \"<b>oat milk\" {n1:1}", await page.TextContentAsync("#trace .sequence"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("quorum", "drop.2 duplicate.1 deliver.1", "deliver.4")]
+    [InlineData("consensus", "drop.2 deliver.1 deliver.3 deliver.4", "deliver.6")]
+    public async Task Should_let_a_student_be_the_network_and_choose_again(string protocol, string moves, string last)
+    {
+        const string Done = "#playground .sequence:has-text('\"A\": done')";
+        var page = await stage.OpenAsync($"playground/{protocol}");
+        foreach (var move in moves.Split(' ').Append(last))
+            await ClickAsync($"[data-move='{move}']");
+        Assert.Equal(1, await page.Locator(Done).CountAsync());
+
+        await ClickAsync("#moves li:last-child button");
+        await ClickAsync("[data-move='crash.n1']");
+        await ClickAsync($"[data-move='{last}']");
+        await Browser.PictureAsync(page, $"playground-{protocol}");
+        Assert.Equal((0, 2), (await page.Locator(Done).CountAsync(), await page.Locator(".replicas section:has-text('\"A\"')").CountAsync()));
+        Assert.Empty(await Browser.AccessibilityFaultsAsync(page, Cancellation));
+
+        async Task ClickAsync(string button)
+        {
+            await page.ClickAsync(button);
+            await Browser.ShowsAsync(page, "the move is drawn", "() => location.hash === `#playground/${document.getElementById('playground').dataset.moves}`");
+        }
     }
 
     [Fact]

@@ -5,43 +5,30 @@ using static ActorDist.Core.Consensus.RegisterProtocol;
 
 namespace ActorDist.Lab.Experiments.Consensus;
 
-/// <summary>Draws the messages of the first ballots without backoff, then of a whole duel with it.</summary>
+/// <summary>Draws the first ballots of a duel without backoff, then the results with and without it.</summary>
 internal static class DuelTimeline
 {
-    private const int BallotsWithout = 7;
-    private const int MaxBallots = 40;
-    private const double SecondsOnScreen = 9;
+    private const int Ballots = 5, BallotsInDiagram = 3;
+    private const double SecondsOnScreen = 14;
+    private const string Acceptor = "n3", Chart = "Ballots started";
 
-    public static void Draw(Timeline timeline, int seed, Func<Func<double>, IBackoff> backoff)
+    public static void Draw(Timeline timeline, int seed, DuelResult without, DuelResult longestWith)
     {
-        timeline.Add(new Mark(0, MarkKind.Caption, "No backoff: each prepare overtakes the rival's slow accept, which is then rejected."));
-        var end = Draw(timeline, "no backoff", 0, seed, _ => new AtOnce(), BallotsWithout);
-        timeline.Add(new Mark(end, MarkKind.Caption, "The same network with random backoff: one proposer waits long enough for the other."));
-        Draw(timeline, "random backoff", end, seed, backoff, MaxBallots);
-    }
+        var (started, marks, rows) = (new List<Ballot>(), new List<Mark>(), new List<SequenceRow>());
+        var end = (Duel.Run(seed, _ => new AtOnce(), Ballots, Sent).Milliseconds + 0.5) / 1000;
 
-    private static double Draw(Timeline timeline, string series, double start, int seed, Func<Func<double>, IBackoff> backoff, int ballots)
-    {
-        var (started, marks) = (new List<Ballot>(), new List<Mark>());
-        foreach (var node in (string[])["n1", "n2", "n3"])
-        {
-            marks.Add(new Mark(start, MarkKind.Process, node, Text: "up"));
-            marks.Add(new Mark(start, MarkKind.Holds, node, Text: ""));
-        }
-
-        var result = Duel.Run(seed, backoff, ballots, Sent);
-        var end = start + ((result.Milliseconds + 1) / 1000.0);
-        timeline.Add(new Mark(start, MarkKind.Pace, "", Value: (end - start) / SecondsOnScreen));
-        Count(end, result.Chosen);
-        // After the pace, because a live player starts with the first marks that it gets.
+        // The pace comes first, because a live player starts with the first marks that it gets.
+        marks.InsertRange(0, [
+            new Mark(0, MarkKind.Pace, "", Value: end / SecondsOnScreen),
+            new Mark(0, MarkKind.Caption, "A ballot is a numbered attempt: prepare, then accept. A node that has promised a ballot rejects all lower ones."),
+            .. ((string[])["n1", "n2", Acceptor]).Select(node => new Mark(0, MarkKind.Process, node, Text: "up")),
+            new Mark(0, MarkKind.Sequence, $"The first {BallotsInDiagram} ballots at {Acceptor}, without backoff", Value: 1) { Rows = rows },
+            new Mark(end, MarkKind.Bar, Chart, $"no backoff: {without.Chosen} chosen", Value: without.Prepared),
+            new Mark(end, MarkKind.Bar, Chart, $"random backoff: {(longestWith.IsDecided ? "decided by" : "undecided at")}", Value: longestWith.Prepared),
+            new Mark(end, MarkKind.Caption, "A slow rival may have crashed, so each proposer overtakes it with a higher ballot (a numbered attempt). Randomness ends that."),
+            new Mark(end, MarkKind.End, ""),
+        ]);
         marks.ForEach(timeline.Add);
-        return end;
-
-        void Count(double at, int chosen)
-        {
-            marks.Add(new Mark(at, MarkKind.Point, "Ballots started", series, Value: started.Count));
-            marks.Add(new Mark(at, MarkKind.Point, "Writes committed", series, Value: chosen));
-        }
 
         void Sent(SimulatedWorld world, Envelope envelope, long delay)
         {
@@ -58,7 +45,7 @@ internal static class DuelTimeline
                 return;
             if (!started.Contains(ballot))
                 started.Add(ballot);
-            var (at, from, number) = (start + ((world.Now - Duel.First) / 1000.0), world.NameOf(envelope.From), started.IndexOf(ballot) + 1);
+            var (at, from, number) = ((world.Now - Duel.First) / 1000.0, world.NameOf(envelope.From), started.IndexOf(ballot) + 1);
             marks.Add(new Mark(at, MarkKind.Message, from, world.NameOf(envelope.To), $"{kind} {number}", Until: at + (delay / 1000.0)));
             if (kind is "prepare" or "promise" or "accepted")
             {
@@ -66,7 +53,9 @@ internal static class DuelTimeline
                     at, MarkKind.Holds, from, Text: $"{(kind is "accepted" ? kind : "promised")} {world.NameOf(ballot.Replica)}", Detail: $"ballot {number}"));
             }
 
-            Count(at, world.Ledger.Chosen);
+            var row = new SequenceRow(from, $"{kind} {number}", world.Now, world.NameOf(envelope.To), world.Now + delay, kind is "reject" ? "overtaken" : null);
+            if (number <= BallotsInDiagram - (kind is "prepare" or "promise" ? 0 : 1) && (row.From is Acceptor || row.To is Acceptor))
+                rows.Add(row);
         }
     }
 }

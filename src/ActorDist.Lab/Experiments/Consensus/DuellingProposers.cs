@@ -42,7 +42,6 @@ internal sealed class DuellingProposers : ISimulatedExperiment
     /// <inheritdoc/>
     public Task<Finding> RunAsync(RunRecorder run, int seed, CancellationToken cancellation)
     {
-        DuelTimeline.Draw(run.Timeline, seed, _backoff);
         run.Say("schedule", $"accepts travel {DuelSchedule.AcceptDelay} ms longer than other messages, which take 1 ms. No message is lost and no node fails");
         run.Phase("without-backoff");
         var without = Duel.Run(seed, _ => new AtOnce(), Ballots);
@@ -56,6 +55,7 @@ internal sealed class DuellingProposers : ISimulatedExperiment
             with.Add(Duel.Run(unchecked(seed + i), _backoff, Ballots));
         }
 
+        DuelTimeline.Draw(run.Timeline, seed, without, with.MaxBy(duel => duel.Prepared)!);
         run.Say("decided", $"{with.Count(duel => duel.IsDecided)} of {with.Count} duels, the longest after {with.Max(duel => duel.Milliseconds)} ms");
         run.Measured(new RunTable(
             "Duelling proposers, with and without backoff",

@@ -13,8 +13,7 @@ internal sealed class StoreClients(ExperimentCluster cluster, IRegisterStore sto
 {
     private const int Keys = 2;
 
-    /// <summary>More values than a client writes in a run.</summary>
-    private const int ValuesOfAClient = 1_000_000;
+    private int _lastValue;
 
     /// <summary>Between two operations of a client. By itself enough of them to find a violation, few enough to judge all.</summary>
     public TimeSpan Think { get; init; } = TimeSpan.FromMilliseconds(60);
@@ -25,12 +24,12 @@ internal sealed class StoreClients(ExperimentCluster cluster, IRegisterStore sto
     private async Task WorkAsync(int client, CancellationToken stop)
     {
         var random = new Random((cluster.Seed * 31) + client);
-        var (process, value) = (client, client * ValuesOfAClient);
+        var process = client;
         while (!stop.IsCancellationRequested)
         {
             var key = string.Create(CultureInfo.InvariantCulture, $"{history.Store}-{cluster.Seed}-{random.Next(Keys)}");
             var node = cluster.Nodes[areMoving ? random.Next(cluster.Nodes.Count) : client % cluster.Nodes.Count].Name;
-            var input = random.Next(3) == 0 ? CasRegisterInput.Write(++value) : CasRegisterInput.Read();
+            var input = random.Next(3) == 0 ? CasRegisterInput.Write(Interlocked.Increment(ref _lastValue)) : CasRegisterInput.Read();
             (process, _, _) = await history.DoAsync(process, node, key, input, () => store.DoAsync(node, key, input));
             await Task.Delay(Think, CancellationToken.None);
         }

@@ -88,12 +88,12 @@ internal static class ConsensusSteps
         // Concurrent bookings also collide on a healthy network. This shows that Bob owed his majority to the bridge.
         await cluster.SpeakerAsync("Take the bridge away");
         await cluster.Lab.BreakAsync(new LinkFault.Partition([bridge], cluster.Minority), $"{bridge} loses Bob's side", cluster.Stop);
-        timeline.Holds(bridge, "");
+        timeline.Holds(bridge, "was the bridge");
         timeline.Caption($"Without {bridge}, Bob's side is a minority, and could not have booked.");
         var hasMajority = await cluster.ReachesAsync(cluster.Last, "quorum");
         timeline.Holds(cluster.Last, hasMajority ? "majority" : "no majority");
-        await cluster.HealAsync("The double booking remains. Any two buyers who both reach a majority can cause one.");
-        timeline.Holds(cluster.Last, "");
+        await cluster.SpeakerAsync("Show the result");
+        await cluster.FreezeAsync("The double booking remains. Any two buyers who both reach a majority can cause one, even on a healthy network.");
         return hasMajority ? Finding.Violated($"{cluster.Last} read from a majority even without the bridge.") : Finding.Of(
             owners.Values is ["Ada", "Bob"] && booked.Sum() == 1,
             $"Only {bridge} gave both sides a majority. The quorum store sold one seat to {owners.Values.Count} buyers, and the register to {booked.Sum()}.");
@@ -101,7 +101,7 @@ internal static class ConsensusSteps
 
     public static async Task<Finding> LocalReadAsync(StepCluster cluster)
     {
-        const string List = "Requests to one register", Old = "price 10", New = "price 20";
+        const string List = "In real time", Serial = "A serial order that explains the same replies", Old = "price 10", New = "price 20";
         var (timeline, last) = (cluster.Timeline, cluster.Last);
         timeline.Caption("Each node shows its local copy of a register.");
         await WriteAsync(Old, cluster.Nodes.Length);
@@ -110,14 +110,20 @@ internal static class ConsensusSteps
         var (outcome, _) = await cluster.Registers(last, timeoutSeconds: 1.5).DoAsync(cluster.Key, RegisterCommand.Get(), cluster.Stop);
         var strict = outcome == OperationOutcome.Ok ? "an answer" : "no answer";
         await ShowAsync(New);
-        timeline.Reply(List, last, "linearizable read", strict);
         var local = await cluster.Registers(last).GetStaleAsync(cluster.Key, cluster.Stop);
         var age = local?.Age is { } known ? $"up to {known.TotalSeconds:0.0} s old" : "of unknown age";
-        timeline.Reply(List, last, "local read", $"{local?.Value}, {age}", highlight: true);
-        await cluster.HealAsync("With a majority in reach, a linearizable read returns the current price.");
+        timeline.Reply(List, last, "local read", $"{local?.Value}", highlight: true);
+        await cluster.SpeakerAsync("Find a serial order");
+        foreach (var price in (string[])[Old, New])
+        {
+            timeline.Reply(Serial, cluster.First, $"write {price}", "committed");
+            if (string.Equals(local?.Value, price, StringComparison.Ordinal))
+                timeline.Reply(Serial, last, "↑ local read, moved earlier", price, highlight: true);
+        }
+
+        await cluster.FreezeAsync("Serializable: some order explains the replies. Not linearizable: that order puts the read before a write that had finished.");
+        await cluster.UntilHealthyAsync();
         var healed = await Task.WhenAll(cluster.Minority.Select(node => DoAsync(cluster, node, RegisterCommand.Get())));
-        await ShowAsync(New);
-        timeline.Reply(List, last, "linearizable read", $"{healed[^1].Value}");
         return Finding.Of(
             outcome != OperationOutcome.Ok && local?.Value is Old && healed[^1].Value is New,
             $"After {New} was committed, a local read on {last} returned {local?.Value} ({age}), and a linearizable read got {strict}.");
@@ -135,6 +141,35 @@ internal static class ConsensusSteps
             timeline.Holds(node, copy);
             return copy;
         }))).Count(copy => string.Equals(copy, price, StringComparison.Ordinal));
+    }
+
+    public static async Task<Finding> StickyAsync(StepCluster cluster)
+    {
+        const string List = "A client in the minority writes, then reads";
+        const int Writes = 10;
+        var (timeline, home, away, stayed, moved) = (cluster.Timeline, cluster.Last, cluster.First, 0, 0);
+        timeline.Add(new Mark(timeline.Now, MarkKind.Models, "Consistency models during a partition"));
+        await cluster.PartitionAsync($"A client of {home} tries three guarantees, from the strongest to the weakest.");
+        var (strict, _) = await cluster.Registers(home, timeoutSeconds: 1.5).DoAsync(cluster.Key, RegisterCommand.Put("value"), cluster.Stop);
+        timeline.Reply(List, home, "linearizable", strict == OperationOutcome.Ok ? "answered" : "no answer");
+        for (var i = 0; i < Writes; i++)
+        {
+            var key = $"tour/{cluster.Key}-{i}";
+            await cluster.PutAsync(home, key, "mine", "1");
+            stayed += (await cluster.GetAsync(home, key)).Values is ["mine"] ? 1 : 0;
+            moved += (await cluster.GetAsync(away, key)).Values is ["mine"] ? 1 : 0;
+        }
+
+        foreach (var (node, how, seen) in ((string, string, int)[])[(home, "stays", stayed), (away, "moves", moved)])
+        {
+            timeline.Holds(node, $"client {how} here", $"sees {seen} of {Writes} writes");
+            timeline.Reply(List, node, $"r=1, w=1, and it {how}", $"sees {seen} of its {Writes} writes", highlight: seen == Writes);
+        }
+
+        await cluster.FreezeAsync("Staying on one replica lets a client read its own writes without a majority. That ends when it moves.");
+        return Finding.Of(
+            strict != OperationOutcome.Ok && (stayed, moved) == (Writes, 0),
+            $"Without a majority, the client read {stayed} of its {Writes} writes on {home}, where it made them, and {moved} on {away}.");
     }
 
     public static async Task<Finding> FencingAsync(StepCluster cluster)

@@ -41,8 +41,7 @@ internal static class CrdtSteps
         }
 
         timeline.Pace(1);
-        timeline.Caption($"{nodes[^1]} has the update without ever hearing from {nodes[0]}.");
-        await cluster.HealAsync("All links are back.");
+        await cluster.FreezeAsync($"{nodes[^1]} has the update without ever hearing from {nodes[0]}. The hops are inferred from the arrival times.");
         return Finding.Held() with
         {
             Summary = $"The update reached all {nodes.Length} nodes in {previous - began:0.0} s, over {nodes.Length - 1} hops and without a coordinator.",
@@ -57,15 +56,15 @@ internal static class CrdtSteps
         await cluster.PartitionAsync("Both sides of a partition change the cart without asking each other.");
         await ShopAsync(cluster.First, "remove", "milk");
         await ShopAsync(cluster.First, "add", "tea");
-        await ShopAsync(cluster.Last, "add", "eggs");
+        await ShopAsync(cluster.Last, "add", "milk");
         string[] apart = [], merged = [];
         await cluster.UntilAsync("each side agrees", async () => (apart = await ShowAsync()).Length <= 2);
         await using (BackgroundLoop.Sampling(StepCluster.SampleInterval * 2, _ => ShowAsync()))
-            await cluster.HealAsync("The replicas merge. The order of the merges does not matter.");
+            await cluster.HealAsync("The replicas merge in any order. The removal had not seen the second add of milk, so that add wins.");
         await cluster.UntilAsync("the replicas converge", async () => (merged = await ShowAsync()).Length == 1);
         cluster.Timeline.Reply(List, "all", "read after the merge", merged[0], highlight: true);
         return Finding.Of(
-            apart is ["tea", "eggs, milk"] && merged[0] is "eggs, tea",
+            apart is ["tea", "milk"] && merged[0] is "milk, tea",
             $"All {cluster.Nodes.Length} replicas merged {{{apart[0]}}} and {{{apart[^1]}}} into {{{merged[0]}}}, from 2 additions and 1 removal.");
 
         async Task ShopAsync(string node, string act, string item, string level = "local")

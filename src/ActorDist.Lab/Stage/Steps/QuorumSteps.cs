@@ -11,13 +11,13 @@ internal static class QuorumSteps
 {
     private const string Requests = "Requests and replies";
 
-    /// <summary>A client cannot see single acknowledgements, so one concurrent write per value of w measures when each arrives.</summary>
+    /// <summary>Times one write for each w, then traces a majority write.</summary>
     public static async Task<Finding> AcknowledgementsAsync(StepCluster cluster)
     {
         const int Farthest = 600;
         var (timeline, replicas, first) = (cluster.Timeline, cluster.Nodes, cluster.First);
         var gap = Farthest / (replicas.Length - 1);
-        timeline.Caption($"{first} sends one write for each w. The times are measured, and the messages are drawn from the link delays.");
+        timeline.Caption($"{first} sends one write for each w to near and far replicas.");
         await cluster.PutAsync(first, $"tour/{cluster.Key}", "warm-up", "all");
         foreach (var (i, node) in replicas.Index().Skip(1))
         {
@@ -25,27 +25,17 @@ internal static class QuorumSteps
             await cluster.Lab.BreakAsync(slow, $"{node} is {i * gap} ms from {first}", cluster.Stop);
         }
 
-        timeline.Pace(0.2);
-        var (began, acknowledged) = (timeline.Now, 0);
-        foreach (var (i, node) in replicas.Index().Skip(1))
-        {
-            var arrival = began + (i * gap / 1000.0);
-            timeline.Add(new Mark(began, MarkKind.Message, first, node, "write", Until: arrival));
-            timeline.Add(new Mark(arrival, MarkKind.Holds, node, Text: "stored"));
-            timeline.Add(new Mark(arrival, MarkKind.Message, node, first, "ack", Until: arrival + arrival - began));
-        }
-
+        var began = timeline.Now;
         var majority = (replicas.Length / 2) + 1;
         var times = await Task.WhenAll(Enumerable.Range(1, replicas.Length).Select(async w =>
         {
             await cluster.PutAsync(first, $"tour/{cluster.Key}-{w}", "value", $"{w}");
-            var (ms, count) = (Math.Round((timeline.Now - began) * 1000), Interlocked.Increment(ref acknowledged));
-            timeline.Holds(first, $"{count} of {replicas.Length} acks", gauge: (double)count / replicas.Length);
+            var ms = Math.Round((timeline.Now - began) * 1000);
             timeline.Bar("Milliseconds until the client's write returned", w == majority ? $"w={w} (majority)" : $"w={w}", ms);
             return ms;
         }));
-        timeline.Pace(1);
-        await cluster.HealAsync("A larger w survives more failures and waits for a slower replica.");
+        await ReplayAsync(cluster, await cluster.TracePutAsync(first, $"tour/{cluster.Key}-traced", "A", "quorum"), majority);
+        await cluster.FreezeAsync("A larger w survives more lost disks. It also waits longer, and fails if fewer than w replicas answer.");
         if (times[majority - 1] >= 2 * Farthest)
             return Finding.Unknown($"The majority write took {times[majority - 1]} ms. It waited for every replica, or the machine is too busy.");
         // Each bound lies halfway between the round trips to two neighbouring replicas.
@@ -63,13 +53,16 @@ internal static class QuorumSteps
         await WriteAsync(cluster, cluster.First, key, "version 2", "1", (await cluster.GetAsync(cluster.First, key)).Context);
         var own = Text(await cluster.GetAsync(cluster.First, key, "quorum"));
         timeline.Reply(Requests, cluster.First, "read, r=quorum", own);
+        timeline.Holds(cluster.First, own, "the client is here");
         await cluster.SpeakerAsync($"Move the client to {cluster.Last}");
         timeline.Caption($"A load balancer sends the same client to {cluster.Last}. Its own write has vanished.");
         var moved = Text(await cluster.GetAsync(cluster.Last, key));
         timeline.Reply(Requests, cluster.Last, "read, r=1", moved, highlight: true);
-        await cluster.HealAsync("Read repair brings the stale replicas up to date.");
+        timeline.Holds(cluster.First, own, "the client wrote here");
+        timeline.Holds(cluster.Last, moved, "the client is here now");
+        await cluster.FreezeAsync($"The client moved to {cluster.Last}, which has not received its write. Read repair fixes that after the heal.");
+        await cluster.UntilHealthyAsync();
         var healed = Text(await cluster.ConvergedAsync(key));
-        timeline.Reply(Requests, cluster.Last, "read after the heal", healed);
         return Finding.Of(
             (own, moved, healed) is ("version 2", "version 1", "version 2"),
             $"The client wrote version 2, read {own} on {cluster.First}, and then read {moved} on {cluster.Last}.");
@@ -77,56 +70,69 @@ internal static class QuorumSteps
 
     public static async Task<Finding> ReorderAsync(StepCluster cluster)
     {
-        var key = $"tour/{cluster.Key}";
+        const string List = "What two observers read";
+        var (timeline, key) = (cluster.Timeline, $"tour/{cluster.Key}");
         await cluster.PartitionAsync("X and Y are written on different sides while messages cannot cross.");
-        var (left, right) = (await FirstSeenAsync(cluster.First, "X"), await FirstSeenAsync(cluster.Last, "Y"));
-        await cluster.HealAsync("Each side now receives the other write, after its own.");
-        var both = await cluster.ConvergedAsync(key);
-        var (here, there) = (Order(cluster.First, left), Order(cluster.Last, right));
-        return Finding.Of(
-            (here, there) is ("X, then Y", "Y, then X"), $"The same 2 writes appeared as {here} on {cluster.First}, but as {there} on {cluster.Last}.");
-
-        async Task<string> FirstSeenAsync(string node, string value)
+        await cluster.PutAsync(cluster.First, key, "X", $"{cluster.Nodes.Length - cluster.Minority.Length}");
+        await cluster.PutAsync(cluster.Last, key, "Y", $"{cluster.Minority.Length}");
+        var first = await cluster.ShowAsync(key);
+        timeline.Reply(List, cluster.First, "first sees", Text(first[0]));
+        timeline.Reply(List, cluster.Last, "first sees", Text(first[^1]));
+        await cluster.HealAsync("Each side receives the other write after its own. All nodes have both, but they disagree on the order.");
+        var orders = await Task.WhenAll(cluster.Nodes.Zip(first, async (node, before) =>
         {
-            await cluster.PutAsync(node, key, value, "1");
-            var seen = "";
-            await cluster.UntilAsync($"{node} shows a value", async () => (seen = Text(await cluster.GetAsync(node, key))).Length > 0);
-            await cluster.ShowAsync(key);
-            cluster.Timeline.Reply($"An observer on {node}", node, "first read", seen);
-            return seen;
-        }
-
-        string Order(string node, string first)
-        {
-            var order = string.Join(", then ", both.Values.Prepend(first).Distinct(StringComparer.Ordinal));
-            cluster.Timeline.Reply($"An observer on {node}", node, "second read", Text(both));
-            cluster.Timeline.Reply($"An observer on {node}", node, "order seen", order, highlight: true);
+            string[] order = [];
+            await cluster.UntilAsync($"{node} has both writes", async () =>
+                (order = [.. before.Values.Union((await cluster.GetAsync(node, key)).Values, StringComparer.Ordinal)]).Length == 2);
+            timeline.Holds(node, string.Join(", then ", order));
             return order;
-        }
+        }));
+        timeline.Reply(List, cluster.First, $"then sees {orders[0][1]}", $"order {string.Concat(orders[0])}", highlight: true);
+        timeline.Reply(List, cluster.Last, $"then sees {orders[^1][1]}", $"order {string.Concat(orders[^1])}", highlight: true);
+        return Finding.Of(
+            first is [{ Values: ["X"] }, .., { Values: ["Y"] }] && orders is [["X", "Y"], .., ["Y", "X"]],
+            $"The same 2 writes appeared as {string.Concat(orders[0])} on {cluster.First}, but as {string.Concat(orders[^1])} on {cluster.Last}.");
     }
 
     public static async Task<Finding> LastWriteWinsAsync(StepCluster cluster)
     {
-        const string Lww = "Last write wins", Siblings = "The same writes with vector clocks";
-        var (timeline, key, other, clock) = (cluster.Timeline, $"lww/{cluster.Key}", $"tour/{cluster.Key}", new WrongClock(cluster.Last, "-1h"));
+        const string Reads = "Reading from all replicas";
+        var (timeline, key, other, clock) = (cluster.Timeline, "", $"tour/{cluster.Key}", new WrongClock(cluster.Last, "-1h"));
         await cluster.Lab.Faults.BeginAsync(clock, cluster.Stop);
         timeline.Caption($"The clock of {cluster.Last} is 1 hour behind, so its later write gets an earlier timestamp.");
-        foreach (var (node, value) in ((string, string)[])[(cluster.First, "draft"), (cluster.Last, "final")])
+        (string Node, string Value)[] writes = [(cluster.First, "draft"), (cluster.Last, "final")];
+        TracedOperation[] traces = [];
+
+        // If anti-entropy brings the draft to the slow node between the writes, that node continues from the draft's timestamp.
+        for (var attempt = 1; attempt <= 5 && traces.Select(StampOf).Distinct(StringComparer.Ordinal).Count() < 2; attempt++)
         {
-            await Task.WhenAll(cluster.PutAsync(node, key, value, "quorum"), cluster.PutAsync(node, other, value, "quorum"));
-            timeline.Holds(node, value, "written here");
-            timeline.Reply(Lww, node, $"write {value}", "acknowledged");
+            key = $"lww/{cluster.Key}-{attempt}";
+            traces = [await cluster.TracePutAsync(cluster.First, key, "draft", "quorum"), await cluster.TracePutAsync(cluster.Last, key, "final", "quorum")];
+        }
+
+        foreach (var ((node, value), trace) in writes.Zip(traces))
+        {
+            await cluster.PutAsync(node, other, value, "quorum");
+            timeline.Holds(node, $"wrote {value}", $"stamped {StampOf(trace)}");
+            timeline.Sequence("Two writes, one after the other (times in UTC)", trace.Rows($"write {value}")
+                .Where(row => row.From is SequenceRow.Client || row.To is SequenceRow.Client || (row.StartsWith("store ")
+                    && row.IsWithin(node, cluster.Nodes[1]) && !row.IsWithin(node)))
+                .DistinctBy(row => (row.From, row.To)));
         }
 
         await cluster.SpeakerAsync("Read it back");
+        var (kept, siblings) = (await cluster.GetAsync(cluster.First, key, "all"), await cluster.GetAsync(cluster.First, other, "all"));
+        foreach (var node in cluster.Nodes[1..^1])
+            timeline.Holds(node, $"keeps {Text(await cluster.GetAsync(node, key))}");
+        timeline.Reply(Reads, "", "last write wins", Text(kept), highlight: true);
+        timeline.Reply(Reads, "", "the same writes with vector clocks", Text(siblings));
+        await cluster.FreezeAsync($"The replicas keep {StampOf(traces[0])} over {StampOf(traces[1])}, so the later write is lost. No client saw an error.");
         await cluster.Lab.Faults.EndAsync(clock, cluster.Stop);
-        var (kept, siblings) = (await cluster.ConvergedAsync(key), await cluster.GetAsync(cluster.First, other, "all"));
-        timeline.Caption("The older value has the higher timestamp. No client saw an error.");
-        timeline.Reply(Lww, "all", "read", Text(kept), highlight: true);
-        timeline.Reply(Siblings, "all", "read", Text(siblings));
         return Finding.Of(
             kept.Values is ["draft"] && siblings.Values is ["draft", "final"],
             $"Of 2 acknowledged writes, last-write-wins kept only \"{Text(kept)}\", while vector clocks kept {siblings.Values.Count} as siblings.");
+
+        static string StampOf(TracedOperation write) => write.Trace.Rows.First(row => row.StartsWith("minted")).Text.Split(' ')[^1].Split('.')[0];
     }
 
     public static async Task<Finding> VectorClocksAsync(StepCluster cluster)
@@ -159,6 +165,20 @@ internal static class QuorumSteps
             timeline.Reply(List, node, $"write {dinner}", clock);
             return clock;
         }
+    }
+
+    /// <summary>A trace is known only after its operation, so its messages are played afterwards.</summary>
+    private static async Task ReplayAsync(StepCluster cluster, TracedOperation write, int w)
+    {
+        var (timeline, began) = (cluster.Timeline, cluster.Timeline.Now);
+        timeline.Caption($"A traced write with w={w}, replayed. The client has its reply before the farthest replica answers.");
+        timeline.Pace(0.2);
+        var marks = write.Packets(began).DistinctBy(mark => (mark.Subject, mark.Target)).Concat(write.Trace.Rows.Where(row => row.Text is "fsync")
+            .Select(row => new Mark(began + (row.SentMs!.Value / 1000), MarkKind.Holds, row.From, Text: "A", Detail: $"on disk after {row.SentMs:0} ms"))).ToList();
+        marks.ForEach(timeline.Add);
+        timeline.Sequence("One write (resends left out)", write.Rows($"write A, w={w}").Where(row => !row.IsWithin(row.From)).DistinctBy(row => (row.From, row.To))
+            .Select(row => row with { Sent = row.SentMs ?? 0, Received = row.ReceivedMs ?? row.SentMs }));
+        await cluster.UntilAsync("the replay ends", () => marks.TrueForAll(mark => (mark.Until ?? mark.At) < timeline.Now));
     }
 
     private static async Task WriteAsync(StepCluster cluster, string node, string key, string value, string w, string? context = null)

@@ -4,6 +4,7 @@ using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Testbed.Requests;
+using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Stage.Steps;
 
@@ -31,7 +32,7 @@ internal static class ShardingSteps
         await cluster.Lab.KillAsync(victim, cluster.Stop);
         var killed = timeline.Now;
         isDead = true;
-        timeline.Caption($"{victim} is killed. Its shards restart on the survivors as requests arrive for them.");
+        timeline.Caption($"{victim} is killed. Its shards restart on the survivors.");
         var probe = 0;
         await cluster.UntilAsync("the survivors host every shard", async () =>
         {
@@ -41,7 +42,7 @@ internal static class ShardingSteps
         var failover = timeline.Now - killed;
 
         await cluster.SpeakerAsync($"Restart {victim}");
-        timeline.Caption($"{victim} restarts and joins. The coordinator moves shards until the load is even.");
+        timeline.Caption($"{victim} restarts and joins. The coordinator moves shards until the load is even. Purple shards have moved.");
         await cluster.Lab.StartAsync(victim, cluster.Stop);
         isDead = false;
         await cluster.UntilAsync("the shards are balanced again", IsBalanced);
@@ -80,14 +81,14 @@ internal static class ShardingSteps
     public static async Task<Finding> RemoveTwoAsync(StepCluster cluster)
     {
         const int Servers = 10, Change = -2, Sends = 3;
-        const string Chart = "Servers in the simulated cloud", Without = "retried with new IDs", With = "retried with one ID";
+        const string Chart = "Servers in the simulated cloud, out of 10", Without = "retried with new IDs", With = "retried with one ID";
         var (timeline, auditor, sent) = (cluster.Timeline, new Auditor(), new HashSet<ScalingRequest>());
         timeline.Caption($"Two scaling groups grow to {Servers} servers each.");
         timeline.Bar(Chart, Without, 0);
         timeline.Bar(Chart, With, 0);
         await Task.WhenAll(ScaleAsync(cluster.First, Without, Servers, "grow-1"), ScaleAsync(cluster.First, With, Servers, "grow-2"));
         await cluster.SpeakerAsync("Remove two, with retries");
-        timeline.Caption("A client that misses the reply retries on other nodes. Each copy has a new ID, so it is a new request.");
+        timeline.Caption("The client ignores each reply, as if it were lost, and retries on other nodes. Each copy has a new ID, so each executes.");
         var (careless, _) = await RemoveAsync(Without, id: null);
         await cluster.SpeakerAsync("Repeat with a request ID");
         timeline.Caption("Now every copy has the same ID. All reach one owner, which executes the request once.");
@@ -102,37 +103,52 @@ internal static class ShardingSteps
             var (left, answering) = (Servers, new SortedSet<string>(StringComparer.Ordinal));
             foreach (var (i, node) in cluster.Nodes[..Sends].Index())
             {
-                var (copy, began) = (id ?? $"{i + 1}", timeline.Now);
-                (left, var owner) = await ScaleAsync(node, bar, Change, copy);
-                answering.Add(owner);
-                if (!string.Equals(node, owner, StringComparison.Ordinal))
-                    timeline.Add(new Mark(began, MarkKind.Message, node, owner, $"ID {copy}", Until: timeline.Now));
-                foreach (var each in cluster.Nodes)
-                    timeline.Holds(each, string.Equals(each, owner, StringComparison.Ordinal) ? $"owns ID {copy}" : "");
-                timeline.Reply("Requests", node, $"remove two, ID {copy}", $"owner {owner}: {left} left", highlight: left < Servers + Change);
+                var copy = id ?? $"{i + 1}";
+                (left, var trace) = await ScaleAsync(node, bar, Change, copy);
+                var owns = trace.Trace.Rows.LastOrDefault(row => row.StartsWith("owns ")) ?? throw new ClusterException($"The trace of ID {copy} has no owner.");
+                answering.Add(owns.From);
+                foreach (var (j, each) in cluster.Nodes.Index())
+                {
+                    var isOwner = string.Equals(each, owns.From, StringComparison.Ordinal);
+                    timeline.Holds(each, isOwner ? $"owner of ID {copy}" : "", j <= i ? $"client sent copy {j + 1}" : null);
+                }
+
+                var action = owns.Text.EndsWith("knows the answer", StringComparison.Ordinal) ? "already done" : "executes";
+                timeline.Sequence($"Remove two, {bar} (main steps of the trace)", [
+                    .. trace.Rows($"remove two, ID {copy}").Where(row => row.From is SequenceRow.Client),
+                    .. trace.Trace.Rows.Where(row => row.StartsWith("submit ") && !row.IsWithin(SequenceRow.Client, node))
+                        .Select(row => row with { Text = $"to the owner of {copy}" }),
+                    owns with { Text = $"{action}: {left} servers" },
+                    .. trace.Trace.Rows.Where(row => row.To is SequenceRow.Client)
+                        .Select(row => i < Sends - 1 ? row with { Received = null, Problem = "treated as lost" } : row),
+                ]);
             }
 
             return (Servers - left, Names.Of(answering));
         }
 
-        async Task<(int Servers, string Owner)> ScaleAsync(string node, string bar, int change, string id)
+        async Task<(int Servers, TracedOperation Trace)> ScaleAsync(string node, string bar, int change, string id)
         {
             var request = new ScalingRequest($"{cluster.Key}-{id}", $"talk/{(bar is With ? "one-id" : "new-ids")}-{cluster.Lab.Seed}", change);
             var client = cluster.Lab.Node(node).Client;
-            var flow = new RequestFlow([client], Stopwatch.StartNew()) { Auditor = sent.Add(request) ? auditor : null };
-            await flow.SendAsync(request, cluster.Stop);
-            if (!flow.Acknowledged.TryGetValue(request.RequestId, out var answer))
-                throw new ClusterException($"{node} did not acknowledge request {request.RequestId}.");
+            TracedOperation trace = null!;
+            await (sent.Add(request) ? auditor.SendAsync(request, SendAsync, () => client, cluster.Stop) : SendAsync());
             var servers = 0;
             if (await client.GroupAsync(request.GroupId, cluster.Stop) is not { } group)
-                return (servers, answer.By);
+                return (servers, trace);
             await cluster.UntilAsync($"{request.GroupId} has {group.State.DesiredCapacity} servers", async () =>
             {
                 var ledger = await cluster.Lab.Cloud.Client.LedgerAsync(group.Key, cluster.Stop);
                 timeline.Bar(Chart, bar, servers = ledger.Sum(entry => entry.Action switch { "created" => 1, "deleted" => -1, _ => 0 }));
                 return servers == group.State.DesiredCapacity;
             });
-            return (servers, answer.By);
+            return (servers, trace);
+
+            async Task<OperationOutcome> SendAsync()
+            {
+                trace = await cluster.TraceAsync(node, $"autoscale submit -i {request.RequestId} -g {request.GroupId} -c {change}");
+                return OperationOutcome.Ok;
+            }
         }
     }
 

@@ -60,6 +60,26 @@ internal sealed class StepCluster(ClusterHome home, Act act, int seed, Cancellat
         await UntilHealthyAsync();
     }
 
+    /// <summary>Ends the recording while the fault is still in the picture, then heals the links.</summary>
+    public async Task FreezeAsync(string caption)
+    {
+        Timeline.Caption(caption);
+        Timeline.Add(new Mark(Timeline.Now, MarkKind.End, ""));
+        Lab.Run.Phase("healing");
+        await Lab.HealAsync(stop);
+    }
+
+    /// <summary>Runs a pbm command with <c>--trace</c>.</summary>
+    /// <exception cref="ClusterException">It did not succeed.</exception>
+    public async Task<TracedOperation> TraceAsync(string node, string command)
+    {
+        var traced = await TracedOperation.RunAsync(home.Node(node).Spec.Http, command, stop);
+        return traced.Succeeded ? traced : throw new ClusterException($"'{command}' failed on {node}: {traced.Reply}");
+    }
+
+    public Task<TracedOperation> TracePutAsync(string node, string key, string value, string w) =>
+        TraceAsync(node, $"quorum put -k {key} -v {value} -w {w} -n {Nodes.Length} --strict -t 8s");
+
     public Task UntilHealthyAsync() => ClusterControl.WaitUntilUpAsync(home.Nodes, new Progress<string>(), stop);
 
     /// <summary>Writes to the quorum store. Only a write that was certainly not done is sent again.</summary>

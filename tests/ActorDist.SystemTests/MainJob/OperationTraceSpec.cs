@@ -1,0 +1,38 @@
+using ActorDist.Lab.Runs;
+using Xunit;
+
+namespace ActorDist.SystemTests.MainJob;
+
+/// <summary><c>--trace</c> on real nodes.</summary>
+[Collection(nameof(ThreeNodes))]
+public sealed class OperationTraceSpec(ThreeNodes cluster) : ClusterTest(cluster)
+{
+    [Theory]
+    [InlineData("autoscale submit -i traced -g traced/web -c 2", "submit traced|owns shard|request claimed|group size 2|request executed")]
+    [InlineData("register put -k traced -v blue", "prepare|promise|\"blue\"|accepted")]
+    [InlineData("quorum put -k traced/cart -v milk", "mint \"milk\"|fsync|store \"milk\" {n1:1}|stored")]
+    [InlineData("crdt add -k traced -t aw-set -e milk -w majority", "write|apply {n1:1}|ack")]
+    [InlineData("crdt inc -k traced-op -t op-counter -w majority", "apply|operation n1:1|have {n1:1}")]
+    public async Task A_write_is_synced_on_a_majority_before_its_reply(string command, string expected)
+    {
+        var traced = await TracedOperation.RunAsync(Cluster.Node("n1").Spec.Http, command, Cancellation);
+
+        var (rows, shown) = (traced.Trace.Rows, $"{traced.Reply}\n{string.Join('\n', traced.Trace.Rows)}");
+        Assert.True(traced.Succeeded, shown);
+        var rest = rows.AsEnumerable();
+        foreach (var text in expected.Split('|'))
+            Assert.True((rest = rest.SkipWhile(row => !row.Text.Contains(text, StringComparison.Ordinal))).Any(), $"'{text}' is missing or too early: {shown}");
+        var reply = Assert.Single(rows, row => row.To is SequenceRow.Client);
+        Assert.True(rows.Where(row => row.Text is "fsync" && row.Sent < reply.Sent).DistinctBy(row => row.From, StringComparer.Ordinal).Skip(1).Any(), shown);
+        Assert.All(rows, row => Assert.True(row.IsWithin("client", "n1", "n2", "n3") && !(row.Received <= row.Sent), shown));
+    }
+
+    [Theory]
+    [InlineData("log level -l info")]
+    [InlineData("quorum repair")]
+    public async Task The_route_runs_no_other_command(string command)
+    {
+        var refused = await Assert.ThrowsAsync<HttpRequestException>(() => TracedOperation.RunAsync(Cluster.Node("n1").Spec.Http, command, Cancellation));
+        Assert.Equal(System.Net.HttpStatusCode.BadRequest, refused.StatusCode);
+    }
+}
