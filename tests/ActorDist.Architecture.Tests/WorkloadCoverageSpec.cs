@@ -35,6 +35,7 @@ public sealed class WorkloadCoverageSpec
     /// <summary>A trailing asterisk matches the rest of a path.</summary>
     private static readonly Dictionary<string, string[]> Reasons = new(StringComparer.Ordinal)
     {
+        ["They teach: one runs commands that workloads cover, and the other stores nothing."] = ["POST /v1/traces", "GET /v1/playground"],
         ["The simulator's operator and its health check use them."] = ["GET,POST /v1/replicas", "GET /v1/doctor"],
         ["SimulatedWalkSpec compares it with real writes under faults."] = ["GET /v1/health"],
         ["The simulator's operator calls the same service inside the node."] = ["GET,PUT /v1/backups/{name}"],

@@ -99,7 +99,7 @@ public sealed class DurableDataStore : UntypedActor
             var changed = new DurableKeyChanged(store.Key, store.Data.Data, IsLoaded: false);
             _keys.Note(changed);
             if (_traces.Active is { } traces && !changed.IsDeleted && traces.Describers.TryGetValue("crdt", out var describe))
-                traces.Note(SystemTraces.CrdtSubject(store.Key), $"apply {describe(store.Key, changed.Data)}".TrimEnd());
+                traces.Note(SystemTraces.CrdtSubject(store.Key), $"save {describe(store.Key, changed.Data)}".TrimEnd());
             Commit(store, _writer.Write(store.Key, store.Data));
             Context.System.EventStream.Publish(changed);
         }

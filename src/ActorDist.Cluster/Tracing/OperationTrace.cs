@@ -2,30 +2,6 @@ using ActorDist.Cluster.Commands;
 
 namespace ActorDist.Cluster.Tracing;
 
-/// <summary>A message, or a local action if <paramref name="To"/> is null. <c>sequence.js</c> draws these.</summary>
-/// <param name="From">A node, or the client.</param>
-/// <param name="To">The receiver.</param>
-/// <param name="Text">The message or action.</param>
-/// <param name="Sent">Its Lamport time, counted from the start of the trace.</param>
-internal sealed record TraceRow(string From, string? To, string Text, int Sent)
-{
-    public const string NotReceived = "not received", NoAnswer = "no answer", NoRecord = "arrival unknown";
-
-    /// <summary>The Lamport time of its arrival. Null if none was recorded.</summary>
-    public int? Received { get; init; }
-
-    /// <summary>Milliseconds since the request, by the sender's wall clock. Null if only the receiver recorded it.</summary>
-    public double? SentMs { get; init; }
-
-    /// <summary>The same by the receiver's wall clock.</summary>
-    public double? ReceivedMs { get; init; }
-
-    /// <summary>What went wrong with it, or null.</summary>
-    public string? Problem { get; init; }
-
-    public string Key { get; init; } = "";
-}
-
 /// <summary>The path of one operation, in the order of Lamport times.</summary>
 /// <param name="Entry">The node that the client asked.</param>
 /// <param name="Rows">The messages and local actions.</param>
@@ -48,4 +24,28 @@ internal sealed record OperationTrace(string Entry, IReadOnlyList<TraceRow> Rows
 
         static string PathOf(TraceRow row) => row.To is null ? row.From : $"{row.From} -> {row.To}";
     }
+}
+
+/// <summary>A message, or a local action if <paramref name="To"/> is null. <c>sequence.js</c> draws these.</summary>
+/// <param name="From">A node, or the client.</param>
+/// <param name="To">The receiver.</param>
+/// <param name="Text">The message or action.</param>
+/// <param name="Sent">Its Lamport time, counted from the start of the trace.</param>
+internal sealed record TraceRow(string From, string? To, string Text, int Sent)
+{
+    public const string NotReceived = "not received", NoAnswer = "no answer", NoRecord = "arrival unknown";
+
+    /// <summary>The Lamport time of its arrival. Null if none was recorded.</summary>
+    public int? Received { get; init; }
+
+    /// <summary>Milliseconds since the request, by the sender's wall clock. Null if only the receiver recorded it.</summary>
+    public double? SentMs { get; init; }
+
+    /// <summary>The same by the receiver's wall clock.</summary>
+    public double? ReceivedMs { get; init; }
+
+    /// <summary>What went wrong with it, or null.</summary>
+    public string? Problem { get; init; }
+
+    public string Key { get; init; } = "";
 }

@@ -156,7 +156,7 @@ internal sealed class TraceAssembler
                 : each.IsClients || (isCovered(each) && (message.Text is not TraceRecorder.Fsync || waiting.Remove(place) || !shared.Contains(place)));
             if (!isOwn && each.Exchange.Length > 0)
                 shared.Add(place);
-            else if (isOwn && message.Type is "prepare" or "accept" or "mint" or "store" or "apply")
+            else if (isOwn && message.Type is "prepare" or "accept" or "mint" or "store" or "apply" or "save")
                 waiting.Add(place);
             if (isOwn)
                 yield return each;

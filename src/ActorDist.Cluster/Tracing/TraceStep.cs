@@ -1,5 +1,19 @@
 namespace ActorDist.Cluster.Tracing;
 
+/// <summary>One node's record of a send, a receive or a local action.</summary>
+/// <param name="Kind">Which of them.</param>
+/// <param name="Message">The message, or the text of a note.</param>
+/// <param name="Peer">The other node's name or Akka address. Empty if Cluster.Sharding chooses it.</param>
+/// <param name="Lamport">The time of the node's event log.</param>
+/// <param name="SenderLamport">The sender's time that arrived with the message, or 0.</param>
+/// <param name="Ticks">The node's wall clock.</param>
+internal sealed record TraceStep(StepKind Kind, TracedMessage Message, string Peer, ulong Lamport, ulong SenderLamport, long Ticks)
+{
+    /// <summary>Replaces the Akka addresses in one node's steps by node names. The address of a local actor has no host.</summary>
+    public static TraceStep[] WithNames(string node, TraceStep[] steps, IReadOnlyDictionary<string, string> names) => Array.ConvertAll(steps, step =>
+        step with { Peer = step.Peer.StartsWith("akka://", StringComparison.Ordinal) ? node : names.GetValueOrDefault(step.Peer, step.Peer) });
+}
+
 /// <summary>The numbers cross nodes.</summary>
 internal enum StepKind
 {
@@ -16,18 +30,4 @@ internal enum StepKind
 internal sealed record TracedMessage(string Subject, string Exchange, string Text, bool ExpectsReply = false)
 {
     public string Type => Text.Split(' ')[0];
-}
-
-/// <summary>One node's record of a send, a receive or a local action.</summary>
-/// <param name="Kind">Which of them.</param>
-/// <param name="Message">The message, or the text of a note.</param>
-/// <param name="Peer">The other node's name or Akka address. Empty if Cluster.Sharding chooses it.</param>
-/// <param name="Lamport">The time of the node's event log.</param>
-/// <param name="SenderLamport">The sender's time that arrived with the message, or 0.</param>
-/// <param name="Ticks">The node's wall clock.</param>
-internal sealed record TraceStep(StepKind Kind, TracedMessage Message, string Peer, ulong Lamport, ulong SenderLamport, long Ticks)
-{
-    /// <summary>Replaces the Akka addresses in one node's steps by node names. The address of a local actor has no host.</summary>
-    public static TraceStep[] WithNames(string node, TraceStep[] steps, IReadOnlyDictionary<string, string> names) => Array.ConvertAll(steps, step =>
-        step with { Peer = step.Peer.StartsWith("akka://", StringComparison.Ordinal) ? node : names.GetValueOrDefault(step.Peer, step.Peer) });
 }

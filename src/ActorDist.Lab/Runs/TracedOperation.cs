@@ -2,20 +2,6 @@ using ActorDist.Testbed.Clients;
 
 namespace ActorDist.Lab.Runs;
 
-/// <summary>A row of a sequence diagram, as <c>sequence.js</c> reads it. Without <c>To</c> it is a local action.</summary>
-internal sealed record SequenceRow(string From, string Text, double Sent, string? To = null, double? Received = null, string? Problem = null)
-{
-    public const string Client = "client";
-
-    public double? SentMs { get; init; }
-
-    public double? ReceivedMs { get; init; }
-
-    public bool StartsWith(string words) => Text.StartsWith(words, StringComparison.Ordinal);
-
-    public bool IsWithin(params string[] lanes) => lanes.Contains(From, StringComparer.Ordinal) && lanes.Contains(To ?? From, StringComparer.Ordinal);
-}
-
 /// <summary>A pbm command that a node ran with <c>--trace</c>.</summary>
 internal sealed record TracedOperation(bool Succeeded, string Reply, TracedOperation.Path Trace)
 {
@@ -36,4 +22,18 @@ internal sealed record TracedOperation(bool Succeeded, string Reply, TracedOpera
         new Mark(began + (row.SentMs!.Value / 1000), MarkKind.Message, row.From, row.To, row.Text.Split(' ')[0], Until: began + (row.ReceivedMs / 1000)));
 
     public sealed record Path(IReadOnlyList<SequenceRow> Rows, IReadOnlyList<string> Gaps);
+}
+
+/// <summary>A row of a sequence diagram, as <c>sequence.js</c> reads it. Without <c>To</c> it is a local action.</summary>
+internal sealed record SequenceRow(string From, string Text, double Sent, string? To = null, double? Received = null, string? Problem = null)
+{
+    public const string Client = "client";
+
+    public double? SentMs { get; init; }
+
+    public double? ReceivedMs { get; init; }
+
+    public bool StartsWith(string words) => Text.StartsWith(words, StringComparison.Ordinal);
+
+    public bool IsWithin(params string[] lanes) => lanes.Contains(From, StringComparer.Ordinal) && lanes.Contains(To ?? From, StringComparer.Ordinal);
 }

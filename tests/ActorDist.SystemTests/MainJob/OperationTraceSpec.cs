@@ -11,7 +11,7 @@ public sealed class OperationTraceSpec(ThreeNodes cluster) : ClusterTest(cluster
     [InlineData("autoscale submit -i traced -g traced/web -c 2", "submit traced|owns shard|request claimed|group size 2|request executed")]
     [InlineData("register put -k traced -v blue", "prepare|promise|\"blue\"|accepted")]
     [InlineData("quorum put -k traced/cart -v milk", "mint \"milk\"|fsync|store \"milk\" {n1:1}|stored")]
-    [InlineData("crdt add -k traced -t aw-set -e milk -w majority", "write|apply {n1:1}|ack")]
+    [InlineData("crdt add -k traced -t aw-set -e milk -w majority", "write|fsync|ack")]
     [InlineData("crdt inc -k traced-op -t op-counter -w majority", "apply|operation n1:1|have {n1:1}")]
     public async Task A_write_is_synced_on_a_majority_before_its_reply(string command, string expected)
     {

@@ -44,7 +44,7 @@ internal sealed class ClusterTrace(ActorSystem system, TraceRecorder recorder) :
             steps[Entry] = TraceStep.WithNames(Entry, recorder.Read(_id)!, _names);
             var rows = new TraceAssembler(steps).Operation(subjects);
             var isInFlight = rows.Exists(row => row.Problem is not null && steps.ContainsKey(row.To!));
-            var awaitsGossip = rows.Exists(row => row.Text.StartsWith("apply", StringComparison.Ordinal))
+            var awaitsGossip = rows.Exists(row => row.Text.Split(' ')[0] is "apply" or "save")
                 && steps.Keys.Except(rows.Where(row => row.Text is TraceRecorder.Fsync).Select(row => row.From), StringComparer.Ordinal).Any();
             if ((!isInFlight && !awaitsGossip && rows.Count == before) || Stopwatch.GetElapsedTime(began) > Timeout)
                 return new OperationTrace(Entry, rows, [.. GapsIn(steps)]);

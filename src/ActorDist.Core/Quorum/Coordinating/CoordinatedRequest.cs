@@ -87,7 +87,7 @@ internal abstract class CoordinatedRequest(
             if (target.IsWaiting && now >= target.ReplacedAt && !target.IsReplaced)
                 Replace(target);
             if (target.IsWaiting && now >= target.ResendAt)
-                Send(target, MessageTo(target));
+                Send(target, MessageTo(target), isResend: !target.IsAskedAgain);
         }
     }
 
@@ -124,7 +124,7 @@ internal abstract class CoordinatedRequest(
         Send(fallback, MessageTo(fallback));
     }
 
-    protected void Send(Target target, QuorumProtocol.Message message)
+    protected void Send(Target target, QuorumProtocol.Message message, bool isResend = false)
     {
         var now = port.Now.Elapsed;
         if (target.ResendAfter == 0)
@@ -138,9 +138,11 @@ internal abstract class CoordinatedRequest(
             target.ResendAfter = Math.Min(2 * target.ResendAfter, options.MaxResendAfter);
         }
 
-        // A message to this node's own replica cannot be lost. Resends would only pile up behind a slow disk.
-        target.ResendAt = target.Replica.Id == options.Self ? long.MaxValue : now + target.ResendAfter;
-        port.Send(target.Replica.Id, message);
+        target.ResendAt = now + target.ResendAfter;
+
+        // A message to this node's own replica cannot be lost. Its copies would only pile up behind a slow disk.
+        if (!isResend || target.Replica.Id != options.Self)
+            port.Send(target.Replica.Id, message);
     }
 
     /// <summary>Asks a replica again after a while, although it has answered.</summary>
