@@ -14,7 +14,7 @@ internal static class MessageSampler
     private const int MaxDiagrams = 12, Exchanges = 4;
     private const string Id = "report";
     private static readonly TimeSpan Window = TimeSpan.FromSeconds(1);
-    private static readonly string[] Subjects = ["*"];
+    private static readonly string[] Subjects = ["*register/", "*quorum/", "*crdt/", "*request", "*autoscale-group/", "*lock/"];
 
     /// <summary>Runs until the simulation ends.</summary>
     public static async Task RunAsync(IReadOnlyList<SimulatedNode> nodes, RunRecorder run)

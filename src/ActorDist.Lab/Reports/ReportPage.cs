@@ -119,7 +119,7 @@ internal static partial class ReportPage
     internal static string InSeconds(string sentence) => Nanoseconds().Replace(sentence, time =>
         string.Create(CultureInfo.InvariantCulture, $"{long.Parse(time.ValueSpan, CultureInfo.InvariantCulture) / 1e9:0.000} s"));
 
-    [GeneratedRegex(@"(?<=\b(called|returned|there) at )\d+|(?<=\bfirst )\d+(?= before )", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"(?<=\b(called|returned|there) at )\d+(?!\.?\d)|(?<=\bfirst )\d+(?= before )", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
     private static partial Regex Nanoseconds();
 
     private static string T(string text) => Svg.Text(text);

@@ -17,6 +17,6 @@ if (embedded.steps) {
   const diagrams = recording.all('sequence').filter(mark => !mark.value);
   const opened = diagrams.find(mark => mark.rows?.some(row => row.problem)) ?? diagrams[0];
   render(find('#messages'), [opened && h('h2', {}, 'Messages'), ...diagrams.map(mark => h('details', { open: mark === opened },
-    h('summary', {}, [`${recording.clock(mark.at)}: ${mark.subject}`, ...recording.faultsAt(mark.at).map(fault => fault.what)].join('. Fault: ')),
+    h('summary', {}, [`${recording.clock(mark.at)}: ${mark.subject}`, ...new Set(recording.faultsAt(mark.at).map(fault => fault.what))].join('. Fault: ')),
     h('section', { class: 'tall', tabindex: 0 }, mark.detail, drawSequence(mark.rows ?? [], 1000, recording.nodes))))]);
 }

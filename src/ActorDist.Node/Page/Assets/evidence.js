@@ -28,9 +28,12 @@ export function drawEvidence(recording, time) {
         : marks[0].kind === 'bar' ? barChart(marks, time) : marks[0].kind === 'sequence' ? sequenceChart(marks, time)
           : marks[0].kind === 'models' ? figure(marks[0].subject, [], ...drawModels()) : replyList(recording, marks, time)));
   const hasBands = recording.all('point').length + recording.all('operation').length > 0;
-  const legend = recording.faults.filter(fault => hasBands && fault.from <= time).map((fault, i) => `(${i + 1}) ${fault.what}`).join('  ');
+  const legend = hasBands && labelledFaults(recording, time).map((fault, i) => `(${i + 1}) ${fault.what}`).join(', ');
   return [legend && h('p', { class: 'band-legend' }, legend), ...panels];
 }
+
+/** A simulation can have a hundred faults, so only the latest are labelled. @param {Recording} recording @param {number} time */
+const labelledFaults = (recording, time) => recording.faults.filter(fault => fault.from <= time).slice(-4);
 
 /** The newest diagram. Marks with the same title continue one another. @param {Mark[]} marks @param {number} time */
 function sequenceChart(marks, time) {
@@ -51,12 +54,12 @@ const chartX = (recording, time) => Math.round(chartLeft + recording.fraction(ti
 
 /** A time chart with the faults as bands. @param {Recording} recording @param {number} time @param {number} height @param {Child[]} content */
 function timeChart(recording, time, height, content) {
-  const bands = recording.faults.filter(fault => fault.from <= time).map(({ what, from, to }, i) => h('g', {},
+  const bands = recording.faults.filter(fault => fault.from <= time).map(({ what, from, to }) =>
     h('path', { class: 'band', d: `M${chartX(recording, from)} 0H${chartX(recording, Math.min(to, time))}V${height}H${chartX(recording, from)}z` },
-      h('title', {}, what)),
-    h('text', { class: 'band-number', x: chartX(recording, from), y: -3 }, String(i + 1))));
+      h('title', {}, what)));
+  const numbers = labelledFaults(recording, time).map(({ from }, i) => h('text', { class: 'band-number', x: chartX(recording, from), y: -3 }, String(i + 1)));
   return h('svg', { viewBox: `0 -16 ${chartWidth} ${height + 32}`, 'aria-hidden': 'true' },
-    h('g', {}, bands), h('path', { class: 'cursor', d: `M${chartX(recording, time)} 0V${height}` }), content,
+    h('g', {}, bands, numbers), h('path', { class: 'cursor', d: `M${chartX(recording, time)} 0V${height}` }), content,
     [0, 0.5, 1].map(part => recording.start + part * (recording.end - recording.start))
       .map(at => h('text', { x: chartX(recording, at) + 12, y: height + 15 }, recording.clock(at))));
 }
