@@ -31,8 +31,10 @@ internal static class BenchRepairCommand
             }
 
             Console.WriteLine($"{machine}; shared by clients and members");
-            var table = new MarkdownTable("missed", "s from restart to complete", "puts/s meanwhile", "puts/s afterwards", "ratio");
-            table.Add($"{result.Missed}", $"{result.Seconds:0.0}", $"{result.RateDuring:0}", $"{result.RateAfter:0}", $"{result.RateDuring / result.RateAfter:0.00}");
+            var table = new MarkdownTable("missed", "s from restart to complete", "puts/s meanwhile", "puts/s afterwards", "ratio", "idle % of a core");
+            table.Add(
+                $"{result.Missed}", $"{result.Seconds:0.0}", $"{result.RateDuring:0}", $"{result.RateAfter:0}", $"{result.RateDuring / result.RateAfter:0.00}",
+                $"{result.IdlePercent:0.00}");
             table.Print();
             return CommandAction.Done;
         });

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using ActorDist.Bench.Curves;
 using ActorDist.Bench.Registers.Loads;
 using ActorDist.Bench.Registers.Nodes;
@@ -59,7 +60,9 @@ internal sealed class RepairRun(int missed, int bytes, BenchTimeline timeline)
             },
             BusyKeys,
             cancellation);
-        return new Result(missed, seconds, during.Average(), after.Average());
+        progress.Report("measuring idle replicas");
+        var idle = await Task.WhenAll(system.Members.Select(member => IdleShareAsync(member.Pid, cancellation)));
+        return new Result(missed, seconds, during.Average(), after.Average(), 100 * idle.Max());
 
         async Task<double> WaitForRepairAsync() => await Polling.UntilAsync(
             async token => (await RepairReport.ReadAsync(system.HttpOf(system.Members[0]), token)).GetValueOrDefault(away.Name), Timeout, Window, cancellation)
@@ -78,6 +81,21 @@ internal sealed class RepairRun(int missed, int bytes, BenchTimeline timeline)
         }
     }
 
+    /// <summary>The share of a core that a node's register engine and replica streams use. Comparing replicas is part of that.</summary>
+    private static async Task<double> IdleShareAsync(int pid, CancellationToken cancellation)
+    {
+        await Task.Delay(Window, cancellation);
+        var threads = Directory.GetDirectories($"/proc/{pid}/task")
+            .Where(thread => File.ReadAllText($"{thread}/comm").Trim() is "registers" or "replica-stream").ToList();
+        if (threads is [])
+            throw new ClusterException($"Process {pid} has no register threads to measure.");
+        var (before, clock) = (Nanoseconds(), Stopwatch.StartNew());
+        await Task.Delay(10 * Window, cancellation);
+        return (Nanoseconds() - before) / clock.Elapsed.TotalNanoseconds;
+
+        long Nanoseconds() => threads.Sum(thread => long.Parse(File.ReadAllText($"{thread}/schedstat").Split(' ')[0], CultureInfo.InvariantCulture));
+    }
+
     /// <summary><paramref name="Seconds"/> includes the node's start. The rates are puts per second, over equally long times.</summary>
-    public sealed record Result(int Missed, double Seconds, double RateDuring, double RateAfter);
+    public sealed record Result(int Missed, double Seconds, double RateDuring, double RateAfter, double IdlePercent);
 }
