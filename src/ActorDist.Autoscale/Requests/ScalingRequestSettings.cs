@@ -20,7 +20,7 @@ public sealed record ScalingRequestSettings(
     /// <summary>How long a request is kept at least. Zero keeps it for ever.</summary>
     public TimeSpan Retention { get; init; }
 
-    /// <summary>Whether a request takes one register. If false, its effect goes into a second one, which be13fe2 can read.</summary>
+    /// <summary>Whether a request takes one register. If false, its effect goes into a second one, which 0.1.635 can read.</summary>
     public bool SingleRecord { get; init; }
 
     /// <summary>Reads the settings.</summary>
