@@ -90,7 +90,8 @@ fi
 
 results=$PWD/artifacts/test-results/$(date +%Y%m%d-%H%M%S)-${tier:-selected}-$$
 mkdir -p "$results"
-ln -sfn "${results##*/}" artifacts/test-results/latest
+# On Windows, ln would copy the empty folder.
+[[ ${OS:-} == Windows_NT ]] || ln -sfn "${results##*/}" artifacts/test-results/latest
 export ACTORDIST_TEST_RESULTS=$results
 
 selection=()

@@ -13,12 +13,8 @@ public sealed class EndpointsFile(string directory)
     private readonly string _path = Path.Combine(directory, "endpoints.json");
 
     /// <summary>Writes the file in one step, so that nobody reads half of it.</summary>
-    public void Write(Endpoints endpoints)
-    {
-        var temporary = _path + ".new";
-        File.WriteAllText(temporary, JsonSerializer.Serialize(endpoints, EndpointsJson.Default.Endpoints));
-        File.Move(temporary, _path, overwrite: true);
-    }
+    public void Write(Endpoints endpoints) =>
+        Testbed.Processes.AtomicFile.WriteAllText(_path, JsonSerializer.Serialize(endpoints, EndpointsJson.Default.Endpoints));
 
     /// <summary>The endpoints, or null if the node has not written them.</summary>
     internal Endpoints? Read() =>

@@ -42,7 +42,10 @@ internal sealed class NodePorts(NodeSettings settings)
                 using var probe = new Socket(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
                 if (endPoint.Address.Equals(IPAddress.IPv6Any))
                     probe.DualMode = true;
-                probe.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.ReuseAddress, optionValue: true);
+
+                // On Windows, this option would let the probe bind a port that is in use.
+                if (!OperatingSystem.IsWindows())
+                    probe.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.ReuseAddress, optionValue: true);
                 probe.Bind(endPoint);
                 probe.Listen();
             }

@@ -21,6 +21,8 @@ internal sealed record NodeStartup(
     /// <summary>Reads and validates every setting without changing anything. Its errors satisfy <see cref="IsRefusal"/>.</summary>
     public static async Task<NodeStartup> ReadAsync(NodeOptions options, CancellationToken cancellation)
     {
+        if (PlatformCheck.Obstacle() is { } obstacle)
+            throw new SettingException(obstacle);
         var settings = NodeProcess.Read(options);
         var config = settings.Config;
         var storage = NodeStorageOptions.FromConfig(config.GetConfig("actordist.storage"));

@@ -8,6 +8,18 @@ internal static class AtomicFile
     {
         var draft = $"{path}.{Environment.ProcessId}.new";
         File.WriteAllText(draft, text);
-        File.Move(draft, path, overwrite: true);
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                File.Move(draft, path, overwrite: true);
+                return;
+            }
+            catch (Exception e) when (e is IOException or UnauthorizedAccessException && OperatingSystem.IsWindows() && attempt < 100)
+            {
+                // Windows cannot replace a file while a reader has it open.
+                Thread.Sleep(20);
+            }
+        }
     }
 }

@@ -74,7 +74,8 @@ internal sealed class NodeProcess : OwnedProcess
             throw new ClusterException($"{Name} is paused and cannot leave; resume it first, or kill it.");
         }
 
-        process.Send(Signal.Terminate);
+        if (!process.Send(Signal.Terminate) && process.IsAlive)
+            throw new ClusterException($"{Name} was started from another console, so Ctrl+Break cannot reach it. Run: pbm cluster leave -a {Name}");
         await ExpectAsync(() => !process.IsAlive, "did not exit after SIGTERM; see its log, or kill it", timeout, cancellation);
     }
 

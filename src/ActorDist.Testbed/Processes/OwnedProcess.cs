@@ -53,10 +53,10 @@ internal abstract class OwnedProcess(string folder, string name)
             return true;
         }
 
-        process.Send(Signal.Terminate);
+        var isAsked = process.Send(Signal.Terminate);
         // A paused process sees its SIGTERM only when it goes on.
         process.Send(Signal.Continue);
-        if (await process.WaitEndedAsync(timeout, cancellation))
+        if (isAsked ? await process.WaitEndedAsync(timeout, cancellation) : !process.IsAlive)
         {
             return true;
         }

@@ -48,6 +48,7 @@ public sealed partial class FaultSwitch(
     /// <summary>Has its process killed or paused, a moment later.</summary>
     public void Break(ProcessFault fault)
     {
+        OwnProcess.Check(fault);
         events.Record(EventKind.FaultMade, Node, detail: $"{fault}");
         Broken(fault);
         process.Begin(fault);

@@ -12,8 +12,16 @@ public sealed class OwnProcess
     private const string Delay = "0.1";
 
     /// <summary>Begins it; returns before it happens.</summary>
+    /// <exception cref="FaultRefusedException">A pause on Windows.</exception>
     public void Begin(ProcessFault fault)
     {
+        Check(fault);
+        if (OperatingSystem.IsWindows())
+        {
+            _ = Task.Delay(100).ContinueWith(_ => Process.GetCurrentProcess().Kill(), TaskScheduler.Default);
+            return;
+        }
+
         var pid = Environment.ProcessId.ToString(CultureInfo.InvariantCulture);
         using var shell = Process.Start(new ProcessStartInfo("/bin/sh")
         {
@@ -28,5 +36,11 @@ public sealed class OwnProcess
                 fault is ProcessFault.Pause pause ? pause.Time.TotalSeconds.ToString("0.###", CultureInfo.InvariantCulture) : "",
             },
         });
+    }
+
+    internal static void Check(ProcessFault fault)
+    {
+        if (fault is ProcessFault.Pause && OperatingSystem.IsWindows())
+            throw new FaultRefusedException("a node cannot pause itself on Windows. Use 'cluster.ps1 pause NAME' and 'cluster.ps1 resume NAME'");
     }
 }

@@ -18,6 +18,7 @@ internal static class HelloProbe
         using var socket = new Socket(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         try
         {
+            Refusals.ReportAtOnce(socket);
             await socket.ConnectAsync(endPoint, bound.Token);
             // A free port may be given to this very connection as its own, which then reaches itself.
             if (Equals(socket.LocalEndPoint, socket.RemoteEndPoint))
