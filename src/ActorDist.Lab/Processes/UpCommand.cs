@@ -24,6 +24,10 @@ internal static class UpCommand
             DefaultValueFactory = _ => "demo"
         };
         profile.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
+        var replicas = new Option<int?>("--replicas")
+        {
+            Description = "How many nodes of a new cluster store data. The others only serve clients and host shards. Default: all.",
+        };
         var freePorts = new Option<bool>("--free-ports")
         {
             Description = "Use free ports instead of the defaults (n1: 4053, HTTP 8081, HTTP/2 9081, pbm 9110).",
@@ -48,7 +52,7 @@ internal static class UpCommand
         return new Command("up", "Start a cluster and a simulated cloud, and wait until every node is ready. "
             + "If the cluster is running, start its ended nodes and resume its paused ones. Example: cluster.sh up 5")
         {
-            nodes, profile, freePorts, settings, clockSkews, buildTime,
+            nodes, replicas, profile, freePorts, settings, clockSkews, buildTime,
         }.WithAction(async (parsed, cancellation) =>
         {
             var home = ClusterCommand.OpenHome(parsed);
@@ -56,6 +60,11 @@ internal static class UpCommand
             var count = parsed.GetValue(nodes);
             if (count is < 1 or > NodeSpec.MaxNodes)
                 throw new ClusterException($"A cluster has 1 to {NodeSpec.MaxNodes} nodes; {count} were asked for.");
+            var storing = parsed.GetValue(replicas);
+            if (storing < 1 || storing > count)
+                throw new ClusterException($"--replicas must be from 1 to the number of nodes; it is {storing}.");
+            if (storing is not null && Directory.Exists(Path.Combine(home.Folder, "n1", "data")) && storing != home.Spec.Replicas)
+                throw new ClusterException("--replicas applies only to a new cluster. Start this one without it, then use pbm replicas add or remove.");
             if (home.Alive.Count > 0 || count is null)
             {
                 var kept = home.Spec;
@@ -77,6 +86,7 @@ internal static class UpCommand
                 parsed.GetValue(freePorts),
                 [StartCommandSetting, .. WithRecordFormat(home, parsed.GetRequiredValue(settings))]) with
             {
+                Replicas = storing ?? count.Value,
                 Cloud = CloudSpec.Of(parsed.GetValue(freePorts), parsed.GetRequiredValue(buildTime)),
             };
             spec = parsed.GetRequiredValue(clockSkews).Aggregate(spec, WithClockSkew);
