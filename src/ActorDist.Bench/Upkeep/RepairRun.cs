@@ -84,7 +84,8 @@ internal sealed class RepairRun(int missed, int bytes, BenchTimeline timeline)
     /// <summary>The share of a core that a node's register engine and replica streams use. Comparing replicas is part of that.</summary>
     private static async Task<double> IdleShareAsync(int pid, CancellationToken cancellation)
     {
-        await Task.Delay(Window, cancellation);
+        // After a load, replicas spend up to 64 s saving which states are chosen.
+        await Task.Delay(70 * Window, cancellation);
         var threads = Directory.GetDirectories($"/proc/{pid}/task")
             .Where(thread => File.ReadAllText($"{thread}/comm").Trim() is "registers" or "replica-stream").ToList();
         if (threads is [])
