@@ -15,6 +15,9 @@ internal sealed class NodeMonitor(RunRecorder run)
     [
         // Akka.Remote reports every lost connection like this.
         ("Akka.Remote.EndpointDisassociatedException", ""),
+        ("Error caught channel", ""),
+        // Cluster.Sharding retries until a majority of the members answers.
+        ("The ShardCoordinator was unable to", ""),
         ("No space left on device", "full-disk"),
     ];
 

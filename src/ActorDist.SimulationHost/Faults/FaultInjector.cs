@@ -20,6 +20,7 @@ internal sealed class FaultInjector(ClusterPlan plan, IReadOnlyList<SimulatedNod
 
     /// <summary>The replica change that lasts until the operator has repaired the cluster.</summary>
     private IDisposable? _change = plan.GrowsFromOne ? place.Faults.BeginReplicaChange() : null;
+    private double? _think = plan.Think;
     private long? _began;
     private int _injected;
 
@@ -30,7 +31,7 @@ internal sealed class FaultInjector(ClusterPlan plan, IReadOnlyList<SimulatedNod
     {
         var now = (_run.Now - _began) / 1e9 ?? 0;
         var untilBurst = plan.Bursts.Where(burst => burst.At + burst.For > now).Min(burst => (double?)burst.At - now) ?? double.MaxValue;
-        return TimeSpan.FromSeconds(Math.Min(plan.Think ?? usual.TotalSeconds, Math.Max(0, untilBurst) + (usual.TotalSeconds / BurstFactor)));
+        return TimeSpan.FromSeconds(Math.Min(_think ?? usual.TotalSeconds, Math.Max(0, untilBurst) + (usual.TotalSeconds / BurstFactor)));
     }
 
     public async Task InjectAsync(Func<Func<bool>> watch, CancellationToken stop)
@@ -46,6 +47,8 @@ internal sealed class FaultInjector(ClusterPlan plan, IReadOnlyList<SimulatedNod
 
         _operatorTurn.Release();
         await faults;
+        // Slow clients would take long to show that each kind of operation works again.
+        _think = _think > 1 ? 1 : _think;
     }
 
     public async Task HealAsync(CancellationToken cancellation)

@@ -85,10 +85,12 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
             if (_crdts is [] or [.., { Updates.Count: UpdatesPerCrdt }])
             {
                 var type = types[(_firstType + _crdts.Count) % types.Count];
-                _crdts.Add(new Crdt(type, $"{type.Type}/{place.Prefix}-{_crdts.Count}"));
+                _crdts.Add(new Crdt(type, $"{type.Type}/{place.Prefix}-{_crdts.Count}", IsMostlyLocal: random.Next(2) == 0));
             }
 
             var crdt = _crdts[^1];
+            // The higher levels exchange whole states, which would hide a faulty delta.
+            level = crdt.IsMostlyLocal && random.Next(4) > 0 ? "local" : level;
             if (random.Next(3) == 0)
             {
                 // Reading a set from other nodes takes 64 messages for each.
@@ -150,7 +152,7 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
         return null;
     }
 
-    private sealed record Crdt(CrdtDefinition Type, string Key)
+    private sealed record Crdt(CrdtDefinition Type, string Key, bool IsMostlyLocal)
     {
         public List<CrdtEvent> Updates { get; } = [];
 

@@ -9,7 +9,7 @@ internal static class CrdtDefinitions
     /// <summary>These land in the same one of a set's 64 parts, so their updates meet in one state.</summary>
     private static readonly string[] Elements = ["11", "1q", "q1", "qq"];
 
-    private static readonly string[] Keys = ["a", "b", "c"];
+    private static readonly string[] Keys = ["a", "b"];
 
     public static IReadOnlyList<CrdtDefinition> Akka { get; } =
     [
@@ -19,9 +19,9 @@ internal static class CrdtDefinitions
         new("orset", AddWins, Set),
         new("flag", AddWins, (_, _) => Flag(isOn: true)),
         new("lww-register", OneValue, (_, number) => Assign(number)),
-        new("lww-map", OneValue, (random, number) => OfKey(random, key => Assign(number, key, $"{key}/"))),
-        new("pncounter-map", AddWins, (random, _) => OfKey(random, key => Count(Amount(random), key, $"{key}/"))),
-        new("multimap", AddWins, (random, number) => OfKey(random, key => Set(random, number, key, $"{key}/"))),
+        new("lww-map", OneValue, (random, number) => OfKey(random, number, key => Assign(number, key, $"{key}/"))),
+        new("pncounter-map", AddWins, (random, number) => OfKey(random, number, key => Count(Amount(random), key, $"{key}/"))),
+        new("multimap", AddWins, (random, number) => OfKey(random, number, key => Set(random, number, key, $"{key}/"))),
     ];
 
     public static IReadOnlyList<CrdtDefinition> StateBased { get; } =
@@ -84,8 +84,13 @@ internal static class CrdtDefinitions
     private static CrdtUpdate Replace(int number, string? path = null, string at = "") =>
         new(new { Act = "set", Value = $"v{number}", path }, $"{at}v{number}") { Removes = Under(at) };
 
-    private static CrdtUpdate OfKey(Random random, Func<string, CrdtUpdate> update) =>
-        Any(random, Keys) is var key && random.Next(4) == 0 ? new(new { Act = "remove", Path = key }) { Removes = Under($"{key}/") } : update(key);
+    /// <summary>Some keys are written once and never removed, so every later read must have them.</summary>
+    private static CrdtUpdate OfKey(Random random, int number, Func<string, CrdtUpdate> update) => (random.Next(4), Any(random, Keys)) switch
+    {
+        (0, var key) => new(new { Act = "remove", Path = key }) { Removes = Under($"{key}/") },
+        (1, _) => update($"k{number}"),
+        (_, var key) => update(key),
+    };
 
     private static CrdtUpdate Map(Random random, int number) => random.Next(9) switch
     {

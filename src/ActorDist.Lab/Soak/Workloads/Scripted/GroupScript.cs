@@ -15,6 +15,8 @@ internal sealed class GroupScript(Script script)
     /// <summary>Nodes stamp commands in whole milliseconds.</summary>
     private static readonly TimeSpan Rounding = TimeSpan.FromMilliseconds(5);
 
+    private static readonly TimeSpan EarliestResend = TimeSpan.FromMilliseconds(100);
+
     private readonly string _path = $"v1.0/{script.Name}/groups";
     private readonly List<Group> _groups = [];
     private readonly List<(string Id, object Body, bool IsExecuted)> _requests = [];
@@ -56,8 +58,8 @@ internal sealed class GroupScript(Script script)
         var (id, change, sent) = ($"{script.Name}-{script.Step}", script.Any(2, 1, 1, -1), script.Now);
         var body = new { GroupId = $"{script.Name}/{name}", change };
         var reply = await script.SendAsync(HttpMethod.Put, $"v1/requests/{id}", body, isKeyed: false);
-        // A retried request does not follow a name to another group, and a late copy can create a group whose name is free by then.
-        if (reply.Error.Contains("NoSuchGroup", StringComparison.Ordinal) && script.WasInterrupted)
+        // A request that the client or a node has resent does not follow a name to another group.
+        if (reply.Error.Contains("NoSuchGroup", StringComparison.Ordinal) && script.Now - sent >= EarliestResend)
             throw new ScriptEndedException();
         if (Find(name) is null)
             _groups.Add(new Group { Name = name });

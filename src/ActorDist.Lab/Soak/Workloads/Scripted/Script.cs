@@ -30,9 +30,6 @@ internal sealed class Script(
     /// <summary>The number of steps that have begun.</summary>
     public int Step { get; private set; }
 
-    /// <summary>Whether an attempt of the last request had an unknown outcome.</summary>
-    public bool WasInterrupted { get; private set; }
-
     /// <summary>Waits for the next of at most so many steps. Returns false at the end.</summary>
     public async Task<bool> NextAsync(int steps, TimeSpan? pause = null)
     {
@@ -55,7 +52,6 @@ internal sealed class Script(
     {
         var (key, json) = (isKeyed ? $"{name} {++_requests}" : null, JsonSerializer.SerializeToNode(body, NodeHttp.Format));
         Reply? decided = null;
-        WasInterrupted = false;
         await history.DoAsync(client, Function, name, json, async () =>
             (await place.RetryAsync(random, AttemptAsync), decided is null ? null : (JsonNode)$"{decided.Status} {decided.BodyText}"));
         return decided ?? throw new ScriptEndedException();
@@ -67,7 +63,6 @@ internal sealed class Script(
             var reply = await NodeHttp.SendAsync(
                 method, new Uri(random.NextDoor(place.Nodes).Spec.Http, path), json is null ? null : NodeHttp.Json(json), Timeout, CancellationToken.None,
                 ("Idempotency-Key", key));
-            WasInterrupted |= reply.Outcome == Outcome.Unknown;
             if (reply.Outcome != Outcome.Decided)
                 return reply.Known();
             decided = reply;
