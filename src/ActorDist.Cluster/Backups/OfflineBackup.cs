@@ -98,7 +98,9 @@ public static class OfflineBackup
     {
         // A local actor system, only for the serializers of DistributedData.
         var config = ConfigurationFactory.ParseString("akka { loglevel = OFF, stdout-loglevel = OFF }")
-            .WithFallback(DistributedData.DefaultConfig());
+            .WithFallback(DistributedData.DefaultConfig())
+            // Akka's last-write-wins types store their strings with a serializer of Akka.Remote.
+            .WithFallback(ConfigurationFactory.FromResource<Akka.Remote.RemoteSettings>("Akka.Remote.Configuration.Remote.conf"));
         var system = ActorSystem.Create("backup", BootstrapSetup.Create().WithConfig(config)
             .And(new NodeStorageSetup(storage))
             .And(SerializationSetup.Create(on => [SerializerDetails.Create("crdts", new CrdtSerializer(on), [typeof(IReplicatedState)])])));
