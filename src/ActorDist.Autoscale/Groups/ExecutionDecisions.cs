@@ -52,14 +52,14 @@ internal static class ExecutionDecisions
         return Execute(group.With(policy), policy, fire.Stamp, double.NaN, ActivityKind.ScheduleFired, policy.Id);
     }
 
-    /// <summary>Moves a schedule on without firing it, or moves its start back. Runs before its start have never fired, so none repeats.</summary>
+    /// <summary>Moves a schedule on without firing it, or moves its start back.</summary>
     private static GroupDecision Skip(GroupState group, ScalingPolicy policy, GroupCommand.FireSchedule skip, string note)
     {
         var (toMs, startMs) = (skip.OccurrenceMs, SkippedRuns.StartOf(group, policy));
         if (toMs > policy.OccurrenceMs)
             group = SkippedRuns.Store(group, policy, [.. SkippedRuns.Of(group, policy), new(policy.OccurrenceMs, toMs)]);
         else if (startMs > skip.Stamp.NowMs + DesiredCapacity.MaxSkewMs)
-            group = SkippedRuns.Store(group, policy, [.. SkippedRuns.Of(group, policy), new(toMs, startMs)], startMs: toMs);
+            group = SkippedRuns.Restart(group, policy, toMs);
         else
             return GroupDecision.Refused(GroupOutcome.AlreadyFired, group);
         return GroupDecision.Done(group.With(policy with { OccurrenceMs = Math.Max(toMs, policy.OccurrenceMs) })

@@ -17,7 +17,7 @@ internal static class PolicyDecisions
             return GroupDecision.Refused(GroupOutcome.NoSuchPolicy, group);
         var edited = policy with { Draft = put.Policy, Version = policy.Version + 1, OccurrenceMs = put.Stamp.NowMs };
         return policy.Draft.Type == put.Policy.Type
-            ? GroupDecision.Done(SkippedRuns.Begin(group.With(edited), [edited]))
+            ? GroupDecision.Done(SkippedRuns.Edit(group.With(edited), policy, edited))
             : GroupDecision.Refused(GroupOutcome.PolicyTypeFixed, group);
     }
 

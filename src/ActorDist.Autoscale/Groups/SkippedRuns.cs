@@ -15,7 +15,7 @@ internal sealed record SkippedRuns(long AfterMs, long UntilMs)
     public static IEnumerable<SkippedRuns> Of(GroupState group, ScalingPolicy policy) =>
         Entries(group, policy, Range).Select(key => new SkippedRuns((long)key.BodyHash, key.AtMs));
 
-    /// <summary>No run up to this time has fired. 0 if that is no longer known.</summary>
+    /// <summary>This version of the policy has fired no run up to this time, except skipped ones. 0 if that is no longer known.</summary>
     public static long StartOf(GroupState group, ScalingPolicy policy) =>
         Entries(group, policy, Start).Select(key => key.AtMs).FirstOrDefault(policy.TouchedMs == 0 ? policy.OccurrenceMs : 0);
 
@@ -24,9 +24,22 @@ internal sealed record SkippedRuns(long AfterMs, long UntilMs)
         .Where(policy => policy.Draft.Schedule is not null)
         .Aggregate(group, (begun, policy) => Store(begun, policy, [], policy.OccurrenceMs));
 
-    public static GroupState Store(GroupState group, ScalingPolicy policy, IEnumerable<SkippedRuns> ranges, long? startMs = null)
+    /// <summary>Like <see cref="Begin"/>, but also notes what the earlier version has fired and skipped.</summary>
+    public static GroupState Edit(GroupState group, ScalingPolicy earlier, ScalingPolicy edited) => edited.Draft.Schedule is null
+        ? group
+        : Store(group, edited, Of(group, earlier).Where(runs => runs.UntilMs < edited.OccurrenceMs), edited.OccurrenceMs, earlier.TouchedMs);
+
+    /// <summary>Moves the start back. The runs in between become due, unless an earlier version of the policy may have fired them.</summary>
+    public static GroupState Restart(GroupState group, ScalingPolicy policy, long startMs)
     {
-        var start = startMs is { } atMs ? [Entry(Start, 0, atMs)] : Entries(group, policy, Start);
+        var firedMs = Entries(group, policy, Start).Select(key => (long)key.BodyHash).FirstOrDefault();
+        var ranges = Of(group, policy).Append(new SkippedRuns(Math.Max(startMs, firedMs), StartOf(group, policy)));
+        return Store(group, policy, ranges.Where(runs => runs.AfterMs < runs.UntilMs), startMs, firedMs);
+    }
+
+    public static GroupState Store(GroupState group, ScalingPolicy policy, IEnumerable<SkippedRuns> ranges, long? startMs = null, long firedMs = 0)
+    {
+        var start = startMs is { } atMs ? [Entry(Start, firedMs, atMs)] : Entries(group, policy, Start);
         var skipped = ranges.TakeLast(KeptPerPolicy).Select(range => Entry(Range, range.AfterMs, range.UntilMs));
         return group with { Keys = group.Keys.Replace(policy.Id, start.Concat(skipped)) };
 

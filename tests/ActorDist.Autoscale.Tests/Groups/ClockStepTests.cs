@@ -34,7 +34,10 @@ public sealed class ClockStepTests
     [InlineData(new[] { 0, 24, 48, 1, 25, 24 }, new[] { 0, 1, 2, 3, 4, 4 })]
     [InlineData(new[] { 24, 0, 1, 2 }, new[] { 0, 0, 1, 2 })]
     [InlineData(new[] { 24, 25, 0, 1, 2, 24, 25, 26 }, new[] { 0, 1, 1, 2, 3, 4, 4, 5 })]
-    public void A_schedule_fires_each_run_once_however_the_clock_steps(int[] hours, int[] sizes)
+    [InlineData(new[] { 0, 1, 0, 1, 2 }, new[] { 0, 1, 1, 1, 2 }, 1)]
+    [InlineData(new[] { 0, 1, 24, 1, 2, 24, 25 }, new[] { 0, 1, 2, 2, 3, 3, 4 }, 24)]
+    [InlineData(new[] { 24, 0, 1, 2 }, new[] { 0, 0, 1, 2 }, 24)]
+    public void A_schedule_fires_each_run_once_however_the_clock_steps(int[] hours, int[] sizes, int editedAt = -1)
     {
         var (cluster, window) = (new ModelCluster(1), TimeSpan.FromMinutes(30));
         var limits = new ConvergerLimits(new PlanLimits(1, 1, window), 1, window, window, window, 1);
@@ -51,6 +54,13 @@ public sealed class ClockStepTests
             if (ScheduleClock.NextWork(schedules, nowMs, Hour / 2) <= nowMs)
                 schedules = cluster.Run(() => ScheduleRunner.CatchUpAsync(group, parts, NoLogger.Instance, TestContext.Current.CancellationToken))!;
             Assert.True(ScheduleClock.NextWork(schedules, nowMs, Hour / 2) > nowMs);
+            if (hour == editedAt && Read().Policies[0] is { Draft.Name: "hourly", Id: var id })
+            {
+                var renamed = hourly with { Name = "renamed" };
+                cluster.Run(() => node.Groups.DecideAsync(group, key: null, stamp => new GroupCommand.PutPolicy(stamp, id, renamed)));
+                schedules = [.. GroupSchedule.Of(Read())];
+            }
+
             return Read().Desired;
         }));
 
