@@ -85,8 +85,6 @@ public static class ActorDistHosting
             akka.AddHocon("akka.cluster.seed-nodes = []", HoconAddMode.Prepend);
         return akka
             .AddHocon(Frames, HoconAddMode.Append)
-            // If two nodes dial each other at once, Akka can leave one connection unread.
-            .AddHocon("akka.remote.use-passive-connections = off", HoconAddMode.Append)
             .AddHocon($"akka.cluster.roles = [{string.Join(", ", roles)}]", HoconAddMode.Prepend)
             .AddNodeDirectory(services.GetRequiredService<NodeDirectory>())
             .AddRegisters(isFirstSeed: null, seeds)
