@@ -30,7 +30,9 @@ public static class SimulationRunner
         var tests = new[] { scenario.Method.Module.Assembly, Assembly.GetEntryAssembly() }.Concat(AppDomain.CurrentDomain.GetAssemblies())
             .FirstOrDefault(each => each is { IsDynamic: false } && File.Exists(Path.ChangeExtension(each.Location, ".runtimeconfig.json")))
             ?? throw new NotSupportedException("The simulator requires a build output with a runtimeconfig.json file.");
-        var name = $"{string.Concat(scenario.Method.Name.Where(each => char.IsLetterOrDigit(each) || each is '_'))}-{Scratch.Hash($"{call}")[..6]}";
+        // The compiler names a lambda <Method>b__1_0.
+        var method = scenario.Method.Name.Split('>')[0];
+        var name = $"{string.Concat(method.Where(each => char.IsLetterOrDigit(each) || each is '_'))}-{Scratch.Hash($"{call}")[..6]}";
         return new SeedSweep(tests, name, call, options ?? new SimulationOptions()).RunAsync(cancellation);
     }
 }

@@ -57,6 +57,23 @@ public sealed class SimulatedMachineSpec
     }
 
     [SimulatedFact]
+    public async Task Thread_static_fields_do_not_survive_their_process()
+    {
+        var machine = new SimulatedMachine("a");
+        for (var start = 0; start < 3; start++)
+            Assert.Equal((1, 2), await OnAsync(machine, () => Task.FromResult((++Fields.OfThread, ++Fields.OfThread))));
+    }
+
+    [SimulatedFact]
+    public async Task Lazy_static_fields_stay_on_their_machine_if_the_factory_blocks()
+    {
+        Assert.Equal(["a a a", "b b b"], await Task.WhenAll(OnAsync(new("a"), ReadAsync), OnAsync(new("b"), ReadAsync)));
+
+        static Task<string> ReadAsync() =>
+            Task.FromResult($"{LazyInitializer.EnsureInitialized(ref Fields.ByReference, SlowName)} {Fields.Lazy.Value} {Fields.ByReference}");
+    }
+
+    [SimulatedFact]
     public async Task Machines_listen_on_the_same_port_and_a_static_client_stays_behind_its_partition()
     {
         var (left, right, client) = (await StartWebAsync("left"), await StartWebAsync("right"), new SimulatedMachine("client"));
@@ -190,6 +207,36 @@ public sealed class SimulatedMachineSpec
         Assert.NotEqual(text, await File.ReadAllTextAsync($"{machine.Folder}/None"), StringComparer.Ordinal);
     }
 
+    [SimulatedFact]
+    public async Task Only_a_sync_makes_a_file_durable()
+    {
+        var (machine, text, given) = (new SimulatedMachine("a"), new string('x', 200_000), Directory.CreateTempSubdirectory().FullName);
+        await OnAsync(machine, async () =>
+        {
+            Directory.CreateDirectory("staging");
+            foreach (var name in new[] { "1", "2", "replaced", "staging/inner", $"{given}/outside", $"{given}/synced" })
+                await File.WriteAllTextAsync(name, text);
+            File.Copy("1", "copied");
+            File.Copy("1", "synced-copy");
+            foreach (var name in new[] { "replaced", "synced-copy", $"{given}/synced" })
+            {
+                await using var file = File.OpenWrite(name);
+                file.Flush(flushToDisk: true);
+            }
+
+            File.Move("1", "moved");
+            File.Replace("2", "replaced", "backup");
+            Directory.Move("staging/", "live");
+            return true;
+        });
+
+        machine.LosePower();
+
+        string[] files = ["moved", "replaced", "backup", "copied", "synced-copy", "live/inner", $"{given}/outside", $"{given}/synced"];
+        var whole = files.Where(name => string.Equals(File.ReadAllText(Path.Combine(machine.Folder, name)), text, StringComparison.Ordinal));
+        Assert.Equal("backup synced-copy synced", string.Join(' ', whole.Select(Path.GetFileName)));
+    }
+
     internal static async Task<SimulatedMachine> StartWebAsync(string name)
     {
         var machine = new SimulatedMachine(name) { Aliases = { "shop.local" } };
@@ -212,6 +259,12 @@ public sealed class SimulatedMachineSpec
         return result;
     }
 
+    private static string SlowName()
+    {
+        Thread.Sleep(Second);
+        return Environment.MachineName;
+    }
+
     [ModuleInitializer]
     internal static void InitializeModule() => Fields.ByModule = Environment.MachineName;
 
@@ -222,6 +275,12 @@ public sealed class SimulatedMachineSpec
         public static volatile int Volatile = 10;
         public static string? ByModule;
         public static string? ByOtherType;
+        public static string? ByReference;
+
+        [ThreadStatic]
+        public static int OfThread;
+
+        public static Lazy<string> Lazy { get; } = new(SlowName);
 
         public static string Slow => Generic<int>.Blocking;
     }

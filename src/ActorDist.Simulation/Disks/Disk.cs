@@ -1,3 +1,4 @@
+using ActorDist.Simulation.Networking;
 using ActorDist.Simulation.Scheduling;
 
 namespace ActorDist.Simulation.Disks;
@@ -82,23 +83,30 @@ internal sealed class Disk(string name)
     {
         if (KeyOf(path) is not { } key || new FileInfo(path!) is not { Exists: true } file)
             return;
-        if (IsFull && offset + length > file.Length)
-        {
-            FullReports++;
-            throw new IOException($"No space left on device : '{path}'", hresult: 28);
-        }
-
+        if (offset + length > file.Length)
+            RequireSpace(path!);
         if (!_unsynced.TryGetValue(key, out var unsynced))
             _unsynced[key] = unsynced = new UnsyncedFile(file.Length);
         unsynced.BeforeWrite(path!, offset, length);
+    }
+
+    public void BeforeCopy(string to, long length)
+    {
+        if (KeyOf(to) is not { } key)
+            return;
+        RequireSpace(to);
+        (_unsynced[key] = new UnsyncedFile(syncedLength: 0)).BeforeWrite(to, offset: 0, checked((int)length));
     }
 
     public void Sync(string? path)
     {
         Syncs++;
         Scheduler.Block(on: null, SyncDelay + Scheduler.Random.Between(LeastSyncTime, MostSyncTime));
-        if (!IgnoresSyncs)
-            Forget(path);
+        if (IgnoresSyncs)
+            return;
+        Forget(path);
+        // A test can give several machines the same file.
+        Network.Machines.ForEach(machine => machine.Disk.Forget(path));
     }
 
     public void Rename(string from, string to)
@@ -108,13 +116,29 @@ internal sealed class Disk(string name)
             _unsynced[key] = unsynced;
     }
 
+    public void RenameFolder(string from, string to)
+    {
+        if (Path.Exists(to) || KeyOf($"{from.TrimEnd('/')}/") is not { } folder)
+            return;
+        foreach (var key in _unsynced.Keys.Where(key => key.StartsWith(folder, StringComparison.Ordinal)).ToList())
+            Rename(PathOf(key), Path.Combine(to, key[folder.Length..]));
+    }
+
     public UnsyncedFile? Forget(string? path) => KeyOf(path) is { } key && _unsynced.Remove(key, out var unsynced) ? unsynced : null;
+
+    private void RequireSpace(string path)
+    {
+        if (!IsFull)
+            return;
+        FullReports++;
+        throw new IOException($"No space left on device : '{path}'", hresult: 28);
+    }
 
     private string PathOf(string key) => key.StartsWith(Simulator.WorkingDirectory, StringComparison.Ordinal) ? key : Root + key;
 
     /// <summary>A name for a file that survives a restart, or null if the file is not on this disk.</summary>
     private string? KeyOf(string? path) => path is null ? null
         : path.StartsWith($"{Root}/", StringComparison.Ordinal) ? path[Root.Length..]
-        : _folders.Find(each => path.StartsWith(each.Path, StringComparison.Ordinal)) is ({ } folder, var target) ? target + path[folder.Length..]
+        : _folders.FindLast(each => path.StartsWith(each.Path, StringComparison.Ordinal)) is ({ } folder, var target) ? target + path[folder.Length..]
         : null;
 }

@@ -33,6 +33,27 @@ internal static class FileHooks
     [Hook("System.IO.FileSystem::MoveFile", Before = true)]
     public static void Move(string from, string to) => Disk.Rename(from, to);
 
+    [Hook("System.IO.FileSystem::MoveDirectory(String,String)", Before = true)]
+    public static void MoveFolder(string from, string to) => Disk.RenameFolder(from, to);
+
+    [Hook("System.IO.FileSystem::ReplaceFile", Before = true)]
+    public static void Replace(string from, string to, string? backup)
+    {
+        if (!File.Exists(from) || !File.Exists(to))
+            return;
+        if (backup is not null)
+            Disk.Rename(to, backup);
+        Disk.Rename(from, to);
+    }
+
+    [Hook("System.IO.FileSystem::CopyFile", Before = true)]
+    public static void Copy(string from, string to, bool overwrite)
+    {
+        // The simulator itself copies the disk of a machine that is not running.
+        if (Machine.Current.IsRunning && File.Exists(from) && (overwrite || !File.Exists(to)))
+            Disk.BeforeCopy(to, new FileInfo(from).Length);
+    }
+
     [Hook("System.IO.FileSystem::DeleteFile", Before = true)]
     public static void Delete(string path) => Disk.Forget(path);
 

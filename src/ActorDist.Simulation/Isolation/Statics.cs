@@ -10,6 +10,10 @@ public static class Statics
 {
     private static readonly ConcurrentDictionary<nint, TypeStatics?> Types = [];
 
+    /// <summary>The types to whose fields the thread may hold a reference.</summary>
+    [ThreadStatic]
+    private static List<TypeStatics>? Referenced;
+
     /// <summary>The assembly of the scenario. Its statics are shared, except on machines that run a program from it.</summary>
     internal static Assembly? Tests { get; set; }
 
@@ -17,8 +21,22 @@ public static class Statics
     internal static List<object> Shared { get; } = [];
 
     /// <summary>Loads the calling process's values into the static fields of a type.</summary>
-    public static void Enter(RuntimeTypeHandle type) =>
-        Types.GetOrAdd(type.Value, static (_, handle) => TypeStatics.Of(Type.GetTypeFromHandle(handle)!), type)?.Enter();
+    public static void Enter(RuntimeTypeHandle type) => Of(type)?.Enter();
+
+    /// <summary>Like <see cref="Enter"/>, for code that takes a field's address and may block before it uses it.</summary>
+    public static void EnterByReference(RuntimeTypeHandle type)
+    {
+        if (Of(type) is not { } statics)
+            return;
+        statics.Enter();
+        if (!(Referenced ??= []).Contains(statics))
+            Referenced.Add(statics);
+    }
+
+    /// <summary>Other processes may have loaded their values while the calling thread was blocked.</summary>
+    internal static void Resume() => Referenced?.ForEach(statics => statics.Reload());
+
+    internal static void EndStep() => Referenced?.Clear();
 
     /// <summary>Runs the module initializers of an assembly, once per process.</summary>
     internal static void EnterModule(Assembly? assembly)
@@ -26,4 +44,7 @@ public static class Statics
         if (assembly?.GetType(StaticsRewriter.ModuleType) is { } module)
             Enter(module.TypeHandle);
     }
+
+    private static TypeStatics? Of(RuntimeTypeHandle type) =>
+        Types.GetOrAdd(type.Value, static (_, handle) => TypeStatics.Of(Type.GetTypeFromHandle(handle)!), type);
 }

@@ -32,12 +32,13 @@ internal static class StaticsRewriter
         });
         (module.Attributes, module.Architecture) = (ModuleAttributes.ILOnly, TargetArchitecture.I386);
         var enter = module.ImportReference(typeof(Statics).GetMethod(nameof(Statics.Enter)));
+        var enterByReference = module.ImportReference(typeof(Statics).GetMethod(nameof(Statics.EnterByReference)));
         foreach (var type in module.GetTypes().ToList())
         {
             // An explicit static constructor runs before the type's first method, and may set the fields of other types.
             var isEager = !type.IsBeforeFieldInit && type.GetStaticConstructor() is not null && !IsCompilerCache(type);
             foreach (var method in type.Methods.Where(method => method.HasBody))
-                Instrument(method, enter, entersOwnType: isEager && method.IsStatic != method.IsConstructor);
+                Instrument(method, enter, enterByReference, entersOwnType: isEager && method.IsStatic != method.IsConstructor);
             AddInitializer(type, enter);
         }
 
@@ -51,7 +52,7 @@ internal static class StaticsRewriter
     private static bool IsCompilerCache(TypeReference type) => type.Name is ['<', '>', ..] or "<Module>"
         || type.Name.StartsWith("<PrivateImplementationDetails>", StringComparison.Ordinal);
 
-    private static void Instrument(MethodDefinition method, MethodReference enter, bool entersOwnType)
+    private static void Instrument(MethodDefinition method, MethodReference enter, MethodReference enterByReference, bool entersOwnType)
     {
         var uses = method.Body.Instructions.Where(each => each.OpCode.Code is Code.Ldsfld or Code.Ldsflda or Code.Stsfld)
             .Select(each => (Instruction: each, Type: ((FieldReference)each.Operand).DeclaringType))
@@ -69,7 +70,7 @@ internal static class StaticsRewriter
             var moved = Instruction.Create(OpCodes.Nop);
             (moved.OpCode, moved.Operand, first.OpCode, first.Operand) = (first.OpCode, first.Operand, OpCodes.Ldtoken, type);
             code.InsertAfter(first, moved);
-            code.InsertAfter(first, Instruction.Create(OpCodes.Call, enter));
+            code.InsertAfter(first, Instruction.Create(OpCodes.Call, moved.OpCode.Code is Code.Ldsflda ? enterByReference : enter));
         }
 
         method.Body.OptimizeMacros();

@@ -17,6 +17,7 @@ internal sealed class TypeStatics(Type type, Action initialize)
     private static readonly TimeSpan CycleTimeout = TimeSpan.FromMinutes(1);
 
     private readonly Dictionary<int, Copy> _copies = [];
+    private readonly Dictionary<Thread, Copy> _loadedOnThread = [];
     private readonly Assembly _assembly = type.Assembly;
     private readonly Type _definition = type.IsGenericType ? type.GetGenericTypeDefinition() : type;
 
@@ -24,9 +25,9 @@ internal sealed class TypeStatics(Type type, Action initialize)
     private readonly bool _isAlwaysOwn = type.Assembly.GetName().Name is DataProtection or "Microsoft.Data.Sqlite";
     private Copy? _loaded;
 
-    private FieldInfo[] Fields => field ??= Array.FindAll(type.GetFields(Declared), each =>
-        each is { IsLiteral: false, IsInitOnly: false, FieldType: { IsPointer: false, IsFunctionPointer: false } }
-        && !each.Attributes.HasFlag(FieldAttributes.HasFieldRVA) && !each.IsDefined(typeof(ThreadStaticAttribute)));
+    private FieldInfo[] Fields => field ??= FindFields(perThread: false);
+
+    private FieldInfo[] ThreadFields => field ??= FindFields(perThread: true);
 
     /// <summary>Null if the type was not rewritten.</summary>
     public static TypeStatics? Of(Type type) => !type.ContainsGenericParameters && type.GetMethod(StaticsRewriter.Initializer, Declared) is { } method
@@ -47,7 +48,7 @@ internal sealed class TypeStatics(Type type, Action initialize)
         if (!Scheduler.IsSimulatedThread && _loaded is not null)
             return;
         var process = Scheduler.IsSimulatedThread ? OwnerFor(Scheduler.Current) : Scenario;
-        if (_loaded is { Initializing: null, Failure: null } && _loaded.Process == process)
+        if (_loaded is { Initializing: null, Failure: null } && _loaded.Process == process && ThreadFields is [])
             return;
         if (!_copies.ContainsKey(process) && type.Name is not StaticsRewriter.ModuleType)
             Statics.EnterModule(_assembly);
@@ -58,6 +59,28 @@ internal sealed class TypeStatics(Type type, Action initialize)
         if (copy.Failure is not null)
             throw new TypeInitializationException(type.FullName, copy.Failure);
     }
+
+    /// <summary>Loads the calling process's values again. Unlike <see cref="Enter"/>, it neither blocks nor throws.</summary>
+    public void Reload()
+    {
+        if (_copies.TryGetValue(OwnerFor(Scheduler.Current), out var copy))
+            Load(copy);
+    }
+
+    /// <summary>Sets fields to saved values, or to their defaults, and returns the values that they had.</summary>
+    private static object?[] Swap(FieldInfo[] fields, object?[]? values)
+    {
+        Hooks.Enable(false);
+        var old = Array.ConvertAll(fields, each => each.GetValue(null));
+        for (var i = 0; i < fields.Length; i++)
+            fields[i].SetValue(null, values?[i]);
+        Hooks.Enable(true);
+        return old;
+    }
+
+    private FieldInfo[] FindFields(bool perThread) => Array.FindAll(type.GetFields(Declared), each =>
+        !each.Attributes.HasFlag(FieldAttributes.HasFieldRVA) && each.IsDefined(typeof(ThreadStaticAttribute)) == perThread
+        && each is { IsLiteral: false, IsInitOnly: false, FieldType: { IsPointer: false, IsFunctionPointer: false } });
 
     private int OwnerFor(SimulatedProcess process)
     {
@@ -90,17 +113,16 @@ internal sealed class TypeStatics(Type type, Action initialize)
     {
         var previous = _loaded;
         _loaded = copy;
-        if (previous is null || previous == copy)
+        if (previous is not null && previous != copy)
+            previous.Values = Swap(Fields, copy.Values);
+        if (!Scheduler.IsSimulatedThread || ThreadFields is [])
             return;
-        Hooks.Enable(false);
-        previous.Values ??= new object?[Fields.Length];
-        for (var i = 0; i < Fields.Length; i++)
-        {
-            previous.Values[i] = Fields[i].GetValue(null);
-            Fields[i].SetValue(null, copy.Values?[i]);
-        }
 
-        Hooks.Enable(true);
+        // One pool thread runs the work of all processes.
+        var thread = Thread.CurrentThread;
+        if (_loadedOnThread.TryGetValue(thread, out previous) && previous != copy)
+            previous.ThreadValues[thread] = Swap(ThreadFields, copy.ThreadValues.GetValueOrDefault(thread));
+        _loadedOnThread[thread] = copy;
     }
 
     private sealed class Copy(int process)
@@ -108,6 +130,8 @@ internal sealed class TypeStatics(Type type, Action initialize)
         public int Process => process;
 
         public object?[]? Values { get; set; }
+
+        public Dictionary<Thread, object?[]> ThreadValues => field ??= [];
 
         public Thread? Initializing { get; set; } = Thread.CurrentThread;
 

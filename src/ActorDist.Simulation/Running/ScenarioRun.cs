@@ -49,6 +49,7 @@ internal static class ScenarioRun
     {
         MachineLog.Capture(folder).Written = new ErrorWatch().Read;
         (SimulatedWorld.IsActive, SimulatedWorld.Seed, RandomFaults.Selected) = (true, request.Seed, request.Faults);
+        AppContext.SetSwitch("ActorDist.Verification.CountCpuTime", isEnabled: true);
         if (request.IsCopy)
             (Statics.Tests, Content.Original) = (Assembly.Load(AssemblyName.GetAssemblyName(request.Tests)), Path.GetDirectoryName(request.Tests));
         // A retry loop or a recording would swallow the exception, and the test would then time out or even pass.

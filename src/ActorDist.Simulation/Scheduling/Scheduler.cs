@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using ActorDist.Simulation.Isolation;
 using ActorDist.Simulation.Runtime;
 
 namespace ActorDist.Simulation.Scheduling;
@@ -53,6 +54,7 @@ internal static class Scheduler
         {
             next.Give();
             OwnBaton!.Wait();
+            Statics.Resume();
         }
 
         return !Waiters.Remove(waiter);
@@ -212,6 +214,7 @@ internal static class Scheduler
         // As the real thread pool does between work items.
         Ownership.EndStep(thread);
         SynchronizationContext.SetSynchronizationContext(null);
+        Statics.EndStep();
     }
 
     [UnsafeAccessor(UnsafeAccessorKind.Method)]

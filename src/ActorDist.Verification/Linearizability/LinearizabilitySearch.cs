@@ -78,7 +78,7 @@ public sealed class LinearizabilitySearch<TState, TInput, TOutput>
 
     internal static long Deadline(TimeSpan time)
     {
-        var now = Stopwatch.GetTimestamp();
+        var now = SearchClock.Now;
         var ticks = time.TotalSeconds * Stopwatch.Frequency;
         return ticks >= long.MaxValue - now ? long.MaxValue : now + (long)ticks;
     }
@@ -314,7 +314,7 @@ public sealed class LinearizabilitySearch<TState, TInput, TOutput>
             ReportProgress(budget);
             if (cancellation.IsCancellationRequested)
                 Reason = UnknownReason.Cancelled;
-            else if (Stopwatch.GetTimestamp() > deadline)
+            else if (SearchClock.Now > deadline)
                 Reason = UnknownReason.TimeBudget;
         }
 

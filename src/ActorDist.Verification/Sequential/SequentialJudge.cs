@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Runtime.InteropServices;
 using ActorDist.Verification.Histories;
 using ActorDist.Verification.Judgements;
@@ -43,7 +42,7 @@ public sealed class SequentialJudge<TState, TInput, TOutput>(
                 reason = UnknownReason.MemoryBudget;
             else if (step % StepsBetweenClockReads == 0 && cancellation.IsCancellationRequested)
                 reason = UnknownReason.Cancelled;
-            else if (step % StepsBetweenClockReads == 0 && Stopwatch.GetTimestamp() > deadline)
+            else if (step % StepsBetweenClockReads == 0 && SearchClock.Now > deadline)
                 reason = UnknownReason.TimeBudget;
             if (reason != UnknownReason.None)
                 return Judgement.Undecided(Property, reason, $"Undecided: {Spent(reason)} after {step - 1} steps.", size);
