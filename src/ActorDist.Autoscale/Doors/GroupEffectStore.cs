@@ -2,6 +2,7 @@ using System.Diagnostics;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 using Akka.Actor;
 
@@ -116,7 +117,7 @@ public sealed class GroupEffectStore : IEffectStore
         _ => throw new UnreachableException(),
     };
 
-    private bool MayClaim(ScalingEffect effect) => Compatibility.MayClaim() && !RequestAnswers.IsGeneratedKey(effect.RequestId);
+    private bool MayClaim(ScalingEffect effect) => Compatibility.MayClaim() && !GeneratedKey.Is(effect.RequestId);
 
     private async Task<EffectWrite> StartAsync(ScalingEffect effect, string group, bool mayClaim)
     {

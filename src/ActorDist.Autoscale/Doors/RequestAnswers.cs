@@ -1,6 +1,7 @@
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Core.Consensus;
 
 namespace ActorDist.Autoscale.Doors;
@@ -13,9 +14,6 @@ internal sealed class RequestAnswers(IEffectStore store, ScalingGroups groups, I
 
     /// <summary>Finds the client of the sharded entities. Null in a host that has none.</summary>
     public Func<IScalingRequests?> Entities { get; set; } = () => null;
-
-    /// <summary>Clients generate such keys for a single call, so they get no marker. A request with such an ID is always keyed instead.</summary>
-    public static bool IsGeneratedKey(string key) => key.StartsWith("actordist-auto.", StringComparison.Ordinal);
 
     /// <summary>Submits a request. Also returns the group's answer, or null if there is none or it cannot be read.</summary>
     public async Task<(T Result, GroupAnswer? Answer)> SubmitAsync<T>(ScalingEffect effect, Func<Task<T>> submit, Func<T, bool> isFinal)
@@ -32,7 +30,8 @@ internal sealed class RequestAnswers(IEffectStore store, ScalingGroups groups, I
     /// <returns>Null if the caller may send its command to the group.</returns>
     public async Task<GroupAnswer?> JoinAsync(string group, string key, int change)
     {
-        if (IsGeneratedKey(key) || new ScalingRequest(key, group, change).Validate() is not null)
+        // A generated key serves a single call, so it gets no marker. A request with such an ID is always keyed instead.
+        if (GeneratedKey.Is(key) || new ScalingRequest(key, group, change).Validate() is not null)
             return null;
         try
         {
