@@ -85,7 +85,7 @@ internal sealed class RegisterNode : IAsyncDisposable
         var startsAgain = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
         var builder = new HostBuilder()
             .ConfigureServices(services => more?.Invoke(services))
-            .ConfigureServices(services => AddQuorum(services, storage, directory, quorum, startsAgain)
+            .ConfigureServices(services => AddQuorum(services, new StallingStorage(storage), directory, quorum, startsAgain)
             .AddSingleton<NodeDirectory>()
             .AddEvents(directory.Identity, EventSettings.Usual)
             .AddRegisters(
@@ -148,9 +148,9 @@ internal sealed class RegisterNode : IAsyncDisposable
     }
 
     private static IServiceCollection AddQuorum(
-        IServiceCollection services, NodeStorage storage, DataDirectory directory, QuorumSettings? quorum, TaskCompletionSource<string> startsAgain) => quorum is null
+        IServiceCollection services, StallingStorage storage, DataDirectory directory, QuorumSettings? quorum, TaskCompletionSource<string> startsAgain) => quorum is null
         ? services
-        : services.AddQuorum(storage, directory, quorum, new NodeClock(), e =>
+        : services.AddSingleton(storage).AddQuorum(storage, directory, quorum, new NodeClock(), e =>
             {
                 if (e is not ActorKilledException)
                     Environment.FailFast(e.Message, e);

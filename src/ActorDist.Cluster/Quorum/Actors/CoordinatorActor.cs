@@ -18,6 +18,7 @@ internal sealed class CoordinatorActor : ReceiveActor, IWithTimers
     private readonly WakeTimer _timer = new();
     private QuorumCoordinator _protocol = null!;
     private bool _isFlushQueued;
+    private long _unsentBytes;
 
     public CoordinatorActor(QuorumActors node, Memory memory)
     {
@@ -79,6 +80,13 @@ internal sealed class CoordinatorActor : ReceiveActor, IWithTimers
             return;
         }
 
+        if (_node.Backlog.IsFull)
+        {
+            Reject(ReplicaBacklog.Rejection);
+            return;
+        }
+
+        _unsentBytes += execute.Request.Value.Length;
         var client = new Client(Sender, execute.Request.Operation);
         _clients.Add(client);
         _protocol.Submit(Now, execute.Request with { Tag = client });
@@ -99,7 +107,12 @@ internal sealed class CoordinatorActor : ReceiveActor, IWithTimers
     {
         _isFlushQueued = false;
         if (_outbox.Messages.Count > 0)
+        {
+            _node.Backlog.Add(_outbox.Messages.Count, _unsentBytes);
             _node.Replica.Tell(new AskReplicas([.. _outbox.Messages]));
+        }
+
+        _unsentBytes = 0;
         foreach (var (request, outcome) in _outbox.Completions)
         {
             var client = (Client)request.Tag!;

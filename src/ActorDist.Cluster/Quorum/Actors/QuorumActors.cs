@@ -27,6 +27,8 @@ internal sealed class QuorumActors(QuorumNodeOptions options, QuorumStore store,
 
     public IActorRef Replica { get; private set; } = ActorRefs.Nobody;
 
+    public ReplicaBacklog Backlog { get; } = new();
+
     public Placement Placement => _ring?.Placement ?? Placement.None;
 
     /// <summary>During a replica change, this is the old ring.</summary>
@@ -69,8 +71,10 @@ internal sealed class QuorumActors(QuorumNodeOptions options, QuorumStore store,
     public void Deliver(IEnumerable<Schema.Frame> frames)
     {
         List<QuorumEnvelope> replies = [], others = [];
+        var bytes = 0L;
         foreach (var frame in frames)
         {
+            bytes += frame.CalculateSize();
             log.CatchUp(frame.Lamport);
             foreach (var envelope in QuorumCodec.Envelopes(frame))
             {
@@ -79,8 +83,13 @@ internal sealed class QuorumActors(QuorumNodeOptions options, QuorumStore store,
             }
         }
 
-        if (others.Count > 0)
+        // The peers treat a dropped message like one that the network lost.
+        if (others.Count > 0 && !Backlog.IsFull)
+        {
+            Backlog.Add(others.Count, bytes);
             Replica.Tell(new PeerMessages(others), ActorRefs.NoSender);
+        }
+
         if (replies.Count > 0)
             Coordinator.Tell(new ReplicaReplies(replies), ActorRefs.NoSender);
     }

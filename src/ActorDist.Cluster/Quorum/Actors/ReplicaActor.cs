@@ -46,6 +46,7 @@ internal sealed class ReplicaActor : UntypedActor, IWithTimers
     /// <summary>The disk is not yet known to be current. Messages from peers are dropped, and the peers resend them.</summary>
     private void WaitingForRing(object message)
     {
+        _node.Backlog.Clear();
         if (message is RingChanged ring)
         {
             _protocol = new QuorumReplica(_node.Options.ReplicaOptions(ring.Cluster), _store) { HasSeparateCoordinator = true };
@@ -109,6 +110,7 @@ internal sealed class ReplicaActor : UntypedActor, IWithTimers
             SendOutputs();
         }
 
+        _node.Backlog.Clear();
         foreach (var (to, reply) in _afterSync)
             to.Tell(reply);
         _afterSync.Clear();
