@@ -28,6 +28,21 @@ public sealed class OperationTraceSpec(ThreeNodes cluster) : ClusterTest(cluster
     }
 
     [Theory]
+    [InlineData("""{"command":["register","put","-k","refused","-v",null]}""", null, "has null")]
+    [InlineData("""{"command":["register","put","-k","refused","-v","1"]}""", "retry-1", "Idempotency-Key")]
+    public async Task The_route_rejects_input_that_it_cannot_honour(string body, string? key, string named)
+    {
+        using var http = new HttpClient { BaseAddress = Cluster.Node("n1").Spec.Http };
+        using var content = new StringContent(body, System.Text.Encoding.UTF8, "application/json");
+        if (key is not null)
+            http.DefaultRequestHeaders.Add("Idempotency-Key", key);
+        using var response = await http.PostAsync("v1/traces", content, Cancellation);
+
+        Assert.Equal(System.Net.HttpStatusCode.BadRequest, response.StatusCode);
+        Assert.Contains(named, await response.Content.ReadAsStringAsync(Cancellation), StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("log level -l info")]
     [InlineData("quorum repair")]
     public async Task The_route_runs_no_other_command(string command)

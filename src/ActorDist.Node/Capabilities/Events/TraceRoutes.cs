@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Tracing;
+using ActorDist.Node.Gates;
 using ActorDist.Node.Http;
 using ActorDist.Node.Http.Description;
 using Akka.Actor;
@@ -29,6 +30,8 @@ internal static class TraceRoutes
         var body = await RequestBody.ReadJsonAsync(http.Request, NodeJsonContext.Default.TraceCommandBody, MaxBodyBytes, Example);
         if (body?.Command is not [("autoscale" or "register" or "quorum" or "crdt") and var palette, var name, .. var arguments])
             throw RefusedRequestException.BadRequest($"command must be the words of an autoscale, register, quorum or crdt command, as in {Example}");
+        if (NamedRequests.MayBeRetry(http.Request))
+            throw RefusedRequestException.BadRequest("This route does not support Idempotency-Key. Use the command's --id, if it has one. Nothing was done.");
 
         var sink = new LastResponse();
         var host = await registry.GetAsync<CommandHost>(http.RequestAborted);
@@ -44,6 +47,7 @@ internal static class TraceRoutes
                     {
                         ErroredCommandResponse { IsUsage: true } => StatusCodes.Status400BadRequest,
                         ErroredCommandResponse { Fault: CommandFault.Refused } => StatusCodes.Status503ServiceUnavailable,
+                        { Msg: HttpGate.AwaitingRestore or AdmissionControl.Rejection } => StatusCodes.Status503ServiceUnavailable,
                         _ => StatusCodes.Status504GatewayTimeout,
                     },
                     response.Msg);
