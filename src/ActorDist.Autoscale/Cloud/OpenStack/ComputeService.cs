@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Security;
+using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json.Nodes;
 using ActorDist.Cluster.Tls;
@@ -32,6 +33,7 @@ internal sealed class ComputeService : IDisposable
         };
         if (settings.Authorities is { } authorities)
         {
+            handler.SslOptions.CertificateChainPolicy = new X509ChainPolicy { RevocationMode = X509RevocationMode.NoCheck, DisableCertificateDownloads = true };
             handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
                 (errors & ~SslPolicyErrors.RemoteCertificateChainErrors) == SslPolicyErrors.None
                 && PeerCertificates.Refusal(authorities, certificate, chain) is null;

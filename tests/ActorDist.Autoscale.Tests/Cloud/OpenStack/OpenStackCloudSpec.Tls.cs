@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Security;
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Xunit;
@@ -35,11 +36,33 @@ public sealed partial class OpenStackCloudSpec
         Assert.Contains(isAccepted ? "no error" : "cacert", listing.Error ?? "no error", StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_handshake_does_not_fetch_the_issuer()
+    {
+        using var download = new TcpListener(IPAddress.Loopback, 0);
+        download.Start();
+        using var root = Issue("root", null);
+        using var leaf = Issue("127.0.0.1", root, $"http://{download.LocalEndpoint}/root.cer");
+        await _openStack.DisposeAsync();
+        _openStack = await LoopbackOpenStack.StartAsync(Cancel, SslStreamCertificateContext.Create(leaf, [], offline: true));
+        var file = Path.GetTempFileName();
+        await File.WriteAllTextAsync(file, root.ExportCertificatePem(), Cancel);
+        using var cloud = Client($"{Login}, cacert = \"{file.Replace('\\', '/')}\"");
+        File.Delete(file);
+
+        var listing = await cloud.ListAsync(Group, Cancel);
+
+        Assert.False(download.Pending());
+        Assert.Null(listing.Error);
+    }
+
     /// <summary>A server certificate if the name is an IP address, otherwise a CA.</summary>
-    private X509Certificate2 Issue(string name, X509Certificate2? issuer)
+    private X509Certificate2 Issue(string name, X509Certificate2? issuer, string? issuerUrl = null)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest($"CN={name}", key, HashAlgorithmName.SHA256);
+        if (issuerUrl is not null)
+            request.CertificateExtensions.Add(new X509AuthorityInformationAccessExtension(ocspUris: null, [issuerUrl]));
         if (IPAddress.TryParse(name, out var address))
         {
             var names = new SubjectAlternativeNameBuilder();
