@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Frozen;
 using System.Text.Json.Nodes;
 using ActorDist.Node.Http.Description;
+using Microsoft.AspNetCore.Http.Features;
 
 namespace ActorDist.Node.Http;
 
@@ -29,11 +30,26 @@ internal static class IgnoredArguments
         {
             null => NodeJson.WriteErrorAsync(
                 http, StatusCodes.Status404NotFound, "No route has this path. Write a slash in a name as %2F. /api lists the routes."),
-            RouteEndpoint route when !TokenGuard.IsRead(http.Request.Method)
-                && routes.GetOrAdd(route, InputsOf, http)?.Ignored(http.Request) is { } error =>
-                NodeJson.WriteErrorAsync(http, StatusCodes.Status400BadRequest, $"{error} Nothing was done."),
+            RouteEndpoint route when !TokenGuard.IsRead(http.Request.Method) && routes.GetOrAdd(route, InputsOf, http) is { } inputs =>
+                !inputs.TakesBody && http.Request.ContentLength is null && http.Features.Get<IHttpRequestBodyDetectionFeature>() is { CanHaveBody: true }
+                    ? CheckChunkedAsync(http, next, inputs)
+                    : CheckAsync(http, next, inputs, http.Request.ContentLength),
             _ => next(http),
         });
+    }
+
+    private static Task CheckAsync(HttpContext http, RequestDelegate next, Inputs inputs, long? bodyLength) =>
+        inputs.Ignored(http.Request, bodyLength) is { } error
+            ? NodeJson.WriteErrorAsync(http, StatusCodes.Status400BadRequest, $"{error} Nothing was done.")
+            : next(http);
+
+    /// <summary>Looks at the start of a body without consuming it. .NET's JsonContent, for one, declares no length.</summary>
+    private static async Task CheckChunkedAsync(HttpContext http, RequestDelegate next, Inputs inputs)
+    {
+        var start = (await http.Request.BodyReader.ReadAtLeastAsync(LongestEmptyBody + 1, http.RequestAborted)).Buffer;
+        var length = start.Length;
+        http.Request.BodyReader.AdvanceTo(start.Start);
+        await CheckAsync(http, next, inputs, length);
     }
 
     /// <returns>Null for an application's own route, which may read inputs that it does not declare, and for webhooks, whose senders add their own.</returns>
@@ -70,7 +86,7 @@ internal static class IgnoredArguments
             ? "It takes no parameters or conditions."
             : $"It takes {string.Join(", ", Declared.Select(input => input.IsHeader ? $"the header {input.Name}" : $"?{input.Name}"))}.";
 
-        public string? Ignored(HttpRequest request)
+        public string? Ignored(HttpRequest request, long? bodyLength)
         {
             foreach (var header in Conditions)
             {
@@ -78,7 +94,7 @@ internal static class IgnoredArguments
                     return $"This route does not support the header {header}. {Supported}";
             }
 
-            return !TakesBody && request.ContentLength > LongestEmptyBody ? $"This route takes no body. {Supported}"
+            return !TakesBody && bodyLength > LongestEmptyBody ? $"This route takes no body. {Supported}"
                 : request.QueryString.HasValue ? request.Query.Keys.Select(IgnoredParameter).FirstOrDefault(error => error is not null)
                 : null;
         }

@@ -33,6 +33,23 @@ public sealed class IgnoredArgumentsSpec(ThreeNodes cluster) : ClusterTest(clust
         Assert.Contains("%2F", (await SendAsync("GET", "v1/registers/job/001/watch")).Error);
     }
 
+    [Theory]
+    [InlineData("""{"expected":"old"}""", false, 400, 200)]
+    [InlineData("""{"expected":"old"}""", true, 400, 200)]
+    [InlineData("{}", true, 204, 404)]
+    public async Task Should_reject_a_body_that_would_be_ignored(string body, bool isChunked, int status, int statusOfRead)
+    {
+        const string Route = "v1/registers/ignored-body";
+        await SendAsync("PUT", Route);
+        using var http = new HttpClient { BaseAddress = Cluster.Nodes[0].Spec.Http };
+        using var delete = new HttpRequestMessage(HttpMethod.Delete, Route) { Content = new StringContent(body) };
+        delete.Headers.TransferEncodingChunked = isChunked;
+
+        using var reply = await http.SendAsync(delete, Cancellation);
+
+        Assert.Equal((status, statusOfRead), ((int)reply.StatusCode, (await SendAsync("GET", Route)).Status));
+    }
+
     private Task<Reply> SendAsync(string method, string route, string? header = null) => NodeHttp.SendAsync(
         new HttpMethod(method), new Uri(Cluster.Nodes[0].Spec.Http, route), body: null, RealCluster.Deadline, Cancellation, header is null ? [] : [(header, "*")]);
 }
