@@ -123,7 +123,9 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
             default:
                 _doubted.Add(_effect!);
                 _state = State.InDoubt;
-                return AnswerAll(_ => Doubtful(write.Error!));
+                return AnswerAll(_ => Doubtful(write.Status == EffectWriteStatus.Failed
+                    ? $"this attempt failed ({write.Error}), but an earlier one may have succeeded"
+                    : write.Error!));
         }
     }
 

@@ -23,5 +23,5 @@ internal sealed class Pending(RegisterRequest request, bool isRead)
 
     public Outcome Expired() => AcceptSent
         ? Outcome.Unknown(Since, "no quorum confirmed it in time; it may have taken effect or may still do so")
-        : Outcome.Failed("no quorum answered in time; it was not proposed");
+        : Outcome.Failed(IsRead ? "no quorum answered in time" : "no quorum answered in time; it was not proposed");
 }
