@@ -26,7 +26,7 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
         var commands = views.SelectMany(view => view.Commands);
         if (home.Cloud is { State: not NodeState.Running } cloud)
             silent = silent.Append(cloud);
-        if (home.Running.Count == 0 || home.Cloud is { State: not NodeState.Running })
+        if (home.Running.Count == 0 || home.Alive.Count > home.Running.Count || home.Cloud is { State: not NodeState.Running })
             commands = commands.Append(StartCommand);
 
         // One node can run a pbm command for all. Links heal first, because a node cannot rejoin across a partition.
@@ -45,6 +45,14 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
         await Polling.UntilAsync(
             async _ => (health = await ReadAsync(home, cancellation)).IsSettled(home), SettleTimeout, TimeSpan.FromMilliseconds(250), cancellation);
         return health!;
+    }
+
+    /// <summary>Nodes that consider themselves members, although no node with a majority does. Akka admits them again only after a restart.</summary>
+    public IEnumerable<string> Stranded()
+    {
+        var known = Views.Where(view => view.Services["registers"] is "available").SelectMany(view => view.Nodes)
+            .Where(node => node.State is not "gone").Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
+        return known.Count == 0 || HasCutLinks ? [] : Views.Where(view => view.Reaches().Length > 0 && !known.Contains(view.Node)).Select(view => view.Node);
     }
 
     public override string ToString() => string.Join(Environment.NewLine, Lines());

@@ -12,12 +12,16 @@ internal sealed class NodeStarter(ClusterHome home, IProgress<string> progress)
     /// <summary>How long to wait while a partition or an unreachable member keeps Akka from admitting nodes. Downing may end that.</summary>
     private static readonly TimeSpan BlockedTimeout = TimeSpan.FromSeconds(15);
 
+    /// <summary>A node that has just joined also looks stranded, until gossip has spread.</summary>
+    private static readonly TimeSpan StrandedTimeout = TimeSpan.FromSeconds(10);
+
     private readonly Dictionary<string, int> _starts = new(StringComparer.Ordinal);
+    private Dictionary<string, long> _strandedSince = new(StringComparer.Ordinal);
 
     /// <summary>The nodes that were started.</summary>
     public IReadOnlyCollection<string> Started => _starts.Keys;
 
-    /// <summary>Starts those of the nodes that have ended, and waits until all of them are ready.</summary>
+    /// <summary>Starts those of the nodes that have ended or are stranded, and waits until all of them are ready.</summary>
     /// <param name="names">The nodes.</param>
     /// <param name="withReplicas">Also starts the replicas that an earlier, smaller <c>up</c> left out.</param>
     /// <param name="cancellation">Ends the wait.</param>
@@ -33,6 +37,7 @@ internal sealed class NodeStarter(ClusterHome home, IProgress<string> progress)
                 foreach (var name in wanted)
                     StartIfEnded(name);
                 var health = await ClusterHealth.ReadAsync(home, cancellation);
+                await EndStrandedAsync(health.Stranded().Where(wanted.Contains), cancellation);
                 var seen = health.Views.SelectMany(view => view.Nodes).ToList();
                 var replicas = seen.Where(node => node.IsReplica).Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
                 if (withReplicas && replicas.Count(name => Directory.Exists(Path.Combine(home.Folder, name)) && wanted.Add(name)) > 0)
@@ -48,7 +53,8 @@ internal sealed class NodeStarter(ClusterHome home, IProgress<string> progress)
                 var lacksMajority = health.Views.All(view => view.Nodes.Where(node => node.IsReplica).ToList() is [_, ..] set
                     && set.Count(node => expected.Contains(node.Name)) * 2 <= set.Count);
                 return waiting.Count == 0
-                    || (wanted.IsSubsetOf(health.Views.Select(view => view.Node)) && (lacksMajority || blocked.Elapsed > BlockedTimeout));
+                    || (wanted.IsSubsetOf(health.Views.Select(view => view.Node).Except(health.Stranded(), StringComparer.Ordinal))
+                        && (lacksMajority || blocked.Elapsed > BlockedTimeout));
             },
             2 * ClusterControl.StartTimeout,
             TimeSpan.FromMilliseconds(250),
@@ -56,6 +62,17 @@ internal sealed class NodeStarter(ClusterHome home, IProgress<string> progress)
         return isOver ? waiting.Count == 0 : throw new ClusterException(
             $"Still not ready: {Names.Of(waiting)}. To restart all nodes with their data, run: cluster.sh down; cluster.sh up"
             + $"{Environment.NewLine}{await ClusterHealth.ReadAsync(home, cancellation)}");
+    }
+
+    private async Task EndStrandedAsync(IEnumerable<string> stranded, CancellationToken cancellation)
+    {
+        _strandedSince = stranded.ToDictionary(name => name, name => _strandedSince.GetValueOrDefault(name, Stopwatch.GetTimestamp()), StringComparer.Ordinal);
+        foreach (var (name, _) in _strandedSince.Where(each => Stopwatch.GetElapsedTime(each.Value) > StrandedTimeout).ToList())
+        {
+            progress.Report($"restarting {name}, which the majority does not know as a member");
+            _strandedSince.Remove(name);
+            await home.Node(name).EndAsync(TimeSpan.Zero, cancellation);
+        }
     }
 
     private void StartIfEnded(string name)

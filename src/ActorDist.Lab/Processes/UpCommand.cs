@@ -122,12 +122,16 @@ internal static class UpCommand
 
         string[] names = [.. count is { } last ? Enumerable.Range(1, last).Select(number => $"n{number}") : home.Nodes.Select(node => node.Name)];
         OwnedProcess?[] processes = [.. home.Nodes.IntersectBy(names, node => node.Name, StringComparer.Ordinal), home.Cloud];
-        foreach (var paused in processes.Where(process => process?.State == NodeState.Paused))
+        var paused = Array.FindAll(processes, process => process?.State == NodeState.Paused);
+        foreach (var process in paused)
         {
-            await paused!.ResumeAsync(cancellation);
-            Console.WriteLine($"Resumed {paused.Name}.");
+            await process!.ResumeAsync(cancellation);
+            Console.WriteLine($"Resumed {process.Name}.");
         }
 
+        // A node that was removed during its pause still admits others until it notices.
+        if (paused.Length > 0)
+            await ClusterHealth.SettledAsync(home, cancellation);
         await new ClusterControl(home).StartCloudAsync(cancellation);
         var (isReady, started) = (false, (IReadOnlyCollection<string>)[]);
         await StartProgress.ShowAsync("up", async progress =>

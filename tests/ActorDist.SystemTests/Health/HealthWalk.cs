@@ -77,7 +77,7 @@ public abstract class HealthWalk : ClusterTest
         });
     }
 
-    private async Task TypeAsync(string line)
+    protected async Task TypeAsync(string line)
     {
         Log($"$ {line}");
         await RunAsync(line.Split(' '));
@@ -128,7 +128,7 @@ public abstract class HealthWalk : ClusterTest
         return health;
     }
 
-    private async Task<ClusterHealth> CheckAsync()
+    private protected async Task<ClusterHealth> CheckAsync()
     {
         for (var look = 1; ; look++)
         {
@@ -157,6 +157,9 @@ public abstract class HealthWalk : ClusterTest
 
     private async Task<string?> CompareAsync(HealthView view, string service, string state)
     {
+        if (state is not ("available" or "unavailable") && !await MayBeVagueAsync(view.Node, service, state))
+            return $"{view.Node} says that {service} is {state} without a reason";
+
         // Several keys, because shards and preference lists differ by key.
         var replies = await Task.WhenAll(Enumerable.Range(0, service is "requests" or "quorum-store" ? 4 : 1).Select(async _ =>
         {
@@ -172,6 +175,18 @@ public abstract class HealthWalk : ClusterTest
             _ => false,
         });
         return wrong is null ? null : $"{view.Node} says that {service} is {state}, but a write got {wrong.Status} {wrong.Error}";
+    }
+
+    /// <summary>No write can refute "may fail" or "unknown", so Akka's membership must show the reason.</summary>
+    private async Task<bool> MayBeVagueAsync(string node, string service, string state)
+    {
+        var akka = await Home.Node(node).Client.MembersAsync(Cancellation);
+        return (service, state) switch
+        {
+            ("crdts", "unknown") => akka.Member(node) is null,
+            ("requests", "partial") => Home.Nodes.Any(other => akka.Suspects(other.Name) || akka.Member(other.Name) is { IsUp: false }),
+            _ => false,
+        };
     }
 
     private async Task<Reply> WriteAsync(string node, string service)

@@ -1,6 +1,8 @@
 using System.CommandLine;
 using ActorDist.Lab.Processes;
 using ActorDist.SystemTests.Doors;
+using ActorDist.Testbed.Processes;
+using Xunit;
 
 namespace ActorDist.SystemTests.Health;
 
@@ -38,7 +40,61 @@ public abstract class SimulatedWalkSpec : HealthWalk
 
     /// <summary>As in the demo and production profiles: a minority shuts down.</summary>
     [FullTier]
-    public sealed class WithResolver() : SimulatedWalkSpec(Downing.OnCrashOrTimeout);
+    public sealed class WithResolver() : SimulatedWalkSpec(Downing.OnCrashOrTimeout)
+    {
+        [SimulatedFact]
+        public async Task Up_should_not_strand_a_node_behind_a_removed_member()
+        {
+            await RemoveTwoAsync();
+            var before = Cluster.Clock.Elapsed;
+            await TypeAsync("cluster.sh up");
+
+            Assert.Empty(await ClusterControl.NotUpAsync(Home.Nodes, Cancellation));
+            Assert.InRange((Cluster.Clock.Elapsed - before).TotalSeconds, 0, 10);
+        }
+
+        [SimulatedFact]
+        public async Task Up_should_restart_a_stranded_node()
+        {
+            var stranded = (await StrandAsync()).Identity;
+            await TypeAsync("cluster.sh up");
+
+            Assert.False(stranded is { IsAlive: true });
+            Assert.Empty(await ClusterControl.NotUpAsync(Home.Nodes, Cancellation));
+        }
+
+        [SimulatedFact]
+        public async Task A_stranded_node_should_rejoin_by_itself()
+        {
+            var node = await StrandAsync();
+
+            await Eventually.HoldsAsync(() => node.Client.IsReadyAsync(Cancellation), () => "n3 is ready", TimeSpan.FromMinutes(2));
+        }
+
+        private async Task RemoveTwoAsync()
+        {
+            await CheckAsync();
+            await TypeAsync("cluster.sh kill n3");
+            await TypeAsync("cluster.sh pause n1");
+            await Eventually.HoldsAsync(async () => (await Home.Node("n2").Client.MembersAsync(Cancellation)).Member("n1") is null, "n1 is removed");
+        }
+
+        /// <summary>n3 joins through n1, which does not know yet that it was removed. A short pause keeps the others from answering first.</summary>
+        private async Task<NodeProcess> StrandAsync()
+        {
+            await RemoveTwoAsync();
+            var (removed, node, others) = (Home.Node("n1"), Home.Node("n3"), Home.Running.ToList());
+            await Task.WhenAll(others.Select(other => other.PauseAsync(Cancellation)));
+            await removed.ResumeAsync(Cancellation);
+            node.Start(Home.Spec, [removed.Spec]);
+            await Task.Delay(300, Cancellation);
+            await Task.WhenAll(others.Select(other => other.ResumeAsync(Cancellation)));
+            await Task.Delay(TimeSpan.FromSeconds(5), Cancellation);
+            Assert.NotNull((await node.Client.MembersAsync(Cancellation)).Member("n3"));
+            Assert.Null((await others[0].Client.MembersAsync(Cancellation)).Member("n3"));
+            return node;
+        }
+    }
 
     /// <summary>As in the stage profile: both sides of a partition keep running.</summary>
     [FullTier]

@@ -29,11 +29,15 @@ public static class JoinRegistration
         return builder.WithActors((system, _) => system.ActorOf(JoinActor.Props(seeds, pause, asks: !seeds[0].Equals(self)), JoinActor.Name));
     }
 
-    /// <summary>Has the node start again where the others remove it before it knows that it was let in, however it joins.</summary>
+    /// <summary>Restarts the node if the others remove it before its join completes, or never learn of its join.</summary>
     /// <param name="builder">The actor system's builder.</param>
     /// <param name="onFatal">Told a <see cref="StartAgainException"/> then.</param>
     public static AkkaConfigurationBuilder AddStartAfterQuarantine(this AkkaConfigurationBuilder builder, Action<Exception> onFatal) =>
-        builder.WithActors((system, _) => system.ActorOf(QuarantineActor.Props(onFatal), QuarantineActor.Name));
+        builder.WithActors((system, _) =>
+        {
+            system.ActorOf(QuarantineActor.Props(onFatal), QuarantineActor.Name);
+            system.ActorOf(LostJoinActor.Props(onFatal), LostJoinActor.Name);
+        });
 
     /// <summary>Leaves it to the node's disk, which belongs to a cluster, whom to join and when, so that it never founds another one.</summary>
     /// <param name="builder">The actor system's builder.</param>
