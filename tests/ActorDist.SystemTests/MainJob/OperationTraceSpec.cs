@@ -19,12 +19,23 @@ public sealed class OperationTraceSpec(ThreeNodes cluster) : ClusterTest(cluster
 
         var (rows, shown) = (traced.Trace.Rows, $"{traced.Reply}\n{string.Join('\n', traced.Trace.Rows)}");
         Assert.True(traced.Succeeded, shown);
-        var rest = rows.AsEnumerable();
+        var rest = rows.Where(row => row.To is null || row.Received is not null);
         foreach (var text in expected.Split('|'))
             Assert.True((rest = rest.SkipWhile(row => !row.Text.Contains(text, StringComparison.Ordinal))).Any(), $"'{text}' is missing or too early: {shown}");
         var reply = Assert.Single(rows, row => row.To is SequenceRow.Client);
         Assert.True(rows.Where(row => row.Text is "fsync" && row.Sent < reply.Sent).DistinctBy(row => row.From, StringComparer.Ordinal).Skip(1).Any(), shown);
         Assert.All(rows, row => Assert.True(row.IsWithin("client", "n1", "n2", "n3") && !(row.Received <= row.Sent), shown));
+
+        // A lower Lamport time does not imply a cause, so follow the messages back from the reply.
+        var past = new Dictionary<string, double>(StringComparer.Ordinal) { [reply.From] = reply.Sent };
+        foreach (var row in rows.OrderByDescending(row => row.Sent))
+        {
+            if (row.To is not null && row.Received < past.GetValueOrDefault(row.To))
+                past.TryAdd(row.From, row.Sent);
+        }
+
+        var synced = past.Count(node => rows.Any(row => row.Text is "fsync" && row.IsWithin(node.Key) && row.Sent < node.Value));
+        Assert.True(synced >= 2, $"The reply depends on an fsync of only {synced} nodes: {shown}");
     }
 
     [Theory]
