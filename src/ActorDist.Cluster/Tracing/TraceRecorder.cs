@@ -27,9 +27,9 @@ internal sealed class TraceRecorder(Func<ulong> tick, TimeProvider time)
 
     public Func<ReplicaId, string> NameOfDisk { get; set; } = static disk => disk.ToString();
 
-    /// <summary>The start of a value.</summary>
+    /// <summary>The start of a value, without a character that the limit would split.</summary>
     public static string Quote(ReadOnlySpan<byte> value) =>
-        value.Length > MaxValue ? $"\"{Encoding.UTF8.GetString(value[..MaxValue])}…\"" : $"\"{Encoding.UTF8.GetString(value)}\"";
+        value.Length > MaxValue ? $"\"{Encoding.UTF8.GetString(value[..MaxValue]).TrimEnd('\uFFFD')}…\"" : $"\"{Encoding.UTF8.GetString(value)}\"";
 
     /// <summary>A subject <c>*PREFIX</c> covers all keys with that prefix. No key starts with an asterisk.</summary>
     public static bool Covers(IReadOnlyList<string> subjects, string subject) => subjects.Any(each =>
