@@ -116,6 +116,7 @@ async function useStores() {
   await expect(204, 'DELETE', register);
   await expect(200, 'POST', '/v1/transactions', { name: 't', compare: [{ key: 'b', exists: true }], failure: [{ put: 'b', value: '1' }, { get: 'c' }] });
   await expect(200, 'GET', '/v1/transactions/t');
+  await expect(200, 'POST', '/v1/traces', { command: ['register', 'put', '-k', 'traced', '-v', '1'] });
 
   const object = '/v1/quorum/cart/a';
   await expect(200, 'PUT', `${object}?return-body=on`, 'milk');
