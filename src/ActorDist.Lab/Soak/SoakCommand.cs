@@ -137,7 +137,10 @@ internal static class SoakCommand
         var possible = new List<string>();
         foreach (var nemesis in KnownNemeses.All.Where(each => options.Nemeses.Count == 0 || options.Nemeses.Contains(each.Name, StringComparer.Ordinal)))
         {
-            if (nemesis.Lacks(Machine.Own, options.World) is not { } lack)
+            var lack = nemesis.Name is "ring" && options.Nodes < 4
+                ? "a ring of fewer than four nodes cuts no link"
+                : nemesis.Lacks(Machine.Own, options.World);
+            if (lack is null)
                 possible.Add(nemesis.Name);
             else if (options.Nemeses.Count == 0)
                 progress.Line($"unavailable nemesis: {nemesis.Name}: {lack}");
