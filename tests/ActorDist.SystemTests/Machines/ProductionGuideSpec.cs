@@ -52,7 +52,7 @@ public sealed class ProductionGuideSpec : MachinesTest
 
         string[] browser = ["-H", "Authorization:", "-H", "Origin: https://node2.example:8081", "-H", "Access-Control-Request-Method: GET"];
         var preflight = await CurlAsync("n1", "/events", ["-i", "-X", "OPTIONS", .. browser]);
-        Assert.Contains("Access-Control-Allow-Headers: Authorization", preflight, StringComparison.Ordinal);
+        Assert.Contains("Access-Control-Allow-Headers: Authorization", preflight, StringComparison.OrdinalIgnoreCase);
     }
 
     /// <summary>Installs the same build under another version. <c>UpgradeScriptSpec</c> covers mixed releases.</summary>
