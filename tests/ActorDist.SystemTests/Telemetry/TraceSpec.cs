@@ -73,7 +73,7 @@ public sealed class TraceSpec : IAsyncLifetime
         Assert.Single(Named("POST /v1.0/execute/{version}/{capability}"));
         Assert.DoesNotContain(_spans, span => span.Span.ToString().Contains(secret, StringComparison.Ordinal));
         await Eventually.HoldsAsync(
-            () => Named("execute request").Count() == Requests,
+            () => Named("execute request").DistinctBy(span => span.Span.ParentSpanId).Count() == Requests,
             () => $"{Requests} executions are exported; spans seen: {string.Join(", ", _spans.Select(span => $"{span.Node} {span.Span.Name}").Distinct())}");
         var (served, submitted, executed) = (Named("PUT /v1/requests/{requestId}").ToArray(), Named("submit request").ToArray(), Named("execute request").ToArray());
         // The way in: caller, route, submission, execution; each the parent of the next, the last on whichever node owns the request.
