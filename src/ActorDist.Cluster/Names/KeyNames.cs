@@ -14,7 +14,7 @@ public sealed class KeyNames(IConsensus consensus, IRecipes recipes)
 {
     private const int Page = 100;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
     /// <summary>The kinds whose names people use.</summary>
     public static IReadOnlyList<string> Kinds { get; } = [RegisterStateMachine.KindName, .. RecipeMachines.All.Select(machine => machine.Kind)];
@@ -60,6 +60,8 @@ public sealed class KeyNames(IConsensus consensus, IRecipes recipes)
         if (!Kinds.Contains(kind, StringComparer.Ordinal))
             return names;
         var looked = await Task.WhenAll(names.Select(async name => (Name: name, Change: await recipes.WatchAsync(kind, name, -1, Patience, default))));
+        if (Array.Find(looked, each => each.Change is null).Name is { } unread)
+            throw new QuorumUnavailableException($"{kind}/{unread} could not be read in time, so the list may be wrong. Try again.");
         return looked.Where(one => one.Change is not { Exists: false }).Select(one => one.Name);
     }
 }
