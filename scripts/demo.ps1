@@ -1,4 +1,3 @@
 # Runs scripts/demo.sh from PowerShell, with the same arguments and exit code.
-. "$PSScriptRoot/find-bash.ps1"
-& $bash "$scripts/demo.sh" @args
+& "$PSScriptRoot/run-bash.ps1" demo.sh $args
 exit $LASTEXITCODE

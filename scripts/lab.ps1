@@ -1,4 +1,3 @@
 # Runs scripts/lab.sh from PowerShell, with the same arguments and exit code.
-. "$PSScriptRoot/find-bash.ps1"
-& $bash "$scripts/lab.sh" @args
+& "$PSScriptRoot/run-bash.ps1" lab.sh $args
 exit $LASTEXITCODE
