@@ -71,7 +71,8 @@ public sealed class ProcessNode : TestedNode
     {
         if (_isPaused)
             throw new InvalidOperationException($"{Name} is paused and cannot shut down. Resume it first, or kill it.");
-        _identity?.Send(Signal.Terminate);
+        if (_identity is { } process && !process.Send(Signal.Terminate) && process.IsAlive)
+            throw new InvalidOperationException($"{Name} cannot shut down, because Ctrl+Break requires a console. Run the test in one, or kill the node.");
         if (!await Polling.UntilAsync(() => !IsThere, Patience, cancellation))
             throw new TimeoutException($"{Name} did not shut down within {Patience.TotalSeconds:0} s. Its log is {LogFile}.");
     }

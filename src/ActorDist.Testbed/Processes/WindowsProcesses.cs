@@ -12,8 +12,7 @@ internal static class WindowsProcesses
 {
     private const int CtrlBreak = 1;
 
-    public static bool IsSuspended(Process process) => process.Threads.Count > 0 && process.Threads.Cast<ProcessThread>().All(
-        thread => thread.ThreadState == System.Diagnostics.ThreadState.Wait && thread.WaitReason == ThreadWaitReason.Suspended);
+    public static bool IsSuspended(Process process) => process.Threads.Cast<ProcessThread>().Min(SuspendCount) > 0;
 
     public static bool Send(Process process, Signal signal)
     {
@@ -27,6 +26,22 @@ internal static class WindowsProcesses
         var status = signal == Signal.Stop ? NtSuspendProcess(process.SafeHandle) : NtResumeProcess(process.SafeHandle);
         return status >= 0 ? true : throw new Win32Exception($"NTSTATUS 0x{status:X8}");
     }
+
+    /// <summary>Null if the thread has exited. Wine reports this count, but not <see cref="ProcessThread.WaitReason"/>.</summary>
+    private static int? SuspendCount(ProcessThread thread)
+    {
+        const int QueryInformation = 0x40, ThreadSuspendCount = 35;
+        using var handle = OpenThread(QueryInformation, inherit: false, thread.Id);
+        return !handle.IsInvalid && NtQueryInformationThread(handle, ThreadSuspendCount, out var count, sizeof(int), out _) >= 0 ? count : null;
+    }
+
+    [DllImport("kernel32.dll")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
+    private static extern SafeWaitHandle OpenThread(int access, bool inherit, int id);
+
+    [DllImport("ntdll.dll")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
+    private static extern int NtQueryInformationThread(SafeWaitHandle thread, int kind, out int value, int size, out int written);
 
     [DllImport("kernel32.dll")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.System32)]
