@@ -13,10 +13,10 @@ while [[ $# -gt 0 ]]; do
       ;;
     --quick) precompile=false ;;
     -*)
-      sed -n '2,/^set /{s/^# \{0,1\}//p}' "${BASH_SOURCE[0]}"
+      sed -n '2,/^set /{s/^# \{0,1\}//p;}' "${BASH_SOURCE[0]}"
       [[ $1 == --help ]] && exit 0 || exit 2
       ;;
-    *) output=$(realpath -m "$1") ;;
+    *) output=$(mkdir -p "$1" && CDPATH='' cd "$1" && pwd) ;;
   esac
   shift
 done
@@ -34,9 +34,13 @@ for project in Pbm Node; do
     -p:PublishReadyToRun="$precompile" >&2
 done
 cp deploy/install.sh deploy/actordist.service LICENSE "$root"
+# macOS has shasum and bsdtar.
+sum=(sha256sum) as_root=(--owner=0 --group=0)
+command -v sha256sum >/dev/null || sum=(shasum -a 256)
+[[ $(tar --version) != bsdtar* ]] || as_root=(--uid 0 --gid 0 --no-xattrs)
 # The checksum tells builds with the same version apart, so that an upgrade always installs something.
-checksum=$(find "$root/bin" -type f -print0 | sort -z | xargs -0 cat | sha256sum | cut -c1-8)
+checksum=$(find "$root/bin" -type f -print0 | sort -z | xargs -0 cat | "${sum[@]}" | cut -c1-8)
 echo "$version-$checksum" >"$root/VERSION"
-mkdir -p "$output"
-tar -C "$work" --owner=0 --group=0 --mode=a+rX,go-w -c actordist | gzip --fast >"$output/actordist-$runtime.tar.gz"
+chmod -R a+rX,go-w "$root"
+COPYFILE_DISABLE=1 tar -cf - -C "$work" "${as_root[@]}" actordist | gzip --fast >"$output/actordist-$runtime.tar.gz"
 echo "$output/actordist-$runtime.tar.gz"

@@ -6,7 +6,8 @@ namespace ActorDist.Lab.Tests.Processes;
 /// <summary>The scripts of the demo, the tutorials and the default tests must run with the bash 3.2 and BSD tools of macOS.</summary>
 public sealed class PortableScriptsSpec
 {
-    private static readonly string[] Scripts = ["demo.sh", "cluster.sh", "lab.sh", "pbm", "build-lab.sh", "precompile.sh", "try-packages.sh", "test.sh", "test-report.sh"];
+    private static readonly string[] Scripts =
+        ["build-archive.sh", "demo.sh", "cluster.sh", "lab.sh", "pbm", "build-lab.sh", "precompile.sh", "try-packages.sh", "test.sh", "test-report.sh"];
 
     [Theory]
     [InlineData(@"\b(mapfile|readarray|coproc|wait -n|(declare|local) -[An])\b|\$\{\w+(,|\^)|&>>|\|&", "requires bash 4")]
