@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Installs the tools that the full test tier and lint.sh use: missing Debian packages (as root), and locked npm packages inside this
-# checkout. The default test tier needs none of them.
+# Installs the tools that the full test tier and lint.sh use: missing Debian packages (as root), and inside this checkout locked
+# npm packages, PowerShell and OpenSSL for Arm64. The default test tier needs none of them.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 if [[ $# -gt 0 ]]; then
-  sed -n '2,/^set /{s/^# \{0,1\}//p}' scripts/install-test-tools.sh
+  sed -n '2,/^set /{s/^# \{0,1\}//p;}' scripts/install-test-tools.sh
   [[ $1 == --help ]] && exit 0 || exit 2
 fi
 
@@ -15,6 +15,13 @@ for tool in chromium curl faketime haproxy ip:iproute2 iptables npm shellcheck s
 done
 # The browser tests measure text, so they need the font that Chromium recommends.
 compgen -G '/usr/share/fonts/*/liberation*' >/dev/null || compgen -G '/usr/share/fonts/liberation*' >/dev/null || missing+=(fonts-liberation)
+# For emulate.sh. Unlike qemu-user-static, qemu-user registers no binfmt handlers.
+if [[ $(uname -sm) == 'Linux x86_64' ]] && command -v apt-get >/dev/null; then
+  emulates=1
+  command -v wine >/dev/null || missing+=(wine wine64)
+  command -v qemu-aarch64 >/dev/null || missing+=(qemu-user)
+  [[ -e /usr/aarch64-linux-gnu/lib/libstdc++.so.6 ]] || missing+=(libstdc++6-arm64-cross)
+fi
 if [[ ${#missing[@]} -gt 0 ]]; then
   if [[ $(id -u) -ne 0 ]] || ! command -v apt-get >/dev/null; then
     echo "Installing packages requires root and apt-get. Install these and run the command again: ${missing[*]}" >&2
@@ -24,6 +31,21 @@ if [[ ${#missing[@]} -gt 0 ]]; then
   apt-get update -qq
   DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
 fi
+
+# OpenSSL has no cross package. Private package lists leave the machine's architectures unchanged.
+openssl=$PWD/artifacts/emulated/openssl
+if [[ -n ${emulates:-} && ! -d $openssl/usr ]]; then
+  echo "Unpacking OpenSSL for Arm64"
+  lists=$(mktemp -d)
+  trap 'rm -rf "$lists"' EXIT
+  mkdir -p "$openssl" "$lists/partial"
+  [[ $(id -u) -ne 0 ]] || chown _apt "$lists"
+  apt=(apt-get -qq -o APT::Architecture=arm64 -o APT::Architectures=arm64 -o Dir::State::lists="$lists" -o Dir::State::status=/dev/null -o Dir::Cache="$lists")
+  (cd "$lists" && "${apt[@]}" update && "${apt[@]}" download '?name(^libssl3)!?virtual' && dpkg-deb -x libssl3*.deb "$openssl") ||
+    echo "warning: OpenSSL for Arm64 could not be downloaded, so the test under qemu will be skipped." >&2
+fi
+
+PATH=$PATH:artifacts/tools command -v pwsh >/dev/null || dotnet tool install PowerShell --version 7.6.10 --tool-path artifacts/tools
 
 for folder in tests/lint tests/ActorDist.SystemTests/{Page,Deploy,OpenApi}; do
   if [[ $folder/package-lock.json -nt $folder/node_modules ]]; then

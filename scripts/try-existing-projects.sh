@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Uses the packages in projects with other versions than this repository's: the dashboard on .NET 8 with the oldest supported
-# Akka.Hosting, and examples/simulation from xunit 2, xunit.v3 3 and NUnit. It requires Linux x64.
+# Akka.Hosting, and examples/simulation from xunit 2, xunit.v3 3 and NUnit. It requires Linux x64 or Arm64.
 #   try-existing-projects.sh FEED   the folder that try-packages.sh --pack-only FEED has filled
 set -euo pipefail
 if [[ $# != 1 || ! -d $1 ]]; then

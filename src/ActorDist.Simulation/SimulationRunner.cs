@@ -8,7 +8,7 @@ namespace ActorDist.Simulation;
 /// <summary>Runs a scenario in virtual time, from any test framework or a console program. Each seed runs in a new process.</summary>
 public static class SimulationRunner
 {
-    /// <summary>Whether this platform has the simulator: .NET 10 on Linux x64.</summary>
+    /// <summary>Whether this platform has the simulator: .NET 10 on Linux x64 or Arm64.</summary>
     public static bool IsSupported => PrivateRuntime.Unsupported is null;
 
     /// <summary>Runs a static method, or a lambda that captures no variables, once per seed. A seed fails if it throws.</summary>

@@ -7,7 +7,7 @@ namespace ActorDist.Testbed;
 /// <summary>Starts clusters in a simulation. Each node has its own machine, and gets new static fields at every start.</summary>
 public static class SimulatedCluster
 {
-    /// <summary>Whether this platform has the simulator: .NET 10 on Linux x64.</summary>
+    /// <summary>Whether this platform has the simulator: .NET 10 on Linux x64 or Arm64.</summary>
     public static bool IsSupported => SimulationRunner.IsSupported;
 
     /// <summary>Whether the calling code runs in a simulation.</summary>

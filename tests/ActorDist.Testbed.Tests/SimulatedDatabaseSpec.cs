@@ -19,7 +19,7 @@ public sealed class SimulatedDatabaseSpec
     [Fact]
     public async Task Random_kills_find_a_reply_that_comes_before_the_write()
     {
-        Assert.SkipUnless(SimulationRunner.IsSupported, "The simulator requires .NET 10 on Linux x64.");
+        Assert.SkipUnless(SimulationRunner.IsSupported, "The simulator requires .NET 10 on Linux x64 or Arm64.");
         var failure = await Assert.ThrowsAsync<SimulationFailedException>(
             () => SimulationRunner.RunAsync(() => RunAsync(SimulatedDatabase.Install(), repliesFirst: true, Nemesis.Kill)));
 

@@ -75,7 +75,7 @@ public sealed class SimulatedFailureSpec
 
     private static async Task<XElement[]> RunAsync(string method, params (string Name, string Value)[] environment)
     {
-        Assert.SkipUnless(SimulatedCluster.IsSupported, "The simulator requires .NET 10 on Linux x64.");
+        Assert.SkipUnless(SimulatedCluster.IsSupported, "The simulator requires .NET 10 on Linux x64 or Arm64.");
         using var folder = new TemporaryDirectory();
         string[] arguments =
         [

@@ -11,7 +11,7 @@ public sealed class SimulationRunnerSpec
 {
     private static readonly SimulationOptions Once = new() { Seeds = 1 };
 
-    public SimulationRunnerSpec() => Assert.SkipUnless(SimulationRunner.IsSupported, "The simulator requires .NET 10 on Linux x64.");
+    public SimulationRunnerSpec() => Assert.SkipUnless(SimulationRunner.IsSupported, "The simulator requires .NET 10 on Linux x64 or Arm64.");
 
     [Fact]
     public async Task A_missing_sync_is_found_minimized_and_reported()

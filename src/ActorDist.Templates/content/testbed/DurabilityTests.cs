@@ -12,7 +12,7 @@ namespace ClusterTests;
 
 public sealed partial class DurabilityTests
 {
-    /// <summary>On Linux x64 this runs in virtual time, and a failing seed replays exactly. Elsewhere it runs once in real time.</summary>
+    /// <summary>On Linux x64 or Arm64 this runs in virtual time, and a failing seed replays exactly. Elsewhere it runs once in real time.</summary>
     [SimulatedFact(Seeds = 2, RealTimeIfUnsupported = true)]
     public async Task Acknowledged_values_survive_a_partition_and_a_crash()
     {
