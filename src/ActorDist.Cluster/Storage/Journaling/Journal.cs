@@ -30,6 +30,7 @@ internal sealed class Journal
     private readonly Action<Exception> _onFailure;
     private readonly JournalFile[] _files;
     private readonly Segment[] _segments = [new(), new()];
+    private readonly WorkerThread _settler = new("journal-settle");
     private int _current;
     private Task _settling = Task.CompletedTask;
     private ExceptionDispatchInfo? _failure;
@@ -154,6 +155,7 @@ internal sealed class Journal
         {
             var isWell = _failure is null;
             _failure ??= ExceptionDispatchInfo.Capture(new ObjectDisposedException(nameof(Journal)));
+            _settler.Stop();
             foreach (var file in _files)
                 file.Dispose();
             if (!isWell)
@@ -210,7 +212,7 @@ internal sealed class Journal
         var (full, sequence) = (_current, _sequence);
         lock (_readGate)
             _current = 1 - full;
-        _settling = Task.Factory.StartNew(() => Settle(full, sequence), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        _settling = _settler.RunAsync(() => Settle(full, sequence));
         _ = _settling.ContinueWith(
             failed => _onFailure(failed.Exception!.GetBaseException()), CancellationToken.None, TaskContinuationOptions.OnlyOnFaulted, TaskScheduler.Default);
     }
