@@ -52,6 +52,23 @@ public sealed class CrdtModelTests
         Assert.Equal(expected, type.Value([recreated.Merge(stored)]).ToJsonString());
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(300)]
+    public void A_counter_in_a_map_is_right_after_a_lost_delta(int otherFields)
+    {
+        var type = (ReplicatedDataType)CrdtTypes.Named("map");
+        var replica = Enumerable.Range(0, otherFields + 1).Aggregate(type.Empty(Nodes[0]), (state, i) => Increment(state, $"k{i}").ResetDelta());
+        var owner = Increment(Increment(replica, "k0").ResetDelta(), "k0");
+
+        var received = ((IDeltaReplicatedData)replica).MergeDelta(owner.Delta);
+
+        Assert.Equal(type.Value([owner]).ToJsonString(), type.Value([received]).ToJsonString());
+
+        IDeltaReplicatedData Increment(IReplicatedData state, string path) =>
+            (IDeltaReplicatedData)Apply(type, state, new CrdtChange("inc") { Path = path }, node: 0, time: 1);
+    }
+
     private static IReplicatedData Apply(ReplicatedDataType type, IReplicatedData state, CrdtChange change, int node, long time)
     {
         var context = new ChangeContext(Nodes[node], () => new HybridTimestamp(time, 0), _ => Nodes[(node + 1) % 3], int.MaxValue);

@@ -241,14 +241,9 @@ internal static class OwnTypes
 
     /// <summary>
     /// A counter's delta replaces only the node's previous total. A replica that missed that one would add an older total to the new one
-    /// until the next gossip, so a small map sends its whole state.
+    /// until the next gossip, so the map sends its whole state.
     /// </summary>
-    private static ResetRemoveMap Count(ResetRemoveMap state, Origin origin, long by, string[] path)
-    {
-        const int SmallMap = 256;
-        var delta = state.Increment(origin, by, path);
-        return state.Store.Dots.Skip(SmallMap).Any() ? delta : state.Merge(delta);
-    }
+    private static ResetRemoveMap Count(ResetRemoveMap state, Origin origin, long by, string[] path) => state.Merge(state.Increment(origin, by, path));
 
     private static string Element(CrdtChange change) => change.Need(change.Element, "element");
 
