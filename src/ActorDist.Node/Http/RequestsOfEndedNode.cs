@@ -16,7 +16,15 @@ public static class RequestsOfEndedNode
         app.Use(next => async http =>
         {
             await using var registration = ended.Token.UnsafeRegister(static request => ((HttpContext)request!).Abort(), http);
-            await next(http);
+            try
+            {
+                await next(http);
+            }
+            catch (OperationCanceledException) when (CoordinatedShutdown.Get(app.Services.GetRequiredService<ActorSystem>()).ShutdownReason is not null)
+            {
+                // A stopping actor cancels its waiters just before the system ends. That is no server error.
+                http.Abort();
+            }
         });
     }
 
