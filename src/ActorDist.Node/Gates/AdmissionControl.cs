@@ -14,7 +14,7 @@ internal sealed class AdmissionControl : IDisposable
     /// <summary>A slower operation is waiting for a failover or a quorum. It uses no CPU, and must not keep the others out.</summary>
     public static readonly TimeSpan MaxHold = TimeSpan.FromSeconds(2);
 
-    private readonly ConcurrentDictionary<string, SemaphoreSlim> _stores = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, Store> _stores = new(StringComparer.Ordinal);
     private readonly Meter _meter = new("ActorDist.Admission");
     private readonly Counter<long> _rejected;
     private readonly AdmissionSettings _settings;
@@ -29,7 +29,7 @@ internal sealed class AdmissionControl : IDisposable
     /// <summary>Returns a permit to dispose after the operation, or null if the operation is rejected.</summary>
     /// <param name="store">The name of the store's pbm palette.</param>
     /// <param name="cancellation">Leaves the queue when the caller has gone.</param>
-    public async ValueTask<IDisposable?> EnterAsync(string store, CancellationToken cancellation)
+    public async ValueTask<Permit?> EnterAsync(string store, CancellationToken cancellation)
     {
         var places = _stores.GetOrAdd(store, static (_, settings) => new(settings.IsEnabled ? settings.MaxRunning : int.MaxValue), _settings);
         if (await places.WaitAsync(_settings.MaxWait, cancellation))
@@ -40,23 +40,41 @@ internal sealed class AdmissionControl : IDisposable
 
     public void Dispose() => _meter.Dispose();
 
-    private sealed class Permit : IDisposable
+    internal sealed class Permit : IDisposable
     {
+        private readonly TimeProvider _time;
+        private readonly long _began;
         private readonly ITimer _expiry;
-        private SemaphoreSlim? _places;
+        private Store? _store;
 
-        public Permit(SemaphoreSlim places, TimeProvider time)
+        public Permit(Store store, TimeProvider time)
         {
-            _places = places;
+            (_store, _time, _began) = (store, time, time.GetTimestamp());
             _expiry = time.CreateTimer(static permit => ((Permit)permit!).Release(), this, MaxHold, Timeout.InfiniteTimeSpan);
+        }
+
+        /// <summary>
+        /// For an operation whose caller has gone. The store still finishes it, unobserved, so it keeps its place for as long as the
+        /// last operation took. Waiting for <see cref="MaxHold"/> would let a few impatient clients take all places.
+        /// </summary>
+        public void Abandon()
+        {
+            if (_store?.LastHold - _time.GetElapsedTime(_began) is { } left)
+                _expiry.Change(left > TimeSpan.Zero ? left : TimeSpan.Zero, Timeout.InfiniteTimeSpan);
         }
 
         public void Dispose()
         {
             _expiry.Dispose();
+            _store?.LastHold = _time.GetElapsedTime(_began);
             Release();
         }
 
-        private void Release() => Interlocked.Exchange(ref _places, null)?.Release();
+        private void Release() => Interlocked.Exchange(ref _store, null)?.Release();
+    }
+
+    internal sealed class Store(int places) : SemaphoreSlim(places)
+    {
+        public TimeSpan LastHold { get; set; }
     }
 }

@@ -55,8 +55,9 @@ internal static class HttpGate
         }
         finally
         {
-            // A store finishes an operation even if its caller has gone, so that permit is left to expire.
-            if (!http.RequestAborted.IsCancellationRequested)
+            if (http.RequestAborted.IsCancellationRequested)
+                permit.Abandon();
+            else
                 permit.Dispose();
         }
     }

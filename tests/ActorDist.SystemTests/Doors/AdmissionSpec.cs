@@ -56,6 +56,36 @@ public sealed class AdmissionSpec() : ClusterTest(
     }
 
     [SimulatedFact]
+    public async Task A_client_that_gives_up_does_not_keep_the_others_out()
+    {
+        using var http = new KeyedDoor([Cluster.Nodes[0]]);
+        using var impatient = new HttpClient { BaseAddress = Cluster.Nodes[0].Spec.Http, Timeout = TimeSpan.FromMilliseconds(30) };
+        await http.SendAsync("POST", "v1/registers/left/increment");
+        await PausePeersAsync();
+        await Assert.ThrowsAsync<TaskCanceledException>(() => impatient.PostAsync("v1/registers/left/increment", content: null, Cancellation));
+        await Task.Delay(20, Cancellation);
+        await ResumePeersAsync();
+
+        Assert.Equal(200, (await http.SendAsync("POST", "v1/registers/left/increment")).Status);
+    }
+
+    [SimulatedFact]
+    public async Task An_operation_that_waits_for_a_quorum_gives_up_its_place_after_two_seconds()
+    {
+        using var http = new KeyedDoor([Cluster.Nodes[0]]);
+        await PausePeersAsync();
+        var stuck = http.SendAsync("PUT", "v1/requests/stuck", AddOne);
+        await Task.Delay(1500, Cancellation);
+        await RejectedAsync("unknown", http.SendAsync("PUT", "v1/requests/invalid", "{}"));
+        await Task.Delay(200, Cancellation);
+
+        Assert.Equal(400, (await http.SendAsync("PUT", "v1/requests/invalid", "{}")).Status);
+        Assert.False(stuck.IsCompleted);
+        await ResumePeersAsync();
+        await stuck;
+    }
+
+    [SimulatedFact]
     public async Task Waiters_take_no_place_and_renewals_need_none()
     {
         using var http = new KeyedDoor([Cluster.Nodes[0]]);

@@ -73,7 +73,7 @@ internal sealed class AutoscaleCapability(Config config) : Capability
                 groups, services.GetRequiredService<ConvergenceExplainer>(), _requests, services.GetRequiredService<RequestTelemetry>(),
                 services.GetRequiredService<GroupEffectStore>())
             {
-                Admit = cancellation => services.GetRequiredService<AdmissionControl>().EnterAsync("autoscale", cancellation),
+                Admit = async cancellation => await services.GetRequiredService<AdmissionControl>().EnterAsync("autoscale", cancellation),
             },
             new CloudPalette(services.GetRequiredService<CloudConsole>(), groups.FindAsync),
         ];
