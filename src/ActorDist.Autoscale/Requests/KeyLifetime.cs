@@ -11,7 +11,7 @@ namespace ActorDist.Autoscale.Requests;
 internal sealed class KeyLifetime(RequestRegisters registers, ReceiptSettings settings)
 {
     /// <summary>An arbitrary constant that separates the notes from idempotency records, whose identities are hashes.</summary>
-    private const ulong Notes = 0x6b65_7965_642d_6174;
+    public const ulong Notes = 0x6b65_7965_642d_6174;
 
     private long _noted = -1;
 

@@ -1,3 +1,4 @@
+using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Quorum.Storing;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Core.Consensus;
@@ -41,7 +42,10 @@ internal sealed class LeakCheck(IReadOnlyList<SimulatedNode> nodes, FaultInjecto
     }
 
     private static string? Expiring(RegisterKey key, RegisterState state) =>
-        state.Exists && key.Kind is ReceiptStateMachine.KindName or TransactionResultStateMachine.KindName ? "the idempotency record" : null;
+        state.Exists && key.Kind is ReceiptStateMachine.KindName or TransactionResultStateMachine.KindName && !IsUptimeNote(key) ? "the idempotency record" : null;
+
+    /// <summary>There is at most one per period, and it is as permanent as the scaling requests that need it.</summary>
+    private static bool IsUptimeNote(RegisterKey key) => key.Text.StartsWith($"{ReceiptStateMachine.KindName}/{KeyLifetime.Notes:x16}", StringComparison.Ordinal);
 
     private static string? Garbage(RegisterKey key, RegisterState state) =>
         !state.Exists ? "the tombstone"

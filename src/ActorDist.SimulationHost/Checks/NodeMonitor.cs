@@ -16,6 +16,9 @@ internal sealed class NodeMonitor(RunRecorder run)
         // Akka.Remote reports every lost connection like this.
         ("Akka.Remote.EndpointDisassociatedException", ""),
         ("Error caught channel", ""),
+        ("association. Handshake timed out", ""),
+        // Without TLS, Akka.Remote takes a TCP reset for the peer's shutdown, forgets its sequence numbers, and is then quarantined.
+        ("Akka.Remote.ResendUnfulfillableException", "reset"),
         // Cluster.Sharding retries until a majority of the members answers.
         ("The ShardCoordinator was unable to", ""),
         ("No space left on device", "full-disk"),
