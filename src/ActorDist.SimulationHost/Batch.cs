@@ -23,6 +23,7 @@ internal static class Batch
             if (isLast || outcome.Verdict != Verdict.Held)
                 return outcome;
             earlier.Add(outcome);
+            Simulator.ExtendTimeout();
         }
     }
 
