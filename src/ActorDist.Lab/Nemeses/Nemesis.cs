@@ -33,6 +33,10 @@ internal sealed record Nemesis(string Name, string Does, Away Away, Func<IReadOn
     /// <summary>Why it cannot be made on a machine, in a world; null where it can.</summary>
     public Func<Machine, string, string?> Lacks { get; init; } = (_, _) => null;
 
+    /// <summary>Whether it is a fault of links that would leave all links of these nodes alone.</summary>
+    public bool AffectsNoLink(IReadOnlyList<string> chosen, IReadOnlyList<string> others) =>
+        IsOfLinks && (Shape is null ? others.Count == 0 : !Shape(chosen, others).Faults.Any(each => each.On([.. chosen, .. others]).Any()));
+
     /// <summary>How many of so many nodes are away while its fault lasts.</summary>
     public int AwayOf(int nodes) => Away switch
     {

@@ -137,8 +137,8 @@ internal static class SoakCommand
         var possible = new List<string>();
         foreach (var nemesis in KnownNemeses.All.Where(each => options.Nemeses.Count == 0 || options.Nemeses.Contains(each.Name, StringComparer.Ordinal)))
         {
-            var lack = nemesis.Name is "ring" && options.Nodes < 4
-                ? "a ring of fewer than four nodes cuts no link"
+            var lack = nemesis.AffectsNoLink(["n1"], [.. Enumerable.Range(2, options.Nodes - 1).Select(number => $"n{number}")])
+                ? $"it affects no link between {options.Nodes} nodes"
                 : nemesis.Lacks(Machine.Own, options.World);
             if (lack is null)
                 possible.Add(nemesis.Name);

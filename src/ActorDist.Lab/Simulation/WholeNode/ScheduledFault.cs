@@ -42,8 +42,7 @@ internal sealed record ScheduledFault(string Kind, double At, double For, IReadO
             "pause" when For == 0 => "would have no effect. Set 'for' above 0",
             "cut-link" when Nodes.Count != 2 => "requires the two ends of the link as its nodes",
             "blackout" when others.Count > 0 => "requires all nodes. Use power-loss for fewer",
-            _ when nemesis.IsOfLinks && (nemesis.Shape is { } shape ? !shape(Nodes, others).Faults.Any(each => each.On(plan.Names).Any()) : others.Count == 0) =>
-                "would have no effect, because it affects no link in this cluster",
+            _ when nemesis.AffectsNoLink(Nodes, others) => "would have no effect, because it affects no link in this cluster",
             "grow" when spares < Nodes.Count => "would have no effect on a replica. Set 'spares' and name one of the last nodes",
             not "grow" when IsByOperator && spares > 0 => "requires replicas, but names a spare",
             _ when NeedsJournal && plan.Settings.Contains(ClusterPlan.NoJournal, StringComparer.Ordinal) => $"would have no effect with {ClusterPlan.NoJournal}",
