@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorDist.Lab.Runs;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
@@ -9,13 +10,9 @@ namespace ActorDist.Lab.Experiments.Overload;
 /// <summary><see cref="Cascade"/> on real nodes: the same rising load with admission control on, and then off.</summary>
 internal sealed class NodeCascade : IClusterExperiment
 {
-    private const int WarmUpSeconds = 30, WindowSeconds = 5;
+    private const int WindowSeconds = 5, LeastWarmUps = 4, MostWarmUps = 12;
 
-    /// <summary>The share of the capacity that must remain at the highest load. The clients use the same CPUs as the nodes.</summary>
-    private const double Enough = 0.5;
-
-    /// <summary>Multiples of the capacity. The last one is repeated, and its median counts.</summary>
-    private static readonly double[] Steps = [0.5, 1, 2, 3, 3, 3, 3, 3];
+    private static double Highest => LoadClimb.Steps[^1];
 
     public string Name => "cascade";
 
@@ -30,7 +27,7 @@ internal sealed class NodeCascade : IClusterExperiment
         var auditor = new Auditor();
         var load = new OfferedLoad(cluster.Nodes, auditor.Audit);
         var on = await ClimbAsync(cluster, "on", load, cancellation);
-        var failure = on.Ended is [_, ..] ? $"{Names.Of(on.Ended)} ended under load" : await KillInBurstAsync(cluster, load, auditor, on, cancellation);
+        var failure = Ended(cluster.Nodes) is [_, ..] ended ? $"{Names.Of(ended)} ended under load" : await KillInBurstAsync(cluster, load, auditor, on, cancellation);
         if (failure is not null)
             return Finding.Violated($"With admission control, {failure}.");
         var audit = await auditor.FinishAsync(load.Nodes, cloud: null, cancellation);
@@ -41,74 +38,73 @@ internal sealed class NodeCascade : IClusterExperiment
         cluster.Run.Measured(new RunTable(
             "Goodput in % of capacity",
             ["offered load in % of capacity", "admission control on", "admission control off"],
-            [.. Steps.Distinct().Select(step => (string[])[$"{100 * step:0}", $"{100 * on.ShareAt(step):0}", $"{100 * off.ShareAt(step):0}"])])
+            [.. LoadClimb.Steps.Distinct().Select(step => (string[])[$"{100 * step:0}", $"{100 * on.ShareAt(step):0}", $"{100 * off.ShareAt(step):0}"])])
         {
             IsPlotted = true,
         });
 
         // The overloaded nodes may need minutes for their backlog, and the run ends with a read through each node.
         await cluster.RestartAllAsync([], cancellation);
-        return Judge(on, off).Given(audit);
+        return CascadeVerdict.Of(on, off).Given(audit);
     }
 
-    private static Finding Judge(Climb on, Climb off)
-    {
-        var (with, without) = (on.ShareAt(Steps[^1]), off.ShareAt(Steps[^1]));
-        var seen = $"At three times the capacity, goodput was {100 * with:0}% of it with admission control and {100 * without:0}% without.";
-        return with < Enough ? Finding.Violated(seen)
-            : !IsNormal(on.After) ? Finding.Violated($"With admission control, service was not normal {WindowSeconds} s after the burst.")
-            : on.Windows[^1].Load.Rejected == 0 || without >= Enough ? Finding.Unknown($"The clients could not overload the nodes. {seen}")
-            : Finding.Held(
-                ("goodput in % with admission control", (long)Math.Round(100 * with)),
-                ("goodput in % without", (long)Math.Round(100 * without)),
-                ("p99 in ms with admission control", (long)on.MedianAt(Steps[^1], each => each.Load.P99Ms ?? 0))) with
-            {
-                Summary = seen,
-            };
-    }
-
-    private static bool IsNormal(OfferedLoad.Window window) => window.Goodput >= 0.9 * window.Offered;
-
-    private static async Task<Climb> ClimbAsync(ExperimentCluster cluster, string admission, OfferedLoad load, CancellationToken cancellation)
+    private static async Task<LoadClimb> ClimbAsync(ExperimentCluster cluster, string admission, OfferedLoad load, CancellationToken cancellation)
     {
         cluster.Run.Phase($"admission-{admission}");
-        cluster.Say("warm-up", $"{WarmUpSeconds} s");
-        await load.SaturateAsync(WarmUpSeconds, cancellation);
-        var capacity = (await load.SaturateAsync(WindowSeconds, cancellation)).Goodput;
-        if (capacity == 0)
-            throw new ClusterException("The nodes executed no request.");
-        cluster.Say("capacity", $"{capacity:0} requests/s");
-        List<(OfferedLoad.Window, double)> windows = [];
-        foreach (var step in Steps)
+        var capacity = await WarmUpAsync(cluster, load, cancellation);
+        var before = ResidentMiB(cluster);
+        List<OfferedLoad.Window> windows = [];
+        foreach (var step in LoadClimb.Steps)
         {
-            // The nodes still get faster as they compile, so the capacity is the best rate so far.
-            var window = await OfferAsync(cluster, load, step * capacity, cancellation);
-            capacity = Math.Max(capacity, window.Goodput);
-            windows.Add((window, window.Goodput / capacity));
+            windows.Add(await OfferAsync(cluster, load, step * capacity, cancellation));
+            capacity = Math.Max(capacity, windows[^1].Goodput);
         }
 
+        var memory = (before, ResidentMiB(cluster));
         var after = await RecoverAsync(cluster, load, capacity, cancellation);
-        return new Climb(capacity, windows, after, Ended(cluster.Nodes));
+        // A capacity that was measured too low would flatter the goodput.
+        capacity = Math.Max(capacity, (await load.SaturateAsync(WindowSeconds, cancellation)).Goodput);
+        cluster.Say("capacity", $"{capacity:0} requests/s");
+        return new LoadClimb(capacity, windows, after, memory);
     }
+
+    /// <summary>Saturates the nodes until compilation no longer makes them faster, and returns their best rate.</summary>
+    private static async Task<double> WarmUpAsync(ExperimentCluster cluster, OfferedLoad load, CancellationToken cancellation)
+    {
+        List<double> rates = [];
+        while (rates.Count < LeastWarmUps || (rates.Count < MostWarmUps && rates[^1] > 1.05 * rates[..^1].Max()))
+        {
+            rates.Add((await load.SaturateAsync(2 * WindowSeconds, cancellation)).Goodput);
+            cluster.Say("warm-up", $"{rates[^1]:0} requests/s");
+        }
+
+        return rates.Max() > 0 ? rates.Max() : throw new ClusterException("The nodes executed no request.");
+    }
+
+    private static long ResidentMiB(ExperimentCluster cluster) => cluster.Nodes.Where(node => node.State != NodeState.Ended).Select(node =>
+    {
+        using var process = Process.GetProcessById(node.Identity!.Value.Pid);
+        return process.WorkingSet64 >> 20;
+    }).DefaultIfEmpty().Max();
 
     /// <returns>What went wrong, or null.</returns>
     private static async Task<string?> KillInBurstAsync(
-        ExperimentCluster cluster, OfferedLoad load, Auditor auditor, Climb climb, CancellationToken cancellation)
+        ExperimentCluster cluster, OfferedLoad load, Auditor auditor, LoadClimb climb, CancellationToken cancellation)
     {
         cluster.Run.Phase("kill-during-burst");
         NodeProcess[] survivors = [.. cluster.Nodes.Skip(1)];
         var burst = BurstAsync();
         await Task.WhenAll([burst, .. Enumerable.Range(0, 16).Select(client => RetryUntilAsync(burst, client, survivors, auditor, cancellation))]);
         return Ended(survivors) is [_, ..] ended ? $"{Names.Of(ended)} ended after another node was killed"
-            : IsNormal(await burst) ? null
+            : (await burst).IsNormal ? null
             : $"service was not normal {WindowSeconds} s after a burst with a kill";
 
         async Task<OfferedLoad.Window> BurstAsync()
         {
-            await OfferAsync(cluster, load, Steps[^1] * climb.Capacity, cancellation);
+            await OfferAsync(cluster, load, Highest * climb.Capacity, cancellation);
             load.Nodes = survivors;
-            await Task.WhenAll(cluster.KillAsync(cluster.Nodes[0].Name, cancellation), OfferAsync(cluster, load, Steps[^1] * climb.Capacity, cancellation));
-            await OfferAsync(cluster, load, Steps[^1] * climb.Capacity, cancellation);
+            await Task.WhenAll(cluster.KillAsync(cluster.Nodes[0].Name, cancellation), OfferAsync(cluster, load, Highest * climb.Capacity, cancellation));
+            await OfferAsync(cluster, load, Highest * climb.Capacity, cancellation);
             return await RecoverAsync(cluster, load, climb.Capacity, cancellation);
         }
     }
@@ -151,15 +147,4 @@ internal sealed class NodeCascade : IClusterExperiment
     }
 
     private static string[] Ended(IEnumerable<NodeProcess> nodes) => [.. nodes.Where(node => node.State == NodeState.Ended).Select(node => node.Name)];
-
-    private sealed record Climb(double Capacity, List<(OfferedLoad.Window Load, double Share)> Windows, OfferedLoad.Window After, string[] Ended)
-    {
-        public double ShareAt(double step) => MedianAt(step, each => each.Share);
-
-        public double MedianAt(double step, Func<(OfferedLoad.Window Load, double Share), double> value)
-        {
-            var values = Windows.Where((_, i) => Steps[i] == step).Select(value).Order().ToList();
-            return values[values.Count / 2];
-        }
-    }
 }

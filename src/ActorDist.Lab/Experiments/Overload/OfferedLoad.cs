@@ -97,5 +97,8 @@ internal sealed class OfferedLoad(IReadOnlyList<NodeProcess> nodes, ScalingAudit
     }
 
     /// <summary>Requests per second, and the 99th percentile of the executed ones.</summary>
-    public sealed record Window(double Offered, double Goodput, double Rejected, double? P99Ms);
+    public sealed record Window(double Offered, double Goodput, double Rejected, double? P99Ms)
+    {
+        public bool IsNormal => Offered > 0 && Goodput >= 0.9 * Offered;
+    }
 }

@@ -1,0 +1,30 @@
+namespace ActorDist.Lab.Experiments.Overload;
+
+/// <summary>Compares the same rising load with admission control on and off.</summary>
+internal static class CascadeVerdict
+{
+    /// <summary>The names of the counts in a finding that held.</summary>
+    public static readonly string[] Figures =
+        ["capacity per second", "offered in %", "goodput in %", "p99 in ms", "resident MiB", "goodput in % without admission control"];
+
+    /// <summary>The share of the capacity that must remain at the highest load. The clients use the same CPUs as the nodes.</summary>
+    private const double Enough = 0.5;
+
+    private const double LeastOverload = 2, MostP99Ms = 2000, MostMemoryGrowth = 2;
+
+    public static Finding Of(LoadClimb on, LoadClimb off)
+    {
+        var highest = LoadClimb.Steps[^1];
+        var (with, without) = (on.ShareAt(highest), off.ShareAt(highest));
+        var (offered, p99) = (on.MedianAt(highest, each => each.Offered) / on.Capacity, on.MedianAt(highest, each => each.P99Ms ?? double.PositiveInfinity));
+        var seen = $"At {offered:0.0} times the capacity, goodput was {100 * with:0}% of it with admission control and {100 * without:0}% without.";
+        double[] figures = [on.Capacity, 100 * offered, 100 * with, p99, on.ResidentMiB.After, 100 * without];
+        return with < Enough ? Finding.Violated(seen)
+            : p99 > MostP99Ms ? Finding.Violated($"With admission control, accepted requests took {p99:0} ms (p99).")
+            : !on.After.IsNormal ? Finding.Violated("With admission control, service was not normal 5 s after the burst.")
+            : on.ResidentMiB.After > MostMemoryGrowth * on.ResidentMiB.Before
+                ? Finding.Violated($"With admission control, a node grew from {on.ResidentMiB.Before} to {on.ResidentMiB.After} MiB in the burst.")
+            : offered < LeastOverload || on.Windows[^1].Rejected == 0 || without >= Enough ? Finding.Unknown($"The clients could not overload the nodes. {seen}")
+            : Finding.Held([.. Figures.Zip(figures, (name, value) => (name, (long)Math.Round(value)))]) with { Summary = seen };
+    }
+}

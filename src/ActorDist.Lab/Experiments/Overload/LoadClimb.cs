@@ -1,0 +1,20 @@
+namespace ActorDist.Lab.Experiments.Overload;
+
+/// <summary>What clients saw under a rising load.</summary>
+/// <param name="Capacity">The best rate before, during or after it, in requests per second.</param>
+/// <param name="Windows">One for each of <see cref="Steps"/>.</param>
+/// <param name="After">Half the capacity, from five seconds after the burst.</param>
+/// <param name="ResidentMiB">The memory of the largest node, at capacity and at the end of the burst.</param>
+internal sealed record LoadClimb(double Capacity, IReadOnlyList<OfferedLoad.Window> Windows, OfferedLoad.Window After, (long Before, long After) ResidentMiB)
+{
+    /// <summary>Multiples of the capacity. The last one is repeated, and its median counts.</summary>
+    public static readonly double[] Steps = [0.5, 1, 2, 3, 3, 3, 3, 3];
+
+    public double ShareAt(double step) => MedianAt(step, window => window.Goodput) / Capacity;
+
+    public double MedianAt(double step, Func<OfferedLoad.Window, double> value)
+    {
+        var values = Windows.Where((_, i) => Steps[i] == step).Select(value).Order().ToList();
+        return values[values.Count / 2];
+    }
+}
