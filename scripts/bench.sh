@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Runs a benchmark together with its baseline. Commands with [options] accept --help.
+#   bench.sh figures [options]       the benchmarks of docs/figures.md; --write docs/figures.md updates that page
 #   bench.sh scaling [options]       scaling requests over HTTP, against etcd and another build; --first-load measures cold nodes
 #   bench.sh requests                a scaling request through its shard region, against a bare Akka entity
 #   bench.sh clocks                  comparing and merging vector clocks with five entries
@@ -50,12 +51,13 @@ case "${1:-}" in
     shift
     exec "$root/scripts/bench-crdt.sh" "$@"
     ;;
-  registers | transactions | curves | upkeep | repair | start | takeover | recipes | quorum | autoscale | scaling | judge | telemetry)
+  figures | registers | transactions | curves | upkeep | repair | start | takeover | recipes | quorum | autoscale | scaling | judge | telemetry)
     what=$1
     shift
     "$root/scripts/build-lab.sh"
     # Else the first points of a curve would be those of code that is still being compiled.
     [[ $what != curves ]] || . "$root/scripts/short-lived.env"
+    [[ " $*" != *' --first-load'* ]] || . "$root/scripts/local-cluster.env"
     exec dotnet "$root/artifacts/bin/ActorDist.Lab/release/lab.dll" "bench-$what" "$@"
     ;;
   compare)

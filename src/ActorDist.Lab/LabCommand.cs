@@ -16,6 +16,7 @@ using ActorDist.Bench.Upkeep;
 using ActorDist.Lab.Cloud;
 using ActorDist.Lab.Demo;
 using ActorDist.Lab.Experiments;
+using ActorDist.Lab.Figures;
 using ActorDist.Lab.Judging;
 using ActorDist.Lab.KillMatrix;
 using ActorDist.Lab.Maelstrom;
@@ -46,6 +47,7 @@ public static class LabCommand
             ("Test ActorDist", [SoakCommand.Create(), SimulateCommand.Create(), KillMatrixCommand.Create(), UpgradeCommand.Create()]),
             ("Benchmarks",
             [
+                FiguresCommand.Create(),
                 BenchRegistersCommand.Create(),
                 BenchTakeoverCommand.Create(),
                 BenchRecipesCommand.Create(),

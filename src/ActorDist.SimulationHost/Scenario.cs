@@ -42,6 +42,7 @@ internal sealed class Scenario
     private readonly List<(string Name, ISoakWorkload Clients)> _workloads;
     private readonly Dictionary<RareBranch, int> _probes = Enum.GetValues<RareBranch>().ToDictionary(branch => branch, _ => 0);
     private List<WorkloadResult>? _results;
+    private MessageCounts? _messages;
     private Verification.Judgements.Judgement? _worst;
 
     public Scenario(ClusterPlan plan, string folder, MachineLog log, int portOffset)
@@ -94,6 +95,7 @@ internal sealed class Scenario
         return new ClusterOutcome(_plan.Seed, verdict, reason)
         {
             TraceHash = traceHash,
+            Messages = _messages,
             Operations = results.Sum(each => each.Operations.Count),
             Faults = _run.Faults.Count(fault => fault.Evidence.Count > 0),
             Probes = _probes.ToDictionary(each => JsonNamingPolicy.KebabCaseLower.ConvertName($"{each.Key}"), each => each.Value, StringComparer.Ordinal),
@@ -170,6 +172,8 @@ internal sealed class Scenario
         if ((notStarted ?? await _operator.RepairAsync(BootstrapTimeout, addReplicas: false)) is { } problem)
             return (Verdict.Unknown, $"bootstrap: {problem}");
 
+        if (_plan.CountsMessages)
+            _messages = await new MessageCounter(_nodes).RunAsync();
         await _runner.RunAsync(CancellationToken.None);
         _results = _runner.Judge();
         _worst = new RunCoverage().Faults(_run.Faults)

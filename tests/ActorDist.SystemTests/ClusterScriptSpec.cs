@@ -75,8 +75,8 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("1 to 20 nodes; 0 were asked for", "up", "0")]
-    [InlineData("1 to 20 nodes; 21 were asked for", "up", "21")]
+    [InlineData("1 to 25 nodes; 0 were asked for", "up", "0")]
+    [InlineData("1 to 25 nodes; 26 were asked for", "up", "26")]
     [InlineData("'five'", "up", "five")]
     [InlineData("'fast' not recognized", "up", "3", "--profile", "fast")]
     [InlineData("There is no cluster", "kill", "n1")]

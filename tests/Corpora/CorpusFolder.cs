@@ -15,7 +15,7 @@ internal static class CorpusFolder
         return folder;
     }
 
-    private static string RepositoryRoot([CallerFilePath] string here = "")
+    public static string RepositoryRoot([CallerFilePath] string here = "")
     {
         var folder = Path.GetDirectoryName(here);
         while (folder is not null && !File.Exists(Path.Combine(folder, "ActorDist.sln")))

@@ -25,7 +25,7 @@ internal static class BenchTransactionsCommand
         };
         system.AcceptOnlyFromAmong(SystemNames.Ours, SystemNames.Etcd, SystemNames.Both);
         var set = new Option<string[]>("--set") { Description = "Override a node setting, as path=value. Repeatable.", DefaultValueFactory = _ => [] };
-        var only = new Option<string?>("--only") { Description = "Run only this workload, named as in the table." };
+        var only = new Option<string[]>("--only") { Description = "Run only this workload, named as in the table. Repeatable." };
         only.AcceptOnlyFromAmong([.. TransactionWorkload.All.Select(workload => workload.Title)]);
         var json = new Option<bool>("--json") { Description = "Print JSON instead of a table." };
         return new Command(
@@ -45,8 +45,8 @@ internal static class BenchTransactionsCommand
                 LeaderOnly: false,
                 "production",
                 parsed.GetRequiredValue(set)),
-            parsed.GetValue(only) is { } title
-                ? [.. TransactionWorkload.All.Where(workload => string.Equals(workload.Title, title, StringComparison.Ordinal))]
+            parsed.GetValue(only) is [_, ..] titles
+                ? [.. TransactionWorkload.All.Where(workload => titles.Contains(workload.Title, StringComparer.Ordinal))]
                 : TransactionWorkload.All,
             parsed.GetValue(json),
             cancellation));

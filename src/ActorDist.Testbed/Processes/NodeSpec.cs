@@ -15,7 +15,7 @@ internal sealed record NodeSpec(string Name, int Port, int HttpPort, int Http2Po
     public const string Loopback = "127.0.0.1";
 
     /// <summary>The most nodes that one machine is asked to run.</summary>
-    public const int MaxNodes = 20;
+    public const int MaxNodes = 25;
 
     /// <summary>How wrong its clock is, such as 250ms or -5s; null: it is right.</summary>
     public string? ClockSkew { get; init; }
@@ -57,7 +57,7 @@ internal sealed record NodeSpec(string Name, int Port, int HttpPort, int Http2Po
     private string Scheme => Tls ? Uri.UriSchemeHttps : Uri.UriSchemeHttp;
 
     /// <summary>The number in a node's name.</summary>
-    /// <exception cref="ClusterException">The name is not of the form n1, n2 ... n20.</exception>
+    /// <exception cref="ClusterException">The name is not of the form n1, n2 ... n25.</exception>
     public static int NumberOf(string name) =>
         name is ['n', >= '1' and <= '9', ..]
         && int.TryParse(name.AsSpan(1), NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number <= MaxNodes

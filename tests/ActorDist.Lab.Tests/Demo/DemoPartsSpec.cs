@@ -69,8 +69,8 @@ public sealed class DemoPartsSpec
     }
 
     [Theory]
-    [InlineData("--nodes 2", "--nodes must be 3 to 20")]
-    [InlineData("--nodes 21", "--nodes must be 3 to 20")]
+    [InlineData("--nodes 2", "--nodes must be 3 to 25")]
+    [InlineData("--nodes 26", "--nodes must be 3 to 25")]
     [InlineData("--requests 0", "--requests must be 20 to 100000")]
     [InlineData("--groups 101", "--groups must be 0 to 100")]
     [InlineData("--kill n6", "the cluster has n1 to n5")]

@@ -81,14 +81,14 @@ public sealed class ClusterHomeSpec : IDisposable
 
     [Theory]
     [InlineData("n0")]
-    [InlineData("n21")]
+    [InlineData("n26")]
     [InlineData("n1x")]
     [InlineData("n01")]
     [InlineData("m1")]
     [InlineData("../n1")]
     [InlineData("")]
     public void Should_refuse_what_is_no_name_of_a_node(string name) =>
-        Assert.Contains("n1 to n20", Assert.Throws<ClusterException>(() => NodeSpec.NumberOf(name)).Message, StringComparison.Ordinal);
+        Assert.Contains("n1 to n25", Assert.Throws<ClusterException>(() => NodeSpec.NumberOf(name)).Message, StringComparison.Ordinal);
 
     [Theory]
     [InlineData(0)]

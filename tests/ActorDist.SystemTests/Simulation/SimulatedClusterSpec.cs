@@ -127,7 +127,7 @@ public sealed class SimulatedClusterSpec : SimulationTest
     [InlineData("cluster --count 0", "--count must be 1 to")]
     [InlineData("cluster --seed x", "'x' for option '--seed'")]
     [InlineData("--seed 7 cluster", "Put the options after 'cluster'")]
-    [InlineData("cluster --plan PLAN", "nodes must be from 3 to 9")]
+    [InlineData("cluster --plan PLAN", "nodes must be from 3 to 25")]
     [InlineData("cluster --plan PLAN --seed 3", "cannot be combined")]
     public async Task Bad_options_are_rejected(string options, string error)
     {

@@ -14,18 +14,21 @@ namespace ActorDist.Bench.Autoscale.Scaling;
 /// <summary><c>lab bench-scaling</c>.</summary>
 internal static class BenchScalingCommand
 {
-    private const string Other = "beside";
+    private const string Other = "beside", Larger = "more members";
 
     private static readonly Option<int> Clients = Number("--clients", "Concurrent clients.", 64, 1, 256);
     private static readonly Option<int> Groups = Number("--groups", "Scaling groups.", 10, 1, 100_000);
     private static readonly Option<int> Stored = Number("--stored", "Requests to execute before measuring.", 0, 0, 100_000_000);
     private static readonly Option<int> Rounds = Number("--rounds", "Rounds. The table shows their medians.", 5, 1, 100);
     private static readonly Option<int> Seconds = Number("--seconds", "Length of a round, per system.", 3, 1, 600);
-    private static readonly Option<int> WarmUp = Number("--warm-up", "Seconds of load on the nodes before the first round.", 150, 0, 600);
+    private static readonly Option<int> WarmUp = Number("--warm-up", "Seconds of load before the first round, per three nodes.", 150, 0, 600);
     private static readonly Option<bool> NoCloud = new("--no-cloud") { Description = "Run without the simulated cloud and convergence." };
     private static readonly Option<bool> NoEtcd = new("--no-etcd") { Description = "Do not compare with etcd." };
     private static readonly Option<bool> Json = new("--json") { Description = "Print one JSON object instead of a table." };
     private static readonly Option<string[]> Set = new("--set") { Description = "A node setting, path=value. May be repeated." };
+
+    private static readonly Option<int?> Members = Optional(
+        "--members", "Also measure so many members, three of them replicas, and compare the CPU time of the busiest.", NodeSystem.Size + 1, NodeSpec.MaxNodes);
 
     private static readonly Option<FileInfo> Beside = new Option<FileInfo>("--beside")
     {
@@ -42,11 +45,17 @@ internal static class BenchScalingCommand
         "Measure scaling requests over HTTP on three durable nodes with TLS and a simulated cloud, beside the same job on etcd. "
         + "Exit code 3: a request was not executed. Example: bench.sh scaling --groups 1000 --no-cloud")
     {
-        Clients, Groups, Stored, Rounds, Seconds, WarmUp, Beside, FirstLoad, NoCloud, NoEtcd, Set, Json,
+        Clients, Groups, Stored, Rounds, Seconds, WarmUp, Members, Beside, FirstLoad, NoCloud, NoEtcd, Set, Json,
     }.WithAction(RunAsync);
 
     private static async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
     {
+        if (parsed.GetValue(FirstLoad) is not null && parsed.GetValue(Members) is not null)
+        {
+            await Console.Error.WriteLineAsync("error: --first-load always runs five nodes, so it cannot be combined with --members.");
+            return CommandAction.BadUsage;
+        }
+
         var (timeline, machine) = (new BenchTimeline(), BenchMachine.Here());
         string[] names = parsed.GetValue(Beside) is null ? [SystemNames.Ours] : [SystemNames.Ours, Other];
         var rows = parsed.GetValue(FirstLoad) is null
@@ -64,6 +73,9 @@ internal static class BenchScalingCommand
     {
         var times = new LoadOptions(0, TimeSpan.FromSeconds(parsed.GetValue(WarmUp)), TimeSpan.FromSeconds(parsed.GetValue(Seconds)));
         var load = new ScalingLoad(parsed.GetValue(Clients), parsed.GetValue(Groups), parsed.GetValue(Stored), times.WarmUp, times.Window);
+        var spares = parsed.GetValue(Members) - NodeSystem.Size ?? 0;
+        if (spares > 0)
+            names = [.. names, Larger];
         var etcd = parsed.GetValue(NoEtcd) ? null : EtcdInstallation.Find();
         if (etcd is not null)
             names = [.. names, SystemNames.Etcd];
@@ -73,17 +85,21 @@ internal static class BenchScalingCommand
         var windows = await new Turns(names, CreateSystem, times, parsed.GetValue(Rounds), timeline).MeasureAsync(
             [load],
             (system, progress) => runs[system.Name] = system is NodeSystem nodes
-                ? new NodeScalingRun(nodes, load, progress)
+                ? new NodeScalingRun(nodes, load with { WarmUp = load.WarmUp * nodes.Members.Count / NodeSystem.Size }, progress)
+                {
+                    Busiest = spares > 0 ? new BusiestMember(nodes.Members) : null,
+                }
                 : new EtcdScalingRun(system, load with { WarmUp = times.WorkloadWarmUp }, progress),
             cancellation);
-        return Array.ConvertAll(names, name =>
-            new Row(name, Measurement.MedianOf([.. windows[(name, load)]]), runs[name].OperationsPerRequest, runs[name].PrivateBytes));
+        return Array.ConvertAll(names, name => new Row(
+            name, Measurement.MedianOf([.. windows[(name, load)]]), runs[name].OperationsPerRequest, runs[name].PrivateBytes, runs[name].Busiest?.MicrosPerOperation));
 
         ISystemUnderTest CreateSystem(string name, string[] settings) => name is SystemNames.Etcd
             ? new EtcdSystem(etcd!, leaderOnly: true)
             : new NodeSystem("production", [.. settings, .. InitSettingsOf(name), .. parsed.GetValue(Set) ?? []], ProgramOf(parsed, name))
             {
                 Name = name,
+                Spares = name is Larger ? spares : 0,
                 Cloud = CloudOf(parsed),
             };
     }
@@ -108,7 +124,7 @@ internal static class BenchScalingCommand
         ParseResult parsed, string name, IProgress<string> progress, CancellationToken cancellation)
     {
         const int Requests = 1000;
-        await using var nodes = new NodeSystem("demo", parsed.GetValue(Set) ?? [], ProgramOf(parsed, name))
+        await using var nodes = new NodeSystem("demo", [.. InitSettingsOf(name), .. parsed.GetValue(Set) ?? []], ProgramOf(parsed, name))
         {
             Nodes = 5,
             Cloud = CloudOf(parsed),
@@ -134,13 +150,13 @@ internal static class BenchScalingCommand
     {
         Console.WriteLine(machine);
         var table = new MarkdownTable(
-            "system", "requests/s", "ours / this", "p50 ms", "p99 ms", "server CPU us",
-                "operations per request", "private MiB", "not done");
-        foreach (var (system, median, operations, bytes) in rows)
+            "system", "requests/s", "ours / this", "p50 ms", "p99 ms", "server CPU us", "on the busiest",
+            "operations per request", "private MiB", "not done");
+        foreach (var (system, median, operations, bytes, busiest) in rows)
         {
             table.Add(
                 system, Cells.Count(median.OpsPerSecond), Cells.Ratio(rows[0].Median.OpsPerSecond / median.OpsPerSecond),
-                Cells.Milliseconds(median.P50Ms), Cells.Milliseconds(median.P99Ms), Cells.Count(median.ServerCpuMicrosPerOp),
+                Cells.Milliseconds(median.P50Ms), Cells.Milliseconds(median.P99Ms), Cells.Count(median.ServerCpuMicrosPerOp), Cells.Count(busiest),
                 operations is null ? Cells.Nothing : $"{operations:0.00}", bytes is null ? Cells.Nothing : Cells.Mebibytes(bytes.Value),
                 Cells.Count(median.Failed + median.Unknown));
         }
@@ -148,7 +164,7 @@ internal static class BenchScalingCommand
         table.Print();
     }
 
-    private sealed record Row(string System, Measurement Median, double? OperationsPerRequest, long? PrivateBytes);
+    private sealed record Row(string System, Measurement Median, double? OperationsPerRequest, long? PrivateBytes, double? BusiestCpuMicros = null);
 
     private sealed record LoadSummary(double PerSecond, double P50Ms, double P99Ms, long Failed, long Unknown);
 }

@@ -31,6 +31,8 @@ internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IP
     /// <summary>The most private memory of any member at the end of a window.</summary>
     public long PrivateBytes { get; private set; }
 
+    public BusiestMember? Busiest { get; init; }
+
     private IEnumerable<int> Checked => Enumerable.Range(0, Math.Min(load.Groups, CheckedGroups)).Append(load.Groups);
 
     public async Task PrepareAsync(CancellationToken cancellation)
@@ -46,6 +48,11 @@ internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IP
             var meter = await RunAsync(TimeSpan.Zero, load.Window, cancellation);
             stored += meter.Done > 0 ? meter.Done : throw new ClusterException($"{system.Name} executes no requests: {meter.FirstError}");
         }
+
+        if (Busiest is null)
+            return;
+        progress.Report("measuring the idle cost");
+        await Busiest.MeasureIdleAsync(cancellation);
     }
 
     public async Task<Measurement> MeasureAsync(ScalingLoad workload, TimeSpan warmUp, CancellationToken cancellation)
@@ -54,6 +61,7 @@ internal abstract class ScalingRun(ISystemUnderTest system, ScalingLoad load, IP
         var meter = await RunAsync(warmUp, load.Window, cancellation);
         _operations += await OperationsAsync(cancellation) - before;
         _measured += meter.Done;
+        Busiest?.Add(meter, load.Window);
         foreach (var group in Checked)
             await CheckAsync(group, cancellation);
         if (_audit.Result().Judgement is { Verdict: not Verdict.Held } audit)

@@ -30,7 +30,10 @@ internal sealed class LoadMeter(long from, long to)
     public string? FirstError { get; private set; }
 
     /// <summary>Processor time of all members together in the window.</summary>
-    public TimeSpan ServerCpu { get; set; }
+    public TimeSpan ServerCpu => MemberCpu.Aggregate(TimeSpan.Zero, (sum, each) => sum + each);
+
+    /// <summary>That of each member.</summary>
+    public IReadOnlyList<TimeSpan> MemberCpu { get; init; } = [];
 
     /// <summary>That of this process, which shares the machine with them.</summary>
     public TimeSpan DriverCpu { get; set; }

@@ -11,6 +11,13 @@ internal static class MemberCpu
     public static TimeSpan Of(IEnumerable<ISystemMember> members) =>
         members.Aggregate(TimeSpan.Zero, (sum, member) => sum + Of(member.Name, member.Pid));
 
+    /// <summary>Returns a function that gives each member's CPU time since this call.</summary>
+    public static Func<TimeSpan[]> FromNow(IReadOnlyList<ISystemMember> members)
+    {
+        var before = members.Select(member => Of(member.Name, member.Pid)).ToList();
+        return () => [.. members.Zip(before, (member, then) => Of(member.Name, member.Pid) - then)];
+    }
+
     /// <summary>That of one since its start.</summary>
     /// <exception cref="ClusterException">It has ended.</exception>
     public static TimeSpan Of(string name, int pid)

@@ -33,9 +33,9 @@ internal sealed class MeteredClients(IReadOnlyList<ISystemMember> members, int c
             .Select(number => Task.Run(() => work(number, new LoadMeter(from, to), to, bound), CancellationToken.None))
             .ToArray();
         await Task.Delay(warmUp, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        var (before, own) = (MemberCpu.Of(members), Environment.CpuUsage.TotalTime);
+        var (spent, own) = (MemberCpu.FromNow(members), Environment.CpuUsage.TotalTime);
         await Task.Delay(window, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        var sum = new LoadMeter(from, to) { ServerCpu = MemberCpu.Of(members) - before, DriverCpu = Environment.CpuUsage.TotalTime - own };
+        var sum = new LoadMeter(from, to) { MemberCpu = spent(), DriverCpu = Environment.CpuUsage.TotalTime - own };
         foreach (var meter in await Task.WhenAll(working))
             sum.Add(meter);
         cancellation.ThrowIfCancellationRequested();

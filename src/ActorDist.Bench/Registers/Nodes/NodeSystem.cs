@@ -35,8 +35,11 @@ internal sealed class NodeSystem : ISystemUnderTest
     /// <summary>The setting with which nodes do not take each other for dead after a pause.</summary>
     public const string BearsPauses = "akka.cluster.failure-detector.acceptable-heartbeat-pause=1h";
 
-    /// <summary>How many nodes, all of them replicas.</summary>
+    /// <summary>The number of replicas.</summary>
     public int Nodes { get; init; } = Size;
+
+    /// <summary>Further members, which store nothing.</summary>
+    public int Spares { get; init; }
 
     /// <summary>How the members are connected.</summary>
     public BenchNetwork Network { get; init; } = BenchNetwork.Production;
@@ -62,7 +65,7 @@ internal sealed class NodeSystem : ISystemUnderTest
     /// <inheritdoc/>
     public async Task StartAsync(IProgress<string> progress, CancellationToken cancellation)
     {
-        var spec = ClusterSpec.Of(Nodes, _profile, freePorts: true, _settings);
+        var spec = ClusterSpec.Of(Nodes + Spares, _profile, freePorts: true, _settings) with { Replicas = Nodes };
         await _control.StartAllAsync(spec with { Cloud = Cloud, Nodes = [.. spec.Nodes.Select(Configure)] }, progress, cancellation);
         _members = [.. _home.Nodes.Select(node => new NodeMember(node, _control))];
         foreach (var member in _members)

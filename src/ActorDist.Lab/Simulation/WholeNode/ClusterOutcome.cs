@@ -39,7 +39,13 @@ internal sealed record ClusterOutcome(int Seed, Verdict Verdict, string? Reason)
     /// <summary>The faults and operations that led to a violation.</summary>
     public IReadOnlyList<string> Timeline { get; init; } = [];
 
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public MessageCounts? Messages { get; init; }
+
     internal string? Check => Reason?.Split(':')[0];
 
     public bool FailsLike(ClusterOutcome other) => (Seed, Verdict, Check) == (other.Seed, other.Verdict, other.Check);
 }
+
+/// <summary>TCP writes between nodes: per second without load, and on top of that per scaling request, from one client and from 64.</summary>
+internal sealed record MessageCounts(int Members, double IdlePerSecond, double PerSingleRequest, double PerConcurrentRequest);

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Simulation.WholeNode;
 
@@ -67,6 +68,9 @@ internal sealed record ClusterPlan(
     /// <summary>At the end, only this node's disk survives, and the operator recovers the cluster from it.</summary>
     public string? RecoverFrom { get; init; }
 
+    /// <summary>Counts the messages of scaling requests before the workloads start.</summary>
+    public bool CountsMessages { get; init; }
+
     internal int Replicas => Nodes - Spares;
 
     internal string[] Names => [.. Enumerable.Range(1, Nodes).Select(number => $"n{number}")];
@@ -89,7 +93,7 @@ internal sealed record ClusterPlan(
 
     /// <summary>Why a plan that was read from a file cannot run, or null.</summary>
     public string? Problem() =>
-        Nodes is < 3 or > 9 ? $"nodes must be from 3 to 9, but is {Nodes}"
+        Nodes is < 3 or > NodeSpec.MaxNodes ? $"nodes must be from 3 to {NodeSpec.MaxNodes}, but is {Nodes}"
         : TinyLimit is < 2 or > 64 ? $"tinyLimit must be from 2 to 64, but is {TinyLimit}"
         : Think is <= 0 or > 60 ? $"think must be above 0 and at most 60 seconds, but is {Think}"
         : Workloads.Except(SoakWorkloads.Names, StringComparer.Ordinal).FirstOrDefault() is { } name ? $"'{name}' is not a workload"
