@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Builds the packages and tests them from a local feed in an empty directory: installs the tools, starts a cluster
-# with them, and compiles and runs examples/parts.
+# Builds the packages and tests them from a local feed in an empty directory: installs the tools, runs the demo and a
+# cluster with them, and compiles and runs examples/parts.
 #   try-packages.sh [FEED]      the folder for the packages (default: one that is removed at the end)
 #   try-packages.sh --from URL  packs a clone of this git URL, such as file:///srv/git/actordist.git, instead of the working tree
 #   try-packages.sh --quick     leaves out the node and the lab, and the example that needs them
@@ -80,8 +80,10 @@ tools/pbm --version
 if [[ -x tools/lab ]]; then
   tools/actordist --help >/dev/null
   tools/lab list >/dev/null
+  tools/lab demo --nodes 3 --requests 200
   tools/lab cluster up 3 --free-ports --home cluster
   address() { tools/lab cluster status --home cluster --json | grep -oE "\"$1\": *\"[^\"]*\"" | head -1 | cut -d'"' -f4; }
+  tools/pbm "$(address pbm)" autoscale load -n 50
   tools/pbm "$(address pbm)" register put -k color -v green
   tools/pbm "$(address pbm)" register get -k color | grep green
   # The client's example asks a node.

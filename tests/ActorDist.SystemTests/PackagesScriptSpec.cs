@@ -3,7 +3,7 @@ using Xunit;
 
 namespace ActorDist.SystemTests;
 
-/// <summary>The short form of the script that uses the packages as their users would; it packs a clone of this repository's last commit.</summary>
+/// <summary>Packs a clone of the last commit, then installs and uses the packages outside the checkout.</summary>
 [FullTier]
 public sealed class PackagesScriptSpec : IDisposable
 {
@@ -17,8 +17,8 @@ public sealed class PackagesScriptSpec : IDisposable
     {
         Assert.SkipUnless(Path.Exists(Path.Combine(Root, ".git")), "These sources are no clone.");
         var feed = Path.Combine(_home, "feed");
-        using var script = Script.Start("scripts/try-packages.sh", _home, "--quick", "--from", $"file://{Root}", feed);
-        var result = await script.EndAsync(TimeSpan.FromMinutes(10));
+        using var script = Script.Start("scripts/try-packages.sh", _home, "--from", $"file://{Root}", feed);
+        var result = await script.EndAsync(TimeSpan.FromMinutes(20));
         Assert.True(result.ExitCode == 0, $"{result}");
         var commits = await Script.RunAsync("/usr/bin/env", _home, "git", "-C", Root, "rev-list", "--count", "HEAD");
         Assert.Contains($"ActorDist.Client.0.1.{commits.LastLine}.nupkg", result.Output, StringComparison.Ordinal);

@@ -37,7 +37,7 @@ public sealed class SimulatedClusterSpec : SimulationTest
     [FullTier]
     public async Task A_sweep_reports_each_seed()
     {
-        var runs = (await SimulateAsync([], 0, "--seed", "3", "--count", "2", "--batch", "2"))["runs"]!.AsArray();
+        var runs = (await SimulateAsync([], 0, "--seed", "3", "--count", "2", "--batch", "2", "--minimize", "false"))["runs"]!.AsArray();
 
         Assert.Equal([(3, "held"), (4, "held")], runs.Select(run => ((int)run!["seed"]!, (string?)run["verdict"])));
         Assert.NotEqual((string?)runs[0]!["traceHash"], (string?)runs[1]!["traceHash"]);

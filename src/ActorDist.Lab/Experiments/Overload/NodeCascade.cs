@@ -10,7 +10,7 @@ namespace ActorDist.Lab.Experiments.Overload;
 /// <summary><see cref="Cascade"/> on real nodes: the same rising load with admission control on, and then off.</summary>
 internal sealed class NodeCascade : IClusterExperiment
 {
-    private const int WindowSeconds = 5, LeastWarmUps = 4, MostWarmUps = 12;
+    private const int WindowSeconds = 5, LeastWarmUps = 4, MostWarmUps = 8;
 
     private static double Highest => LoadClimb.Steps[^1];
 
