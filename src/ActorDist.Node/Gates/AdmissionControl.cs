@@ -14,6 +14,11 @@ internal sealed class AdmissionControl : IDisposable
     /// <summary>A slower operation is waiting for a failover or a quorum. It uses no CPU, and must not keep the others out.</summary>
     public static readonly TimeSpan MaxHold = TimeSpan.FromSeconds(2);
 
+    /// <summary>A queue absorbs a burst, but under a lasting overload it only delays every answer. So the wait shrinks after a drop.</summary>
+    private const int OverloadDivisor = 10;
+
+    private static readonly TimeSpan OverloadLasts = TimeSpan.FromSeconds(1);
+
     private readonly ConcurrentDictionary<string, Store> _stores = new(StringComparer.Ordinal);
     private readonly Meter _meter = new("ActorDist.Admission");
     private readonly Counter<long> _rejected;
@@ -32,10 +37,22 @@ internal sealed class AdmissionControl : IDisposable
     public async ValueTask<Permit?> EnterAsync(string store, CancellationToken cancellation)
     {
         var places = _stores.GetOrAdd(store, static (_, settings) => new(settings.IsEnabled ? settings.MaxRunning : int.MaxValue), _settings);
-        if (await places.WaitAsync(_settings.MaxWait, cancellation))
-            return new Permit(places, _time);
-        _rejected.Add(1, new KeyValuePair<string, object?>("store", store));
-        return null;
+        var isOverloaded = places.LastDrop != 0 && _time.GetElapsedTime(places.LastDrop) < OverloadLasts;
+        Permit? permit = null;
+        try
+        {
+            if (await places.WaitAsync(_settings.MaxWait / (isOverloaded ? OverloadDivisor : 1), cancellation))
+                permit = new Permit(places, _time);
+            return permit;
+        }
+        finally
+        {
+            if (permit is null)
+            {
+                places.LastDrop = _time.GetTimestamp();
+                _rejected.Add(1, new KeyValuePair<string, object?>("store", store));
+            }
+        }
     }
 
     public void Dispose() => _meter.Dispose();
@@ -54,19 +71,20 @@ internal sealed class AdmissionControl : IDisposable
         }
 
         /// <summary>
-        /// For an operation whose caller has gone. The store still finishes it, unobserved, so it keeps its place for as long as the
-        /// last operation took. Waiting for <see cref="MaxHold"/> would let a few impatient clients take all places.
+        /// For an operation whose caller has gone. The store still finishes it, unobserved, so it keeps its place for as long as
+        /// operations usually take. Waiting for <see cref="MaxHold"/> would let a few impatient clients take all places.
         /// </summary>
         public void Abandon()
         {
-            if (_store?.LastHold - _time.GetElapsedTime(_began) is { } left)
+            if (_store?.UsualHold - _time.GetElapsedTime(_began) is { } left)
                 _expiry.Change(left > TimeSpan.Zero ? left : TimeSpan.Zero, Timeout.InfiniteTimeSpan);
         }
 
         public void Dispose()
         {
             _expiry.Dispose();
-            _store?.LastHold = _time.GetElapsedTime(_began);
+            if (_store is { } store)
+                store.UsualHold += (_time.GetElapsedTime(_began) - store.UsualHold) / 8;
             Release();
         }
 
@@ -75,6 +93,10 @@ internal sealed class AdmissionControl : IDisposable
 
     internal sealed class Store(int places) : SemaphoreSlim(places)
     {
-        public TimeSpan LastHold { get; set; }
+        /// <summary>A moving average. A lost update does no harm.</summary>
+        public TimeSpan UsualHold { get; set; }
+
+        /// <summary>When an operation last left the queue without a permit.</summary>
+        public long LastDrop { get; set; }
     }
 }

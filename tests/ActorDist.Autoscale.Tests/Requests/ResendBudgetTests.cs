@@ -1,5 +1,4 @@
 using ActorDist.Autoscale.Requests;
-using ActorDist.Testing;
 using Xunit;
 
 namespace ActorDist.Autoscale.Tests.Requests;

@@ -77,10 +77,29 @@ public sealed class AdmissionSpec() : ClusterTest(
         var stuck = http.SendAsync("PUT", "v1/requests/stuck", AddOne);
         await Task.Delay(1500, Cancellation);
         await RejectedAsync("unknown", http.SendAsync("PUT", "v1/requests/invalid", "{}"));
-        await Task.Delay(200, Cancellation);
+        await Task.Delay(400, Cancellation);
 
         Assert.Equal(400, (await http.SendAsync("PUT", "v1/requests/invalid", "{}")).Status);
         Assert.False(stuck.IsCompleted);
+        await ResumePeersAsync();
+        await stuck;
+    }
+
+    [SimulatedFact]
+    public async Task The_wait_is_short_only_just_after_a_rejection()
+    {
+        using var http = new KeyedDoor([Cluster.Nodes[0]]);
+        await PausePeersAsync();
+        var stuck = http.SendAsync("PUT", "v1/requests/stuck", AddOne);
+
+        foreach (var (pause, wait) in ((int, int)[])[(50, 200), (0, 20), (1100, 200)])
+        {
+            await Task.Delay(pause, Cancellation);
+            var clock = System.Diagnostics.Stopwatch.StartNew();
+            await RejectedAsync("unknown", http.SendAsync("PUT", "v1/requests/excess", AddOne));
+            Assert.InRange(clock.ElapsedMilliseconds, wait - 5, wait + 50);
+        }
+
         await ResumePeersAsync();
         await stuck;
     }
