@@ -105,6 +105,17 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Should_keep_fewer_replicas_than_nodes_across_a_restart()
+    {
+        await DoneAsync("2 nodes are up", ["up", "2", "--replicas", "1", .. Options]);
+        await DoneAsync("", "down");
+        await DoneAsync("2 nodes are up", ["up", "2", .. Options]);
+
+        Assert.Equal(["n1"], (await Home.Node("n2").Client.ReplicasAsync(TestContext.Current.CancellationToken)).Replicas);
+        await RefusedAsync("only to a new cluster", "up", "2", "--replicas", "2");
+    }
+
+    [Fact]
     public async Task Should_end_what_it_started_when_it_is_interrupted()
     {
         using var up = Script.Start("scripts/cluster.sh", _home, "up", "3", "--free-ports");

@@ -24,7 +24,7 @@ internal static class UpCommand
             DefaultValueFactory = _ => "demo"
         };
         profile.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
-        var replicas = new Option<int?>("--replicas")
+        var replicas = new Option<int>("--replicas")
         {
             Description = "How many nodes of a new cluster store data. The others only serve clients and host shards. Default: all.",
         };
@@ -60,10 +60,11 @@ internal static class UpCommand
             var count = parsed.GetValue(nodes);
             if (count is < 1 or > NodeSpec.MaxNodes)
                 throw new ClusterException($"A cluster has 1 to {NodeSpec.MaxNodes} nodes; {count} were asked for.");
-            var storing = parsed.GetValue(replicas);
+            var storing = parsed.GetResult(replicas)?.GetValueOrDefault<int>();
             if (storing < 1 || storing > count)
                 throw new ClusterException($"--replicas must be from 1 to the number of nodes; it is {storing}.");
-            if (storing is not null && Directory.Exists(Path.Combine(home.Folder, "n1", "data")) && storing != home.Spec.Replicas)
+            var earlier = File.Exists(Path.Combine(home.Folder, "cluster.json")) && Directory.Exists(Path.Combine(home.Folder, "n1", "data")) ? home.Spec : null;
+            if (storing is not null && earlier is not null && storing != earlier.Replicas)
                 throw new ClusterException("--replicas applies only to a new cluster. Start this one without it, then use pbm replicas add or remove.");
             if (home.Alive.Count > 0 || count is null)
             {
@@ -86,7 +87,7 @@ internal static class UpCommand
                 parsed.GetValue(freePorts),
                 [StartCommandSetting, .. WithRecordFormat(home, parsed.GetRequiredValue(settings))]) with
             {
-                Replicas = storing ?? count.Value,
+                Replicas = storing ?? (earlier?.Replicas < earlier?.Nodes.Count ? Math.Min(earlier!.Replicas, count.Value) : count.Value),
                 Cloud = CloudSpec.Of(parsed.GetValue(freePorts), parsed.GetRequiredValue(buildTime)),
             };
             spec = parsed.GetRequiredValue(clockSkews).Aggregate(spec, WithClockSkew);
