@@ -23,6 +23,10 @@ public sealed class CascadeVerdictTests
         on => Assert.Equal(Verdict.Violated, CascadeVerdict.Of(on, Collapsed).Verdict));
 
     [Fact]
+    public void The_median_does_not_hide_a_dead_window() => Assert.Equal(
+        Verdict.Violated, CascadeVerdict.Of(Protected with { Windows = [.. Protected.Windows.SkipLast(1), new(3000, 0, 3000, null)] }, Collapsed).Verdict);
+
+    [Fact]
     public void Without_an_overload_it_is_unknown() => Assert.All(
         [(Climb(800, offered: 1500), Collapsed), (Climb(800, rejected: 0), Collapsed), (Protected, Protected)],
         pair => Assert.Equal(Verdict.Unknown, CascadeVerdict.Of(pair.Item1, pair.Item2).Verdict));

@@ -7,10 +7,13 @@ internal static class CascadeVerdict
     public static readonly string[] Figures =
         ["capacity per second", "offered in %", "goodput in %", "p99 in ms", "resident MiB", "goodput in % without admission control"];
 
+    /// <summary>No single window may fall below this share of the capacity.</summary>
+    public const double Collapsed = 0.25;
+
     /// <summary>The share of the capacity that must remain at the highest load. The clients use the same CPUs as the nodes.</summary>
     private const double Enough = 0.5;
 
-    private const double LeastOverload = 2, MostP99Ms = 2000, MostMemoryGrowth = 2;
+    private const double LeastOverload = 2, MostP99Ms = 1000, MostMemoryGrowth = 2;
 
     public static Finding Of(LoadClimb on, LoadClimb off)
     {
@@ -20,6 +23,8 @@ internal static class CascadeVerdict
         var seen = $"At {offered:0.0} times the capacity, goodput was {100 * with:0}% of it with admission control and {100 * without:0}% without.";
         double[] figures = [on.Capacity, 100 * offered, 100 * with, p99, on.ResidentMiB.After, 100 * without];
         return with < Enough ? Finding.Violated(seen)
+            : on.Windows.Min(each => each.Goodput) / on.Capacity is var least and < Collapsed
+                ? Finding.Violated($"With admission control, goodput fell to {100 * least:0}% of the capacity in one window.")
             : p99 > MostP99Ms ? Finding.Violated($"With admission control, accepted requests took {p99:0} ms (p99).")
             : !on.After.IsNormal ? Finding.Violated("With admission control, service was not normal 5 s after the burst.")
             : on.ResidentMiB.After > MostMemoryGrowth * on.ResidentMiB.Before

@@ -44,7 +44,7 @@ internal sealed class NodeCascade : IClusterExperiment
         });
 
         // The overloaded nodes may need minutes for their backlog, and the run ends with a read through each node.
-        await cluster.RestartAllAsync([], cancellation);
+        await cluster.RestartAllAsync(["actordist.admission.enabled=on"], cancellation);
         return CascadeVerdict.Of(on, off).Given(audit);
     }
 
@@ -96,16 +96,21 @@ internal sealed class NodeCascade : IClusterExperiment
         var burst = BurstAsync();
         await Task.WhenAll([burst, .. Enumerable.Range(0, 16).Select(client => RetryUntilAsync(burst, client, survivors, auditor, cancellation))]);
         return Ended(survivors) is [_, ..] ended ? $"{Names.Of(ended)} ended after another node was killed"
-            : (await burst).IsNormal ? null
-            : $"service was not normal {WindowSeconds} s after a burst with a kill";
+            : await burst;
 
-        async Task<OfferedLoad.Window> BurstAsync()
+        async Task<string?> BurstAsync()
         {
             await OfferAsync(cluster, load, Highest * climb.Capacity, cancellation);
             load.Nodes = survivors;
             await Task.WhenAll(cluster.KillAsync(cluster.Nodes[0].Name, cancellation), OfferAsync(cluster, load, Highest * climb.Capacity, cancellation));
             await OfferAsync(cluster, load, Highest * climb.Capacity, cancellation);
-            return await RecoverAsync(cluster, load, climb.Capacity, cancellation);
+            var ready = Task.WhenAll(survivors.Select(node => node.Client.IsReadyAsync(cancellation)));
+            var last = await OfferAsync(cluster, load, Highest * climb.Capacity, cancellation);
+            var after = await RecoverAsync(cluster, load, climb.Capacity, cancellation);
+            return (await ready).Contains(value: false) ? "a survivor was not ready during a burst with a kill"
+                : last.Goodput < CascadeVerdict.Collapsed * climb.Capacity ? $"the survivors of a kill executed only {last.Goodput:0} requests/s"
+                : after.IsNormal ? null
+                : $"service was not normal {WindowSeconds} s after a burst with a kill";
         }
     }
 
