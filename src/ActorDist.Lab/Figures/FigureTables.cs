@@ -42,7 +42,7 @@ internal static class FigureTables
                 (string?)stage["case"] is "oldest" ? "The oldest, which hosts the shard coordinator" : "Any other",
                 Number(stage["answered"]!["p50"], "0.00"), Number(stage["answered"]!["max"], "0.00"),
             ])),
-        new("registers", ["bench.sh", "registers", "--only", "put", "--only", "linearizable get", .. ShortRounds], AgainstEtcd, result =>
+        new("registers", ["bench.sh", "registers", "--leader", "--only", "put", "--only", "linearizable get", .. ShortRounds], AgainstEtcd, result =>
             Each(result["comparison"]).Select(Compared)) { NeedsEtcd = true },
         new(
             "transactions",
