@@ -94,6 +94,8 @@ public sealed partial class DocumentationSpec
     {
         var words = command.Replace("[", "", StringComparison.Ordinal).Replace("]", "", StringComparison.Ordinal).Split(' ', 2);
         var rest = NumberPlaceholder().Replace(words.ElementAtOrDefault(1) ?? "", "1");
+        // Readers type these commands into a shell, in the root of the checkout.
+        rest = string.Join(' ', rest.Replace('\'', '"').Split(' ').Select(word => File.Exists(Path.Combine(Root, word)) ? $"\"{Path.Combine(Root, word)}\"" : word));
         return Path.GetFileNameWithoutExtension(words[0]) switch
         {
             "lab" => rest,
