@@ -117,7 +117,7 @@ internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
         {
             case BroadcastRefusal.NotAMember:
                 client.Tell(new CrdtOutcome(
-                    OutcomeKind.Failed, "operation-based CRDTs require a replica, and this node is none, or is joining or leaving. Use a node from 'pbm replicas show'"));
+                    OutcomeKind.Failed, "operation-based CRDTs require a replica that is not joining or leaving. Use a node from 'pbm replicas show'"));
                 break;
             case BroadcastRefusal.LogFull:
                 client.Tell(new CrdtOutcome(
