@@ -46,7 +46,7 @@ public sealed class ExperimentCommandSpec : IDisposable
     [InlineData("flp", 3)]
     [InlineData("cap", 6)]
     [InlineData("lost-update", 2)]
-    [InlineData("lost-update", 21)]
+    [InlineData("lost-update", 26)]
     public async Task Should_refuse_a_number_of_nodes_that_an_experiment_does_not_take(string name, int nodes)
     {
         Assert.Equal(2, await RunAsync(name, "--nodes", $"{nodes}", "--report", _folder));

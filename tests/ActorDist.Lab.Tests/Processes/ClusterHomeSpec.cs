@@ -92,7 +92,7 @@ public sealed class ClusterHomeSpec : IDisposable
 
     [Theory]
     [InlineData(0)]
-    [InlineData(21)]
+    [InlineData(26)]
     public void Should_refuse_a_cluster_of_no_or_too_many_nodes(int nodes) =>
         Assert.Throws<ClusterException>(() => ClusterSpec.Of(nodes, "demo", freePorts: false, []));
 
