@@ -25,7 +25,7 @@ internal sealed class NodeCascade : IClusterExperiment
     public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
     {
         var auditor = new Auditor();
-        var load = new OfferedLoad(cluster.Nodes, auditor.Audit);
+        using var load = new OfferedLoad(cluster.Nodes, auditor.Audit);
         var on = await ClimbAsync(cluster, "on", load, cancellation);
         var failure = Ended(cluster.Nodes) is [_, ..] ended ? $"{Names.Of(ended)} ended under load" : await KillInBurstAsync(cluster, load, auditor, on, cancellation);
         if (failure is not null)
@@ -34,7 +34,8 @@ internal sealed class NodeCascade : IClusterExperiment
         cluster.Say("audit", audit.Judgement.Sentence);
 
         await cluster.RestartAllAsync(["actordist.admission.enabled=off"], cancellation);
-        var off = await ClimbAsync(cluster, "off", new OfferedLoad(cluster.Nodes, audit: null), cancellation);
+        using var unaudited = new OfferedLoad(cluster.Nodes, audit: null);
+        var off = await ClimbAsync(cluster, "off", unaudited, cancellation);
         cluster.Run.Measured(new RunTable(
             "Goodput in % of capacity",
             ["offered load in % of capacity", "admission control on", "admission control off"],
@@ -94,7 +95,7 @@ internal sealed class NodeCascade : IClusterExperiment
         cluster.Run.Phase("kill-during-burst");
         NodeProcess[] survivors = [.. cluster.Nodes.Skip(1)];
         var burst = BurstAsync();
-        await Task.WhenAll([burst, .. Enumerable.Range(0, 16).Select(client => RetryUntilAsync(burst, client, survivors, auditor, cancellation))]);
+        await Task.WhenAll([burst, .. Enumerable.Range(0, 16).Select(client => RetryUntilAsync(burst, client, survivors, load, auditor, cancellation))]);
         return Ended(survivors) is [_, ..] ended ? $"{Names.Of(ended)} ended after another node was killed"
             : await burst;
 
@@ -115,7 +116,7 @@ internal sealed class NodeCascade : IClusterExperiment
     }
 
     /// <summary>A client that retries each request until it is executed, and has its group checked every time.</summary>
-    private static async Task RetryUntilAsync(Task end, int client, NodeProcess[] nodes, Auditor auditor, CancellationToken cancellation)
+    private static async Task RetryUntilAsync(Task end, int client, NodeProcess[] nodes, OfferedLoad load, Auditor auditor, CancellationToken cancellation)
     {
         var node = nodes[client % nodes.Length];
         for (var i = 0; !end.IsCompleted; i++)
@@ -126,7 +127,7 @@ internal sealed class NodeCascade : IClusterExperiment
         }
 
         async Task<OperationOutcome> SendAsync(ScalingRequest request) => await Polling.UntilAsync(
-            async token => (await OfferedLoad.SubmitAsync(node, request, token)).Outcome == SubmitOutcome.Executed,
+            async _ => await load.SubmitAsync(node, request) == OperationOutcome.Ok,
             ExperimentCluster.Patience,
             TimeSpan.FromMilliseconds(100),
             cancellation)

@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Net;
-using ActorDist.Client;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
 using ActorDist.Testbed.Requests;
@@ -12,19 +10,16 @@ namespace ActorDist.Lab.Experiments.Overload;
 /// <summary>Scaling requests for ten groups, from clients that wait five seconds and never retry.</summary>
 /// <param name="nodes">Get the requests in turn.</param>
 /// <param name="audit">Checks a sample of the requests, which go to groups of their own.</param>
-internal sealed class OfferedLoad(IReadOnlyList<NodeProcess> nodes, ScalingAudit? audit)
+internal sealed class OfferedLoad(IReadOnlyList<NodeProcess> nodes, ScalingAudit? audit) : IDisposable
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
-    private const int Clients = 192, Groups = 10, MaxOpen = 12_000;
+    private const int Clients = 192, Groups = 10, MaxOpen = 45_000;
     private const int AuditEvery = 41, AuditedPerGroup = 500;
 
-    /// <summary>With HTTP/1.1, each waiting request would need a connection, and the load would consist of TLS handshakes.</summary>
-    private static readonly SingleRequests Http2 = new(
-        new SocketsHttpHandler { SslOptions = LabCredentials.ClientOptions(), EnableMultipleHttp2Connections = true }, HttpVersion.Version20);
-
+    private readonly Dictionary<NodeProcess, List<LoadConnection>> _connections = nodes.ToDictionary(node => node, _ => new List<LoadConnection>());
     private readonly string _prefix = Random.Shared.GetHexString(8);
-    private readonly ConcurrentQueue<(SubmitOutcome Outcome, double Ms)> _answers = [];
+    private readonly ConcurrentQueue<(OperationOutcome Outcome, double Ms)> _answers = [];
     private int _sent;
     private int _open;
 
@@ -51,15 +46,36 @@ internal sealed class OfferedLoad(IReadOnlyList<NodeProcess> nodes, ScalingAudit
         }
     });
 
-    public static async Task<SubmitReply> SubmitAsync(NodeProcess node, ScalingRequest request, CancellationToken cancellation)
+    /// <summary>The outcome of this one attempt: it has failed only if admission control rejected it.</summary>
+    public async Task<OperationOutcome> SubmitAsync(NodeProcess node, ScalingRequest request)
     {
-        using var message = new HttpRequestMessage(HttpMethod.Put, new Uri(node.Spec.Http2, $"v1/requests/{request.RequestId}"));
-        message.Content = NodeHttp.Json(new { request.GroupId, request.Change });
-        return SubmitReply.Of(await Http2.SendAsync(LabCredentials.Authorize(message), Timeout, cancellation));
+        var json = $$"""{"groupId":"{{request.GroupId}}","change":{{request.Change}}}""";
+        ReadOnlySpan<byte> answer = await ConnectionTo(node).PutAsync($"/v1/requests/{request.RequestId}", json, Timeout);
+        return answer.IndexOf("\"outcome\":\"executed\""u8) >= 0 ? OperationOutcome.Ok
+            : answer.IndexOf("did not start this attempt"u8) >= 0 ? OperationOutcome.Failed
+            : OperationOutcome.Unknown;
+    }
+
+    public void Dispose()
+    {
+        foreach (var connection in _connections.Values.SelectMany(each => each))
+            connection.Dispose();
     }
 
     public Task DrainAsync(CancellationToken cancellation) =>
         ExperimentCluster.UntilAsync(_ => Task.FromResult(Volatile.Read(ref _open) == 0), "every request has ended", cancellation);
+
+    private LoadConnection ConnectionTo(NodeProcess node)
+    {
+        var pool = _connections[node];
+        lock (pool)
+        {
+            pool.RemoveAll(connection => connection.IsClosed);
+            if (pool.Find(connection => !connection.IsFull) is not { } free)
+                pool.Add(free = new LoadConnection(node.Spec.Http2));
+            return free;
+        }
+    }
 
     private async Task<Window> MeasureAsync(Func<Stopwatch, Task> send)
     {
@@ -67,13 +83,14 @@ internal sealed class OfferedLoad(IReadOnlyList<NodeProcess> nodes, ScalingAudit
         var (clock, before) = (Stopwatch.StartNew(), _sent);
         await send(clock);
         var (seconds, answers) = (clock.Elapsed.TotalSeconds, _answers.ToLookup(answer => answer.Outcome, answer => answer.Ms));
-        var done = answers[SubmitOutcome.Executed].Order().ToList();
+        var done = answers[OperationOutcome.Ok].Order().ToList();
         return new Window(
-            (_sent - before) / seconds, done.Count / seconds, answers[SubmitOutcome.Failed].Count() / seconds, done is [] ? null : done[done.Count * 99 / 100]);
+            (_sent - before) / seconds, done.Count / seconds, answers[OperationOutcome.Failed].Count() / seconds, done is [] ? null : done[done.Count * 99 / 100]);
     }
 
     private async Task SendAsync(CancellationToken cancellation)
     {
+        cancellation.ThrowIfCancellationRequested();
         Interlocked.Increment(ref _open);
         var (number, began, targets) = (Interlocked.Increment(ref _sent), Stopwatch.GetTimestamp(), Nodes);
         var (id, isSampled) = ($"{_prefix}-{number}", number % AuditEvery == 0);
@@ -82,16 +99,8 @@ internal sealed class OfferedLoad(IReadOnlyList<NodeProcess> nodes, ScalingAudit
             : new ScalingRequest(id, $"load/g{number % Groups}", number / Groups % 2 == 0 ? 1 : -1);
         var checker = isSampled ? audit : null;
         checker?.Sent(request);
-        var reply = await SubmitAsync(targets[number % targets.Count], request, cancellation);
-
-        // This was the only attempt, so a rejected request must have had no effect.
-        var outcome = reply.Error?.Contains("did not start this attempt", StringComparison.Ordinal) == true ? SubmitOutcome.Failed : reply.Outcome;
-        checker?.Ended(request, outcome switch
-        {
-            SubmitOutcome.Executed => OperationOutcome.Ok,
-            SubmitOutcome.Unknown => OperationOutcome.Unknown,
-            _ => OperationOutcome.Failed,
-        });
+        var outcome = await SubmitAsync(targets[number % targets.Count], request);
+        checker?.Ended(request, outcome);
         _answers.Enqueue((outcome, Stopwatch.GetElapsedTime(began).TotalMilliseconds));
         Interlocked.Decrement(ref _open);
     }
