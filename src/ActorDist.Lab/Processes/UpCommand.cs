@@ -63,7 +63,7 @@ internal static class UpCommand
             var storing = parsed.GetResult(replicas)?.GetValueOrDefault<int>();
             if (storing < 1 || storing > count)
                 throw new ClusterException($"--replicas must be from 1 to the number of nodes; it is {storing}.");
-            var earlier = File.Exists(Path.Combine(home.Folder, "cluster.json")) && Directory.Exists(Path.Combine(home.Folder, "n1", "data")) ? home.Spec : null;
+            var earlier = File.Exists(home.SpecFile) && Directory.Exists(Path.Combine(home.Folder, "n1", "data")) ? home.Spec : null;
             if (storing is not null && earlier is not null && storing != earlier.Replicas)
                 throw new ClusterException("--replicas applies only to a new cluster. Start this one without it, then use pbm replicas add or remove.");
             if (home.Alive.Count > 0 || count is null)
@@ -87,7 +87,7 @@ internal static class UpCommand
                 parsed.GetValue(freePorts),
                 [StartCommandSetting, .. WithRecordFormat(home, parsed.GetRequiredValue(settings))]) with
             {
-                Replicas = storing ?? (earlier?.Replicas < earlier?.Nodes.Count ? Math.Min(earlier!.Replicas, count.Value) : count.Value),
+                Replicas = storing ?? KeptReplicas(earlier, count.Value),
                 Cloud = CloudSpec.Of(parsed.GetValue(freePorts), parsed.GetRequiredValue(buildTime)),
             };
             spec = parsed.GetRequiredValue(clockSkews).Aggregate(spec, WithClockSkew);
@@ -162,4 +162,8 @@ internal static class UpCommand
         given.Split('=', 2) is [var name, var skew]
             ? spec.WithClockSkew(name, skew)
             : throw new ClusterException($"--clock-skew takes NODE=SKEW, e.g. n2=250ms; got '{given}'.");
+
+    /// <summary>A cluster that had members without data keeps its number of replicas. In any other, every node is a replica.</summary>
+    private static int KeptReplicas(ClusterSpec? earlier, int nodes) =>
+        earlier is not null && earlier.Replicas < earlier.Nodes.Count ? Math.Min(earlier.Replicas, nodes) : nodes;
 }

@@ -47,7 +47,7 @@ internal sealed class ClusterHome
     /// <exception cref="ClusterException">There is none.</exception>
     public ClusterSpec Spec => _spec ?? throw new ClusterException($"There is no cluster in {Folder}. Start one with: cluster.sh up 5");
 
-    private string SpecFile => Path.Combine(Folder, "cluster.json");
+    public string SpecFile => Path.Combine(Folder, "cluster.json");
 
     /// <summary>Keeps other commands from changing the cluster until disposed.</summary>
     /// <exception cref="ClusterException">Another command is changing it.</exception>

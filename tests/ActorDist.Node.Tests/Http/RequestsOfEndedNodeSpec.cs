@@ -34,4 +34,30 @@ public sealed class RequestsOfEndedNodeSpec
         var ended = await Record.ExceptionAsync(() => waiting.WaitAsync(TimeSpan.FromSeconds(10), Cancel));
         Assert.IsType<HttpRequestException>(ended);
     }
+
+    [Fact]
+    public async Task A_cancelled_wait_is_a_server_error_only_until_the_shutdown_begins()
+    {
+        using var system = ActorSystem.Create("stopping");
+        var builder = LoopbackServer.Create();
+        builder.Services.AddSingleton(system);
+        await using var app = builder.Build();
+        app.UseAbortWithActorSystem();
+        app.UseRouting();
+        app.MapGet("/wait", () => Task.FromCanceled(new CancellationToken(canceled: true)));
+        using var client = await app.StartWithClientAsync();
+        using var before = await client.GetAsync("/wait", Cancel);
+        Exception? during = null;
+        var shutdown = CoordinatedShutdown.Get(system);
+        shutdown.AddTask(CoordinatedShutdown.PhaseBeforeServiceUnbind, "request", async () =>
+        {
+            during = await Record.ExceptionAsync(() => client.GetAsync("/wait", Cancel));
+            return Akka.Done.Instance;
+        });
+
+        await shutdown.Run(CoordinatedShutdown.ClusterDowningReason.Instance);
+
+        Assert.Equal(500, (int)before.StatusCode);
+        Assert.IsType<HttpRequestException>(during);
+    }
 }
