@@ -22,6 +22,8 @@ internal sealed class NodeMonitor(RunRecorder run)
         // Cluster.Sharding retries until a majority of the members answers.
         ("The ShardCoordinator was unable to", ""),
         ("No space left on device", "full-disk"),
+        // After the storage has failed, its engines cancel the calls of background actors until the node has shut down.
+        ("error A task was canceled.", "full-disk"),
     ];
 
     public string? Violation => _violations.FirstOrDefault();
