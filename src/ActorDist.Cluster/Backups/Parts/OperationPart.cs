@@ -39,6 +39,10 @@ internal sealed class OperationPart(ICrdts crdts, RestoreNotes notes) : ICrdtPar
                 // It was deleted after it was listed.
                 return null;
             }
+            catch (CrdtUnansweredException e)
+            {
+                throw new BackupException($"{name} cannot be read: {e.Message}.", e);
+            }
         };
     }
 

@@ -60,6 +60,8 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
             new OperationStore(parts.Storage),
             NameOf,
             (crdt, commit, failure) => self.Tell(new Committed(crdt, commit, failure)));
+        Receive<object>(order => order is Create or Change or Delete && IsOutside(), _ => Sender.Tell(new CrdtOutcome(OutcomeKind.Failed, NotAReplica)));
+        Receive<Show>(_ => IsOutside(), _ => Sender.Tell(new Status.Failure(new CrdtUnansweredException(NotAReplica))));
         Receive<Create>(create => Answer(() =>
         {
             if (GetForClient(create.Name).IsDeleted)
@@ -77,7 +79,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         Receive<HandOver>(order => Sender.Tell(OnHandOver(order)));
         Receive<OperationFrame>(frame => frame.Items.IsEmpty, question => Sender.Tell(Unconfirmed(question.From)));
         Receive<OperationFrame>(Take);
-        Receive<FindLack>(find => Sender.Tell(new Lack(Lacked(find.Has), _view.Epoch == 0 || _view.Members.Contains(parts.Disk))));
+        Receive<FindLack>(find => Sender.Tell(new Lack(Lacked(find.Has), !IsOutside())));
         Receive<Committed>(OnCommitted);
         Receive<Tick>(_ => OnTick());
     }
@@ -206,8 +208,20 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         {
             _view = BroadcastView.Of(configuration);
             foreach (var crdt in _objects.Values)
+            {
                 crdt.Broadcast.Change(_view);
+                if (!crdt.Broadcast.IsMember)
+                    crdt.EndWatches();
+            }
         }
+    }
+
+    /// <summary>A node outside the replica set receives no operations, so its values would stay wrong for ever.</summary>
+    private bool IsOutside()
+    {
+        // The node may be ready before the next tick.
+        FollowReplicas();
+        return _view.Epoch > 0 && !_view.Members.Contains(_parts.Disk);
     }
 
     private void OnTick()
@@ -245,8 +259,6 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
 
     private void Answer(Action serve)
     {
-        // The node may be ready before the next tick.
-        FollowReplicas();
         try
         {
             serve();
@@ -265,7 +277,10 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
     {
         try
         {
-            GetForClient(follow.Name).Follow(follow.Views);
+            if (IsOutside())
+                follow.Views.TryComplete(new CrdtUnansweredException(NotAReplica));
+            else
+                GetForClient(follow.Name).Follow(follow.Views);
         }
         catch (CrdtRefusedException refused)
         {

@@ -116,8 +116,7 @@ internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
         switch (Broadcast.Broadcast(prepare, out var dot))
         {
             case BroadcastRefusal.NotAMember:
-                client.Tell(new CrdtOutcome(
-                    OutcomeKind.Failed, "operation-based CRDTs require a replica that is not joining or leaving. Use a node from 'pbm replicas show'"));
+                client.Tell(new CrdtOutcome(OutcomeKind.Failed, OperationProtocol.NotAReplica));
                 break;
             case BroadcastRefusal.LogFull:
                 client.Tell(new CrdtOutcome(
@@ -214,6 +213,13 @@ internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
 
     /// <summary>Tells somebody no more.</summary>
     public void Unfollow(ChannelWriter<CrdtView> views) => _followers.Remove(views);
+
+    /// <summary>Fails every watch, because no further update will arrive on this node.</summary>
+    public void EndWatches()
+    {
+        foreach (var views in _followers)
+            views.TryComplete(new CrdtUnansweredException(OperationProtocol.NotAReplica));
+    }
 
     /// <inheritdoc/>
     public void Send(ReplicaId to, BroadcastMessage message) => _all.Send(to, new OperationFrame.Item(_type.Name, Name.Name, message));

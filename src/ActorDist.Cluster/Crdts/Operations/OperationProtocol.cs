@@ -8,6 +8,8 @@ namespace ActorDist.Cluster.Crdts.Operations;
 /// <summary>What is asked of <see cref="OperationActor"/>, within a node.</summary>
 internal static class OperationProtocol
 {
+    public const string NotAReplica = "operation-based CRDTs require a replica that is not joining or leaving. Use a node from 'pbm replicas show'";
+
     /// <summary>Makes the object where it is not there; answered by <see cref="CrdtOutcome"/>.</summary>
     internal sealed record Create(CrdtName Name) : INoSerializationVerificationNeeded;
 

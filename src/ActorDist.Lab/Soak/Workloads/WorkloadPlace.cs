@@ -43,6 +43,9 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
     /// <summary>A new history.</summary>
     public ClientHistory History(int clients) => new(Run, clients);
 
+    /// <summary>The nodes that must serve a CRDT type. Only replicas hold the operation-based ones.</summary>
+    public IEnumerable<NodeProcess> Holders(string crdtType) => crdtType.StartsWith("op-", StringComparison.Ordinal) ? Nodes.Take(Faults.Replicas) : Nodes;
+
     /// <summary>A client's chance. Every second client is wary; the others keep asking nodes that are cut off, which must not answer wrongly.</summary>
     public ClientChance Chance(int client) => new(unchecked((Seed * 31) + client), isWary: client % 2 == 1, TimeProvider.System);
 

@@ -137,8 +137,18 @@ public static class CrdtRoutes
     private static async Task WatchAsync(HttpContext http, ICrdts crdts, CancellationToken stopping)
     {
         var (seen, name) = (CrdtStream.Seen(http.Request), await NameAsync(http, crdts));
-        await ServerSentEvents.ServeAsync(
-            http, CrdtStream.FollowAsync(crdts, name, seen, CancellationToken.None), CrdtStream.Write, stopping);
+        // A node that cannot serve the type must say so before the stream's status is sent.
+        if (name.Type.Family == CrdtFamily.Operation)
+            await crdts.WatchAsync(name, http.RequestAborted).AnyAsync(http.RequestAborted);
+        try
+        {
+            await ServerSentEvents.ServeAsync(http, CrdtStream.FollowAsync(crdts, name, seen, CancellationToken.None), CrdtStream.Write, stopping);
+        }
+        catch (CrdtUnansweredException) when (http.Response.HasStarted)
+        {
+            // This node has left the replica set. The client resumes on another.
+            http.Abort();
+        }
     }
 
     private static Task<CrdtName> NameAsync(HttpContext http, ICrdts crdts) => crdts.FindAsync(

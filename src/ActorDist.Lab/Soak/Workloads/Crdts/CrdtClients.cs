@@ -136,10 +136,13 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
     private async Task<string?> CompareAsync(Crdt crdt)
     {
         string? first = null;
-        foreach (var (index, node) in place.Nodes.Index().Take(crdt.Type.IsOperationBased ? place.Faults.Replicas : int.MaxValue))
+        foreach (var (index, node) in place.Nodes.Index())
         {
             var read = new CrdtEvent(index, CrdtEvent.Final, place.Run.Now);
-            if (await ReadAsync(0, crdt, read) is not { } reply)
+            var reply = await SendAsync(0, "read", HttpMethod.Get, crdt, read);
+            if (reply.Status == 503 && !place.Holders(crdt.Type.Type).Contains(node))
+                continue;
+            if (read.Outcome != OperationOutcome.Ok)
                 return $"{node.Name} does not answer a local read";
             if (Check(crdt, read, reply) is { } problem)
                 return problem;
