@@ -23,17 +23,22 @@ public sealed class CascadeVerdictTests
         on => Assert.Equal(Verdict.Violated, CascadeVerdict.Of(on, Collapsed).Verdict));
 
     [Fact]
-    public void The_median_does_not_hide_a_dead_window() => Assert.Equal(
-        Verdict.Violated, CascadeVerdict.Of(Protected with { Windows = [.. Protected.Windows.SkipLast(1), new(3000, 0, 3000, null)] }, Collapsed).Verdict);
+    public void The_median_hides_neither_a_dead_nor_a_slow_window() => Assert.All(
+        (OfferedLoad.Window[])[new(3000, 0, 3000, null), new(3000, 800, 2200, 4000)],
+        last => Assert.Equal(Verdict.Violated, CascadeVerdict.Of(Protected with { Windows = [.. Protected.Windows.SkipLast(1), last] }, Collapsed).Verdict));
+
+    [Fact]
+    public void Dropping_the_excess_is_not_rejecting_it() =>
+        Assert.Equal(Verdict.Violated, CascadeVerdict.Of(Climb(800, rejected: 1), Collapsed).Verdict);
 
     [Fact]
     public void Without_an_overload_it_is_unknown() => Assert.All(
-        [(Climb(800, offered: 1500), Collapsed), (Climb(800, rejected: 0), Collapsed), (Protected, Protected)],
+        [(Climb(800, offered: 1500), Collapsed), (Protected, Climb(50, offered: 50)), (Protected, Climb(490))],
         pair => Assert.Equal(Verdict.Unknown, CascadeVerdict.Of(pair.Item1, pair.Item2).Verdict));
 
-    private static LoadClimb Climb(double goodput, double offered = 3000, double rejected = 700, double p99Ms = 400) => new(
+    private static LoadClimb Climb(double goodput, double offered = 3000, double? rejected = null, double p99Ms = 400) => new(
         Capacity: 1000,
-        [.. LoadClimb.Steps.Select(step => step < 3 ? new OfferedLoad.Window(1000 * step, 500, 0, 20) : new(offered, goodput, rejected, p99Ms))],
+        [.. LoadClimb.Steps.Select(step => step < 3 ? new OfferedLoad.Window(500, 500, 0, 20) : new(offered, goodput, rejected ?? offered - goodput, p99Ms))],
         After: new(500, 500, 0, 20),
         ResidentMiB: (200, 250));
 }

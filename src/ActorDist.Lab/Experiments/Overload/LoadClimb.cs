@@ -10,6 +10,9 @@ internal sealed record LoadClimb(double Capacity, IReadOnlyList<OfferedLoad.Wind
     /// <summary>Multiples of the capacity. The last one is repeated, and its median counts.</summary>
     public static readonly double[] Steps = [0.5, 1, 2, 3, 3, 3, 3, 3];
 
+    /// <summary>The multiple of the capacity that the clients really offered at the highest step.</summary>
+    public double Overload => MedianAt(Steps[^1], window => window.Offered) / Capacity;
+
     public double ShareAt(double step) => MedianAt(step, window => window.Goodput) / Capacity;
 
     public double MedianAt(double step, Func<OfferedLoad.Window, double> value)

@@ -40,13 +40,16 @@ internal sealed class LoadConnection : IDisposable
         _running = RunAsync(node);
     }
 
-    public bool IsClosed => _running.IsCompleted;
+    public bool IsClosed => _running.IsCompletedSuccessfully;
 
     public bool IsFull => _open.Count >= MaxOpen;
 
     /// <returns>The body of the answer, or null after a timeout, a reset or the loss of the connection.</returns>
     public async Task<byte[]?> PutAsync(string path, string json, TimeSpan timeout)
     {
+        // A failed TLS handshake must not pass for a slow node.
+        if (_running.IsFaulted)
+            await _running;
         var (answer, body) = (new Answer(), Encoding.UTF8.GetBytes(json));
         byte[] fields = [.. Field(":path", path), .. _commonFields, .. Field("content-length", $"{body.Length}")];
         int stream;
