@@ -57,7 +57,8 @@ internal sealed class CrdtClient(
             return known switch
             {
                 [var only] => new CrdtName(only, name),
-                [] => throw new CrdtRefusedException(CrdtRefusal.NotFound, $"CRDT '{name}' was not found on this node; pass its type to create it"),
+                [] => throw new CrdtRefusedException(
+                    CrdtRefusal.NotFound, $"CRDT '{name}' was not found on this node; pass its type to create it. Only replicas have the op- types"),
                 _ => throw new CrdtRefusedException(
                     CrdtRefusal.Conflict, $"'{name}' was created concurrently as {string.Join(" and as ", known.Select(each => each.Name))}; pass the type"),
             };
