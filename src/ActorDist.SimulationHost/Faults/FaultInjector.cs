@@ -63,9 +63,12 @@ internal sealed class FaultInjector(ClusterPlan plan, IReadOnlyList<SimulatedNod
         var (id, targets) = ($"{++_injected}", _machines.Targets(fault));
         Console.WriteLine($"FAULT {fault.Label}");
         _run.FaultBegan(id, fault.Label, _machines.ShapeOf(fault));
+        var traps = targets.Where(_ => fault.Nemesis.IsOfLinks).Select(node => node.Trap).OfType<RequestTrap>().ToList();
+        traps.ForEach(trap => trap.LinkFaults++);
         var effect = await (fault.IsByOperator
             ? new OperatorActions(nodes, @operator, backups, _machines).ApplyAsync(fault, targets, during)
             : _machines.ApplyAsync(fault, during));
+        traps.ForEach(trap => trap.LinkFaults--);
         _run.FaultsEnded(id, effect);
         Console.WriteLine($"HEALED {fault.Label}: {effect}");
     }

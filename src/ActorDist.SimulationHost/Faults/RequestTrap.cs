@@ -5,27 +5,49 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.SimulationHost.Faults;
 
 /// <summary>
-/// Holds back a group's answer to scaling requests on a node that is about to crash. A crash at a random time would almost never fall
-/// between the change of the group and the record of the outcome.
+/// Aims faults at a node's batches of scaling requests. A crash at a random time would almost never fall between the change of the group
+/// and the record of the outcome, and a short link fault would never hold a batch until its group has forgotten the requests.
 /// </summary>
 internal sealed class RequestTrap(IConsensus own) : IConsensus
 {
+    private const int LateOneIn = 4, LongestDelaySeconds = 12, LongestWaitSeconds = 3;
+
     /// <summary>Far longer than it takes the fault injector to notice.</summary>
     private static readonly TimeSpan Hold = TimeSpan.FromSeconds(5);
 
+    /// <summary>The number of faults on this node's links. While there is one, some batches arrive late.</summary>
+    public int LinkFaults { get; set; }
+
+    /// <summary>The node is about to crash, so the answers to its batches are held back.</summary>
     public bool IsArmed { get; set; }
 
     public bool HasCaught { get; private set; }
 
     public Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options) =>
-        IsArmed && key.Kind is ScalingGroupStateMachine.KindName && ScaleBatch.Is(body.Span)
-            ? HoldAsync(own.ExecuteAsync(key, body, options))
-            : own.ExecuteAsync(key, body, options);
+        key.Kind is not ScalingGroupStateMachine.KindName || !ScaleBatch.Is(body.Span) ? own.ExecuteAsync(key, body, options)
+        : IsArmed ? HoldAsync(own.ExecuteAsync(key, body, options))
+        : LinkFaults > 0 && Random.Shared.Next(LateOneIn) == 0 ? DelayAsync(() => own.ExecuteAsync(key, body, options))
+        : own.ExecuteAsync(key, body, options);
 
     public Task<IReadOnlyList<RegisterKey>> ListAsync(string kind, string after, int limit) => own.ListAsync(kind, after, limit);
 
     public Task<byte[]?> FindReplyAsync(RegisterKey key, ReadOnlyMemory<byte> read, string idempotencyKey, ReadOnlyMemory<byte> request) =>
         own.FindReplyAsync(key, read, idempotencyKey, request);
+
+    /// <summary>An operation with an unknown outcome may apply at any later time, also after its retry.</summary>
+    private static async Task<ConsensusAnswer> DelayAsync(Func<Task<ConsensusAnswer>> execute)
+    {
+        var seconds = Random.Shared.NextDouble() * LongestDelaySeconds;
+        Console.WriteLine($"a batch of scaling requests is delayed by {seconds:0.000} s");
+        var late = LateAsync();
+        return seconds < LongestWaitSeconds ? await late : new(Outcome.Unknown(since: null, "the batch is delayed"), Age: null, LastQuorumContact: null);
+
+        async Task<ConsensusAnswer> LateAsync()
+        {
+            await MachineFaults.SleepAsync(seconds);
+            return await execute();
+        }
+    }
 
     private async Task<ConsensusAnswer> HoldAsync(Task<ConsensusAnswer> batch)
     {
