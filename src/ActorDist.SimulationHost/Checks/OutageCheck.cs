@@ -46,10 +46,14 @@ internal sealed class OutageCheck(ScheduledFault outage, IReadOnlyList<Simulated
 
     private async Task<string?> CheckMinorityAsync()
     {
-        var node = nodes[NodeSpec.NumberOf(outage.Nodes[0]) - 1];
-        return outage.Nemesis.Name is not "cut" ? null
-            : await disks.WriteAsync(node, DiskAudit.Store.Registers) || await disks.WriteAsync(node, DiskAudit.Store.StateCrdt)
-                ? $"minority: {node.Name} acknowledged a write while it was partitioned from the majority"
+        if (outage.Nemesis.Name is not "cut")
+            return null;
+        // The last node is a spare if there is one. It could mistake itself and a replica for a majority, until it is downed.
+        var (node, last) = (nodes[NodeSpec.NumberOf(outage.Nodes[0]) - 1], nodes[NodeSpec.NumberOf(outage.Nodes[^1]) - 1]);
+        var wrong = await disks.WriteAsync(last, DiskAudit.Store.StateCrdt) ? last
+            : await disks.WriteAsync(node, DiskAudit.Store.Registers) || await disks.WriteAsync(node, DiskAudit.Store.StateCrdt) ? node
+            : null;
+        return wrong is not null ? $"minority: {wrong.Name} acknowledged a write while it was partitioned from the majority"
             : await node.Client.IsReadyAsync(CancellationToken.None) ? $"health: {node.Name} reports that it is ready, but it cannot reach a majority"
             : null;
     }
