@@ -14,8 +14,11 @@ public sealed class KillMatrixScriptSpec : IDisposable
     public void Dispose() => Directory.Delete(_home, recursive: true);
 
     [Fact]
-    public async Task Should_catch_nodes_whose_compare_and_swap_does_not_compare() =>
+    public async Task Should_catch_nodes_whose_compare_and_swap_does_not_compare()
+    {
         Assert.Contains("swaps were acknowledged, and the sum is", await CatchAsync("blind-swap", "lost-update"), StringComparison.Ordinal);
+        Assert.Empty(Directory.EnumerateFileSystemEntries(_home, "actordist-lab-*"));
+    }
 
     [Fact]
     public async Task Should_catch_nodes_that_do_not_sync_in_every_store_and_no_others()
@@ -37,7 +40,8 @@ public sealed class KillMatrixScriptSpec : IDisposable
         Assert.True(matrix.GetProperty("full").GetBoolean());
         var meeting = Assert.Single(matrix.GetProperty("meetings").EnumerateArray());
         Assert.Equal("violated", meeting.GetProperty("verdict").GetString());
-        Assert.Empty(Directory.EnumerateFileSystemEntries(_home, "actordist-lab-*"));
+        // A try that ends as unknown keeps its logs, says so, and is repeated.
+        Assert.All(Directory.EnumerateFileSystemEntries(_home, "actordist-lab-*"), kept => Assert.Contains(kept, result.Error, StringComparison.Ordinal));
         return meeting.GetProperty("reason").GetString()!;
     }
 }

@@ -78,8 +78,8 @@ public sealed partial class OtterBehaviours : IAsyncLifetime
     {
         lock (_running)
         {
-            foreach (var (name, run) in All)
-                _running.TryAdd(name, Task.Run(() => run(this)));
+            foreach (var (name, run) in All.Where(each => !_running.ContainsKey(each.Key)))
+                _running[name] = Task.Run(() => run(this));
             return _running[behaviour];
         }
     }
@@ -130,7 +130,12 @@ public sealed partial class OtterBehaviours : IAsyncLifetime
         Assert.True((answered, (string?)answer["error"]?["type"]) == (status, type), $"{method} {path}: {(int)answered} {answer.ToJsonString()}");
     }
 
-    private async Task<JsonNode> StateAsync(Group group) => (await SendAsync("GET", group.Path + "/state")).Body["group"]!;
+    private async Task<JsonNode> StateAsync(Group group)
+    {
+        var (status, answer) = await SendAsync("GET", group.Path + "/state");
+        Assert.True(status == HttpStatusCode.OK, $"{group.Name}: {(int)status} {answer.ToJsonString()}");
+        return answer["group"]!;
+    }
 
     /// <summary>Waits until the group has so many servers, by its own word and by the cloud's.</summary>
     private async Task HasAsync(Group group, int servers)

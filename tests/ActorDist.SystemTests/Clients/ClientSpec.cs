@@ -36,10 +36,15 @@ public sealed class ClientSpec(RealCluster cluster) : SystemSpec(cluster)
 
         await client.Quorum.PutAsync("client", name, "book"u8.ToArray(), cancellation: Cancellation);
         await client.Quorum.PutAsync("client", name, "pen"u8.ToArray(), cancellation: Cancellation);
-        var both = await client.Quorum.GetAsync("client", name, Cancellation);
-        Assert.Equal(["book", "pen"], Texts(both));
-        await client.Quorum.PutAsync("client", name, "both"u8.ToArray(), both, Cancellation);
-        Assert.Equal(["both"], Texts(await client.Quorum.GetAsync("client", name, Cancellation)));
+        // A sloppy get may miss a put, and a slow primary may add its copy of one later.
+        await Eventually.HoldsAsync(async () => Texts(await GetAsync()).ToList() is ["book", "pen"]);
+        await Eventually.HoldsAsync(async () =>
+        {
+            await client.Quorum.PutAsync("client", name, "both"u8.ToArray(), await GetAsync(), Cancellation);
+            return Texts(await GetAsync()).ToList() is ["both"];
+        });
+
+        Task<QuorumObject> GetAsync() => client.Quorum.GetAsync("client", name, Cancellation);
 
         // Where a replica is silent for long, the next takes the same write in as well.
         static IEnumerable<string> Texts(QuorumObject found) =>
