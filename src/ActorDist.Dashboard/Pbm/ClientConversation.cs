@@ -12,6 +12,7 @@ internal sealed class ClientConversation(
     ConnectionContext connection, string client, ListenerSettings options, CommandDoorIdentity identity)
 {
     private const string Revoked = "the token was revoked; reconnect with a current token";
+    private const string Left = "the client left";
 
     private readonly LineReader _reader = new(connection.Transport.Input, options.MaxLineBytes);
     private readonly ClientOutbox _outbox = new(connection, options, identity.Outage);
@@ -48,7 +49,13 @@ internal sealed class ClientConversation(
         }
         catch (OperationCanceledException) when (ending.IsCancellationRequested)
         {
-            reason = _outbox.Failure ?? (stopping.IsCancellationRequested ? "the node is stopping" : "the connection was closed");
+            // Kestrel may signal a closed connection before the reader sees the end of the input.
+            reason = stopping.IsCancellationRequested ? "the node is stopping"
+                : connection.ConnectionClosed.IsCancellationRequested ? Left : "the connection was closed";
+        }
+        catch (ConnectionResetException)
+        {
+            reason = Left;
         }
         catch (AskTimeoutException)
         {
@@ -104,7 +111,7 @@ internal sealed class ClientConversation(
             if (silent)
                 return Fatal($"nothing was heard for {options.SilenceTimeout.TotalSeconds:0.#} s");
             if (line is null)
-                return "the client left";
+                return Left;
             if (!options.AcceptsToken(_token))
                 return Fatal(Revoked);
             if (!TryParse(line, out var frame, out var error))

@@ -184,8 +184,10 @@ public sealed class CommandDoorSpec
         await AssertLeaderAsync(host, other);
     }
 
-    [Fact]
-    public async Task A_client_that_goes_away_ends_its_stream_and_its_session()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_client_that_goes_away_ends_its_stream_and_its_session(bool resets)
     {
         await using var host = await DoorHost.StartAsync();
         using (var client = await RawClient.GreetAsync(host.Port))
@@ -193,10 +195,13 @@ public sealed class CommandDoorSpec
             await client.SendAsync("""{"type":"run","id":1,"words":["cluster","tail"]}""");
             await client.ReadAsync();
             Assert.Single(Sessions(host));
+            if (resets)
+                client.Reset();
         }
 
         await Eventually.HoldsAsync(() => !Sessions(host).Any());
-        await Eventually.HoldsAsync(() => host.Log.Lines.Any(l => l.Contains("disconnected: the client left", StringComparison.Ordinal)));
+        await Eventually.HoldsAsync(() => host.Log.Lines.Any(l => l.Contains("disconnected: ", StringComparison.Ordinal)));
+        Assert.Contains(host.Log.Lines, l => l.Contains("disconnected: the client left", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -43,6 +43,9 @@ internal sealed class RawClient : IDisposable
         return await _reader.ReadLineAsync(patience.Token) is { } line ? JsonElement.Parse(line) : null;
     }
 
+    /// <summary>Ends the connection with a TCP reset, as the kernel does for a client that exits with unread answers.</summary>
+    public void Reset() => _tcp.Client.Close(timeout: 0);
+
     public void Dispose()
     {
         _reader.Dispose();
