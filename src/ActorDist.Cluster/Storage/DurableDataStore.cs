@@ -26,6 +26,7 @@ public sealed class DurableDataStore : UntypedActor
     private const int FoldChunkSize = 1024 * 1024;
 
     private static readonly TimeSpan FoldTime = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly INodeStorage _storage;
@@ -34,6 +35,10 @@ public sealed class DurableDataStore : UntypedActor
     private readonly DurableKeys _keys = DurableKeys.Get(Context.System);
     private readonly SystemTraces _traces = SystemTraces.Get(Context.System);
     private readonly bool _writeBehind;
+
+    /// <summary>States that met a full disk or queue. The replicator keeps them in memory, so gossip would never send them again.</summary>
+    private readonly Dictionary<string, DurableDataEnvelope> _refused = new(StringComparer.Ordinal);
+    private ICancelable? _retry;
 
     /// <summary>Created by the replicator.</summary>
     /// <param name="config">The section <c>akka.cluster.distributed-data.durable</c>.</param>
@@ -53,6 +58,9 @@ public sealed class DurableDataStore : UntypedActor
             case Store store:
                 HandleStore(store);
                 break;
+            case Retry:
+                HandleRetry();
+                break;
             case LoadAll:
                 _ = DurableDataGate.Get(Context.System).Away.PipeTo(Self, Sender, static away => new Load(away));
                 break;
@@ -68,6 +76,7 @@ public sealed class DurableDataStore : UntypedActor
     /// <summary>An older version of the node would not read the deltas, and the next start is quicker without them.</summary>
     protected override void PostStop()
     {
+        _retry?.Cancel();
         var started = Stopwatch.GetTimestamp();
         try
         {
@@ -92,8 +101,25 @@ public sealed class DurableDataStore : UntypedActor
         }
     }
 
+    private void HandleRetry()
+    {
+        _retry = null;
+        foreach (var (key, data) in _storage.Shortage is null ? _refused.ToList() : [])
+        {
+            HandleStore(new Store(key, data, reply: null));
+            if (_refused.ContainsKey(key))
+                break;
+        }
+
+        if (_refused.Count > 0)
+            ScheduleRetry();
+    }
+
+    private void ScheduleRetry() => _retry ??= Context.System.Scheduler.ScheduleTellOnceCancelable(RetryInterval, Self, new Retry(), Self);
+
     private void HandleStore(Store store)
     {
+        _refused.Remove(store.Key);
         try
         {
             var changed = new DurableKeyChanged(store.Key, store.Data.Data, IsLoaded: false);
@@ -129,6 +155,8 @@ public sealed class DurableDataStore : UntypedActor
         if (!accepted)
         {
             _writer.Refused(store.Key);
+            _refused[store.Key] = store.Data;
+            ScheduleRetry();
             log.Warning("Durable key {Key} was refused: {Reason}", store.Key, _storage.Shortage ?? "the storage's commit queue is full");
         }
 
@@ -203,6 +231,8 @@ public sealed class DurableDataStore : UntypedActor
             mark.ObsoleteTime += away.Ticks;
         return data.ToByteArray();
     }
+
+    private sealed record Retry : INoSerializationVerificationNeeded;
 
     /// <summary>The gate is open.</summary>
     private sealed record Load(TimeSpan Away) : INoSerializationVerificationNeeded;

@@ -127,14 +127,7 @@ public sealed class DurableDataStoreProtocolSpec : TestKit
     public async Task Should_answer_before_the_sync_only_with_write_behind_and_never_when_the_queue_is_full(string writeBehind)
     {
         var store = Store(writeBehind);
-        using var release = new ManualResetEventSlim();
-        using var held = new ManualResetEventSlim();
-        Assert.True(_storage.TryCommit(new StorageBatch(), _ =>
-        {
-            held.Set();
-            release.Wait(Deadline);
-        }));
-        Assert.True(held.Wait(Deadline, Cancel));
+        using var release = HoldCommits();
 
         store.Tell(new Store("first", Envelope(1_500_000), Reply("stored")), TestActor);
         if (string.Equals(writeBehind, "on", StringComparison.Ordinal))
@@ -145,8 +138,29 @@ public sealed class DurableDataStoreProtocolSpec : TestKit
         release.Set();
         if (string.Equals(writeBehind, "off", StringComparison.Ordinal))
             await ExpectMsgAsync("stored", cancellationToken: Cancel);
-        await _storage.CommitAsync(new StorageBatch());
-        Assert.Equal(["first"], _storage.OpenColumnFamily(DurableDataStore.ColumnFamily).Keys());
+        // The replicator keeps a refused state in memory, so gossip finds no difference and never sends it again.
+        await AwaitKeysAsync("first", "second");
+    }
+
+    [Fact]
+    public async Task Should_not_retry_a_refused_state_after_a_newer_one()
+    {
+        var store = Store();
+        using (var release = HoldCommits())
+        {
+            store.Tell(new Store("filler", Envelope(1_500_000), reply: null), TestActor);
+            store.Tell(new Store("key", Envelope(800_000), Reply("stored")), TestActor);
+            await ExpectMsgAsync("failed", cancellationToken: Cancel);
+            store.Tell(new Store("key", Envelope(10), reply: null), TestActor);
+            store.Tell(new Store("last", Envelope(800_000), Reply("stored")), TestActor);
+            await ExpectMsgAsync("failed", cancellationToken: Cancel);
+            release.Set();
+            await AwaitKeysAsync("filler", "key", "last");
+        }
+
+        store.Tell(LoadAll.Instance, TestActor);
+        var loaded = await FishForMessageAsync<LoadData>(part => part.Data.ContainsKey("key"), Deadline, cancellationToken: Cancel);
+        Assert.Equal(Envelope(10), loaded.Data["key"]);
     }
 
     protected override void AfterAll()
@@ -159,6 +173,22 @@ public sealed class DurableDataStoreProtocolSpec : TestKit
     private static Config Durable(string writeBehind) => ConfigurationFactory.ParseString($"write-behind = {writeBehind}");
 
     private IActorRef Store(string writeBehind = "off") => Sys.ActorOf(Props.Create<DurableDataStore>(Durable(writeBehind)));
+
+    private ManualResetEventSlim HoldCommits()
+    {
+        var release = new ManualResetEventSlim();
+        using var held = new ManualResetEventSlim();
+        Assert.True(_storage.TryCommit(new StorageBatch(), _ =>
+        {
+            held.Set();
+            release.Wait(Deadline);
+        }));
+        Assert.True(held.Wait(Deadline, Cancel));
+        return release;
+    }
+
+    private Task AwaitKeysAsync(params string[] keys) =>
+        AwaitAssertAsync(() => Assert.Equal(keys, _storage.OpenColumnFamily(DurableDataStore.ColumnFamily).Keys()), Deadline, cancellationToken: Cancel);
 
     private StoreReply Reply(object stored) => new(stored, "failed", TestActor);
 
