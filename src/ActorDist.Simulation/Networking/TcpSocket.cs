@@ -200,9 +200,12 @@ internal sealed class TcpSocket
         {
             if (IsClosed)
                 return;
+            var back = Network.Between(target, Owner.Machine);
+            if (link.IsUp && !back.IsUp)
+                back.CountPacket();
             if (attempt == ConnectAttempts)
                 Fail(Errno.TimedOut);
-            else if (!link.IsUp || !Network.Between(target, Owner.Machine).IsUp)
+            else if (!link.IsUp || !back.IsUp)
                 Scheduler.At(Scheduler.Now + TimeSpan.FromSeconds(1 << attempt), () => SendSyn(remote, attempt + 1));
             else if (Network.ListenerFor(Owner.Machine, remote) is { IsClosed: false } listener)
                 Establish(listener, remote);
