@@ -32,6 +32,19 @@ internal static partial class Libc
         return Status(CurrentDirectory, path, NoFollow, WantOwner, status) == 0 ? status[OwnerWord] : null;
     }
 
+    /// <summary>
+    /// Linux 6.17 and later size a process's futex table by its processors. The blocked threads of killed nodes fill it, so each hand-over
+    /// gets slower. Older kernels have one large table and reject this call.
+    /// </summary>
+    public static void EnlargeFutexTable()
+    {
+        const int FutexHash = 78, SetSlots = 1, Slots = 4096;
+        _ = ProcessControl(FutexHash, SetSlots, Slots, 0, 0);
+    }
+
+    [LibraryImport("libc", EntryPoint = "prctl")]
+    private static partial int ProcessControl(int option, nint second, nint third, nint fourth, nint fifth);
+
     [LibraryImport("libc", EntryPoint = "statx", StringMarshalling = StringMarshalling.Utf8)]
     private static partial int Status(int directory, string path, int flags, uint mask, Span<uint> status);
 }

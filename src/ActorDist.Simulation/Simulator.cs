@@ -35,6 +35,7 @@ internal static class Simulator
         if (!Hooks.AreAvailable)
             throw new InvalidOperationException("This process does not run on the patched runtime. Start it with PrivateRuntime.RunAsync.");
         InitializeOutside();
+        Libc.EnlargeFutexTable();
         Scheduler.Random = new SplitMix((ulong)seed);
         EntropyHooks.Seed = Scheduler.Random.Next();
         new Machine("scenario").Start(async () =>
