@@ -8,6 +8,9 @@ namespace ActorDist.Node.Http;
 /// </summary>
 public static class RequestsOfEndedNode
 {
+    /// <summary>A handler that has not noticed the abort by then is left behind, because Kestrel would wait 30 s for it.</summary>
+    private static readonly TimeSpan AbortGrace = TimeSpan.FromSeconds(1);
+
     /// <summary>Aborts what is under way when the actor system has ended.</summary>
     public static void UseAbortWithActorSystem(this WebApplication app)
     {
@@ -15,15 +18,17 @@ public static class RequestsOfEndedNode
         app.Lifetime.ApplicationStarted.Register(() => _ = CancelWithAsync(app.Services.GetRequiredService<ActorSystem>(), ended));
         app.Use(next => async http =>
         {
-            await using var registration = ended.Token.UnsafeRegister(static request => ((HttpContext)request!).Abort(), http);
+            var handling = Task.CompletedTask;
             try
             {
-                await next(http);
+                await (handling = next(http)).WaitAsync(ended.Token);
             }
-            catch (OperationCanceledException) when (CoordinatedShutdown.Get(app.Services.GetRequiredService<ActorSystem>()).ShutdownReason is not null)
+            catch (OperationCanceledException) when (
+                ended.IsCancellationRequested || CoordinatedShutdown.Get(app.Services.GetRequiredService<ActorSystem>()).ShutdownReason is not null)
             {
                 // A stopping actor cancels its waiters just before the system ends. That is no server error.
                 http.Abort();
+                await Task.WhenAny(handling, Task.Delay(AbortGrace, CancellationToken.None));
             }
         });
     }

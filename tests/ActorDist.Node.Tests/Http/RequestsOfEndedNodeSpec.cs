@@ -11,19 +11,27 @@ public sealed class RequestsOfEndedNodeSpec
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    [Fact]
-    public async Task A_request_that_waits_for_an_actor_ends_with_the_actors()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_request_that_waits_for_an_actor_ends_with_the_actors(bool ignoresAbort)
     {
         var builder = LoopbackServer.Create();
         builder.Services.AddSingleton(ActorSystem.Create("ended"));
         await using var app = builder.Build();
+        var returned = new TaskCompletionSource();
+        app.Use(next => async http =>
+        {
+            await next(http);
+            returned.TrySetResult();
+        });
         app.UseAbortWithActorSystem();
         app.UseRouting();
         var waits = new TaskCompletionSource();
         app.MapGet("/wait", async (HttpContext http) =>
         {
             waits.TrySetResult();
-            await Task.Delay(Timeout.Infinite, http.RequestAborted);
+            await Task.Delay(Timeout.Infinite, ignoresAbort ? Cancel : http.RequestAborted);
         });
         using var client = await app.StartWithClientAsync();
         var waiting = client.GetAsync("/wait", Cancel);
@@ -33,6 +41,8 @@ public sealed class RequestsOfEndedNodeSpec
 
         var ended = await Record.ExceptionAsync(() => waiting.WaitAsync(TimeSpan.FromSeconds(10), Cancel));
         Assert.IsType<HttpRequestException>(ended);
+        // Otherwise Kestrel would keep the process alive until its shutdown timeout.
+        await returned.Task.WaitAsync(TimeSpan.FromSeconds(20), Cancel);
     }
 
     [Fact]
