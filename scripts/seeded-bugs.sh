@@ -83,7 +83,7 @@ for name in "${chosen[@]}"; do
     caught=$((caught + 1)) most=$((seeds > most ? seeds : most))
     printf '%-36s %3d seeds  %.110s\n' "$name" "$seeds" "$(sed -n 's/^violated: //p' "$copy/runs/$name.log")"
   else
-    printf '%-36s missed in %d seeds\n' "$name" "$count"
+    printf '%-36s missed     %s\n' "$name" "$(grep 'seeds held' "$copy/runs/$name.log" || echo 'The simulator did not run.')"
   fi
 done
 echo "Caught $caught of ${#chosen[@]} bugs. The logs are in $copy/runs. Running the first $most seeds without a bug ..."

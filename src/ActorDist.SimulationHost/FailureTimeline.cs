@@ -22,6 +22,13 @@ internal sealed partial class FailureTimeline(IReadOnlyList<SimulatedNode> nodes
     {
         var witness = results.Where(each => each.Judgements.Any(judgement => violation?.Witness.SequenceEqual(judgement.Witness) is true)).SelectMany(each => each.Operations)
             .Where(operation => violation!.Witness.Any(each => each.Call == operation.Call)).TakeLast(MostOperations).ToList();
+        // The audit of scaling requests names a group instead.
+        if (violation is { Verdict: Verdict.Violated, Witness.Count: 0 })
+        {
+            var words = violation.Sentence.Split(' ', ',').ToHashSet(StringComparer.Ordinal);
+            witness.AddRange(results.SelectMany(each => each.Operations).Where(each => each.Key is { Length: > 0 } && words.Contains(each.Key)).Take(MostOperations));
+        }
+
         var end = witness.Max(each => each.Return) / 1e9 ?? double.MaxValue;
         return Merge(faults.Where(fault => fault.From <= end).OrderBy(fault => fault.From - fault.To).Take(MostFaults), witness)
             .Select(line => line.Length > LineLength ? $"{line[..LineLength]} ..." : line);

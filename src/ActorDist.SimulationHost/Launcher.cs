@@ -42,11 +42,17 @@ internal static class Launcher
     private static ClusterPlan ReadPlan(string folder) =>
         JsonSerializer.Deserialize<ClusterPlan>(File.ReadAllText(Path.Combine(folder, ClusterOutcome.PlanFile)), ClusterPlan.Json)!;
 
+    private static void Save(string folder, ClusterOutcome outcome) =>
+        File.WriteAllText(Path.Combine(folder, ClusterOutcome.OutcomeFile), JsonSerializer.Serialize(outcome, ClusterPlan.Json));
+
     private static async Task<int> RestartAsync(PrivateRuntime runtime, string folder)
     {
         var (plan, mutants) = (ReadPlan(folder), Mutant.All.Select(mutant => mutant.Name).ToList());
         if (plan.Mutant is not null && !mutants.Contains(plan.Mutant, StringComparer.Ordinal))
-            return Reject($"'{plan.Mutant}' is not a mutant. Choose one of: {string.Join(", ", mutants)}");
+        {
+            Save(folder, ClusterOutcome.Invalid(plan.Seed, $"'{plan.Mutant}' is not a mutant. Choose one of: {string.Join(", ", mutants)}"));
+            return 0;
+        }
 
         var (exitCode, error) = await runtime.RunAsync(
             plan.Seed, folder, [typeof(Launcher).Assembly.Location, folder], Tune, CancellationToken.None);
@@ -78,7 +84,7 @@ internal static class Launcher
         var failure = Simulator.Run(plan.Seed, async () => outcome = await Batch.RunAsync(plan, folder, log, earlier));
         if (failure is not null && outcome?.Verdict != Verdict.Violated)
             outcome = new ClusterOutcome(plan.Then.Prepend(plan).ElementAt(earlier.Count).Seed, Verdict.Unknown, $"simulator: {failure}");
-        File.WriteAllText(Path.Combine(folder, ClusterOutcome.OutcomeFile), JsonSerializer.Serialize(outcome! with { Earlier = earlier }, ClusterPlan.Json));
+        Save(folder, outcome! with { Earlier = earlier });
         SaveCoverage();
         Simulator.Exit(0);
     }

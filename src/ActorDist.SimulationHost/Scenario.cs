@@ -47,7 +47,7 @@ internal sealed class Scenario
 
     public Scenario(ClusterPlan plan, string folder, MachineLog log, int portOffset)
     {
-        (_plan, _folder, _monitor) = (plan, folder, new NodeMonitor(_run));
+        (_plan, _folder, _monitor) = (plan, folder, new NodeMonitor(_run, plan));
         log.Restart(_monitor.Logged);
         BranchProbe.Listener = branch => _probes[branch]++;
         TinyLimits.ApplyShared(plan.TinyLimit);
@@ -86,6 +86,8 @@ internal sealed class Scenario
         _nodes.ForEach(node => node.HeldDown++);
         _nodes.ForEach(node => node.Machine.Kill());
         cloud.Kill();
+        if (_monitor.RejectedSettings is { } rejection)
+            return ClusterOutcome.Invalid(_plan.Seed, rejection);
         var results = _results ?? _runner.Judge();
         var timeline = new FailureTimeline(_nodes, _run.Faults, results);
         reason = reason is null ? null : timeline.InSeconds(reason);
@@ -195,15 +197,15 @@ internal sealed class Scenario
     /// <summary>The checks after the final reads. Returns the first violation, or null.</summary>
     private async Task<string?> CheckClusterAsync()
     {
-        var (replicas, disaster) = (_nodes.FindAll(node => !node.IsSpare), new DisasterCheck(_nodes, _operator, _disks, _place));
+        var replicas = _nodes.FindAll(node => !node.IsSpare);
+        var disaster = new DisasterCheck(_nodes, _operator, _disks, _place, _workloads.ConvertAll(each => each.Clients));
         (string Phase, bool Applies, Func<Task<string?>> Run)[] checks =
         [
             ("outage", _plan.Outage is not null, () => new OutageCheck(_plan.Outage!, _nodes, _disks, _run).RunAsync(_faults)),
             ("replicas", true, () => ReplicaCheck.RunAsync(replicas)),
             ("retention", _plan.ShortRetention, async () => await new LeakCheck(replicas, _faults).RunAsync() is { } leak ? $"leak: {leak}" : null),
             ("recover", _plan.RecoverFrom is not null, () => disaster.RecoverAsync(_nodes[NodeSpec.NumberOf(_plan.RecoverFrom!) - 1])),
-            ("restore", _backups.Began is not null && _plan.Faults.Any(fault => fault.Nemesis.Name is "backup"),
-                () => disaster.RestoreAsync(_backups, _workloads.Select(each => each.Clients))),
+            ("restore", _backups.Began is not null && _plan.Faults.Any(fault => fault.Nemesis.Name is "backup"), () => disaster.RestoreAsync(_backups)),
         ];
         foreach (var check in checks.Where(each => each.Applies))
         {

@@ -1,17 +1,19 @@
 using ActorDist.Cluster.Backups;
 using ActorDist.Lab.Soak.Workloads;
+using ActorDist.Lab.Soak.Workloads.Crdts;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.SimulationHost.Checks;
 
 /// <summary>Destroys the cluster and follows a runbook to get it back, while clients keep writing and asking for a lock.</summary>
-internal sealed class DisasterCheck(IReadOnlyList<SimulatedNode> nodes, Operator @operator, DiskAudit disks, WorkloadPlace place)
+internal sealed class DisasterCheck(
+    IReadOnlyList<SimulatedNode> nodes, Operator @operator, DiskAudit disks, WorkloadPlace place, IReadOnlyList<ISoakWorkload> workloads)
 {
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>Restores the latest backup to empty disks. Returns the violation, or null.</summary>
-    public async Task<string?> RestoreAsync(BackupOperator backups, IEnumerable<ISoakWorkload> workloads)
+    public async Task<string?> RestoreAsync(BackupOperator backups)
     {
         var began = backups.Began!.Value;
         disks.Writes.RemoveAll(write => write.Time >= began || (write.Store != DiskAudit.Store.Registers && !backups.IsComplete));
@@ -36,6 +38,9 @@ internal sealed class DisasterCheck(IReadOnlyList<SimulatedNode> nodes, Operator
             survivor.IsInService = await survivor.RecoverAsync();
             return survivor.IsInService && await @operator.RepairAsync(Operator.RecoveryTimeout, addReplicas: false) is null;
         });
+        // The replicas had converged, so the one disk had every CRDT.
+        foreach (var crdts in workloads.OfType<CrdtClients>())
+            problem ??= await crdts.CheckRecoveredAsync();
         return problem is null ? null : $"recover: {problem}";
     }
 
@@ -51,6 +56,9 @@ internal sealed class DisasterCheck(IReadOnlyList<SimulatedNode> nodes, Operator
                 node.LoseDisk();
         }
 
+        // The last calls of the lost cluster reach the cloud first.
+        await Task.Delay(Interval, CancellationToken.None);
+        var groups = new RestoredGroupsCheck(nodes[0], place.Cloud!.Client, await place.Cloud.Client.LedgerAsync(group: null, CancellationToken.None));
         using var stop = new CancellationTokenSource();
         var (writing, locking) = (disks.RunAsync(stop.Token), LockAsync());
         if (!await runbook())
@@ -62,7 +70,7 @@ internal sealed class DisasterCheck(IReadOnlyList<SimulatedNode> nodes, Operator
         await writing;
         return await locking is var newToken && newToken <= oldToken ? $"the lost cluster issued the fencing token {oldToken}, and the new one {newToken}"
             : await disks.AwaitCopiesAsync() is { } missing ? disks.Describe(missing)
-            : null;
+            : await groups.RunAsync([.. workloads.OfType<RequestClients>().SelectMany(each => each.Sent)]);
     }
 
     private async Task<long> LockAsync()

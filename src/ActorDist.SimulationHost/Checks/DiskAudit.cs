@@ -16,7 +16,6 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
     public const string Name = "disks";
 
     private const int QuorumCopies = 3;
-    private const int MarkersPerCrdt = 32;
 
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
@@ -61,14 +60,14 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
     {
         var (marker, call, starts) = ($"marker-{++_markers:D5}", place.Run.Now, _replicas.ConvertAll(node => (node.Starts, node.Machine.IsRunning)));
         var level = toAll ? "all" : store == Store.Quorum ? "quorum" : "majority";
-        // A later write to the same CRDT would repair it. So half of the markers go to CRDTs that are soon left alone.
-        var suffix = _markers % 2 == 0 ? "" : $"-{_markers / MarkersPerCrdt}";
+        // A later write to the map repairs it. A set is stored in many parts, so most of its markers are left alone.
         var (method, path, body) = store switch
         {
             Store.Registers => (HttpMethod.Put, $"v1/registers/{marker}", new StringContent(marker)),
             Store.Quorum => (HttpMethod.Put, $"v1/quorum/{(_markers % 2 == 0 ? "siblings" : "lww")}/{marker}?sloppy=false&w={level}", new StringContent(marker)),
-            Store.StateCrdt => (HttpMethod.Post, $"v1/crdts/map/markers{suffix}?w={level}", NodeHttp.Json(new { Act = "add", Path = "all", Element = marker })),
-            _ => (HttpMethod.Post, $"v1/crdts/op-set/op-markers{suffix}?w={level}", NodeHttp.Json(new { Act = "add", Element = marker })),
+            Store.StateCrdt when _markers % 2 == 1 => (HttpMethod.Post, $"v1/crdts/aw-set/set-markers?w={level}", NodeHttp.Json(new { Act = "add", Element = marker })),
+            Store.StateCrdt => (HttpMethod.Post, $"v1/crdts/map/markers?w={level}", NodeHttp.Json(new { Act = "add", Path = "all", Element = marker })),
+            _ => (HttpMethod.Post, $"v1/crdts/op-set/op-markers?w={level}", NodeHttp.Json(new { Act = "add", Element = marker })),
         };
         var outcome = await History.DoAsync(client, "write", marker, input: marker, async () =>
             ((await NodeHttp.SendAsync(method, new Uri(via.Spec.Http, path), body, Timeout, CancellationToken.None)).Known(), null));
@@ -108,7 +107,7 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
         {
             Store.Registers => Search("registers", $"register/{write.Key}"),
             Store.Quorum => Search("quorum", ""),
-            Store.StateCrdt => Search("ddata", "crdt/map/markers") || Search("ddata-deltas", ""),
+            Store.StateCrdt => Search("ddata", "crdt/map/markers") || Search("ddata", "crdt/aw-set/set-markers") || Search("ddata-deltas", ""),
             _ => Search("crdt-operations", "op-set/op-markers"),
         };
 

@@ -1,12 +1,17 @@
+using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
+using ActorDist.Lab.Simulation.WholeNode;
 
 namespace ActorDist.SimulationHost.Checks;
 
 /// <summary>Ends the run at the first exit, exception or logged error that no fault explains.</summary>
-internal sealed class NodeMonitor(RunRecorder run)
+internal sealed class NodeMonitor(RunRecorder run, ClusterPlan plan)
 {
     /// <summary>A node may learn this many seconds late that a fault got it downed.</summary>
     private const double Aftermath = 60;
+
+    /// <summary>No profile downs a node that is silent for fewer seconds.</summary>
+    private const double ToleratedSilence = 2;
 
     private const string FullDisk = "full-disk";
 
@@ -30,6 +35,9 @@ internal sealed class NodeMonitor(RunRecorder run)
 
     public string? Violation => _violations.FirstOrDefault();
 
+    /// <summary>Why a node refused its first start, on an empty disk.</summary>
+    public string? RejectedSettings { get; private set; }
+
     public void Crashed(SimulatedNode node, Exception exception)
     {
         Console.WriteLine($"Unhandled exception. {exception}");
@@ -38,7 +46,9 @@ internal sealed class NodeMonitor(RunRecorder run)
 
     public void Exited(SimulatedNode node, int code, string lastLine)
     {
-        var isExplained = !node.MustStayUp && (code is SimulatedNode.Failed or SimulatedNode.CannotStart ? node.IsDamaged || Follows(FullDisk, node.Name) : Follows("", node.Name));
+        if (code == SimulatedNode.CannotStart && node.Starts == 1 && run.Faults.Count == 0)
+            RejectedSettings ??= lastLine;
+        var isExplained = !node.MustStayUp && (code is SimulatedNode.Failed or SimulatedNode.CannotStart ? node.IsDamaged || Follows(FullDisk, node.Name) : MayHaveLeft(node.Name));
         if (!isExplained)
             Report("exit", node.Name, $"exited with code {code}{(node.MustStayUp ? " on the side of the majority" : "")}. Its log ends with: {lastLine}");
     }
@@ -53,9 +63,30 @@ internal sealed class NodeMonitor(RunRecorder run)
     }
 
     /// <summary>A full disk explains failures only on its own node.</summary>
-    private bool Follows(string fault, string node) => run.Faults.Any(each => each.What.StartsWith(fault, StringComparison.Ordinal)
-        && each.To > (run.Now / 1e9) - Aftermath
-        && (fault is not FullDisk || each.What.Split(' ', ',').Contains(node, StringComparer.Ordinal)));
+    private bool Follows(string fault, string node) => Recent().Any(each =>
+        each.Kind.Name.StartsWith(fault, StringComparison.Ordinal) && (fault is not FullDisk || each.Nodes.Contains(node, StringComparer.Ordinal)));
+
+    /// <summary>Short faults, wrong clocks and the crash of a minority of other nodes must not get a node downed.</summary>
+    private bool MayHaveLeft(string node)
+    {
+        HashSet<string> stopped = new(StringComparer.Ordinal);
+        foreach (var (kind, nodes, seconds) in Recent())
+        {
+            var silences = kind.IsOfLinks || kind.Name is "pause" or "stutter" or "slow-disk";
+            if (kind.LosesDisk || kind.Name is "reset" or "cancel-change" || (silences && seconds >= ToleratedSilence))
+                return true;
+            if (kind.Name is "restart-alone" || (!silences && !kind.ShiftsClock))
+                stopped.UnionWith(nodes);
+        }
+
+        return stopped.Contains(node) || stopped.Count * 2 >= (plan.GrowsFromOne ? 1 : plan.Replicas);
+    }
+
+    private IEnumerable<(Nemesis Kind, string[] Nodes, double Seconds)> Recent() =>
+        from fault in run.Faults
+        where fault.To > (run.Now / 1e9) - Aftermath
+        let label = fault.What.Split(' ')
+        select (KnownNemeses.Of(label[0]), label[1].Split(','), fault.To - fault.From);
 
     private void Report(string check, string node, string what) => _violations.Add($"{check}: at {run.Now / 1e9:0.000} s, {node} {what}");
 }

@@ -85,6 +85,9 @@ internal sealed class OutageCheck(ScheduledFault outage, IReadOnlyList<Simulated
         var (node, tolerated) = (_majority[0], _majority.Count - (nodes.Count(each => !each.IsSpare) / 2) - 1);
         if (!await node.Client.IsReadyAsync(CancellationToken.None))
             return $"health: {node.Name} serves every store, but reports that it is not ready";
+        var named = (await DoctorAsync("nodes")).Select(finding => $"{finding["node"]}").ToHashSet(StringComparer.Ordinal);
+        if (nodes.FirstOrDefault(each => !each.IsSpare && named.Contains(each.Name) == _majority.Contains(each)) is { } wrong)
+            return $"health: during '{outage.Label}', the doctor on {node.Name} {(named.Contains(wrong.Name) ? "reports" : "does not report")} {wrong.Name} as missing";
         var reported = (await DoctorAsync("registers")).FirstOrDefault();
         return (int?)reported?["tolerates"] == tolerated
             ? null

@@ -93,6 +93,7 @@ public sealed class SimulatedClusterSpec : SimulationTest
         var run = await SimulateAsync([], mutant is null ? 0 : 1, "--plan", await SaveAsync(plan));
 
         Assert.Equal(mutant is not null, $"{run["reason"]}".Contains("but its acknowledged requests added up to", StringComparison.Ordinal));
+        Assert.Equal(mutant is not null, run["timeline"]!.AsArray().Any(line => $"{line}".Contains("  audit-1/pool-", StringComparison.Ordinal)));
     }
 
     [Fact]
@@ -129,6 +130,8 @@ public sealed class SimulatedClusterSpec : SimulationTest
     [InlineData("--seed 7 cluster", "Put the options after 'cluster'")]
     [InlineData("cluster --plan PLAN", "nodes must be from 3 to 25")]
     [InlineData("cluster --plan PLAN --seed 3", "cannot be combined")]
+    [InlineData("cluster --count 2 --mutant nope", "'nope' is not a mutant")]
+    [InlineData("cluster --set actordist.registers.hedge-aftr=1s", "hedge-aftr")]
     public async Task Bad_options_are_rejected(string options, string error)
     {
         var plan = await SaveAsync(Blackout with { Nodes = 0 });

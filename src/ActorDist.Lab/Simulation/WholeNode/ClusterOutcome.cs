@@ -45,6 +45,13 @@ internal sealed record ClusterOutcome(int Seed, Verdict Verdict, string? Reason)
     internal string? Check => Reason?.Split(':')[0];
 
     public bool FailsLike(ClusterOutcome other) => (Seed, Verdict, Check) == (other.Seed, other.Verdict, other.Check);
+
+    /// <summary>The plan names a mutant, a profile or a setting that the node does not accept.</summary>
+    public static ClusterOutcome Invalid(int seed, string reason) => new(seed, Verdict.Unknown, reason) { IsInvalid = true };
+
+    /// <inheritdoc cref="Invalid"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsInvalid { get; init; }
 }
 
 /// <summary>TCP writes between nodes: per second without load, and on top of that per scaling request, from one client and from 64.</summary>

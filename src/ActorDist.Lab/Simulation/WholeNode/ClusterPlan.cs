@@ -96,6 +96,7 @@ internal sealed record ClusterPlan(
         Nodes is < 3 or > NodeSpec.MaxNodes ? $"nodes must be from 3 to {NodeSpec.MaxNodes}, but is {Nodes}"
         : TinyLimit is < 2 or > 64 ? $"tinyLimit must be from 2 to 64, but is {TinyLimit}"
         : Think is <= 0 or > 60 ? $"think must be above 0 and at most 60 seconds, but is {Think}"
+        : Workloads.Concat(Settings).Contains(null, StringComparer.Ordinal) ? "a workload or a setting is null"
         : Workloads.Except(SoakWorkloads.Names, StringComparer.Ordinal).FirstOrDefault() is { } name ? $"'{name}' is not a workload"
         : Spares < 0 || Replicas < 3 ? $"spares must be from 0 to {Nodes - 3}, but is {Spares}"
         : RegisterClients is < 1 or > 256 ? $"registerClients must be from 1 to 256, but is {RegisterClients}"

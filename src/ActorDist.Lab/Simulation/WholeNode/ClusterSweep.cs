@@ -19,7 +19,7 @@ internal sealed class ClusterSweep(string folder, TextWriter progress)
         IEnumerable<ClusterPlan> plans, int count, int jobs, bool keepGoing, CancellationToken cancellation)
     {
         List<ClusterOutcome> outcomes = [];
-        var (violated, clock) = (false, Stopwatch.StartNew());
+        var (stops, clock) = (false, Stopwatch.StartNew());
         await Parallel.ForEachAsync(
             plans.Chunk(BatchSize).TakeWhile(_ => GoesOn()),
             new ParallelOptions { MaxDegreeOfParallelism = jobs, CancellationToken = cancellation },
@@ -33,7 +33,7 @@ internal sealed class ClusterSweep(string folder, TextWriter progress)
                         foreach (var (plan, outcome) in left.Zip(ended))
                         {
                             outcomes.Add(outcome);
-                            violated |= outcome.Verdict == Verdict.Violated;
+                            stops |= outcome.IsInvalid || (!keepGoing && outcome.Verdict == Verdict.Violated);
                             progress.WriteLine($"[{outcomes.Count}/{count}] {Describe(plan, outcome)}");
                         }
                     }
@@ -43,7 +43,7 @@ internal sealed class ClusterSweep(string folder, TextWriter progress)
             });
         return [.. outcomes.OrderBy(outcome => outcome.Seed)];
 
-        bool GoesOn() => (keepGoing || !Volatile.Read(ref violated)) && clock.Elapsed < TimeLimit;
+        bool GoesOn() => !Volatile.Read(ref stops) && clock.Elapsed < TimeLimit;
     }
 
     /// <summary>Minimizes a run of this sweep, with the earlier seeds of its batch if it needs them.</summary>

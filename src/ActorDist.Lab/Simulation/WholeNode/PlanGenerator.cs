@@ -89,7 +89,7 @@ internal sealed class PlanGenerator(int seed)
                 .. Costs.Select(choice => OneIn(24) ? choice.Costly : choice.Usual),
                 $"actordist.requests.single-record={Any("on", "off")}",
             ],
-            [.. OneIn(3) ? [] : (string[])["requests"], .. Workloads.Select(row => Any(row))],
+            [.. OneIn(3) ? [] : (string[])["requests"], .. Workloads.Select(row => Any(row)), "single-writer"],
             [])
         {
             Spares = spares,

@@ -14,7 +14,7 @@ internal sealed record ScheduledFault(string Kind, double At, double For, IReadO
     internal Nemesis Nemesis => KnownNemeses.Of(Kind);
 
     internal string Label =>
-        $"{Kind} {string.Join(',', Nodes)}{(Amount == 0 ? "" : $" by {Amount:0.###} s")}{(Aim is null ? "" : $" at a {Aim}".ToLowerInvariant())}";
+        $"{Kind} {string.Join(',', Nodes)}{(Amount == 0 || KnownNemeses.Find(Kind)?.Amounts is null ? "" : $" by {Amount:0.###} s")}{(Aim is null ? "" : $" aimed at a {Aim}".ToLowerInvariant())}";
 
     internal bool IsCrash => Nemesis.Name is "kill" or "restart" or "power-loss" or "blackout" or "torn-log";
 

@@ -82,6 +82,12 @@ internal sealed class SimulateClusterCommand
         var jobs = parsed.GetValue(_jobs) is > 0 and var asked ? asked : Environment.ProcessorCount;
         await progress.WriteLineAsync("Simulating ...");
         var outcomes = await sweep.RunAsync(plans.Select(WithOptions), count, jobs, keepGoing, cancellation);
+        if (outcomes.FirstOrDefault(each => each.IsInvalid) is { } invalid)
+        {
+            await Console.Error.WriteLineAsync($"error: {invalid.Reason}");
+            return CommandAction.BadUsage;
+        }
+
         var worst = outcomes.OrderBy(each => each.Verdict != Verdict.Violated).ThenBy(each => each.Verdict == Verdict.Held).First();
         if (worst.Verdict == Verdict.Held)
             return Conclude(parsed, worst, outcomes, []);

@@ -16,7 +16,7 @@ internal sealed class QuorumSiblingClients(WorkloadPlace place) : ISoakWorkload
     private const int StepsPerKey = 40;
 
     /// <summary>A put that takes longer may have been forwarded to two primaries, and then has two dots.</summary>
-    private const long ForwardTimeout = 200_000_000;
+    internal const long ForwardTimeout = 200_000_000;
 
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);

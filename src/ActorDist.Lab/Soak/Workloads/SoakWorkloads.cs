@@ -36,6 +36,7 @@ internal static class SoakWorkloads
             ["akka-crdts"] = place => new CrdtClients(place, CrdtDefinitions.Akka),
             ["state-crdts"] = place => new CrdtClients(place, CrdtDefinitions.StateBased),
             ["op-crdts"] = place => new CrdtClients(place, CrdtDefinitions.OperationBased),
+            ["single-writer"] = place => new ScriptedClients(place, clients: 1, SingleWriterScripts.All),
             ["txn-lists"] = place => new ListTransactions(place),
             ["txn-registers"] = place => new RegisterTransactions(place),
             ["bank"] = place => new BankClients(place),

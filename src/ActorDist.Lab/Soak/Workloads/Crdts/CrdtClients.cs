@@ -23,6 +23,7 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
     private readonly List<Crdt> _crdts = [];
     private readonly int _firstType = place.Chance(0).Next(types.Count);
     private bool _isFinished;
+    private bool _isRecovered;
 
     public ClientHistory History { get; } = place.History(3);
 
@@ -49,6 +50,14 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
         }
 
         _isFinished = true;
+    }
+
+    /// <summary>Repeats the final reads after a forced recovery, which may forget a deleted name. Returns the violation, or null.</summary>
+    public async Task<string?> CheckRecoveredAsync()
+    {
+        _isRecovered = true;
+        await FinishAsync(CancellationToken.None);
+        return HasFailed ? Findings.Judge().Sentence : null;
     }
 
     public IEnumerable<Judgement> Judge() => [Findings.Judge(_isFinished)];
@@ -128,7 +137,7 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
     private string? Check(Crdt crdt, CrdtEvent read, Reply reply)
     {
         var problem = reply.Status == Deleted ? (crdt.Deletion?.Call <= read.Return ? null : "it was not deleted")
-            : read.Level is CrdtEvent.Final && crdt.Deletion is { Outcome: OperationOutcome.Ok } ? "it was deleted"
+            : read.Level is CrdtEvent.Final && crdt.Deletion is { Outcome: OperationOutcome.Ok } ? (_isRecovered && reply.Status == 404 ? null : "it was deleted")
             : CrdtModel.Check(crdt.Type, place.Faults, crdt.Updates, read, reply.Json["value"]);
         return problem is null ? null : $"a {read.Level} read on {place.Nodes[read.Node].Name} returned {Describe(reply)}: {problem}";
     }

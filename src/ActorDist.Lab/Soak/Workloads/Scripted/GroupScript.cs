@@ -26,13 +26,14 @@ internal sealed class GroupScript(Script script)
         while (await script.NextAsync(steps: 25))
         {
             var group = _groups.Count == 0 ? null : script.Any<Group>(_groups);
-            await (group is null ? SubmitAsync(script.Any(Names)) : script.Random.Next(12) switch
+            await (group is null ? SubmitAsync(script.Any(Names)) : script.Random.Next(14) switch
             {
                 0 or 1 or 2 => ConfigureAsync(group),
                 3 => DeleteAsync(group),
                 4 => PauseAsync(group),
                 5 => ScaleAsync(group),
                 6 => RepeatAsync(),
+                7 or 8 => ExecutePolicyAsync(group),
                 _ => SubmitAsync(script.Any(Names)),
             });
             await CompareAsync();
@@ -71,6 +72,17 @@ internal sealed class GroupScript(Script script)
     {
         var (change, sent) = (group.Size > 0 ? -1 : 1, script.Now);
         Apply(group, change, sent, await script.PostAsync($"{_path}/{group.Id}/scale", new { change }));
+    }
+
+    private async Task ExecutePolicyAsync(Group group)
+    {
+        var (change, policies) = (group.Size > 0 ? -1 : 1, $"{_path}/{group.Id}/policies");
+        var created = await script.PostAsync(policies, new[] { new { Name = $"p{script.Step}", change, Cooldown = 0, Type = "webhook" } });
+        script.Expect($"the status of creating a policy of {group.Name}", 201, created.Status);
+        var sent = script.Now;
+        Apply(group, change, sent, await script.PostAsync($"{policies}/{created.Json["policies"]?[0]?["id"]}/execute"));
+        // The policy has started the group's cooldown.
+        await ScaleAsync(group);
     }
 
     private void Apply(Group group, int change, TimeSpan sent, Reply reply)
@@ -115,6 +127,12 @@ internal sealed class GroupScript(Script script)
     {
         _groups.Remove(group);
         script.Expect($"the status of deleting {group.Name}", 204, (await script.SendAsync(HttpMethod.Delete, $"{_path}/{group.Id}?force=true")).Status);
+        if (script.Cloud is not { } cloud)
+            return;
+        script.AtTheEnd(async () =>
+            await cloud.ServersAsync($"{script.Name}/{group.Id}", CancellationToken.None) is [var server, ..] ? $"the deleted group {group.Id} still has the server {server.Id}"
+            : (await script.GetAsync(_path)).BodyText.Contains(group.Id!, StringComparison.Ordinal) ? $"the deleted group {group.Id} is still listed"
+            : null);
     }
 
     private sealed class Group

@@ -14,6 +14,9 @@ internal static class LeaseScript
         var holder = await OpenAsync(script, Lease);
         var grant = await script.PostAsync(path, new { Session = holder });
         script.Require(grant.Status == 200 || script.Now >= validUntil, $"a free lock was not granted: {grant.Error}");
+        script.AtTheEnd(async () => (await script.GetAsync($"v1/recipes/lock/{script.Name}")).BodyText.Contains($"\"{holder}\"", StringComparison.Ordinal)
+            ? $"the session {holder} still holds the lock, long after its last renewal"
+            : null);
         for (var silentFrom = script.Now + (Lease * script.Random.Next(4)); grant.Status == 200 && await script.NextAsync(steps: 100, Interval);)
         {
             if (script.Now is var sent && sent < silentFrom)

@@ -118,6 +118,8 @@ internal static class RecipeScripts
             }
             else
             {
+                if (place == 0)
+                    await recipe.DoAsync("release", 412, new { session, name, Token = int.MaxValue });
                 await recipe.DoAsync("release", 200, new { session, name });
                 line.RemoveAt(place);
             }

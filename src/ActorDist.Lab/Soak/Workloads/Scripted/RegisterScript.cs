@@ -1,3 +1,5 @@
+using ActorDist.Client;
+
 namespace ActorDist.Lab.Soak.Workloads.Scripted;
 
 /// <summary>Increments, deletions and re-creation of registers, seen through listings, watches and stale reads.</summary>
@@ -14,7 +16,10 @@ internal static class RegisterScript
             switch (script.Random.Next(6))
             {
                 case 0:
-                    script.Expect($"the status of deleting {key}", live.Remove(key) ? 204 : 404, (await script.SendAsync(HttpMethod.Delete, path)).Status);
+                    var removal = live.Remove(key) ? Watch(script, path, before.Version) : null;
+                    script.Expect($"the status of deleting {key}", removal is null ? 404 : 204, (await script.SendAsync(HttpMethod.Delete, path)).Status);
+                    if (removal is not null)
+                        script.Expect($"the watched version of the deleted {key}", "0", (await removal()).Text("version"));
                     break;
                 case 1:
                     var listed = await script.ListAsync($"v1/registers?prefix={script.Name}.", "registers");
@@ -30,17 +35,24 @@ internal static class RegisterScript
                         $"a stale read of {key} returned {stale.BodyText}, which it never held");
                     break;
                 default:
-                    var watch = script.PollAsync($"{path}/watch?after={before.Version}&waitMs=1000");
+                    var watch = Watch(script, path, before.Version);
                     var sum = await script.PostAsync($"{path}/increment", new { Delta = script.Step });
                     script.Expect($"{key} after an increment", before.Value + script.Step, (long?)sum.Json["value"]);
                     var now = live[key] = (Value: before.Value + script.Step, Version: (long)sum.Json["version"]!);
                     script.Require(!past.Exists(each => key.Equals(each.Key, StringComparison.Ordinal) && each.Version >= now.Version), $"{key} went back to version {now.Version}");
                     past.Add((key, now.Value, now.Version));
-                    // A watch that a fault interrupted must see the change when it resumes.
-                    var seen = await watch is { Status: 200 } woken ? woken : await script.GetAsync($"{path}/watch?after={before.Version}&waitMs=10000");
+                    var seen = await watch();
                     script.Expect($"the watched state of {key}", $"{now.Value}@{now.Version}", $"{seen.Text("value")}@{seen.Text("version")}");
                     break;
             }
         }
+    }
+
+    /// <summary>Starts a watch. Call the result after the change: a watch that a fault interrupted must then see it at once.</summary>
+    private static Func<Task<Reply>> Watch(Script script, string path, long after)
+    {
+        var url = $"{path}/watch?after={after}&waitMs=1000";
+        var first = script.PollAsync(url);
+        return async () => await first is { Status: 200 } woken ? woken : await script.GetAsync(url);
     }
 }

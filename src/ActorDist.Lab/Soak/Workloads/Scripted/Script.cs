@@ -2,6 +2,8 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using ActorDist.Client;
 using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Cloud;
+using ActorDist.Testbed.Processes;
 using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Soak.Workloads.Scripted;
@@ -11,17 +13,25 @@ internal sealed class Script(
     WorkloadPlace place, ClientHistory history, ModelFindings findings, int client, ClientChance random, string name, CancellationToken stop)
 {
     public const string Function = "request";
+    public const string ContextHeader = "Quorum-Context";
 
     public static readonly TimeSpan Think = TimeSpan.FromMilliseconds(100);
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
+    private readonly long _began = place.Run.Now;
+    private readonly List<Func<Task<string?>>> _finalChecks = [];
     private int _requests;
 
     /// <summary>A name that no other script uses.</summary>
     public string Name => name;
 
     public Random Random => random;
+
+    public IReadOnlyList<NodeProcess> Replicas => [.. place.Nodes.Take(place.Faults.Replicas)];
+
+    public CloudClient? Cloud => place.Cloud?.Client;
 
     public TimeSpan Now => TimeSpan.FromTicks(place.Run.Now / TimeSpan.NanosecondsPerTick);
 
@@ -67,6 +77,34 @@ internal sealed class Script(
                 return reply.Known();
             decided = reply;
             return OperationOutcome.Ok;
+        }
+    }
+
+    /// <summary>Sends one attempt to one node, for the stores in which a resend could apply again.</summary>
+    /// <exception cref="ScriptEndedException">The request stayed undecided, or a disk may have been lost since the script began.</exception>
+    public async Task<Reply> OnceAsync(NodeProcess node, HttpMethod method, string path, object? body = null, string? context = null)
+    {
+        var json = JsonSerializer.SerializeToNode(body, NodeHttp.Format);
+        Reply reply = null!;
+        await history.DoAsync(client, Function, name, json, async () =>
+        {
+            reply = await NodeHttp.SendAsync(
+                method, new Uri(node.Spec.Http, path), json is null ? null : NodeHttp.Json(json), Timeout, CancellationToken.None, (ContextHeader, context));
+            return (reply.Outcome == Outcome.Decided ? OperationOutcome.Ok : reply.Known(), (JsonNode)$"{reply.Status} {reply.BodyText}");
+        });
+        return reply.Outcome == Outcome.Decided && place.Faults.IsStable(_began, place.Run.Now) ? reply : throw new ScriptEndedException();
+    }
+
+    /// <summary>Adds a check that must pass soon after all faults have ended. It returns the problem, or null.</summary>
+    public void AtTheEnd(Func<Task<string?>> check) => _finalChecks.Add(check);
+
+    /// <exception cref="ScriptEndedException">A final check did not pass.</exception>
+    public async Task FinishAsync(CancellationToken cancellation)
+    {
+        foreach (var check in _finalChecks)
+        {
+            string? problem = null;
+            Require(await Polling.UntilAsync(async _ => (problem = await check()) is null, WorkloadPlace.Convergence, Interval, cancellation), $"{problem}");
         }
     }
 

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Soak.Workloads.Scripted;
@@ -8,6 +9,7 @@ namespace ActorDist.Lab.Soak.Workloads.Scripted;
 /// <param name="scripts">Each draws operations on new objects and compares the answers with its model. The clients take turns through them.</param>
 internal sealed class ScriptedClients(WorkloadPlace place, int clients, params Func<Script, Task>[] scripts) : ISoakWorkload
 {
+    private readonly ConcurrentQueue<Script> _played = new();
     private int _started = place.Chance(0).Next(scripts.Length);
 
     public ClientHistory History { get; } = place.History(clients);
@@ -22,14 +24,27 @@ internal sealed class ScriptedClients(WorkloadPlace place, int clients, params F
 
     public Task RunAsync(CancellationToken stop) => place.EachAsync(clients, Script.Think, (client, random) => PlayAsync(client, random, stop), stop);
 
+    public async Task FinishAsync(CancellationToken cancellation)
+    {
+        foreach (var script in _played.TakeWhile(_ => !HasFailed))
+            await UntilEndedAsync(script.FinishAsync(cancellation));
+    }
+
     public IEnumerable<Judgement> Judge() => [Findings.Judge()];
 
-    private async Task PlayAsync(int client, ClientChance random, CancellationToken stop)
+    private Task PlayAsync(int client, ClientChance random, CancellationToken stop)
     {
         var number = Interlocked.Increment(ref _started);
+        var script = new Script(place, History, Findings, client, random, $"{place.Prefix}-{number}", stop);
+        _played.Enqueue(script);
+        return UntilEndedAsync(scripts[number % scripts.Length](script));
+    }
+
+    private static async Task UntilEndedAsync(Task script)
+    {
         try
         {
-            await scripts[number % scripts.Length](new Script(place, History, Findings, client, random, $"{place.Prefix}-{number}", stop));
+            await script;
         }
         catch (ScriptEndedException)
         {

@@ -1,0 +1,102 @@
+using ActorDist.Client;
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.Lab.Soak.Workloads.Scripted;
+
+/// <summary>
+/// CRDTs and quorum objects with one writer. Without concurrency, a model knows the exact value and which updates must be accepted.
+/// </summary>
+internal static class SingleWriterScripts
+{
+    private const int Steps = 8;
+
+    /// <summary>Timestamps have milliseconds.</summary>
+    private static readonly TimeSpan ClockMargin = TimeSpan.FromMilliseconds(10);
+
+    public static Func<Script, Task>[] All =>
+    [
+        script => TextAsync(script, "text"), script => ObjectAsync(script, "lww"), RightsAsync,
+        script => TextAsync(script, "op-text"), script => ObjectAsync(script, "plain"), PreconditionsAsync,
+    ];
+
+    private static async Task TextAsync(Script script, string type)
+    {
+        for (var (crdt, text) = (new Crdt(script, type), ""); await script.NextAsync(Steps);)
+        {
+            var index = script.Random.Next(text.Length + 1);
+            var delete = script.Random.Next(Math.Min(2, text.Length - index) + 1);
+            // One operation of an op-text cannot do both.
+            var insert = type is "op-text" && delete > 0 ? "" : $"{script.Step}é{(char)('a' + script.Step)}";
+            await crdt.AcceptAsync(new { Act = "edit", index, delete, insert });
+            text = text.Remove(index, delete).Insert(index, insert);
+            script.Expect($"the {type}", text, await crdt.ReadAsync());
+        }
+    }
+
+    private static async Task RightsAsync(Script script)
+    {
+        var (crdt, rights) = (new Crdt(script, "bounded-counter"), 30);
+        await crdt.AcceptAsync(new { Act = "inc", By = rights });
+        while (await script.NextAsync(Steps / 2))
+        {
+            var by = script.Any(script.Random.Next(1, 8), rights + 1);
+            var to = script.Any<string?>([null, .. script.Replicas.Where(node => node != crdt.Node).Select(node => node.Name)]);
+            // A restarted node may reject this until it has reclaimed its rights.
+            if (!(await crdt.UpdateAsync(new { Act = to is null ? "dec" : "transfer", by, to })).IsDone)
+                continue;
+            script.Require(by <= rights, $"{crdt.Node.Name} used {by} rights, but had only {rights}");
+            rights -= by;
+        }
+
+        script.AtTheEnd(async () => await crdt.UpdateAsync(new { Act = "dec", By = rights }) is { IsDone: false } reply
+            ? $"{crdt.Node.Name} cannot use its {rights} rights: {reply.Error}"
+            : null);
+    }
+
+    /// <summary>The concurrent workloads must tolerate a rejection of these updates.</summary>
+    private static async Task PreconditionsAsync(Script script)
+    {
+        var (set, graph) = (new Crdt(script, "2p-set"), new Crdt(script, "2p2p-graph"));
+        await set.AcceptAsync(new { Act = "add", Element = "a" });
+        await set.AcceptAsync(new { Act = "remove", Element = "a" });
+        await graph.AcceptAsync(new { Act = "add", Element = "a" });
+        await graph.AcceptAsync(new { Act = "add", Element = "b" });
+        await graph.AcceptAsync(new { Act = "edge", From = "a", To = "b" });
+        await graph.AcceptAsync(new { Act = "remove", From = "a", To = "b" });
+        await graph.AcceptAsync(new { Act = "remove", Element = "a" });
+    }
+
+    private static async Task ObjectAsync(Script script, string bucket)
+    {
+        var path = $"v1/quorum/{bucket}/{script.Name}?sloppy=false&timeout=2s";
+        for (string? context = null; await script.NextAsync(Steps / 2); await Task.Delay(ClockMargin, CancellationToken.None))
+        {
+            var (value, sent) = (context is not null && script.Random.Next(3) == 0 ? (int?)null : script.Step, script.Now);
+            var write = await script.OnceAsync(script.Any(script.Replicas), value is null ? HttpMethod.Delete : HttpMethod.Put, path, value, context);
+            if ((script.Now - sent).TotalNanoseconds >= QuorumSiblingClients.ForwardTimeout || (bucket is "lww" && !script.ClocksAgree))
+                return;
+            script.Require(write.IsDone, $"a write to {bucket} was rejected: {write.Error}");
+            var read = await script.OnceAsync(script.Any(script.Replicas), HttpMethod.Get, path);
+            script.Expect($"the object in {bucket}", $"{value}", read.Status == 404 ? "" : read.BodyText);
+            context = read.Headers.GetValueOrDefault(Script.ContextHeader);
+        }
+    }
+
+    /// <summary>One CRDT, used locally on one replica.</summary>
+    private sealed class Crdt(Script script, string type)
+    {
+        private readonly string _path = $"v1/crdts/{type}/{script.Name}.{type}";
+
+        public NodeProcess Node { get; } = script.Any(script.Replicas);
+
+        public Task<Reply> UpdateAsync(object update) => script.OnceAsync(Node, HttpMethod.Post, $"{_path}?w=local", update);
+
+        public async Task AcceptAsync(object update)
+        {
+            var reply = await UpdateAsync(update);
+            script.Require(reply.IsDone, $"{Node.Name} rejected a valid update of a {type}: {reply.Error}");
+        }
+
+        public async Task<string?> ReadAsync() => (await script.OnceAsync(Node, HttpMethod.Get, $"{_path}?r=local")).Text("value");
+    }
+}
