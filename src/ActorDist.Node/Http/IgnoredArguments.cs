@@ -46,10 +46,17 @@ internal static class IgnoredArguments
     /// <summary>Looks at the start of a body without consuming it. .NET's JsonContent, for one, declares no length.</summary>
     private static async Task CheckChunkedAsync(HttpContext http, RequestDelegate next, Inputs inputs)
     {
-        var start = (await http.Request.BodyReader.ReadAtLeastAsync(LongestEmptyBody + 1, http.RequestAborted)).Buffer;
-        var length = start.Length;
-        http.Request.BodyReader.AdvanceTo(start.Start);
-        await CheckAsync(http, next, inputs, length);
+        try
+        {
+            var start = await RequestBody.ReadAtLeastAsync(http.Request, LongestEmptyBody + 1);
+            var length = start.Length;
+            http.Request.BodyReader.AdvanceTo(start.Start);
+            await CheckAsync(http, next, inputs, length);
+        }
+        catch (RefusedRequestException refused)
+        {
+            await NodeJson.WriteErrorAsync(http, refused.Status, refused.Message);
+        }
     }
 
     /// <returns>Null for an application's own route, which may read inputs that it does not declare, and for webhooks, whose senders add their own.</returns>

@@ -19,12 +19,26 @@ internal static class RequestBody
             throw RefusedRequestException.TooLarge($"The {what} has {request.ContentLength} bytes; the limit is {limit}.");
         }
 
-        var reader = request.BodyReader;
         // One byte more than the limit never comes: the read ends with the body.
-        var read = await reader.ReadAtLeastAsync(limit + 1);
-        var body = read.Buffer.Length <= limit ? read.Buffer.ToArray() : null;
-        reader.AdvanceTo(read.Buffer.End);
+        var read = await ReadAtLeastAsync(request, limit + 1);
+        var body = read.Length <= limit ? read.ToArray() : null;
+        request.BodyReader.AdvanceTo(read.End);
         return body ?? throw RefusedRequestException.TooLarge($"The {what} has more than {limit} bytes, the limit.");
+    }
+
+    /// <summary>Buffers so many bytes, or the whole body if it is shorter. The caller advances the reader.</summary>
+    /// <exception cref="RefusedRequestException">The body is malformed or the client has left. Neither is an error of the node.</exception>
+    public static async ValueTask<ReadOnlySequence<byte>> ReadAtLeastAsync(HttpRequest request, int bytes)
+    {
+        try
+        {
+            return (await request.BodyReader.ReadAtLeastAsync(bytes)).Buffer;
+        }
+        catch (IOException e)
+        {
+            var status = (e as BadHttpRequestException)?.StatusCode ?? StatusCodes.Status400BadRequest;
+            throw new RefusedRequestException(status, $"The body could not be read: {e.Message}");
+        }
     }
 
     /// <summary>Reads the body as JSON; null where there is none.</summary>

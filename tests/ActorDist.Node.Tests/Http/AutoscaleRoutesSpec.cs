@@ -1,4 +1,6 @@
 using System.Net;
+using System.Net.Sockets;
+using System.Text;
 using System.Text.Json;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Core.Consensus;
@@ -44,6 +46,20 @@ public sealed class AutoscaleRoutesSpec : IAsyncLifetime
         Assert.Equal(3, await DesiredAsync());
         await RefusedAsync(PostAsync($"{_group}/pause", "add-two"), HttpStatusCode.UnprocessableEntity, "IdempotencyKeyReused");
         Assert.Equal(3, await DesiredAsync());
+    }
+
+    [Fact]
+    public async Task A_body_that_cannot_be_read_is_no_internal_error()
+    {
+        using var tcp = new TcpClient();
+        await tcp.ConnectAsync(IPAddress.Loopback, _http.BaseAddress!.Port, Cancel);
+        var request = $"POST {_group}/scale HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\nnot a chunk\r\n";
+
+        await tcp.GetStream().WriteAsync(Encoding.ASCII.GetBytes(request), Cancel);
+
+        using var reader = new StreamReader(tcp.GetStream());
+        Assert.Equal("HTTP/1.1 400 Bad Request", await reader.ReadLineAsync(Cancel));
+        Assert.Equal(1, await DesiredAsync());
     }
 
     [Fact]
