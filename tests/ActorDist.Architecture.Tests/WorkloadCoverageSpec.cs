@@ -28,7 +28,7 @@ public sealed class WorkloadCoverageSpec
         ["group-lifecycle"] =
         [
             "GET /v1/requests/{requestId}", "GET /v1.0/{tenant}/groups", $"DELETE {Group}", $"PUT {Group}/config", $"POST {Group}/pause", $"POST {Group}/resume",
-            $"POST {Group}/scale",
+            $"POST {Group}/scale", $"POST {Group}/policies",
         ],
     };
 

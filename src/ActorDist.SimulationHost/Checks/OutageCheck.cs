@@ -29,17 +29,20 @@ internal sealed class OutageCheck(ScheduledFault outage, IReadOnlyList<Simulated
     {
         string? problem = null;
         await MachineFaults.SleepAsync(outage.At);
+        var conflicts = outage.Nemesis.Name is "cut" && nodes.Except(_majority).First() is { IsSpare: false } cutOff ? new ConflictCheck(_majority[0], cutOff) : null;
+        await (conflicts?.PrepareAsync() ?? Task.CompletedTask);
         _majority.ForEach(node => node.MustStayUp = true);
         await faults.ApplyAsync(outage, async () =>
         {
             var least = MachineFaults.SleepAsync(outage.For);
+            await (conflicts?.DivergeAsync() ?? Task.CompletedTask);
             problem = await CheckMinorityAsync() ?? await CheckProgressAsync();
             await least;
             problem ??= await CheckReportsAsync();
         });
         await faults.HealAsync(CancellationToken.None);
         _majority.ForEach(node => node.MustStayUp = false);
-        return problem ?? await CheckRepairAsync();
+        return problem ?? await CheckRepairAsync() ?? (conflicts is null ? null : await conflicts.CompareAsync());
     }
 
     private static Task<bool> UntilAsync(Func<Task<bool>> condition) => Polling.UntilAsync(_ => condition(), Timeout, Interval, CancellationToken.None);

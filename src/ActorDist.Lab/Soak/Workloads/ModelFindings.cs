@@ -12,6 +12,8 @@ internal sealed class ModelFindings(ClientHistory history)
     private int _checks;
     private Finding? _first;
 
+    public int Checks => _checks;
+
     public bool HasFailed => _first is not null;
 
     /// <summary>Records a comparison. The problem is null if it passed.</summary>

@@ -92,7 +92,11 @@ internal sealed class Script(
                 method, new Uri(node.Spec.Http, path), json is null ? null : NodeHttp.Json(json), Timeout, CancellationToken.None, (ContextHeader, context));
             return (reply.Outcome == Outcome.Decided ? OperationOutcome.Ok : reply.Known(), (JsonNode)$"{reply.Status} {reply.BodyText}");
         });
-        return reply.Outcome == Outcome.Decided && place.Faults.IsStable(_began, place.Run.Now) ? reply : throw new ScriptEndedException();
+        if (place.Faults.IsStable(_began, place.Run.Now))
+            return reply.Outcome == Outcome.Decided ? reply : throw new ScriptEndedException();
+        // The next script would create further objects that it cannot check either.
+        await Task.Delay(Interval, CancellationToken.None);
+        throw new ScriptEndedException();
     }
 
     /// <summary>Adds a check that must pass soon after all faults have ended. It returns the problem, or null.</summary>

@@ -22,6 +22,9 @@ internal sealed class ScriptedClients(WorkloadPlace place, int clients, params F
 
     private ModelFindings Findings => LazyInitializer.EnsureInitialized(ref field, () => new ModelFindings(History));
 
+    /// <summary>Only an answer that was compared with the model shows progress.</summary>
+    public long AnsweredOf(string kind) => Findings.Checks;
+
     public Task RunAsync(CancellationToken stop) => place.EachAsync(clients, Script.Think, (client, random) => PlayAsync(client, random, stop), stop);
 
     public async Task FinishAsync(CancellationToken cancellation)

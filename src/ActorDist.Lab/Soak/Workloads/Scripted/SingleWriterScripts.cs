@@ -73,9 +73,9 @@ internal static class SingleWriterScripts
         {
             var (value, sent) = (context is not null && script.Random.Next(3) == 0 ? (int?)null : script.Step, script.Now);
             var write = await script.OnceAsync(script.Any(script.Replicas), value is null ? HttpMethod.Delete : HttpMethod.Put, path, value, context);
+            script.Require(write.IsDone, $"a write to {bucket} was rejected: {write.Error}");
             if ((script.Now - sent).TotalNanoseconds >= QuorumSiblingClients.ForwardTimeout || (bucket is "lww" && !script.ClocksAgree))
                 return;
-            script.Require(write.IsDone, $"a write to {bucket} was rejected: {write.Error}");
             var read = await script.OnceAsync(script.Any(script.Replicas), HttpMethod.Get, path);
             script.Expect($"the object in {bucket}", $"{value}", read.Status == 404 ? "" : read.BodyText);
             context = read.Headers.GetValueOrDefault(Script.ContextHeader);
