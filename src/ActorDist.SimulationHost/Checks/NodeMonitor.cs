@@ -24,6 +24,9 @@ internal sealed class NodeMonitor(RunRecorder run, ClusterPlan plan)
         ("Akka.Remote.EndpointDisassociatedException", ""),
         ("Error caught channel", ""),
         ("association. Handshake timed out", ""),
+        ("association. Associate timed out", ""),
+        // SIGTERM during the start cancels it.
+        ("Hosting failed to start | System.Threading.Tasks.TaskCanceledException", "stop"),
         // Without TLS, Akka.Remote takes a TCP reset for the peer's shutdown, forgets its sequence numbers, and is then quarantined.
         ("Akka.Remote.ResendUnfulfillableException", "reset"),
         // Cluster.Sharding retries until a majority of the members answers.
