@@ -188,7 +188,7 @@ public sealed class DurableDataStoreProtocolSpec : TestKit
     }
 
     private Task AwaitKeysAsync(params string[] keys) =>
-        AwaitAssertAsync(() => Assert.Equal(keys, _storage.OpenColumnFamily(DurableDataStore.ColumnFamily).Keys()), Deadline, cancellationToken: Cancel);
+        AwaitAssertAsync(() => Assert.Equal(keys, _storage.OpenColumnFamily(DurableDataStore.ColumnFamily).Keys(), StringComparer.Ordinal), Deadline, cancellationToken: Cancel);
 
     private StoreReply Reply(object stored) => new(stored, "failed", TestActor);
 
