@@ -92,6 +92,7 @@ public static class ActorDistHosting
             .AddBackups()
             .WithActors((system, _) =>
             {
+                ReachabilityRepair.Start(system);
                 WarnOfMistakes(system, services.GetRequiredService<EmbeddedConfig>());
                 NodeDirectory.Announce(system, Describe(system, IdentityOf(services)));
 

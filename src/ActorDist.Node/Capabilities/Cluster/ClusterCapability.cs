@@ -46,6 +46,7 @@ internal sealed class ClusterCapability(Config config) : Capability
         AddMembership(akka, node.Settings, services)
             .AddStartAfterQuarantine(node.OnFatal)
             .AddNodeDirectory(directory)
+            .WithActors((system, _) => ReachabilityRepair.Start(system))
             .AddTakeover(directory, _takeover, services.GetRequiredService<ILinkFaults>().IsConnectable)
             .WithCustomSerializer("health", [typeof(HealthReporter.IMessage)], system => new HealthSerializer(system))
             .WithActors((system, _) => system.ActorOf(
