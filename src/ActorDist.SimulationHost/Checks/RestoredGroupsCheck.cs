@@ -44,12 +44,8 @@ internal sealed class RestoredGroupsCheck(SimulatedNode node, CloudClient cloud,
         return null;
     }
 
-    private static async Task<string?> UntilNoProblemAsync(Func<Task<string?>> check)
-    {
-        string? problem = null;
-        await Polling.UntilAsync(async _ => (problem = await check()) is null, WorkloadPlace.Convergence, Interval, CancellationToken.None);
-        return problem;
-    }
+    private static Task<string?> UntilNoProblemAsync(Func<Task<string?>> check) =>
+        Polling.UntilNoProblemAsync(check, WorkloadPlace.Convergence, Interval, CancellationToken.None);
 
     private async Task<string?> ResendAsync(ScalingRequest request) =>
         await node.Client.SubmitAsync(request, RequestTimeout, CancellationToken.None) is { Outcome: not SubmitOutcome.Executed } reply

@@ -28,4 +28,12 @@ internal static class Polling
 
         return true;
     }
+
+    /// <summary>Repeats a check that returns a problem or null. Returns the problem that remains at the timeout, or null.</summary>
+    public static async Task<string?> UntilNoProblemAsync(Func<Task<string?>> check, TimeSpan timeout, TimeSpan interval, CancellationToken cancellation)
+    {
+        string? problem = null;
+        await UntilAsync(async _ => (problem = await check()) is null, timeout, interval, cancellation);
+        return problem;
+    }
 }

@@ -42,8 +42,7 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
         // An interrupted deletion of a set can have reached any of its parts.
         foreach (var crdt in _crdts.Where(each => each.Deletion is not { Outcome: OperationOutcome.Unknown }))
         {
-            string? problem = null;
-            await Polling.UntilAsync(async _ => (problem = await CompareAsync(crdt)) is null, WorkloadPlace.Convergence, Interval, cancellation);
+            var problem = await Polling.UntilNoProblemAsync(() => CompareAsync(crdt), WorkloadPlace.Convergence, Interval, cancellation);
             Findings.Add(crdt.Key, place.Run.Now, problem);
             if (problem is not null)
                 break;

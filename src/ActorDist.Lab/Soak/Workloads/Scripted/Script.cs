@@ -107,8 +107,8 @@ internal sealed class Script(
     {
         foreach (var check in _finalChecks)
         {
-            string? problem = null;
-            Require(await Polling.UntilAsync(async _ => (problem = await check()) is null, WorkloadPlace.Convergence, Interval, cancellation), $"{problem}");
+            var problem = await Polling.UntilNoProblemAsync(check, WorkloadPlace.Convergence, Interval, cancellation);
+            Require(problem is null, $"{problem}");
         }
     }
 
