@@ -26,12 +26,8 @@ internal sealed class Operator(IReadOnlyList<SimulatedNode> all, MachineLog log)
     /// <summary>Waits until all nodes are ready. Returns the remaining problem, or null.</summary>
     /// <param name="timeout">How long to wait.</param>
     /// <param name="addReplicas">Also adds or replaces the nodes that are not replicas.</param>
-    public async Task<string?> RepairAsync(TimeSpan timeout, bool addReplicas = true)
-    {
-        string? problem = null;
-        await Polling.UntilAsync(async _ => (problem = await RepairOnceAsync(addReplicas)) is null, timeout, Interval, CancellationToken.None);
-        return problem;
-    }
+    public Task<string?> RepairAsync(TimeSpan timeout, bool addReplicas = true) =>
+        Polling.UntilNoProblemAsync(() => RepairOnceAsync(addReplicas), timeout, Interval, CancellationToken.None);
 
     /// <exception cref="ClusterException">The cluster did not recover.</exception>
     public async Task RequireHealthyAsync()
@@ -69,6 +65,9 @@ internal sealed class Operator(IReadOnlyList<SimulatedNode> all, MachineLog log)
             if (!addReplicas)
                 return null;
             var view = await nodes[0].Client.ReplicasAsync(CancellationToken.None);
+            // The operator changes the setting only if the first seed asks for it, so a missing warning ends in a second cluster.
+            var warnings = await nodes[0].Client.ReasonsAsync(CancellationToken.None);
+            nodes[0].JoinsOnly |= warnings.Any(warning => warning.Contains("actordist.node.join-only = on", StringComparison.Ordinal));
             if (view.Joint)
                 return await ChangeReplicasAsync(new { Cancel = true });
             var spares = all.Where(node => node.IsSpare).Select(node => node.Name).ToList();

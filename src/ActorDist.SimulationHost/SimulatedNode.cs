@@ -97,6 +97,9 @@ internal sealed class SimulatedNode
 
     public bool AwaitsRestore { get; set; }
 
+    /// <summary>The setting for its next start, unless that is in a new cluster.</summary>
+    public bool JoinsOnly { get; set; }
+
     public int Starts { get; private set; }
 
     /// <summary>How often it has refused to start.</summary>
@@ -120,7 +123,9 @@ internal sealed class SimulatedNode
             return;
         Console.WriteLine($"starting {Name}");
         (_terminate, _services, Starts) = (new CancellationTokenSource(), null, Starts + 1);
-        var options = AwaitsRestore ? _options with { Replicas = _replicas, Overrides = [.. _options.Overrides, "actordist.registers.await-restore=on"] } : _options;
+        var options = AwaitsRestore ? _options with { Replicas = _replicas, Overrides = [.. _options.Overrides, "actordist.registers.await-restore=on"] }
+            : JoinsOnly ? _options with { Overrides = [.. _options.Overrides, "actordist.node.join-only=on"] }
+            : _options;
         Machine.Start(async () =>
         {
             var code = await Node.Hosting.NodeProcess.RunAsync(options with { Data = DataFolder }, Configure, _terminate.Token);

@@ -34,6 +34,19 @@ internal static class NodeChecks
             : new("certificates", Ok, "No certificate is about to expire.");
     }
 
+    /// <summary>Warns if a loss of disks that the cluster should survive leaves enough empty nodes to bootstrap another cluster.</summary>
+    public static IEnumerable<HealthFinding> Bootstrap(string self, int initialReplicas, IReadOnlyList<string> replicas)
+    {
+        if (initialReplicas == 1 ? replicas.Except([self], StringComparer.Ordinal).Any() : 2 * initialReplicas < replicas.Count)
+        {
+            yield return new(
+                "bootstrap",
+                Warning,
+                $"The cluster has outgrown actordist.node.replicas = {initialReplicas}. On an empty disk, this node could bootstrap a second cluster.",
+                "Restart it with actordist.node.join-only = on.");
+        }
+    }
+
     public static HealthFinding Budget(string items, long used, long limit, string remedy) => used < 0.8 * limit
         ? WithinBudgets
         : new("budgets", used < limit ? Warning : Critical, $"{used} of {limit} {items} are in use.", remedy);

@@ -39,6 +39,9 @@ public sealed record RegisterSettings(
     /// <summary>Whether the node serves no data until a backup has been restored into its cluster.</summary>
     internal bool AwaitsRestore { get; init; }
 
+    /// <summary>Whether the node never bootstraps a cluster.</summary>
+    internal bool JoinsOnly { get; init; }
+
     /// <summary>The address for replica streams with TLS, or null for none.</summary>
     internal IPEndPoint? TlsStreamEndPoint { get; init; }
 
@@ -76,6 +79,7 @@ public sealed record RegisterSettings(
         {
             TlsStreamEndPoint = tls,
             AwaitsRestore = root.Switch("actordist.registers.await-restore"),
+            JoinsOnly = root.Switch("actordist.node.join-only"),
             Idempotency = ReceiptSettings.From(root),
             RecentBytes = root.Size("actordist.registers.recent-bytes"),
             SpreadsProposers = root.Switch("actordist.registers.spread-proposers"),

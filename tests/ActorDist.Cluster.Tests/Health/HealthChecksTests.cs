@@ -32,6 +32,16 @@ public sealed class HealthChecksTests
     public void The_quorum_store_counts_fallbacks_only_if_they_may_answer(bool sloppy, string pw, int up, int? tolerates) =>
         Assert.Equal(tolerates, Find("quorum-store", Up(up), bucket: new() { Sloppy = sloppy, PW = QuorumSize.Parse(pw) }).Tolerates);
 
+    [Theory]
+    [InlineData(1, "n1", false)]
+    [InlineData(1, "n2", true)]
+    [InlineData(1, "n1 n2", true)]
+    [InlineData(2, "n1 n2 n3 n4", false)]
+    [InlineData(2, "n1 n2 n3 n4 n5", true)]
+    [InlineData(3, "n1 n2 n3 n4 n5", false)]
+    public void Bootstrap_warns_if_one_disk_or_a_minority_is_enough_for_a_second_cluster(int initial, string replicas, bool warns) =>
+        Assert.Equal(warns, NodeChecks.Bootstrap("n1", initial, replicas.Split(' ')).Any());
+
     [Fact]
     public void A_change_needs_both_majorities_and_names_its_blocker()
     {

@@ -106,6 +106,21 @@ public sealed class RejoiningTests
         }
     }
 
+    [Theory]
+    [InlineData("n1", "second", true, 61_000, true)]
+    [InlineData("n1", "second", true, 180_000, false)]
+    [InlineData("n1", "recovered", false, 0, false)]
+    [InlineData("n4", "second", true, 0, false)]
+    [InlineData("n1", Cluster, true, 0, false)]
+    public void AnotherCluster_IsAConflict_WhileItHasAMajorityAndExpectsThisNode(string name, string cluster, bool hasMajority, long now, bool expected)
+    {
+        var (rejoining, self) = (new Rejoining(), new Member(new ReplicaId(9, 9), name));
+        rejoining.Hear(new Whereabouts(Knows(2), IsMember: true, hasMajority, Follows: null), 0);
+
+        Assert.Equal(expected, rejoining.FindConflict(new Standing(self, cluster, Configuration.Stable(1, [self])), now) is not null);
+        Assert.Null(rejoining.FindConflict(new Standing(self, Cluster: null, Configuration.None), now));
+    }
+
     private static Standing Knows(int node) => new(Disks[node - 1], Cluster, Three);
 
     private static Whereabouts Waits(int node, int follows) => new(Knows(node), IsMember: false, HasMajority: true, Disks[follows - 1].Id);

@@ -27,10 +27,10 @@ internal sealed class FoundingActor : ReceiveActor, IWithTimers
     private string? _said;
 
     /// <summary>Made by <see cref="Props"/>.</summary>
-    public FoundingActor(ReplicaEngine engine, NodeDirectory directory, Member self, bool? isFounder, int replicas)
+    public FoundingActor(ReplicaEngine engine, NodeDirectory directory, Member self, bool? isFounder, RegisterSettings settings)
     {
         (_engine, _directory, _self, _foundsByAge) = (engine, directory, self, isFounder is null);
-        _founding = new Core.Consensus.Founding(isFounder ?? false, replicas);
+        _founding = new Core.Consensus.Founding(isFounder ?? false, settings.FoundingReplicas) { JoinsOnly = settings.JoinsOnly };
         Receive<Ask>(_ => Sender.Tell(new Told(Standing)));
         Receive<ActorIdentity>(identity =>
         {
@@ -52,9 +52,9 @@ internal sealed class FoundingActor : ReceiveActor, IWithTimers
     /// <param name="directory">The members' names and disks.</param>
     /// <param name="self">This node's name and disk.</param>
     /// <param name="isFounder">Whether this node is the first seed; null where there is no list of seeds, and the oldest member founds.</param>
-    /// <param name="replicas">How many replicas the cluster is planned for.</param>
-    public static Props Props(ReplicaEngine engine, NodeDirectory directory, Member self, bool? isFounder, int replicas) =>
-        Akka.Actor.Props.Create(() => new FoundingActor(engine, directory, self, isFounder, replicas));
+    /// <param name="settings">The size of the initial replica set, and whether this node may bootstrap it.</param>
+    public static Props Props(ReplicaEngine engine, NodeDirectory directory, Member self, bool? isFounder, RegisterSettings settings) =>
+        Akka.Actor.Props.Create(() => new FoundingActor(engine, directory, self, isFounder, settings));
 
     /// <inheritdoc />
     protected override void PreStart() => Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, TimeSpan.Zero, Interval);

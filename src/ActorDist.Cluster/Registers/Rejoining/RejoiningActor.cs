@@ -173,6 +173,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     private void Do(RejoiningStep step)
     {
         var now = Environment.TickCount64;
+        ReportConflict(step.Says.Standing, now);
         var plain = _parts.Plain.Addresses.Where(address => !address.Equals(_cluster.SelfAddress)).ToList();
         if (step.StartAgain is not null && plain.Count > 0 && _cluster.State.Members.IsEmpty)
         {
@@ -231,6 +232,17 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         if (!isSame)
             _log.Info("{What}", what);
         attempt();
+    }
+
+    private void ReportConflict(Standing self, long now)
+    {
+        var conflict = _rejoining.FindConflict(self, now) is { } other
+            ? $"Two clusters are running: this node is in {self.Cluster}, but {other.Self.Name} expects it as a replica of {other.Cluster}. "
+                + "Stop one of them. To rejoin the other cluster, start this node with an empty data directory and actordist.node.join-only = on."
+            : null;
+        if (conflict is not null && _board.Conflict is null)
+            _log.Error("{Conflict}", conflict);
+        _board.Conflict = conflict;
     }
 
     private void Say(string waits)

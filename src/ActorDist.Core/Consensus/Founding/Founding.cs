@@ -20,6 +20,9 @@ public sealed class Founding(bool isFounder, int replicas)
     /// </summary>
     public bool? IsOldest { get; set; }
 
+    /// <summary>The operator says that the cluster exists. An empty disk cannot tell a first start from a partition.</summary>
+    internal bool JoinsOnly { get; init; }
+
     /// <summary>Another node asks this one's disk to belong to a cluster; a disk that belongs to one stays there.</summary>
     public static FoundingStep Join(Standing self, string cluster)
     {
@@ -59,6 +62,8 @@ public sealed class Founding(bool isFounder, int replicas)
         ArgumentNullException.ThrowIfNull(others);
         if (self.Configuration.Epoch > 0)
             return FoundingStep.Nothing;
+        if (JoinsOnly)
+            return Wait("no node has reported a replica set yet. To create a new cluster, turn off actordist.node.join-only");
         var heard = others.Select(id => _heard.GetValueOrDefault(id)).OfType<Standing>().ToList();
         // Who has begun to found goes on with it, also after a restart that made it the youngest member.
         var begun = IsOldest is null ? null : heard.Select(standing => standing.Cluster).Prepend(self.Cluster).FirstOrDefault(name => name is not null);

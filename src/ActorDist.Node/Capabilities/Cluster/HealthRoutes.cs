@@ -93,6 +93,11 @@ public static class HealthRoutes
         }
 
         var system = services.GetRequiredService<ActorSystem>();
+        if (JoinBoard.Get(system).Conflict is { } conflict)
+        {
+            return [conflict];
+        }
+
         var cluster = Akka.Cluster.Cluster.Get(system);
         if (cluster.SelfMember.Status != MemberStatus.Up)
         {

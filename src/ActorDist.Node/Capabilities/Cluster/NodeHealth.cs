@@ -16,7 +16,15 @@ internal sealed class NodeHealth(IServiceProvider services, NodeFoundation node,
 {
     private readonly long _keepFree = NodeStorageOptions.FromConfig(node.Settings.Config.GetConfig("actordist.storage")).KeepFree;
 
-    public IEnumerable<HealthFinding> Check() => [.. Disk(), .. Budgets(), .. Certificates(), .. Replication(), .. Access()];
+    public IEnumerable<HealthFinding> Check() => [.. Disk(), .. Budgets(), .. Certificates(), .. Replication(), .. Access(), .. Bootstrap()];
+
+    private IEnumerable<HealthFinding> Bootstrap()
+    {
+        var (settings, peers) = (services.GetRequiredService<RegisterSettings>(), node.Settings.Peers);
+        var replicas = services.GetRequiredService<IReplicas>().View.Configuration.Members.Select(member => member.Name);
+        var mayBootstrap = !settings.JoinsOnly && (peers.IsFirstSeed || peers.Search is not null);
+        return mayBootstrap ? NodeChecks.Bootstrap(node.Settings.Name, settings.FoundingReplicas, [.. replicas]) : [];
+    }
 
     private IEnumerable<HealthFinding> Access() => OpenAccess.Applies(node.Settings)
         ? [new("access", HealthStatus.Warning, $"{OpenAccess.Problem}.", $"{OpenAccess.Remedy}.")]
