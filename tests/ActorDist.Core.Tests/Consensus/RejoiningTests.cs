@@ -115,10 +115,12 @@ public sealed class RejoiningTests
     public void AnotherCluster_IsAConflict_WhileItHasAMajorityAndExpectsThisNode(string name, string cluster, bool hasMajority, long now, bool expected)
     {
         var (rejoining, self) = (new Rejoining(), new Member(new ReplicaId(9, 9), name));
-        rejoining.Hear(new Whereabouts(Knows(2), IsMember: true, hasMajority, Follows: null), 0);
+        var grown = new Standing(Disks[1], Cluster, Configuration.Stable(3, Disks[..3]));
+        rejoining.Hear(new Whereabouts(grown, IsMember: true, hasMajority, Follows: null), 0);
 
         Assert.Equal(expected, rejoining.FindConflict(new Standing(self, cluster, Configuration.Stable(1, [self])), now) is not null);
         Assert.Null(rejoining.FindConflict(new Standing(self, Cluster: null, Configuration.None), now));
+        Assert.Null(rejoining.FindConflict(new Standing(self, "restored", Configuration.Stable(1, [self, .. Disks[3..]])), now));
     }
 
     private static Standing Knows(int node) => new(Disks[node - 1], Cluster, Three);

@@ -21,17 +21,9 @@ public sealed class GrownClusterSpec() : ClusterTest(RealCluster.Of(3, Downing.O
         await StartAsync(Home.Nodes);
         Assert.Equal(HttpStatusCode.NoContent, await PutAsync("written"));
         Assert.False(await SaysAsync(N1, Warning));
-        using var added = await _http.PostAsJsonAsync(new Uri(N1.Spec.Http, "v1/replicas"), new { Add = (string[])["n2", "n3"] }, Cancellation);
-        added.EnsureSuccessStatusCode();
+        await ChangeReplicasAsync(new { Add = (string[])["n2", "n3"] }, size: 3);
         Assert.True(await SaysAsync(N1, Warning));
-        foreach (var node in Cluster.Others(N1))
-        {
-            await Eventually.HoldsAsync(async () => await node.Client.ReplicasAsync(Cancellation) is { Joint: false, Replicas.Count: 3 });
-            Assert.False(await SaysAsync(node, Warning));
-        }
-
-        await Task.WhenAll(Home.Nodes.Select(node => node.KillAsync(Cancellation)));
-        N1.WipeDisk();
+        Assert.False(await SaysAsync(Home.Node("n2"), Warning));
     }
 
     public override ValueTask DisposeAsync()
@@ -43,8 +35,9 @@ public sealed class GrownClusterSpec() : ClusterTest(RealCluster.Of(3, Downing.O
     [SimulatedFact]
     public async Task With_join_only_it_accepts_no_write_until_it_has_found_its_cluster()
     {
+        await StopAllAndWipeAsync();
         N1.Start(Home.Spec with { Settings = [.. Home.Spec.Settings, "actordist.node.join-only=on"] }, [N1.Spec]);
-        await Eventually.HoldsAsync(() => SaysAsync(N1, "turn off actordist.node.join-only"));
+        await Eventually.HoldsAsync(() => SaysAsync(N1, "has not found its cluster"));
         Assert.Equal(HttpStatusCode.ServiceUnavailable, await PutAsync("lost"));
 
         await StartAsync(Cluster.Others(N1));
@@ -55,9 +48,20 @@ public sealed class GrownClusterSpec() : ClusterTest(RealCluster.Of(3, Downing.O
     }
 
     [SimulatedFact]
-    public async Task Without_it_the_second_cluster_is_not_ready_once_the_first_is_back()
+    public Task Without_it_the_second_cluster_is_not_ready_once_the_first_asks_for_its_replica() => ReportsSecondClusterAsync([N1.Spec]);
+
+    [SimulatedFact]
+    public async Task A_first_seed_that_is_no_longer_a_replica_learns_of_the_first_cluster_from_its_seeds()
     {
-        await StartAsync([N1]);
+        await ChangeReplicasAsync(new { Remove = (string[])["n1"] }, size: 2);
+        await ReportsSecondClusterAsync(Home.Spec.Seeds());
+    }
+
+    private async Task ReportsSecondClusterAsync(IEnumerable<NodeSpec> seeds)
+    {
+        await StopAllAndWipeAsync();
+        N1.Start(Home.Spec, seeds);
+        await ClusterControl.WaitUntilUpAsync([N1], new Progress<string>(), Cancellation);
 
         await StartAsync(Cluster.Others(N1));
 
@@ -68,6 +72,20 @@ public sealed class GrownClusterSpec() : ClusterTest(RealCluster.Of(3, Downing.O
 
     private static async Task<bool> SaysAsync(NodeProcess node, string text) =>
         (await node.Client.ReasonsAsync(Cancellation)).Any(reason => reason.Contains(text, StringComparison.Ordinal));
+
+    private async Task ChangeReplicasAsync(object change, int size)
+    {
+        using var answer = await _http.PostAsJsonAsync(new Uri(N1.Spec.Http, "v1/replicas"), change, Cancellation);
+        answer.EnsureSuccessStatusCode();
+        foreach (var node in Cluster.Others(N1))
+            await Eventually.HoldsAsync(async () => await node.Client.ReplicasAsync(Cancellation) is { Joint: false } view && view.Replicas.Count == size);
+    }
+
+    private async Task StopAllAndWipeAsync()
+    {
+        await Task.WhenAll(Home.Nodes.Select(node => node.KillAsync(Cancellation)));
+        N1.WipeDisk();
+    }
 
     private Task StartAsync(IReadOnlyList<NodeProcess> nodes)
     {

@@ -17,7 +17,7 @@ public sealed class JoinBoard : IExtension
     /// <summary>Where this node looks for the others, and what it waits for there; null where it has a list of seeds.</summary>
     public string? Search { get; internal set; }
 
-    /// <summary>Describes another running cluster that expects this node as a replica, or is null.</summary>
+    /// <summary>Describes another running cluster that this node should have joined, or is null.</summary>
     internal string? Conflict { get; set; }
 
     /// <summary>The board of an actor system.</summary>

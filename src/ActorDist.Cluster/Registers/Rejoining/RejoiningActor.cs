@@ -122,7 +122,9 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         Remember(step.Says.Standing.Configuration, together);
         var isSettled = step.Says is { IsMember: true, HasMajority: true };
         var members = _cluster.State.Members.Select(member => member.Address).ToHashSet();
-        var missing = Known(isSettled).Where(peer => !members.Contains(peer)).ToHashSet();
+        // A cluster that was bootstrapped without some of its seeds may be a second one.
+        var mayBeSecond = step.Says.Standing.Configuration is { Epoch: 1 } initial && initial.Members.Length < _parts.Seeds.Count;
+        var missing = Known(isSettled && !mayBeSecond).Where(peer => !members.Contains(peer)).ToHashSet();
         var isKnown = missing.SetEquals(_missing);
         var here = new Here(step.Says, WantsAnswer: true);
         // One that has just left may be ending. A connection that it takes and never answers would keep this node from its next start for 15 s.
@@ -237,8 +239,9 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     private void ReportConflict(Standing self, long now)
     {
         var conflict = _rejoining.FindConflict(self, now) is { } other
-            ? $"Two clusters are running: this node is in {self.Cluster}, but {other.Self.Name} expects it as a replica of {other.Cluster}. "
-                + "Stop one of them. To rejoin the other cluster, start this node with an empty data directory and actordist.node.join-only = on."
+            ? $"Two clusters are running: this node is in a new one ({self.Configuration}), and {other.Self.Name} is in another ({other.Configuration}). "
+                + "If the new one is a mistake, save its writes and stop all of its nodes. Then start them with empty data directories and "
+                + "actordist.node.join-only = on."
             : null;
         if (conflict is not null && _board.Conflict is null)
             _log.Error("{Conflict}", conflict);

@@ -63,7 +63,11 @@ public sealed class Founding(bool isFounder, int replicas)
         if (self.Configuration.Epoch > 0)
             return FoundingStep.Nothing;
         if (JoinsOnly)
-            return Wait("no node has reported a replica set yet. To create a new cluster, turn off actordist.node.join-only");
+        {
+            return Wait("this node has not found its cluster. Start the other nodes, or fix the network. Turn off actordist.node.join-only "
+                + "only if no cluster exists");
+        }
+
         var heard = others.Select(id => _heard.GetValueOrDefault(id)).OfType<Standing>().ToList();
         // Who has begun to found goes on with it, also after a restart that made it the youngest member.
         var begun = IsOldest is null ? null : heard.Select(standing => standing.Cluster).Prepend(self.Cluster).FirstOrDefault(name => name is not null);

@@ -15,7 +15,7 @@ public sealed class Rejoining
     /// <summary>How long the replicas that have not been heard are waited for: one of them may be in a membership.</summary>
     public const long Settle = 3_000;
 
-    /// <summary>A cluster asks for a missing replica at least once a minute, so this spans two requests.</summary>
+    /// <summary>A node asks for a missing peer at least once a minute, so this spans two requests.</summary>
     private const long ConflictExpiry = 150_000;
 
     private readonly Dictionary<ReplicaId, (Whereabouts Said, long At)> _heard = [];
@@ -53,18 +53,23 @@ public sealed class Rejoining
             : new RejoiningStep(new Whereabouts(self, IsMember: false, HasMajority: false, Follows: null));
     }
 
-    /// <summary>Finds a node of another cluster that has a majority and lists this node's name as a replica. Both clusters accept writes.</summary>
-    internal Standing? FindConflict(Standing self, long now) => self.Configuration.Epoch == 0 ? null : _heard.Values
+    /// <summary>Finds a node of a running cluster that this node should have joined instead of its own. Both clusters accept writes.</summary>
+    internal Standing? FindConflict(Standing self, long now) => _heard.Values
         .Where(heard => now - heard.At <= ConflictExpiry && heard.Said is { IsMember: true, HasMajority: true })
         .Select(heard => heard.Said.Standing)
-        .FirstOrDefault(other => !string.Equals(other.Cluster, self.Cluster, StringComparison.Ordinal) && HasReplicaNamed(other, self.Self.Name));
+        .FirstOrDefault(other => !string.Equals(other.Cluster, self.Cluster, StringComparison.Ordinal)
+            && HasOutgrown(other.Configuration, self.Configuration) && EmptyDiskBelongsTo(self, other));
 
-    private static bool HasReplicaNamed(Standing node, string name) =>
-        node.Configuration.Members.Any(member => string.Equals(member.Name, name, StringComparison.Ordinal));
+    /// <summary>At most one side reports a conflict, and a cluster that was restored at full size stays in service if the old one returns.</summary>
+    private static bool HasOutgrown(Configuration other, Configuration own) =>
+        own.Epoch == 1 && other.Epoch > 1 && (own.Members.Length == 1 || own.Members.Length < other.Members.Length);
+
+    private bool EmptyDiskBelongsTo(Standing self, Standing other) => _seeds.Contains(other.Self.Id)
+        || other.Configuration.Members.Any(member => string.Equals(member.Name, self.Self.Name, StringComparison.Ordinal));
 
     /// <summary>Whether this node belongs to the other's cluster. An empty disk does if the other is a seed, or has a replica of this name.</summary>
     private bool BelongsTo(Standing self, Standing other) => self.Configuration.Epoch == 0
-        ? _seeds.Contains(other.Self.Id) || HasReplicaNamed(other, self.Self.Name)
+        ? EmptyDiskBelongsTo(self, other)
         : string.Equals(self.Cluster, other.Cluster, StringComparison.Ordinal) && other.Configuration.Epoch >= self.Configuration.Epoch;
 
     private static bool IsMajority(Configuration configuration, IEnumerable<ReplicaId> replicas) => configuration.IsMajority(
