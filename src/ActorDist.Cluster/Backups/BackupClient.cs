@@ -37,10 +37,9 @@ internal sealed class BackupClient(
                     file.Add(entry);
             }
 
-            footer.Missing.Add(stores.Objects?.Missing ?? []);
             await others.ReadAsync(file.Add);
         });
-        footer.Missing.Add([.. others.Missing, .. stores.Objects?.Missing ?? []]);
+        footer.Missing.Add(others.Missing);
         footer.ResendSafe = isWatched && footer.Snapshot;
         (footer.Ended, footer.Floor) = (time.GetUtcNow().ToUnixTimeMilliseconds(), await floor.ReadAsync());
         return file.End(footer);

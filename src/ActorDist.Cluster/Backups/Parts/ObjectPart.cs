@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Quorum;
 using ActorDist.Cluster.Quorum.Actors;
@@ -10,7 +9,6 @@ using ActorDist.Core.Consensus;
 using ActorDist.Core.Quorum;
 using Akka.Actor;
 using Google.Protobuf;
-using static ActorDist.Cluster.Quorum.Reports.QuorumReportProtocol;
 
 namespace ActorDist.Cluster.Backups.Parts;
 
@@ -22,62 +20,34 @@ internal sealed class ObjectPart(
     /// <summary>Objects that this node may hold for those who are to have them, before it takes more.</summary>
     private const long MostWaiting = 5_000;
 
-    private const int Attempts = 5;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan StallTimeout = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan PageTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>A timestamp this far past the end of its backup is taken for ordinary skew between nodes.</summary>
     private static readonly TimeSpan OrdinarySkew = TimeSpan.FromSeconds(5);
 
     private readonly QuorumClient _client = new(actors);
     private readonly NodeSurvey _survey = new(system, QuorumReporter.Name);
+    private readonly ReachableNodes _nodes = new(Akka.Cluster.Cluster.Get(system), directory);
 
     /// <summary>Replicas that cannot be asked now.</summary>
-    public IReadOnlyList<string> Missing
-    {
-        get
-        {
-            var nodes = ReplicaNodes.ByDisk(directory.Nodes);
-            return [.. Ring.Members.Where(member => !nodes.ContainsKey(member.Id) || (member.Id != actors.Self.Id && !actors.IsReachable(member.Id))).Select(member => member.Name)];
-        }
-    }
-
-    private ReplicaRing Ring => actors.Ring;
+    public IReadOnlyList<string> Missing =>
+        [.. registers.Replica!.Configuration.Members.ExceptBy(_nodes.ByDisk().Keys, member => member.Id).Select(member => member.Name)];
 
     /// <inheritdoc/>
     public int RestoresAtOnce => 256;
 
-    /// <summary>Reads all objects in key order.</summary>
-    public IAsyncEnumerable<Schema.Entry> ReadAsync(CancellationToken cancellation) => ScanAsync(only: "", cancellation);
+    /// <summary>Reads all objects in key order, and reports each replica that it skips.</summary>
+    public IAsyncEnumerable<Schema.Entry> ReadAsync(CancellationToken cancellation, Action<string>? onSkipped = null) =>
+        ScanAsync(only: "", onSkipped, cancellation);
 
     /// <summary>Reads one object. Returns null if it does not exist.</summary>
-    public async Task<Schema.Entry?> FindAsync(QuorumKey key, CancellationToken cancellation) => await ScanAsync(key.Text, cancellation)
-        .FirstOrDefaultAsync(entry => string.Equals(entry.Object.Key, key.Text, StringComparison.Ordinal), cancellation);
+    public async Task<Schema.Entry?> FindAsync(QuorumKey key, Action<string> onSkipped, CancellationToken cancellation) =>
+        await ScanAsync(key.Text, onSkipped, cancellation)
+            .FirstOrDefaultAsync(entry => string.Equals(entry.Object.Key, key.Text, StringComparison.Ordinal), cancellation);
 
-    private async IAsyncEnumerable<Schema.Entry> ScanAsync(string only, [EnumeratorCancellation] CancellationToken cancellation)
-    {
-        var missing = Missing;
-        var sources = ReplicaNodes.ByDisk(directory.Nodes)
-            .Where(node => Ring.IndexOf(node.Key) >= 0 && !missing.Contains(node.Value.Name, StringComparer.Ordinal))
-            .Select(node => new Source(node.Value, HintFor: null, only)).ToList();
-        await Task.WhenAll(sources.Select(FillAsync));
-        var hints = sources.SelectMany(source => source.Targets.Select(target => new Source(source.Node, target, only))).ToList();
-        sources.AddRange(hints);
-        while (true)
-        {
-            cancellation.ThrowIfCancellationRequested();
-            await Task.WhenAll(sources.Where(source => source is { IsLast: false, Page.Count: 0 }).Select(FillAsync));
-            var heads = sources.Where(source => source.Page.Count > 0).ToList();
-            if (heads.Count == 0)
-                yield break;
-            var key = heads.Min(source => source.Page.Peek().Key);
-            VersionedObject? merged = null;
-            foreach (var source in heads.Where(source => source.Page.Peek().Key.Equals(key)))
-                merged = VersionedObject.Merge(merged, source.Page.Dequeue().Object);
-            yield return EntryOf(key, merged!);
-        }
-    }
+    private IAsyncEnumerable<Schema.Entry> ScanAsync(string only, Action<string>? onSkipped, CancellationToken cancellation) =>
+        new ObjectScan(_survey, registers, _nodes, only, onSkipped).ReadAsync(cancellation).Select(held => EntryOf(held.Key, held.Object));
 
     /// <summary>The entry for an object.</summary>
     public static Schema.Entry EntryOf(QuorumKey key, VersionedObject value) =>
@@ -186,53 +156,4 @@ internal sealed class ObjectPart(
 
     private static (QuorumKey Key, VersionedObject Value) Decode(Schema.Entry entry) =>
         (new QuorumKey(entry.Object.Key), VersionedObjectEncoding.Decode(entry.Object.Value.Span));
-
-    private async Task FillAsync(Source source)
-    {
-        for (var attempt = 1; attempt <= Attempts; attempt++)
-        {
-            if (await ReadPageAsync(source) is not { } objects)
-                continue;
-            foreach (var held in objects.Page)
-                source.Page.Enqueue(held);
-            source.IsLast = objects.IsLast;
-            source.Targets = objects.Targets;
-            if (objects.Page.Count > 0)
-                source.After = objects.Page[^1].Key.Text;
-            return;
-        }
-
-        throw new BackupException($"{source.Node.Name} stopped answering. Start the backup again: it skips nodes that are down.");
-    }
-
-    /// <summary>The source's next page, with its large object. Null if a reply was lost.</summary>
-    private async Task<Objects?> ReadPageAsync(Source source)
-    {
-        var objects = await _survey.AskAsync<Objects>(
-            source.Node, new ListObjects(source.HintFor, source.After, AcceptsLarge: true, source.Only), PageTimeout);
-        if (objects?.Large is not { } large)
-            return objects;
-        var encoded = new byte[large.Length];
-        for (var offset = 0; offset < encoded.Length;)
-        {
-            if (await _survey.AskAsync<Slice>(source.Node, new ReadSlice(large.Id, offset), PageTimeout) is not { Bytes.IsEmpty: false } slice)
-                return null;
-            slice.Bytes.CopyTo(encoded.AsMemory(offset));
-            offset += slice.Bytes.Length;
-        }
-
-        return objects with { Page = [.. objects.Page, new(large.Key, VersionedObjectEncoding.DecodeInPlace(encoded))] };
-    }
-
-    /// <summary>What a node keeps for itself or for another replica, page by page.</summary>
-    private sealed record Source(NodeDescription Node, ReplicaId? HintFor, string Only)
-    {
-        public Queue<QuorumProtocol.KeyedObject> Page { get; } = [];
-
-        public string After { get; set; } = "";
-
-        public bool IsLast { get; set; }
-
-        public IReadOnlyList<ReplicaId> Targets { get; set; } = [];
-    }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Crdts;
 using ActorDist.Core.Quorum;
@@ -20,6 +21,7 @@ internal sealed class StoreSnapshot
     private readonly Lock _lock = new();
     private readonly Dictionary<QuorumKey, Task<Schema.Entry?>> _early = [];
     private readonly Lazy<Task<ILookup<string, Lazy<Task<Schema.Entry?>>>>> _crdts;
+    private readonly ConcurrentDictionary<string, bool> _missing = new(StringComparer.Ordinal);
     private readonly BackupStores _stores;
     private readonly CancellationToken _cancellation;
     private QuorumKey? _scanned;
@@ -29,8 +31,8 @@ internal sealed class StoreSnapshot
     public StoreSnapshot(BackupStores stores, CancellationToken cancellation) =>
         (_stores, _cancellation, _crdts) = (stores, cancellation, new(ListCrdtsAsync));
 
-    /// <summary>The nodes whose CRDTs could not be fetched.</summary>
-    public IReadOnlyList<string> Missing { get; private set; } = [];
+    /// <summary>The nodes whose objects or CRDTs were not all read.</summary>
+    public IEnumerable<string> Missing => _missing.Keys.Order(StringComparer.Ordinal);
 
     /// <summary>Call it once new idempotency records can no longer enter the backup.</summary>
     public void OnRegistersCut() => _cut.TrySetResult();
@@ -49,7 +51,7 @@ internal sealed class StoreSnapshot
     public async Task ReadAsync(Action<Schema.Entry> write)
     {
         var crdts = await _crdts.Value;
-        await foreach (var scanned in _stores.Objects?.ReadAsync(_cancellation) ?? AsyncEnumerable.Empty<Schema.Entry>())
+        await foreach (var scanned in _stores.Objects?.ReadAsync(_cancellation, AddMissing) ?? AsyncEnumerable.Empty<Schema.Entry>())
         {
             Task<Schema.Entry?>? early;
             lock (_lock)
@@ -81,6 +83,8 @@ internal sealed class StoreSnapshot
 
     private static long SizeOf(Schema.Entry? entry) => OverheadBytes + (entry?.CalculateSize() ?? 0);
 
+    private void AddMissing(string node) => _missing[node] = true;
+
     private Task SaveObjectAsync(QuorumKey key)
     {
         lock (_lock)
@@ -97,7 +101,7 @@ internal sealed class StoreSnapshot
 
     private async Task<Schema.Entry?> ReadEarlyAsync(QuorumKey key)
     {
-        var entry = await _stores.Objects!.FindAsync(key, _cancellation);
+        var entry = await _stores.Objects!.FindAsync(key, AddMissing, _cancellation);
         Interlocked.Add(ref _earlyBytes, SizeOf(entry));
         return entry;
     }
@@ -105,7 +109,11 @@ internal sealed class StoreSnapshot
     /// <summary>A write at level local may be on one node only, so this node catches up after the cut.</summary>
     private async Task<ILookup<string, Lazy<Task<Schema.Entry?>>>> ListCrdtsAsync()
     {
-        Missing = await _stores.CatchUpAsync(_cancellation);
+        // The catch-up does not ask unreachable replicas.
+        List<string> skipped = [.. _stores.Objects?.Missing ?? []];
+        skipped.AddRange(await _stores.CatchUpAsync(_cancellation));
+        skipped.AddRange(_stores.Objects?.Missing ?? []);
+        skipped.ForEach(AddMissing);
         return (await _stores.ListCrdtsAsync(_cancellation))
             .ToLookup(crdt => crdt.Name, crdt => new Lazy<Task<Schema.Entry?>>(crdt.ReadAsync), StringComparer.Ordinal);
     }
