@@ -15,6 +15,8 @@ internal sealed class LibraryRegisterClients(WorkloadPlace place) : RegisterClie
 
     public override IReadOnlyList<string> Kinds { get; } = ["get", "put", "delete"];
 
+    protected override bool HasConditionalDelete => false;
+
     public override async Task RunAsync(CancellationToken stop)
     {
         // Each client tries another node first.

@@ -36,6 +36,8 @@ internal class RegisterClients(WorkloadPlace place, int? clients = null) : ISoak
 
     protected WorkloadPlace Place => place;
 
+    protected virtual bool HasConditionalDelete => true;
+
     /// <summary>Sends a command once, without an idempotency key.</summary>
     protected virtual Task<(OperationOutcome Outcome, RegisterReply Reply)> SendAsync(ClientChance random, string name, RegisterCommand command) =>
         AnyNode(random).DoAsync(name, command, CancellationToken.None);
@@ -47,6 +49,8 @@ internal class RegisterClients(WorkloadPlace place, int? clients = null) : ISoak
         var register = random.Next(Math.Max(Registers, History.Clients / 3));
         var (name, seen) = ($"{place.Prefix}-{register}", _seen[client]);
         var command = RegisterWorkload.Next(random, seen.GetValueOrDefault(register), $"{client}.{_written[client]++}");
+        if (command.Function == RegisterFunction.Delete && HasConditionalDelete && seen.GetValueOrDefault(register).Version > 0 && random.Next(2) == 0)
+            command = RegisterCommand.Delete(seen[register].Version);
         var (function, value) = Codec.WriteInput(command);
         if (!Kinds.Contains(function, StringComparer.Ordinal))
             return;

@@ -13,7 +13,8 @@ internal static class SoakWorkloads
         new SortedDictionary<string, Func<WorkloadPlace, ISoakWorkload>>(StringComparer.Ordinal)
         {
             ["registers"] = place => new RegisterClients(place, place.RegisterClients),
-            ["register-queries"] = place => new ScriptedClients(place, clients: 1, RegisterScript.RunAsync),
+            ["register-queries"] = place => new ScriptedClients(
+                place, clients: 3, RegisterScript.RunAsync, IdempotencyScript.RunAsync, script => new TransactionScript(script).RunAsync()),
             ["keyed-registers"] = place => new KeyedRegisterClients(place),
             ["client"] = place => new LibraryRegisterClients(place),
             ["quorum-objects"] = place => new QuorumObjectClients(place),
@@ -36,7 +37,7 @@ internal static class SoakWorkloads
             ["akka-crdts"] = place => new CrdtClients(place, CrdtDefinitions.Akka),
             ["state-crdts"] = place => new CrdtClients(place, CrdtDefinitions.StateBased),
             ["op-crdts"] = place => new CrdtClients(place, CrdtDefinitions.OperationBased),
-            ["single-writer"] = place => new ScriptedClients(place, clients: 1, SingleWriterScripts.All),
+            ["single-writer"] = place => new ScriptedClients(place, clients: 2, SingleWriterScripts.All),
             ["txn-lists"] = place => new ListTransactions(place),
             ["txn-registers"] = place => new RegisterTransactions(place),
             ["bank"] = place => new BankClients(place),

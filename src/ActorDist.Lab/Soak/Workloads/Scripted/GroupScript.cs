@@ -3,8 +3,8 @@ using ActorDist.Client;
 namespace ActorDist.Lab.Soak.Workloads.Scripted;
 
 /// <summary>
-/// One tenant's groups are renamed, deleted, created again, paused and given cooldowns. A scaling request must change exactly the group
-/// that has its name now, and an old request ID must change nothing.
+/// One tenant's groups are renamed, deleted, created again, paused and given cooldowns and limits. A scaling request must change exactly
+/// the group that has its name now, and an old request ID must change nothing.
 /// </summary>
 internal sealed class GroupScript(Script script)
 {
@@ -70,13 +70,13 @@ internal sealed class GroupScript(Script script)
 
     private async Task ScaleAsync(Group group)
     {
-        var (change, sent) = (group.Size > 0 ? -1 : 1, script.Now);
+        var (change, sent) = (group.Size > group.Min ? -1 : 1, script.Now);
         Apply(group, change, sent, await script.PostAsync($"{_path}/{group.Id}/scale", new { change }));
     }
 
     private async Task ExecutePolicyAsync(Group group)
     {
-        var (change, policies) = (group.Size > 0 ? -1 : 1, $"{_path}/{group.Id}/policies");
+        var (change, policies) = (group.Size > group.Min ? -1 : 1, $"{_path}/{group.Id}/policies");
         var created = await script.PostAsync(policies, new[] { new { Name = $"p{script.Step}", change, Cooldown = 0, Type = "webhook" } });
         script.Expect($"the status of creating a policy of {group.Name}", 201, created.Status);
         var sent = script.Now;
@@ -97,7 +97,7 @@ internal sealed class GroupScript(Script script)
         }
 
         script.Require(!group.IsPaused && !mustCool, $"{group.Name} accepted a request {(group.IsPaused ? "while paused" : "in its cooldown")}");
-        if (Math.Clamp(group.Size + change, 0, group.Max) is var size && size != group.Size)
+        if (Math.Clamp(group.Size + change, group.Min, group.Max) is var size && size != group.Size)
             (group.Size, group.Scaled) = (size, (sent, script.Now));
     }
 
@@ -111,9 +111,11 @@ internal sealed class GroupScript(Script script)
     private async Task ConfigureAsync(Group group)
     {
         group.Name = script.Any<string>([group.Name, .. Names.Append("old").Where(name => Find(name) is null)]);
-        (group.Cooldown, group.Max, group.Size) = (script.Any(0, 1, 3), MaxSize, Math.Min(group.Size, MaxSize));
+        (group.Cooldown, group.Min) = (script.Any(0, 1, 3), script.Any(0, 0, 1, 2));
+        group.Max = script.Any(group.Min + 1, MaxSize);
+        group.Size = Math.Clamp(group.Size, group.Min, group.Max);
         var reply = await script.SendAsync(
-            HttpMethod.Put, $"{_path}/{group.Id}/config", new { group.Name, group.Cooldown, MinEntities = 0, MaxEntities = MaxSize, Metadata = new { } });
+            HttpMethod.Put, $"{_path}/{group.Id}/config", new { group.Name, group.Cooldown, MinEntities = group.Min, MaxEntities = group.Max, Metadata = new { } });
         script.Expect($"the status of configuring {group.Name}", 204, reply.Status);
     }
 
@@ -142,6 +144,8 @@ internal sealed class GroupScript(Script script)
         public string? Id { get; set; }
 
         public int Size { get; set; }
+
+        public int Min { get; set; }
 
         public int Max { get; set; } = int.MaxValue;
 

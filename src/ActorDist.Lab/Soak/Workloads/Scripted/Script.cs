@@ -37,6 +37,9 @@ internal sealed class Script(
 
     public bool ClocksAgree => place.Run.Now < place.Faults.ClocksAgreeUntil;
 
+    /// <summary>The nodes honour an idempotency key for at least this long.</summary>
+    public TimeSpan KeyLifetime => place.RetryFor;
+
     /// <summary>The number of steps that have begun.</summary>
     public int Step { get; private set; }
 
@@ -58,9 +61,13 @@ internal sealed class Script(
         NodeHttp.SendAsync(HttpMethod.Get, new Uri(Any(place.Nodes).Spec.Http, path), body: null, Timeout, CancellationToken.None);
 
     /// <exception cref="ScriptEndedException">The request stayed undecided.</exception>
-    public async Task<Reply> SendAsync(HttpMethod method, string path, object? body = null, bool isKeyed = true)
+    public Task<Reply> SendAsync(HttpMethod method, string path, object? body = null, bool isKeyed = true) =>
+        SendAsync(method, path, body, isKeyed ? $"{name} {++_requests}" : null);
+
+    /// <exception cref="ScriptEndedException">The request stayed undecided.</exception>
+    public async Task<Reply> SendAsync(HttpMethod method, string path, object? body, string? key)
     {
-        var (key, json) = (isKeyed ? $"{name} {++_requests}" : null, JsonSerializer.SerializeToNode(body, NodeHttp.Format));
+        var json = JsonSerializer.SerializeToNode(body, NodeHttp.Format);
         Reply? decided = null;
         await history.DoAsync(client, Function, name, json, async () =>
             (await place.RetryAsync(random, AttemptAsync), decided is null ? null : (JsonNode)$"{decided.Status} {decided.BodyText}"));
@@ -68,7 +75,7 @@ internal sealed class Script(
 
         async Task<OperationOutcome> AttemptAsync()
         {
-            if (decided is not null && !isKeyed)
+            if (decided is not null && key is null)
                 return OperationOutcome.Ok;
             var reply = await NodeHttp.SendAsync(
                 method, new Uri(random.NextDoor(place.Nodes).Spec.Http, path), json is null ? null : NodeHttp.Json(json), Timeout, CancellationToken.None,

@@ -16,7 +16,7 @@ internal static class SingleWriterScripts
     public static Func<Script, Task>[] All =>
     [
         script => TextAsync(script, "text"), script => ObjectAsync(script, "lww"), RightsAsync,
-        script => TextAsync(script, "op-text"), script => ObjectAsync(script, "plain"), PreconditionsAsync,
+        script => TextAsync(script, "op-text"), script => ObjectAsync(script, "plain"), PreconditionsAsync, PrimariesAsync,
     ];
 
     private static async Task TextAsync(Script script, string type)
@@ -79,6 +79,24 @@ internal static class SingleWriterScripts
             var read = await script.OnceAsync(script.Any(script.Replicas), HttpMethod.Get, path);
             script.Expect($"the object in {bucket}", $"{value}", read.Status == 404 ? "" : read.BodyText);
             context = read.Headers.GetValueOrDefault(Script.ContextHeader);
+        }
+    }
+
+    /// <summary>With n = 2, even three replicas have a fallback. It must count towards neither pw nor pr.</summary>
+    private static async Task PrimariesAsync(Script script)
+    {
+        while (await script.NextAsync(Steps * 3))
+        {
+            var path = $"v1/quorum/siblings/{script.Name}.{script.Step}?n=2&timeout=1s";
+            var write = await script.OnceAsync(script.Any(script.Replicas), HttpMethod.Put, $"{path}&pw=2", script.Step);
+            script.Require(write.IsDone, $"a write with pw=2 was rejected: {write.Error}");
+            // A fallback appears as "n3=stored for n1".
+            var answers = write.Headers.GetValueOrDefault("Quorum-Replicas") ?? "";
+            script.Require(
+                answers.Split(',').Count(answer => answer.EndsWith("=stored", StringComparison.Ordinal)) >= 2,
+                $"a write with pw=2 was acknowledged after these answers: {answers}");
+            var read = await script.OnceAsync(script.Any(script.Replicas), HttpMethod.Get, $"{path}&r=1&pr=1");
+            script.Require(read.Status is 200 or 300, $"a read with pr=1 missed a write to both primaries: {read.Error}");
         }
     }
 

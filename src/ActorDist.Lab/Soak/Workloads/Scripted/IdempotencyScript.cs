@@ -1,0 +1,33 @@
+namespace ActorDist.Lab.Soak.Workloads.Scripted;
+
+/// <summary>Old idempotency keys of one register come back. The same request gets its first answer, and another request gets 422.</summary>
+internal static class IdempotencyScript
+{
+    /// <summary>After so many keyed writes, a register has moved its oldest records to receipts.</summary>
+    private const int Writes = 16;
+
+    public static async Task RunAsync(Script script)
+    {
+        var path = $"v1/registers/{script.Name}/increment";
+        List<(string Key, TimeSpan Sent, string Answer)> past = [];
+        while (await script.NextAsync(Writes, TimeSpan.Zero))
+        {
+            var (key, sent) = ($"write {script.Step}", script.Now);
+            var reply = await script.SendAsync(HttpMethod.Post, path, new { Delta = 1 }, key);
+            script.Expect("the sum of the increments", script.Step, (int?)reply.Json["value"]);
+            past.Add((key, sent, reply.BodyText));
+        }
+
+        while (await script.NextAsync(Writes + 8))
+        {
+            var ((key, sent, answer), isSame) = (past[script.Random.Next(past.Count)], script.Any(true, false));
+            var reply = await script.SendAsync(HttpMethod.Post, path, new { Delta = isSame ? 1 : 2 }, key);
+            if (script.Now - sent > script.KeyLifetime)
+                return;
+            if (isSame)
+                script.Expect($"the answer to a resend of '{key}'", answer, reply.BodyText);
+            else
+                script.Expect($"the status of another request with the key '{key}'", 422, reply.Status);
+        }
+    }
+}
