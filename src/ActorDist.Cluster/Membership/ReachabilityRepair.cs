@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Akka.Actor;
 using Akka.Cluster;
 
@@ -9,6 +10,7 @@ namespace ActorDist.Cluster.Membership;
 /// other subscribers would treat the member as unreachable forever.
 /// </summary>
 /// <remarks>This has no mailbox. It runs inside Akka's event publisher, so its event cannot overtake a later change of reachability.</remarks>
+[SuppressMessage("Design", "MA0097", Justification = "The ordering is inherited from Akka's actor references.")]
 internal sealed class ReachabilityRepair(Akka.Cluster.Cluster cluster) : MinimalActorRef
 {
     private readonly HashSet<Member> _unreachable = [];

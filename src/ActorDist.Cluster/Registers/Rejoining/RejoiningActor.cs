@@ -240,8 +240,8 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     {
         var conflict = _rejoining.FindConflict(self, now) is { } other
             ? $"Two clusters are running: this node is in a new one ({self.Configuration}), and {other.Self.Name} is in another ({other.Configuration}). "
-                + "If the new one is a mistake, save its writes and stop all of its nodes. Then start them with empty data directories and "
-                + "actordist.node.join-only = on."
+                + "If the new one is a mistake, do not add replicas to it. Save its writes and stop all of its nodes. Then start them with empty "
+                + "data directories and actordist.node.join-only = on."
             : null;
         if (conflict is not null && _board.Conflict is null)
             _log.Error("{Conflict}", conflict);

@@ -44,7 +44,7 @@ public static class HealthRoutes
     internal static async Task<IReadOnlyList<HealthFinding>> FindingsAsync(IServiceProvider services) =>
     [
         await ReasonsAsync(services) is [var reason, ..]
-            ? new HealthFinding("ready", HealthStatus.Critical, reason, "Fix the other findings first, then read this node's log.")
+            ? new HealthFinding("ready", HealthStatus.Critical, reason, Remedy(services))
             : new HealthFinding("ready", HealthStatus.Ok, "Requests are served."),
         .. services.GetRequiredService<NodeHealth>().Check(),
         .. await services.GetRequiredService<Capabilities.RestoredGroups>().FindingsAsync(),
@@ -57,6 +57,10 @@ public static class HealthRoutes
         return new HealthProbe(
             await read is null, await reasons is [var reason, ..] ? reason : null, services.GetService<ConsensusClient>() is { AwaitsRestore: true });
     }
+
+    private static string Remedy(IServiceProvider services) => JoinBoard.Get(services.GetRequiredService<ActorSystem>()).Conflict is null
+        ? "Fix the other findings first, then read this node's log."
+        : "Fix this before any other finding.";
 
     private static async Task ReadyAsync(HttpContext http)
     {
