@@ -1,12 +1,15 @@
 using ActorDist.Cluster.Backups;
 using ActorDist.Lab.Runs;
+using ActorDist.SimulationHost.Checks;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.SimulationHost;
 
 /// <summary>Takes backups, keeps the latest one away from the cluster, and restores it.</summary>
-internal sealed class BackupOperator(RunRecorder run)
+internal sealed class BackupOperator(RunRecorder run, DiskAudit disks)
 {
+    private const int DivergedObjects = 4;
+
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(120);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(2);
 
@@ -18,14 +21,21 @@ internal sealed class BackupOperator(RunRecorder run)
     /// <summary>Whether every replica took part in it.</summary>
     public bool IsComplete { get; private set; }
 
+    /// <summary>Writes that only one replica had just before it.</summary>
+    public IReadOnlyList<DiskAudit.Write> SingleCopies { get; private set; } = [];
+
     /// <summary>Returns the effect, or null if no attempt succeeded.</summary>
-    public Task<string?> SaveAsync(SimulatedNode node) => RetryAsync(async () =>
+    public async Task<string?> SaveAsync(SimulatedNode node)
     {
-        var (began, file) = (run.Now, new MemoryStream());
-        var report = await node.CallAsync((IBackups backups) => backups.SaveAsync(file, progress: null, CancellationToken.None));
-        (Began, _file, IsComplete) = (began, file.ToArray(), report.Missing.Count == 0);
-        return $"saved {report.Registers} registers, {report.Objects} objects and {report.Replicated} CRDTs";
-    });
+        var singleCopies = await Task.WhenAll(Enumerable.Range(0, DivergedObjects).Select(_ => disks.DivergeAsync(node)));
+        return await RetryAsync(async () =>
+        {
+            var (began, file) = (run.Now, new MemoryStream());
+            var report = await node.CallAsync((IBackups backups) => backups.SaveAsync(file, progress: null, CancellationToken.None));
+            (Began, _file, IsComplete, SingleCopies) = (began, file.ToArray(), report.Missing.Count == 0, [.. singleCopies.OfType<DiskAudit.Write>()]);
+            return $"saved {report.Registers} registers, {report.Objects} objects and {report.Replicated} CRDTs";
+        });
+    }
 
     /// <inheritdoc cref="SaveAsync"/>
     public Task<string?> RestoreAsync(SimulatedNode node, RestoreOptions options) => RetryAsync(async () =>

@@ -57,7 +57,6 @@ internal sealed class Scenario
         _home.Save(cluster with { Nodes = [.. nodes], Cloud = new CloudSpec(CloudSpec.DefaultPort + portOffset, CloudSpec.UsualBuildTime) });
         _nodes = [.. _home.Spec.Nodes.Select(node => new SimulatedNode(node, _home.Spec, plan, _monitor, log))];
         _operator = new Operator(_nodes, log);
-        _backups = new BackupOperator(_run);
         _place = new WorkloadPlace(_home.Nodes, _home.Cloud, _run, "", plan.Seed)
         {
             Pace = usual => _faults!.Pause(usual),
@@ -66,8 +65,9 @@ internal sealed class Scenario
             HotKeys = plan.HotKeys,
             RetryFor = plan.ShortRetention ? LeakCheck.RetryFor : WorkloadPlace.Convergence,
         };
-        _faults = new FaultInjector(plan, _nodes, _operator, _backups, _place);
         _disks = new DiskAudit(_place, _nodes);
+        _backups = new BackupOperator(_run, _disks);
+        _faults = new FaultInjector(plan, _nodes, _operator, _backups, _place);
         _workloads = [.. SoakWorkloads.Create(plan.Workloads, _place), (DiskAudit.Name, _disks)];
         _runner = new WorkloadRun(_faults, _workloads, _run, Console.WriteLine);
     }

@@ -17,6 +17,7 @@ internal sealed class DisasterCheck(
     {
         var began = backups.Began!.Value;
         disks.Writes.RemoveAll(write => write.Time >= began || (write.Store != DiskAudit.Store.Registers && !backups.IsComplete));
+        disks.Writes.AddRange(backups.IsComplete ? backups.SingleCopies : []);
         var problem = await RunAsync(survivor: null, async () =>
         {
             foreach (var node in nodes.Where(node => !node.IsSpare))

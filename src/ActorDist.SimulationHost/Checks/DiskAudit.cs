@@ -1,4 +1,5 @@
 using System.Text;
+using ActorDist.Client;
 using ActorDist.Lab.Soak.Workloads;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
@@ -58,7 +59,7 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
     /// <summary>Returns whether the write was acknowledged.</summary>
     public async Task<bool> WriteAsync(SimulatedNode via, Store store, bool toAll = false, int client = 0)
     {
-        var (marker, call, starts) = ($"marker-{++_markers:D5}", place.Run.Now, _replicas.ConvertAll(node => (node.Starts, node.Machine.IsRunning)));
+        var (marker, call, starts) = (NextMarker(), place.Run.Now, _replicas.ConvertAll(node => (node.Starts, node.Machine.IsRunning)));
         var level = toAll ? "all" : store == Store.Quorum ? "quorum" : "majority";
         // A later write to the map repairs it. A set is stored in many parts, so most of its markers are left alone.
         var (method, path, body) = store switch
@@ -72,7 +73,12 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
         var outcome = await History.DoAsync(client, "write", marker, input: marker, async () =>
             ((await NodeHttp.SendAsync(method, new Uri(via.Spec.Http, path), body, Timeout, CancellationToken.None)).Known(), null));
         if (outcome != OperationOutcome.Ok)
+        {
+            if (await RejectsAsFullAsync(via) && await via.Client.IsReadyAsync(CancellationToken.None) && await RejectsAsFullAsync(via))
+                Findings.Add(marker, place.Run.Now, $"{via.Name} reports that it is ready, but it rejects writes because its disk is full");
             return false;
+        }
+
         var write = new Write(store, marker, place.Run.Now);
         Writes.Add(write);
         if (place.Faults.IsStable(call, write.Time))
@@ -84,6 +90,15 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
         }
 
         return true;
+    }
+
+    /// <summary>Writes an object to all of its replicas, and then a sibling to only one. Returns the second write if it was acknowledged.</summary>
+    public async Task<Write?> DivergeAsync(SimulatedNode via)
+    {
+        var (marker, call) = (NextMarker(), place.Run.Now);
+        var path = $"v1/quorum/siblings/{marker}?sloppy=false&w=all";
+        var isDone = (await PutAsync(via, path, "older")).IsDone && (await PutAsync(via, $"{path}&n=1", marker)).IsDone;
+        return isDone && place.Faults.IsStable(call, place.Run.Now) ? new Write(Store.Quorum, marker, place.Run.Now) : null;
     }
 
     /// <summary>Waits until each write is on all of its replicas. Returns one that is not, or null.</summary>
@@ -98,6 +113,13 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
 
     public string Describe(Write write) => $"the write of {write.Key} to {write.Store}, acknowledged at {write.Time / 1e9:0.000} s, is not on "
         + Names.Of(_replicas.Where(node => Holds(node, write) is not true).Select(node => node.Name));
+
+    private static Task<Reply> PutAsync(SimulatedNode via, string path, string value) =>
+        NodeHttp.SendAsync(HttpMethod.Put, new Uri(via.Spec.Http, path), new StringContent(value), Timeout, CancellationToken.None);
+
+    private static async Task<bool> RejectsAsFullAsync(SimulatedNode node) => node.Machine.Disk.Fillers > 0
+        && await PutAsync(node, "v1/registers/free-space", "x") is { IsDone: false } reply
+        && reply.Error.Contains($"{node.DataFolder}/storage is full", StringComparison.Ordinal);
 
     private static bool? Holds(SimulatedNode node, Write write)
     {
@@ -118,6 +140,8 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
             return isFound;
         }
     }
+
+    private string NextMarker() => $"marker-{++_markers:D5}";
 
     private int CopiesOf(Write write) => write.Store == Store.Quorum ? QuorumCopies : _replicas.Count;
 
