@@ -27,6 +27,8 @@ internal sealed class NodeMonitor(RunRecorder run, ClusterPlan plan)
         ("association. Associate timed out", ""),
         // SIGTERM during the start cancels it.
         ("Hosting failed to start | System.Threading.Tasks.TaskCanceledException", "stop"),
+        // A node that is downed while it leaves waits for its shutdown phase to time out. Akka tries to restart its replicator meanwhile.
+        ("Cluster node must not be terminated", "stop"),
         // Without TLS, Akka.Remote takes a TCP reset for the peer's shutdown, forgets its sequence numbers, and is then quarantined.
         ("Akka.Remote.ResendUnfulfillableException", "reset"),
         // Cluster.Sharding retries until a majority of the members answers.
