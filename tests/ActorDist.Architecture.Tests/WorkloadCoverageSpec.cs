@@ -11,6 +11,7 @@ namespace ActorDist.Architecture.Tests;
 public sealed class WorkloadCoverageSpec
 {
     private const string Group = "/v1.0/{tenant}/groups/{groupId}";
+    private const string Policy = Group + "/policies/{policyId}";
 
     private static readonly Dictionary<string, string[]> Workloads = new(StringComparer.Ordinal)
     {
@@ -24,11 +25,12 @@ public sealed class WorkloadCoverageSpec
         ["long-locks"] = ["POST /v1/recipes/sessions", "POST /v1/recipes/sessions/renew"],
         ["lock"] = ["DELETE /v1/recipes/sessions/{session}"],
         ["requests"] = ["PUT /v1/requests/{requestId}", $"GET {Group}"],
-        ["groups"] = ["POST /v1.0/{tenant}/groups", $"POST {Group}/policies/{{policyId}}/execute", $"GET {Group}/state", $"GET {Group}/explain"],
+        ["groups"] = ["POST /v1.0/{tenant}/groups", $"POST {Policy}/execute", $"GET {Group}/state", $"GET {Group}/explain"],
         ["group-lifecycle"] =
         [
             "GET /v1/requests/{requestId}", "GET /v1.0/{tenant}/groups", $"DELETE {Group}", $"PUT {Group}/config", $"POST {Group}/pause", $"POST {Group}/resume",
-            $"POST {Group}/scale", $"POST {Group}/policies",
+            $"POST {Group}/scale", $"POST {Group}/policies", $"PUT,DELETE {Policy}", $"POST {Policy}/webhooks", $"DELETE {Policy}/webhooks/{{webhookId}}",
+            "POST /v1.0/execute/*", $"PUT {Group}/launch", $"DELETE {Group}/servers/{{serverId}}", $"PUT,DELETE {Group}/servers/{{serverId}}/protection",
         ],
     };
 
@@ -46,10 +48,10 @@ public sealed class WorkloadCoverageSpec
         ["They show the nodes' own records. The workloads check the effects instead."] =
             ["GET /v1/requests", "GET /v1/groups", "GET /v1/transactions/{name}", $"GET {Group}/history"],
         ["A document is a text CRDT, which state-crdts covers. Revisions and cursors belong to one node."] = ["GET,POST /v1/documents/*"],
-        ["Each reads or edits one group's definition by the path that group-lifecycle covers. OtterBehaviourSpec checks their rules."] =
+        ["They change neither a group's size nor its choice of servers. OtterBehaviourSpec checks their rules."] =
         [
-            $"GET {Group}/config", $"GET,PUT {Group}/launch", $"POST {Group}/converge", $"GET,PUT,POST,DELETE {Group}/policies*", $"GET,PUT,DELETE {Group}/servers*",
-            "POST /v1.0/execute/*",
+            $"GET {Group}/config", $"GET {Group}/launch", $"POST {Group}/converge", $"GET {Group}/policies*", $"GET {Group}/servers*",
+            $"PUT {Policy}/webhooks/{{webhookId}}",
         ],
     };
 

@@ -44,7 +44,7 @@ internal static class SoakWorkloads
             ["duty"] = place => new DutyClients(place),
             ["requests"] = place => new RequestClients(place),
             ["groups"] = place => new GroupClients(place),
-            ["group-lifecycle"] = place => new ScriptedClients(place, clients: 1, script => new GroupScript(script).RunAsync()),
+            ["group-lifecycle"] = place => new ScriptedClients(place, clients: 3, GroupLifecycleAsync),
             ["streams"] = place => new StreamClients(place),
         };
 
@@ -53,4 +53,12 @@ internal static class SoakWorkloads
 
     public static List<(string Name, ISoakWorkload Clients)> Create(IEnumerable<string> names, WorkloadPlace place) =>
         [.. names.Select(name => (name, All[name](place with { Name = name })))];
+
+    /// <summary>Each client keeps to its scripts. If they took turns, all would soon be waiting for servers.</summary>
+    private static async Task GroupLifecycleAsync(Script script)
+    {
+        if (script.Client == 1)
+            await ScheduleScript.RunAsync(script);
+        await (script.Client switch { 0 => new GroupScript(script).RunAsync(), 1 => PolicyScript.RunAsync(script), _ => ServerScript.RunAsync(script) });
+    }
 }

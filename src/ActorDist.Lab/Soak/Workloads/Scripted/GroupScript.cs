@@ -19,7 +19,7 @@ internal sealed class GroupScript(Script script)
 
     private readonly string _path = $"v1.0/{script.Name}/groups";
     private readonly List<Group> _groups = [];
-    private readonly List<(string Id, object Body, bool IsExecuted)> _requests = [];
+    private readonly List<(string Id, Request Body, bool IsExecuted)> _requests = [];
 
     public async Task RunAsync()
     {
@@ -57,7 +57,7 @@ internal sealed class GroupScript(Script script)
     private async Task SubmitAsync(string name)
     {
         var (id, change, sent) = ($"{script.Name}-{script.Step}", script.Any(2, 1, 1, -1), script.Now);
-        var body = new { GroupId = $"{script.Name}/{name}", change };
+        var body = new Request($"{script.Name}/{name}", change);
         var reply = await script.SendAsync(HttpMethod.Put, $"v1/requests/{id}", body, isKeyed: false);
         // A request that the client or a node has resent does not follow a name to another group.
         if (reply.Error.Contains("NoSuchGroup", StringComparison.Ordinal) && script.Now - sent >= EarliestResend)
@@ -66,13 +66,21 @@ internal sealed class GroupScript(Script script)
             _groups.Add(new Group { Name = name });
         _requests.Add((id, body, reply.IsDone));
         Apply(Find(name)!, change, sent, reply);
+        if (Find(name)!.Id is { } groupId && TriesOtherRoute(reply, sent))
+            await script.SendAsync(HttpMethod.Post, $"{_path}/{groupId}/scale", new { change }, key: id);
     }
 
     private async Task ScaleAsync(Group group)
     {
-        var (change, sent) = (group.Size > group.Min ? -1 : 1, script.Now);
-        Apply(group, change, sent, await script.PostAsync($"{_path}/{group.Id}/scale", new { change }));
+        var (key, change, sent) = ($"{script.Name}-{script.Step}", group.Size > group.Min ? -1 : 1, script.Now);
+        var reply = await script.SendAsync(HttpMethod.Post, $"{_path}/{group.Id}/scale", new { change }, key);
+        Apply(group, change, sent, reply);
+        if (TriesOtherRoute(reply, sent))
+            await script.SendAsync(HttpMethod.Put, $"v1/requests/{key}", new { GroupId = $"{script.Name}/{group.Id}", change }, isKeyed: false);
     }
+
+    /// <summary>A request's ID and an equal key of the scale route change the group once between them, while the key is fresh.</summary>
+    private bool TriesOtherRoute(Reply first, TimeSpan sent) => first.IsDone && script.Now - sent < script.KeyLifetime / 8 && script.Random.Next(3) == 0;
 
     private async Task ExecutePolicyAsync(Group group)
     {
@@ -106,6 +114,10 @@ internal sealed class GroupScript(Script script)
         var (id, body, isExecuted) = _requests[script.Random.Next(_requests.Count)];
         script.Expect($"the status of looking up {id}", isExecuted ? 200 : 404, (await script.GetAsync($"v1/requests/{id}")).Status);
         script.Expect($"the success of repeating {id}", isExecuted, (await script.SendAsync(HttpMethod.Put, $"v1/requests/{id}", body, isKeyed: false)).IsDone);
+        if (!isExecuted)
+            return;
+        var other = script.Any(body with { Change = -body.Change }, body with { GroupId = $"{script.Name}/other" });
+        script.Expect($"the status of {id} with another body", 409, (await script.SendAsync(HttpMethod.Put, $"v1/requests/{id}", other, isKeyed: false)).Status);
     }
 
     private async Task ConfigureAsync(Group group)
@@ -127,6 +139,8 @@ internal sealed class GroupScript(Script script)
 
     private async Task DeleteAsync(Group group)
     {
+        if (group.Size > 0)
+            script.Expect($"the status of deleting {group.Name} without force", 403, (await script.SendAsync(HttpMethod.Delete, $"{_path}/{group.Id}")).Status);
         _groups.Remove(group);
         script.Expect($"the status of deleting {group.Name}", 204, (await script.SendAsync(HttpMethod.Delete, $"{_path}/{group.Id}?force=true")).Status);
         if (script.Cloud is not { } cloud)
@@ -136,6 +150,8 @@ internal sealed class GroupScript(Script script)
             : (await script.GetAsync(_path)).BodyText.Contains(group.Id!, StringComparison.Ordinal) ? $"the deleted group {group.Id} is still listed"
             : null);
     }
+
+    private sealed record Request(string GroupId, int Change);
 
     private sealed class Group
     {

@@ -11,7 +11,7 @@ internal static class RecipeScripts
 
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(40);
 
-    public static Func<Script, Task>[] All => [CounterAsync, QueueAsync, BarrierAsync, GroupAsync, WorkQueueAsync, LockAsync, ElectionAsync];
+    public static Func<Script, Task>[] All => [CounterAsync, QueueAsync, BarrierAsync, GroupAsync, WorkQueueAsync, LockAsync, ElectionAsync, PermitsAsync];
 
     private static async Task CounterAsync(Script script)
     {
@@ -127,6 +127,34 @@ internal static class RecipeScripts
             await recipe.ExpectAsync(
                 line.CountBy(each => each, StringComparer.Ordinal).Select(each => $"{each.Key} {each.Value}"), each => $"{each["name"]} {each["depth"]}", "holders", "waiters");
         }
+    }
+
+    /// <summary>The holders are the longest front of the line that fits the limit, so nobody overtakes. A writer takes all permits.</summary>
+    private static async Task PermitsAsync(Script script)
+    {
+        const int Limit = 4;
+        var kind = script.Any("semaphore", "rwlock");
+        var (recipe, line) = (new Recipe(script, kind), new List<(string Name, int Permits)>());
+        for (var session = await recipe.OpenAsync(); await script.NextAsync(Steps);)
+        {
+            if (line.Count >= script.Any(3, Limit))
+            {
+                var leaving = line[script.Any(0, 0, 1, 2)];
+                line.Remove(leaving);
+                await recipe.DoAsync("release", 200, new { session, leaving.Name });
+            }
+            else
+            {
+                var (name, permits) = ($"c{script.Step}", script.Any(1, kind is "rwlock" ? 1 : 2, Limit));
+                line.Add((name, permits));
+                object body = kind is "rwlock" ? new { session, name, Number = permits / Limit } : new { session, name, Number = permits, Limit };
+                await recipe.DoAsync("acquire", Fits(line.Count) ? 200 : 202, body);
+            }
+
+            await recipe.ExpectAsync(line.Where((_, index) => Fits(index + 1)).Select(each => each.Name), each => $"{each["name"]}", "holders");
+        }
+
+        bool Fits(int count) => line.Take(count).Sum(each => each.Permits) <= Limit;
     }
 
     private static async Task ElectionAsync(Script script)

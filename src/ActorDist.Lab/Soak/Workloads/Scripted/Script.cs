@@ -27,6 +27,8 @@ internal sealed class Script(
     /// <summary>A name that no other script uses.</summary>
     public string Name => name;
 
+    public int Client => client;
+
     public Random Random => random;
 
     public IReadOnlyList<NodeProcess> Replicas => [.. place.Nodes.Take(place.Faults.Replicas)];

@@ -1,0 +1,39 @@
+namespace ActorDist.Lab.Soak.Workloads.Scripted;
+
+/// <summary>Two policies are scheduled for one moment, and one is then deleted or postponed. Only the other fires, once and not early.</summary>
+internal static class ScheduleScript
+{
+    private const int Kept = 1;
+    private const int Cancelled = 3;
+
+    private static readonly TimeSpan Margin = TimeSpan.FromMilliseconds(10);
+
+    public static async Task RunAsync(Script script)
+    {
+        var group = await ScriptedGroup.CreateAsync(script, "schedules");
+        var at = DateTime.UtcNow.AddSeconds(script.Any(2, 4, 8));
+        var created = await script.PostAsync($"{group.Path}/policies", new[] { Policy("kept", Kept, at), Policy("cancelled", Cancelled, at) });
+        if (created.Status == 400 && !IsEarly())
+            return;
+        script.Expect("the status of scheduling policies", 201, created.Status);
+        await (script.Any(true, false)
+            ? group.DoAsync(HttpMethod.Delete, "/policies/cancelled", 204)
+            : group.DoAsync(HttpMethod.Put, "/policies/cancelled", 204, Policy("cancelled", Cancelled, at.AddYears(500))));
+        var (size, wasInTime) = (await group.SizeAsync(), IsEarly());
+        script.Require(size == ScriptedGroup.Min || !wasInTime, "a scheduled policy fired early");
+        script.AtTheEnd(async () =>
+        {
+            // After a late edit or under a wrong clock, each policy still fires at most once.
+            int?[] allowed = wasInTime && script.ClocksAgree ? [Kept] : [0, Kept, Cancelled, Kept + Cancelled];
+            var added = await group.SizeAsync() - ScriptedGroup.Min;
+            if (!allowed.Contains(added))
+                return $"the scheduled policies added {added} servers instead of {string.Join(" or ", allowed)}";
+            await group.DeleteAsync();
+            return null;
+        });
+
+        bool IsEarly() => script.ClocksAgree && DateTime.UtcNow < at - Margin;
+    }
+
+    private static object Policy(string name, int change, DateTime at) => new { name, change, Cooldown = 0, Type = "schedule", Args = new { at } };
+}
