@@ -79,7 +79,7 @@ internal static class ConvergenceDecisions
     {
         var left = group.Servers.Items.Count(server => Counts(server) && !chosen.Contains(server.Id));
         var counted = group.Servers.Items.Count(server => Counts(server) && chosen.Contains(server.Id));
-        return chosen.All(id => group.Servers.Find(id) is { } server && (!server.IsProtected || !Counts(server)))
+        return chosen.All(id => group.Servers.Find(id) is { } server && (!server.IsProtected || group.Status == GroupStatus.Deleting || !Counts(server)))
             && (counted == 0 || left >= group.Desired);
     }
 

@@ -316,6 +316,16 @@ public sealed class ScalingGroupStateMachineTests
     }
 
     [Fact]
+    public void AForcedDeletion_AlsoDeletesProtectedServers()
+    {
+        var register = GroupRegister.With(GroupRegister.Configuration(min: 2));
+        register.Report(2);
+        Assert.Equal(GroupOutcome.Done, register.Do(stamp => new GroupCommand.Protect(stamp, ["s1"], IsProtected: true)).Outcome);
+        register.Do(stamp => new GroupCommand.Delete(stamp, Force: true));
+        Assert.Equal(GroupOutcome.Done, register.RecordVictims(1, "s1").Outcome);
+    }
+
+    [Fact]
     public void AConverger_WithALowerToken_IsRefused()
     {
         var register = GroupRegister.With(GroupRegister.Configuration(min: 1));

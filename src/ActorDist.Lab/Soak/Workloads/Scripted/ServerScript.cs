@@ -30,9 +30,6 @@ internal sealed class ServerScript(Script script, ScriptedGroup group, CloudClie
         await group.DoAsync(HttpMethod.Delete, $"/servers/{_servers[0].Id}?replace=false", 403);
         for (var change = 0; change < Changes; change++)
             await (_size <= 2 ? GrowAsync() : script.Any(ShrinkAsync, RemoveAsync)());
-        // A protected server would block the group's deletion.
-        if (_protected is not null)
-            await script.SendAsync(HttpMethod.Delete, $"{group.Path}/servers/{_protected}/protection");
         await group.DeleteAsync();
         script.AtTheEnd(async () =>
             await cloud.ServersAsync(group.Key, CancellationToken.None) is [var server, ..] ? $"the deleted group still has the server {server.Id}" : null);
