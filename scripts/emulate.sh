@@ -29,7 +29,10 @@ windows() {
   require "Wine. Run ./scripts/install-test-tools.sh" command -v wine
   require "a pid namespace. Run as root" "${isolated[@]}" true
   lay_out win-x64
-  export WINEPREFIX=$layout/wine WINEDEBUG=-all DOTNET_ROOT=Z:$layout/dotnet
+  # The prefix has a link to /. Inside the checkout, dotnet format would follow it and fail.
+  WINEPREFIX=${XDG_CACHE_HOME:-$HOME/.cache}/actordist/wine-$(cksum <<<"$layout" | cut -d ' ' -f 1)
+  mkdir -p "$WINEPREFIX"
+  export WINEPREFIX WINEDEBUG=-all DOTNET_ROOT=Z:$layout/dotnet
   unset DOTNET_ROOT_X64 DISPLAY
   if [[ ! -e $WINEPREFIX/ready ]]; then
     echo "Setting up Wine ..." >&2
