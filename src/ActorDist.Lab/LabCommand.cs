@@ -35,6 +35,9 @@ namespace ActorDist.Lab;
 /// <summary>The command line <c>lab</c>.</summary>
 public static class LabCommand
 {
+    /// <summary>Some options are static, so concurrent callers would edit the same help texts.</summary>
+    private static readonly Lock SharedOptions = new();
+
     /// <summary>The command with everything that it can do.</summary>
     public static RootCommand Create()
     {
@@ -68,8 +71,12 @@ public static class LabCommand
         foreach (var command in groups.SelectMany(group => group.Commands).Concat(experiments[false]))
             root.Add(command);
         root.Options.OfType<HelpOption>().Single().Action = new LabHelp(groups);
-        LongChoices.MoveToDescriptions(root);
-        AdaptHints(root, Installation.Current);
+        lock (SharedOptions)
+        {
+            LongChoices.MoveToDescriptions(root);
+            AdaptHints(root, Installation.Current);
+        }
+
         return root;
     }
 
