@@ -37,16 +37,15 @@ internal static class BenchAutoscaleCommand
         DefaultValueFactory = _ => [],
     };
 
-    private static readonly Option<string> Profile = new("--profile")
+    private static readonly Option<string> Profile = new Option<string>("--profile")
     {
         Description = "The settings profile for all nodes.",
         DefaultValueFactory = _ => "demo"
-    };
+    }.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
 
     /// <summary>The command.</summary>
     public static Command Create()
     {
-        Profile.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
         return new Command(
             "bench-autoscale",
             "Benchmark the autoscaler on three new nodes: durable policy executions per second, convergence of many groups, failover of a "

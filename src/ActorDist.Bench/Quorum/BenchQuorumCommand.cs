@@ -37,11 +37,11 @@ internal static class BenchQuorumCommand
     private static readonly Option<bool> Clocks = new("--clocks") { Description = "Measure only comparing and merging vector clocks with five entries." };
     private static readonly Option<bool> Siblings = new("--siblings") { Description = "Measure only sibling resolution." };
 
-    private static readonly Option<string> Profile = new("--profile")
+    private static readonly Option<string> Profile = new Option<string>("--profile")
     {
         Description = "The nodes' settings profile.",
         DefaultValueFactory = _ => "production",
-    };
+    }.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
 
     private static readonly Option<string[]> Set = new("--set")
     {
@@ -59,7 +59,6 @@ internal static class BenchQuorumCommand
     /// <summary>The command.</summary>
     public static Command Create()
     {
-        Profile.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
         return new Command(
             "bench-quorum",
             "Measure the quorum store. Compares three durable nodes with Akka.DistributedData's durable majority reads and writes, "

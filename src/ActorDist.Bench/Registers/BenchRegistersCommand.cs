@@ -30,22 +30,22 @@ internal static class BenchRegistersCommand
     private static readonly Option<int?> Keys = Optional(
         "--keys", "Measure only memory and disk use while loading this many keys.", 1, 100_000_000);
 
-    private static readonly Option<string> System = new("--system")
+    private static readonly Option<string> System = new Option<string>("--system")
     {
         Description = $"{SystemNames.Ours}, {SystemNames.Etcd} or {SystemNames.Both}.",
         DefaultValueFactory = _ => SystemNames.Both,
-    };
+    }.AcceptOnlyFromAmong(SystemNames.Ours, SystemNames.Etcd, SystemNames.Both);
 
     private static readonly Option<bool> Leader = new("--leader")
     {
         Description = "Send all etcd requests to its leader. By default, clients are spread over all members.",
     };
 
-    private static readonly Option<string> Profile = new("--profile")
+    private static readonly Option<string> Profile = new Option<string>("--profile")
     {
         Description = "The nodes' settings profile.",
         DefaultValueFactory = _ => "production",
-    };
+    }.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
 
     private static readonly Option<string[]> Set = new("--set")
     {
@@ -60,7 +60,8 @@ internal static class BenchRegistersCommand
         Description = "Compare with this node executable instead of etcd. bench.sh compare builds one.",
     };
 
-    private static readonly Option<string[]> Only = new("--only") { Description = "Run only the workloads with this name. Repeatable." };
+    private static readonly Option<string[]> Only = new Option<string[]>("--only") { Description = "Run only the workloads with this name. Repeatable." }
+        .AcceptOnlyFromAmong([.. BenchWorkload.All.Select(workload => workload.Name).Distinct(StringComparer.Ordinal)]);
 
     private static readonly Option<bool> NoTls = new("--no-tls") { Description = "Run both systems without TLS, and ActorDist without a token." };
 
@@ -72,9 +73,6 @@ internal static class BenchRegistersCommand
     /// <summary>The command.</summary>
     public static Command Create()
     {
-        System.AcceptOnlyFromAmong(SystemNames.Ours, SystemNames.Etcd, SystemNames.Both);
-        Profile.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
-        Only.AcceptOnlyFromAmong([.. BenchWorkload.All.Select(workload => workload.Name).Distinct(StringComparer.Ordinal)]);
         var command = new Command(
             "bench-registers",
             "Compare registers with etcd. Measures three durable members of each in turn, with TLS for clients and between "

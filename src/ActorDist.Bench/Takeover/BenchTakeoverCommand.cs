@@ -14,33 +14,30 @@ internal static class BenchTakeoverCommand
     private static readonly Option<int> Rate = Number("--rate", "Requests per second during the kills. 0 leaves the cluster idle.", 100, 0, 1000);
     private static readonly Option<int> Busy = Number("--busy", "The number of busy loops that compete for the CPU.", 0, 0, 64);
 
-    private static readonly Option<string[]> Case = new("--case")
+    private static readonly Option<string[]> Case = new Option<string[]>("--case")
     {
         Description = $"The failure case: {string.Join(", ", TakeoverCase.All.Select(what => what.Name))}; may be repeated "
             + $"(default: the first {TakeoverCase.Usual}).",
         DefaultValueFactory = _ => [],
-    };
+    }.AcceptOnlyFromAmong([.. TakeoverCase.All.Select(what => what.Name)]);
 
-    private static readonly Option<string[]> System = new("--system")
+    private static readonly Option<string[]> System = new Option<string[]>("--system")
     {
         Description = $"{string.Join(", ", TakeoverSystem.All.Select(system => system.Name))}; may be repeated (default: all).",
         DefaultValueFactory = _ => [],
-    };
+    }.AcceptOnlyFromAmong([.. TakeoverSystem.All.Select(system => system.Name)]);
 
-    private static readonly Option<string> Profile = new("--profile")
+    private static readonly Option<string> Profile = new Option<string>("--profile")
     {
         Description = "The nodes' settings profile.",
         DefaultValueFactory = _ => "demo",
-    };
+    }.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
 
     private static readonly Option<bool> Json = new("--json") { Description = "Print JSON instead of a table." };
 
     /// <summary>The command.</summary>
     public static Command Create()
     {
-        Case.AcceptOnlyFromAmong([.. TakeoverCase.All.Select(what => what.Name)]);
-        System.AcceptOnlyFromAmong([.. TakeoverSystem.All.Select(system => system.Name)]);
-        Profile.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
         var command = new Command(
             "bench-takeover",
             "Measure failover. Times each stage from SIGKILL until every shard answers, with crash evidence, tuned timeouts and "

@@ -81,12 +81,12 @@ internal static class ExperimentCommand
         .. TransactionExperiments.All,
     ];
 
-    private static readonly Option<string?> World = new("--world")
+    private static readonly Option<string?> World = new Option<string?>("--world")
     {
         Description = $"{Worlds.Simulated}: in this process, without a node. {Worlds.Processes}: links are broken by the nodes' fault switch. "
             + $"{Worlds.Namespaces}: each node has its own network namespace, and links are cut by iptables; this requires root, with ip and iptables "
             + "installed. The default is the first world that `lab list` shows for the experiment.",
-    };
+    }.AcceptOnlyFromAmong(Worlds.All);
 
     private static readonly Option<bool> Keep = new("--keep") { Description = "Keep the nodes' logs and data, whatever the verdict." };
     private static readonly Option<int> Seed = BoundedOption.Number("--seed", "The random seed. It does not fix the timing of real processes.", 1, 0, int.MaxValue);
@@ -99,10 +99,10 @@ internal static class ExperimentCommand
     private static readonly Option<int> Seconds = BoundedOption.Number(
         "--seconds", "Repeat with new seeds for this long, or until the claim does not hold.", 0, 0, 86_400);
 
-    private static readonly Option<string?> Level = new("--isolation")
+    private static readonly Option<string?> Level = new Option<string?>("--isolation")
     {
         Description = $"For isolation experiments, run only this level: {string.Join(", ", IsolationLevels.Names)}.",
-    };
+    }.AcceptOnlyFromAmong([.. IsolationLevels.Names]);
 
     private static readonly Option<DirectoryInfo?> Report = new("--report")
     {
@@ -120,8 +120,6 @@ internal static class ExperimentCommand
     /// <summary>The commands.</summary>
     public static IEnumerable<Command> Create()
     {
-        World.AcceptOnlyFromAmong(Worlds.All);
-        Level.AcceptOnlyFromAmong([.. IsolationLevels.Names]);
         var name = new Argument<string>("name") { Description = "The experiment's name, from `lab list`." };
         name.AcceptOnlyFromAmong([.. Experiments.Select(experiment => experiment.Name)]);
         yield return new Command("run", "Run one experiment. Exit code 0: its claim held, 1: it did not, 3: unknown.")
