@@ -2,13 +2,13 @@
 # Builds in Release, with progress on standard error. Prints nothing if no source has changed.
 #   build-lab.sh                    the node, the lab, pbm, the mutants and the simulator
 #   build-lab.sh --demo             only the node and the lab
-#   build-lab.sh --check PROJECT    a project or the solution, with locked packages and analyzers, as test.sh does
+#   build-lab.sh --check PROJECT    a project or the solution, with locked packages, as test.sh does
 set -euo pipefail
 # Arrays that may be empty are expanded as ${a[@]+"${a[@]}"}, because bash 3.2 treats them as unset.
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 programs=(Node/release/actordist Lab/release/lab.dll)
-options=(-p:RunAnalyzers=false) restore=(build/Programs.slnf)
+restore=(build/Programs.slnf)
 case ${1:-} in
   '')
     target=build/Programs.slnf stamps=(lab demo)
@@ -16,7 +16,7 @@ case ${1:-} in
     ;;
   --demo) target=build/Demo.slnf stamps=(demo) ;;
   --check)
-    target=${2:?--check requires a project} stamps=() options=() restore=(ActorDist.sln --locked-mode)
+    target=${2:?--check requires a project} stamps=() restore=("$target" --locked-mode)
     [[ $target != ActorDist.sln ]] || stamps=(lab demo)
     ;;
   *)
@@ -81,20 +81,16 @@ run() {
   }
 }
 
-# All projects share one compiler process, because starting the compiler takes longer than compiling most of them.
-compiler=actordist-$$-build
+# The compiler server outlives the build by ten minutes, as with any `dotnet build`. A warm compiler is several times faster.
 build() {
-  dotnet build "$1" -c Release --no-restore -v minimal -nologo -tl:off -nodeReuse:false -p:Precompile=true \
-    -p:UseSharedCompilation=true -p:SharedCompilationId="$compiler" ${options[@]+"${options[@]}"}
+  dotnet build "$1" -c Release --no-restore -v minimal -nologo -tl:off -nodeReuse:false -p:Precompile=true -p:UseSharedCompilation=true
 }
-# Without pgrep, the compiler exits by itself after ten idle minutes.
-trap 'pgrep -f -- "-pipename:$compiler" 2>/dev/null | xargs kill 2>/dev/null || true' EXIT
 
 # Libraries copy no packages, so they can be built while the packages are compiled to machine code.
 build_libraries() {
   local status=0
   scripts/precompile.sh 2>&3 &
-  build src/ActorDist.Autoscale || status=$?
+  build src/ActorDist.Autoscale 3>&- || status=$?
   wait
   return "$status"
 }
@@ -104,6 +100,7 @@ echo "Building ActorDist. The first build takes a minute or two." >&2
 # The stamps get the start time, so a file that changes during the build is built next time.
 touch artifacts/build.started
 progress "restoring packages"
+[[ ${1:-} != --check ]] || scripts/precompile.sh --is-done || restore=(ActorDist.sln --locked-mode)
 run restoring dotnet restore "${restore[@]}" -v quiet -nodeReuse:false
 progress "compiling"
 scripts/precompile.sh --is-done || run compiling build_libraries 3>&2

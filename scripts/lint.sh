@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Runs shellcheck on shell scripts, ESLint on JavaScript, and tsc --checkJs on JavaScript outside tests/.
-#   lint.sh           every script in the repository that tests/lint/exempt.txt does not list
-#   lint.sh FILE...   these files, by their paths from the repository root
+# Runs the C# analyzers, shellcheck on shell scripts, ESLint on JavaScript, and tsc --checkJs on JavaScript outside tests/.
+#   lint.sh           the solution, and every script in the repository that tests/lint/exempt.txt does not list
+#   lint.sh FILE...   these scripts or .csproj files, by their paths from the repository root
 # install-test-tools.sh installs the three tools. Exit code 0: clean. 1: findings. 2: a tool or file is missing.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -24,14 +24,15 @@ done
 
 files=("$@")
 if [[ $# -eq 0 ]]; then
-  listed=$(git -c core.quotePath=false ls-files --cached --others --exclude-standard | grep -vxFf tests/lint/exempt.txt)
+  listed=$(git -c core.quotePath=false ls-files --cached --others --exclude-standard ':!*.csproj' | grep -vxFf tests/lint/exempt.txt)
   mapfile -t files <<<"$listed"
 fi
 
-shell=() javascript=() typed=()
+shell=() javascript=() typed=() projects=()
 for file in "${files[@]}"; do
   [[ -f $file ]] || continue
   case $file in
+    ActorDist.sln | *.csproj) projects+=("$file") ;;
     *.sh | *.bash) shell+=("$file") ;;
     *.js | *.mjs | *.cjs)
       javascript+=("$file")
@@ -59,4 +60,9 @@ if [[ ${#typed[@]} -gt 0 ]] && ! errors=$(tsc --allowJs --checkJs --noEmit --str
     tests/lint/exempt.txt - <<<"$errors" || status=1
 fi
 echo "Linted ${#shell[@]} shell and ${#javascript[@]} JavaScript files; type-checked ${#typed[@]}."
+# A Debug build leaves the programs of the other scripts as they are.
+for file in "${projects[@]}"; do
+  echo "Analyzing $file ..."
+  dotnet build "$file" -c Debug -v quiet -nologo -tl:off -nodeReuse:false -p:RunAnalyzers=true || status=1
+done
 exit "$status"
