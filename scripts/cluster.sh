@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # Runs a cluster of node processes and a simulated cloud on this machine, until `cluster.sh down`:
-#   cluster.sh up N | status | kill NAME | stop NAME | start NAME | pause NAME | resume NAME | logs NAME | down
+#   cluster.sh up N | status | traffic | kill NAME... | stop NAME | start NAME | pause NAME | resume NAME | logs NAME | down
 # For details, run cluster.sh --help or cluster.sh COMMAND --help.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 "$root/scripts/build-lab.sh"
 . "$root/scripts/local-cluster.env"
 export ACTORDIST_HOME="${ACTORDIST_HOME:-$root/.actordist}"
-exec dotnet "$root/artifacts/bin/ActorDist.Lab/release/lab.dll" cluster "$@"
+ACTORDIST_SCRIPTS=$(dirname "$0") exec dotnet "$root/artifacts/bin/ActorDist.Lab/release/lab.dll" cluster "$@"

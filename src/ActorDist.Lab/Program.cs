@@ -2,8 +2,11 @@ using System.CommandLine;
 using ActorDist;
 using ActorDist.Bench.Commands;
 using ActorDist.Lab;
+using ActorDist.Lab.Processes;
+using ActorDist.Testbed.Processes;
 
 DirectLoopback.Install();
+Installation.Current.Scripts = Environment.GetEnvironmentVariable("ACTORDIST_SCRIPTS") is { Length: > 0 } scripts ? scripts : null;
 var command = LabCommand.Create();
 ParseResult parsed;
 try
@@ -16,6 +19,8 @@ catch (InvalidOperationException wrong)
     await Console.Error.WriteLineAsync($"error: {wrong.Message} See --help.");
     return CommandAction.BadUsage;
 }
+
+Installation.Current.Home = ClusterCommand.TypedHome(parsed);
 
 // Ctrl+C: a command ends the processes that it started before it returns.
 var exitCode = await parsed.InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = TimeSpan.FromSeconds(60) });

@@ -19,7 +19,8 @@ internal static class ClusterCommand
         Home,
         UpCommand.Create(),
         StatusCommand.Create(),
-        NodeVerbs.Kill(),
+        TrafficCommand.Create(),
+        KillCommand.Create(),
         NodeVerbs.Stop(),
         NodeVerbs.Start(),
         NodeVerbs.Pause(),
@@ -27,6 +28,9 @@ internal static class ClusterCommand
         NodeVerbs.Logs(),
         DownCommand.Create(),
     };
+
+    /// <summary>The value of <c>--home</c>, or null if the command line has none.</summary>
+    internal static string? TypedHome(ParseResult parsed) => parsed.GetResult(Home) is { Tokens: [var typed] } ? typed.Value : null;
 
     /// <summary>The cluster that the command line names.</summary>
     internal static ClusterHome OpenHome(ParseResult parsed) => new(parsed.GetRequiredValue(Home));

@@ -1,3 +1,4 @@
+using System.Text.Encodings.Web;
 using System.Text.Json.Serialization;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
@@ -13,7 +14,13 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
     /// <summary>Long enough for the failure detector of every profile.</summary>
     private static readonly TimeSpan SettleTimeout = TimeSpan.FromSeconds(10);
 
-    public static string StartCommand => Installation.Current.Hint("cluster.sh up");
+    private const string Up = "cluster.sh up";
+
+    /// <summary>The command that starts the missing nodes, as a HOCON string.</summary>
+    public static string QuotedStartCommand => $"\"{JavaScriptEncoder.UnsafeRelaxedJsonEscaping.Encode(Installation.Current.Hint(Up))}\"";
+
+    /// <summary>That command without this user's folders, as <c>status --json</c> has it.</summary>
+    private static string StartCommand => new Installation(AppContext.BaseDirectory).Hint(Up);
 
     [JsonIgnore]
     public bool HasCutLinks => Commands.Any(command => command.EndsWith(" fault heal", StringComparison.Ordinal));
@@ -23,7 +30,7 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
         var answers = await Task.WhenAll(home.Running.Select(node => HealthView.ReadAsync(node.Spec.Http, cancellation)));
         HealthView[] views = [.. answers.OfType<HealthView>()];
         IEnumerable<OwnedProcess> silent = home.Nodes.ExceptBy(views.Select(view => view.Node), node => node.Name, StringComparer.Ordinal);
-        var commands = views.SelectMany(view => view.Commands);
+        var commands = views.SelectMany(view => view.Commands).Select(WithoutFolders);
         if (home.Cloud is { State: not NodeState.Running } cloud)
             silent = silent.Append(cloud);
         if (home.Running.Count == 0 || home.Alive.Count > home.Running.Count || home.Cloud is { State: not NodeState.Running })
@@ -55,7 +62,27 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
         return known.Count == 0 || HasCutLinks ? [] : Views.Where(view => view.Reaches().Length > 0 && !known.Contains(view.Node)).Select(view => view.Node);
     }
 
-    public override string ToString() => string.Join(Environment.NewLine, Lines());
+    /// <summary>Omits the deaths that the caller has just reported. If one start repairs the cluster, recommends that start.</summary>
+    public ClusterHealth AfterKill(IReadOnlyList<string> killed)
+    {
+        var names = Names.Of(killed);
+        string[] others = [.. Processes.Where(line => !line.StartsWith($"{names}: ended", StringComparison.Ordinal))];
+        string[] reported = [$"Not in the cluster: {names}."];
+        var isOneStart = killed.Count == 1 && others.Length == 0 && Views.Any(view => view.Services["registers"] is "available");
+        return new ClusterHealth(
+            [.. Views.Select(view => view with { Causes = [.. view.Causes.Except(reported, StringComparer.Ordinal)] })],
+            others,
+            isOneStart && Commands.All(IsStart) ? [$"cluster.sh start {names}"] : Commands);
+    }
+
+    public override string ToString() => Installation.Current.Hint(string.Join(Environment.NewLine, Lines()));
+
+    private static bool IsStart(string command) => command.EndsWith(" up", StringComparison.Ordinal)
+        && (command.Contains("cluster.sh ", StringComparison.Ordinal) || command.StartsWith("lab cluster ", StringComparison.Ordinal));
+
+    /// <summary>Nodes name the scripts as they were typed at the start, and the user may have changed directory since.</summary>
+    private static string WithoutFolders(string command) =>
+        IsStart(command) ? StartCommand : command[(command.LastIndexOf("/pbm ", StringComparison.Ordinal) + 1)..];
 
     private IEnumerable<string> Lines()
     {
@@ -64,7 +91,7 @@ internal sealed record ClusterHealth(IReadOnlyList<HealthView> Views, IReadOnlyL
         foreach (var line in Processes)
             yield return line;
         if (Commands.Count > 0)
-            yield return $"To repair, run: {string.Join("; ", Commands)}";
+            yield return $"To repair, run: {string.Join("; ", Commands.Select(command => IsStart(command) ? Up : command))}";
     }
 
     private bool IsSettled(ClusterHome home)

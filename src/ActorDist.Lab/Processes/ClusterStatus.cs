@@ -1,3 +1,4 @@
+using ActorDist.Lab.Timelines;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Cloud;
 using ActorDist.Testbed.Processes;
@@ -10,8 +11,18 @@ internal static class ClusterStatus
     /// <summary>The nodes, by their numbers. A node that does not answer is still reported, by what the others say.</summary>
     public static async Task<IReadOnlyList<NodeStatus>> ReadAsync(ClusterHome home, CancellationToken cancellation)
     {
-        var views = (await Task.WhenAll(home.Running.Select(node => ViewAsync(node, cancellation)))).OfType<MembersView>().ToArray();
-        return [.. home.Nodes.Select(node => Of(node, views))];
+        MembersView[] views =
+            [.. (await Task.WhenAll(home.Running.Select(node => Witness.MembersAsync(node, cancellation)))).OfType<MembersView>()];
+        var (witness, view) = await Witness.FindAsync(home.Running, cancellation);
+        var regions = witness is null ? null : (await Witness.ShardsAsync(witness, cancellation))?.Regions;
+        return
+        [
+            .. home.Nodes.Select(node => Of(node, views) with
+            {
+                Shards = regions?.FirstOrDefault(region => string.Equals(region.Name, node.Name, StringComparison.Ordinal))?.Shards.Count,
+                IsCoordinator = node.State != NodeState.Ended && string.Equals(view?.OldestName, node.Name, StringComparison.Ordinal),
+            }),
+        ];
     }
 
     /// <summary>The simulated cloud; null where the cluster has none.</summary>
@@ -62,18 +73,6 @@ internal static class ClusterStatus
             $"{node.Spec.Host}:{node.Spec.PbmPort}",
             state == NodeState.Ended ? null : node.Identity?.ResidentMebibytes);
     }
-
-    private static async Task<MembersView?> ViewAsync(NodeProcess node, CancellationToken cancellation)
-    {
-        try
-        {
-            return await node.Client.MembersAsync(cancellation);
-        }
-        catch (HttpRequestException)
-        {
-            return null;
-        }
-    }
 }
 
 /// <summary>One node as the operating system and the cluster see it.</summary>
@@ -97,7 +96,14 @@ internal sealed record NodeStatus(
     string Http,
     string Http2,
     string Pbm,
-    double? ResidentMebibytes);
+    double? ResidentMebibytes)
+{
+    /// <summary>The number of request shards that it runs. Null if its shard region did not answer.</summary>
+    public int? Shards { get; init; }
+
+    /// <summary>Whether it is the oldest member, which runs the shard coordinator.</summary>
+    public bool IsCoordinator { get; init; }
+}
 
 /// <summary>The simulated cloud as the operating system sees it, and what it says of itself.</summary>
 /// <param name="Pid">Its process, where it runs.</param>
@@ -113,5 +119,6 @@ internal sealed record CloudStatus(
     /// <summary>One line for people.</summary>
     public override string ToString() =>
         $"cloud {Pid?.ToString() ?? "-"} {Process.ToString().ToLowerInvariant()} {Http}: {Servers?.ToString() ?? "-"} servers, "
-        + $"{Created?.ToString() ?? "-"} ever created, {Refused?.ToString() ?? "-"} calls of replaced owners refused, {ResidentMebibytes?.ToString("0") ?? "-"} MiB";
+        + $"{Created?.ToString() ?? "-"} ever created, {(Refused > 0 ? $"{Refused} calls of replaced owners refused, " : "")}"
+        + $"{ResidentMebibytes?.ToString("0") ?? "-"} MiB";
 }

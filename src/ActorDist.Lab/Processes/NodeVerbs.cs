@@ -1,6 +1,6 @@
 using System.CommandLine;
-using System.Diagnostics;
 using ActorDist.Bench.Commands;
+using ActorDist.Lab.Timelines;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Processes;
@@ -10,70 +10,52 @@ internal static class NodeVerbs
 {
     private const int LogLines = 50;
 
-    public static Command Kill()
+    public static Command Stop()
     {
-        var name = NameArgument();
-        var noWait = new Option<bool>("--no-wait") { Description = "Return once the process is dead, without waiting for its shards." };
-        return new Command(
-            "kill",
-            $"Kill a node with SIGKILL, wait up to {ShardFailover.Timeout.TotalSeconds:0} s for its request shards to restart, "
-            + "and show where they went. Example: cluster.sh kill n2")
+        var (name, noWait) = (NameArgument(), NoWaitOption());
+        return new Command("stop", "Stop a node gracefully with SIGTERM, and show how it hands off its shards and leaves the cluster.")
         {
             name, noWait,
         }.WithAction(async (parsed, cancellation) =>
         {
             var home = ClusterCommand.OpenHome(parsed);
-            var node = parsed.GetRequiredValue(name);
-            ShardFailover? failover = null;
-            long killedAt;
+            var node = home.Node(parsed.GetRequiredValue(name));
+            await using var report = new ChangeReport(home, "stop", [node], isShown: !parsed.GetValue(noWait));
             using (home.Lock())
             {
-                var process = home.Process(node);
-                if (!parsed.GetValue(noWait) && process is NodeProcess victim)
-                    failover = await ShardFailover.BeforeKillAsync(home, victim, cancellation);
-                killedAt = Stopwatch.GetTimestamp();
-                await process.KillAsync(cancellation);
+                if (node.State == NodeState.Running)
+                {
+                    await report.BeginAsync(cancellation);
+                    Console.Error.WriteLine($"{node.Name} is leaving ...");
+                }
+
+                await node.StopAsync(ClusterControl.LeaveTimeout, cancellation);
             }
 
-            Console.WriteLine(Installation.Current.Hint($"{node} is dead. Bring it back with: cluster.sh start {node}"));
-            if (failover is not null)
-                await failover.ReportAsync(killedAt, cancellation);
-            if (!parsed.GetValue(noWait))
-                Console.WriteLine(await ClusterHealth.SettledAsync(home, cancellation));
-            return CommandAction.Done;
+            var health = await report.ShowAsync(cancellation);
+            Console.WriteLine($"{node.Name} has left.");
+            return Done(health);
         });
     }
 
-    public static Command Stop() => Verb(
-        "stop",
-        "Stop a node gracefully with SIGTERM. It hands off its shards and leaves the cluster.",
-        async (home, name, cancellation) =>
-        {
-            var node = home.Node(name);
-            Console.Error.WriteLine($"{name} is leaving ...");
-            await node.StopAsync(ClusterControl.LeaveTimeout, cancellation);
-            Console.WriteLine($"{name} has left.");
-            Console.WriteLine(await ClusterHealth.SettledAsync(home, cancellation));
-        });
-
     public static Command Start()
     {
-        var name = NameArgument();
+        var (name, noWait) = (NameArgument(), NoWaitOption());
         var clockSkew = new Option<string?>("--clock-skew")
         {
             Description = "Skew the node's last-write-wins clock, for example by 250ms or -5s. 0 removes the skew.",
         };
         return new Command(
             "start",
-            "Restart a node with its old ports and data, or add a new node. Without a majority, it keeps waiting for its peers. Example: cluster.sh start n6")
+            "Restart a node with its old ports and data, or add a new node, and show the shards that move to it. "
+            + "Without a majority, it keeps waiting for its peers. Example: cluster.sh start n6")
         {
-            name, clockSkew,
+            name, clockSkew, noWait,
         }.WithAction(async (parsed, cancellation) =>
         {
             var home = ClusterCommand.OpenHome(parsed);
             using var change = home.Lock();
             var node = parsed.GetRequiredValue(name);
-            var control = new ClusterControl(home);
             if (home.Cloud is { } cloud && string.Equals(node, CloudSpec.Name, StringComparison.Ordinal))
             {
                 await cloud.StartAsync(cancellation);
@@ -81,41 +63,78 @@ internal static class NodeVerbs
                 return CommandAction.Done;
             }
 
-            control.Place(node);
+            new ClusterControl(home).Place(node);
             if (home.Node(node) is { State: not NodeState.Ended } alive)
-                throw new ClusterException(alive.State == NodeState.Paused ? $"{node} is paused. Run: cluster.sh resume {node}" : $"{node} runs already (pid {alive.Identity?.Pid}).");
-            if (parsed.GetValue(clockSkew) is { } skew)
             {
-                home.Save(home.Spec.WithClockSkew(node, skew));
+                throw new ClusterException(alive.State == NodeState.Paused
+                    ? $"{node} is paused. Run: cluster.sh resume {node}"
+                    : $"{node} runs already (pid {alive.Identity?.Pid}).");
             }
 
+            if (parsed.GetValue(clockSkew) is { } skew)
+                home.Save(home.Spec.WithClockSkew(node, skew));
+
+            await using var report = new ChangeReport(home, "start", [home.Node(node)], isShown: !parsed.GetValue(noWait));
+            await report.BeginAsync(cancellation);
             var isReady = false;
             await StartProgress.ShowAsync(
-                $"starting {node}", async progress => isReady = await new NodeStarter(home, progress).StartAsync([node], withReplicas: false, cancellation));
+                $"starting {node}",
+                async progress => isReady = await new NodeStarter(home, progress).StartAsync([node], withReplicas: false, cancellation));
+
+            // Other commands may change the cluster while this one only watches.
+            change.Dispose();
+            var health = isReady ? await report.ShowAsync(cancellation) : await ClusterHealth.SettledAsync(home, cancellation);
             Console.WriteLine(isReady ? $"{node} is up: {home.Node(node).Spec.Http}" : $"{node} is running and waiting for its peers.");
-            Console.WriteLine(await ClusterHealth.SettledAsync(home, cancellation));
-            return CommandAction.Done;
+            return Done(health);
         });
     }
 
-    public static Command Pause() => Verb(
-        "pause",
-        "Pause a node with SIGSTOP, leaving its connections open. A long pause gets it downed.",
-        async (home, name, cancellation) =>
+    public static Command Pause()
+    {
+        var name = NameArgument();
+        var watch = new Option<bool>("--watch") { Description = "Show phi rising to its threshold, and then the failover." };
+        return new Command(
+            "pause",
+            "Pause a node with SIGSTOP, leaving its connections open. A long pause gets it downed. Example: cluster.sh pause n2 --watch")
         {
-            await home.Process(name).PauseAsync(cancellation);
-            Console.WriteLine(Installation.Current.Hint($"{name} is paused. Resume it with: cluster.sh resume {name}"));
-        });
+            name, watch,
+        }.WithAction(async (parsed, cancellation) =>
+        {
+            var home = ClusterCommand.OpenHome(parsed);
+            var process = home.Process(parsed.GetRequiredValue(name));
+            await using var report = new ChangeReport(home, "pause", [process], isShown: parsed.GetValue(watch));
+            using (home.Lock())
+            {
+                if (process.State == NodeState.Running)
+                    await report.BeginAsync(cancellation);
+                await process.PauseAsync(cancellation);
+            }
 
-    public static Command Resume() => Verb(
-        "resume",
-        "Resume a paused node with SIGCONT.",
-        async (home, name, cancellation) =>
-        {
-            await home.Process(name).ResumeAsync(cancellation);
-            Console.WriteLine($"{name} has resumed.");
-            Console.WriteLine(await ClusterHealth.SettledAsync(home, cancellation));
+            var health = await report.ShowAsync(cancellation);
+            if (health is null)
+                Console.WriteLine(Installation.Current.Hint($"{process.Name} is paused. Resume it with: cluster.sh resume {process.Name}"));
+            return Done(health);
         });
+    }
+
+    public static Command Resume()
+    {
+        var name = NameArgument();
+        return new Command("resume", "Resume a paused node with SIGCONT.") { name }.WithAction(async (parsed, cancellation) =>
+        {
+            var home = ClusterCommand.OpenHome(parsed);
+            var process = home.Process(parsed.GetRequiredValue(name));
+            using (home.Lock())
+            {
+                if (process.State == NodeState.Paused)
+                    FaultLog.Append(home, "resume", process.Name);
+                await process.ResumeAsync(cancellation);
+            }
+
+            Console.WriteLine($"{process.Name} has resumed.");
+            return Done(await ClusterHealth.SettledAsync(home, cancellation));
+        });
+    }
 
     public static Command Logs()
     {
@@ -134,16 +153,13 @@ internal static class NodeVerbs
             });
     }
 
-    private static Command Verb(string verb, string description, Func<ClusterHome, string, CancellationToken, Task> act)
+    public static Option<bool> NoWaitOption() => new("--no-wait") { Description = "Skip the timeline and the wait for the shards." };
+
+    private static int Done(ClusterHealth? health)
     {
-        var name = NameArgument();
-        return new Command(verb, description) { name }.WithAction(async (parsed, cancellation) =>
-        {
-            var home = ClusterCommand.OpenHome(parsed);
-            using var change = home.Lock();
-            await act(home, parsed.GetRequiredValue(name), cancellation);
-            return CommandAction.Done;
-        });
+        if (health is not null)
+            Console.WriteLine(health);
+        return CommandAction.Done;
     }
 
     private static Argument<string> NameArgument() => new("name") { Description = "A node name such as n1, or cloud." };

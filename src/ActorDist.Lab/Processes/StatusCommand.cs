@@ -18,7 +18,7 @@ internal static class StatusCommand
     public static Command Create()
     {
         var json = new Option<bool>("--json") { Description = "Print one JSON object instead of the table." };
-        return new Command("status", "Show every node and the cloud: processes, membership, addresses, memory, and what works through each node.") { json }
+        return new Command("status", "Show each node's process, membership, addresses, memory and shards, and what works.") { json }
             .WithAction(async (parsed, cancellation) =>
             {
                 var home = ClusterCommand.OpenHome(parsed);
@@ -33,6 +33,8 @@ internal static class StatusCommand
                 else
                 {
                     AnsiConsole.Write(TableOf(nodes, health));
+                    foreach (var node in nodes.Where(node => node.IsCoordinator))
+                        Console.WriteLine($"The shard coordinator is on {node.Name}, the oldest member.");
                     if (cloud is not null)
                     {
                         Console.WriteLine(cloud);
@@ -48,7 +50,7 @@ internal static class StatusCommand
     private static Table TableOf(IReadOnlyList<NodeStatus> nodes, ClusterHealth health)
     {
         var table = new Table().Border(TableBorder.None);
-        foreach (var title in (string[])["node", "pid", "process", "member", "reaches", "http", "pbm", "MiB"])
+        foreach (var title in (string[])["node", "pid", "process", "member", "reaches", "http", "pbm", "MiB", "shards"])
         {
             table.AddColumn(new TableColumn(title).NoWrap());
         }
@@ -65,7 +67,8 @@ internal static class StatusCommand
                     : node.Process == NodeState.Running ? "?" : "-",
                 node.Http,
                 node.Pbm,
-                node.ResidentMebibytes?.ToString("0") ?? "-");
+                node.ResidentMebibytes?.ToString("0") ?? "-",
+                node.Shards?.ToString() ?? (node.Member is null ? "-" : "?"));
         }
 
         return table;

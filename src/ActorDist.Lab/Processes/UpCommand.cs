@@ -9,7 +9,7 @@ namespace ActorDist.Lab.Processes;
 internal static class UpCommand
 {
     /// <summary>Makes the nodes recommend this command.</summary>
-    public static string StartCommandSetting => $"actordist.node.start-command=\"{ClusterHealth.StartCommand}\"";
+    public static string StartCommandSetting => $"actordist.node.start-command={ClusterHealth.QuotedStartCommand}";
 
     public static Command Create()
     {

@@ -19,6 +19,8 @@ internal sealed class NodeClient(Uri node)
 
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(5);
 
+    public Uri Address => node;
+
     /// <summary>Whether the node says that it takes part and serves; false also where it does not answer.</summary>
     public async Task<bool> IsReadyAsync(CancellationToken cancellation) => (await AskAsync("ready", ReadTimeout, cancellation)).IsDone;
 

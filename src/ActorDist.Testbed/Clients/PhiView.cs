@@ -8,6 +8,9 @@ namespace ActorDist.Testbed.Clients;
 /// <param name="Members">The other members.</param>
 internal sealed record PhiView(IReadOnlyList<EvidenceView> Evidence, IReadOnlyList<SuspicionView> Members)
 {
+    /// <summary>The phi at which a member becomes unreachable.</summary>
+    public double Threshold { get; init; }
+
     /// <summary>What is known of a start of a node last; null where there was no reason to look at it.</summary>
     public EvidenceView? Of(string name, string uid) => Evidence.LastOrDefault(row =>
         string.Equals(row.Name, name, StringComparison.Ordinal) && string.Equals($"{row.Uid}", uid, StringComparison.Ordinal));

@@ -11,8 +11,28 @@ internal sealed partial class Installation(string folder)
 
     public static Installation Current { get; } = new(AppContext.BaseDirectory);
 
-    /// <summary>Replaces the scripts that a text names with the equivalent commands, if the user does not have the scripts.</summary>
-    public string Hint(string text) => _hasScripts ? text : Script().Replace(text, match => match.Groups["name"].Value switch
+    /// <summary>The folder of the scripts as the user typed it, such as ./scripts. Null if no script started this program.</summary>
+    public string? Scripts { get; set; }
+
+    /// <summary>The cluster's folder, if the user passed <c>--home</c>. Advice without it would act on another cluster.</summary>
+    public string? Home { get; set; }
+
+    /// <summary>Rewrites the commands in a text so that the user can paste them.</summary>
+    public string Hint(string text) => Script().Replace(text, match =>
+    {
+        var name = match.Groups["name"].Value;
+        var command = !_hasScripts ? ToolCommand(name) : Scripts is null ? match.Value : $"{Quote(Scripts)}/{name}";
+        return Home is null || text.AsSpan(match.Index + match.Length).StartsWith("--home ", StringComparison.Ordinal) ? command
+            : name is "cluster.sh " ? $"{command}--home {Quote(Home)} "
+            : name is "pbm " && !OperatingSystem.IsWindows() ? $"ACTORDIST_HOME={Quote(Home)} {command}"
+            : command;
+    });
+
+    private static string Quote(string path) => path.All(letter => char.IsLetterOrDigit(letter) || letter is '/' or '.' or '_' or '-')
+        ? path
+        : $"'{path.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+
+    private static string ToolCommand(string script) => script switch
     {
         "pbm " => "pbm ",
         "lab.sh " => "lab ",
@@ -21,7 +41,7 @@ internal sealed partial class Installation(string folder)
         "demo.sh " => "lab demo ",
         "bench.sh crdt " => "lab bench-crdt-",
         _ => "lab bench-",
-    });
+    };
 
     /// <summary>The path of a project's executable. If there is none, the path at which a build would put it.</summary>
     public string Find(string project, string executable)
@@ -42,7 +62,8 @@ internal sealed partial class Installation(string folder)
         below is null ? null : below.Name is ".store" ? below.Parent?.FullName : ToolPath(below.Parent);
 
     [GeneratedRegex(
-        @"(?<![\w/.-])(?:\./scripts/)?(?<name>demo\.sh --stage|bench\.sh crdt |(?:lab|cluster|demo|bench)\.sh (?!compare)|pbm )",
+        @"(?<![\w/.-])(?:\./scripts/)?(?<name>demo\.sh --stage|bench\.sh crdt |(?:lab|cluster|demo|bench)\.sh (?!compare)"
+        + @"|(?<=^|[:;] |[Uu]se |[Rr]un |/)pbm )",
         RegexOptions.None,
         matchTimeoutMilliseconds: 10_000)]
     private static partial Regex Script();

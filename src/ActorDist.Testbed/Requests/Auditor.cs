@@ -14,7 +14,6 @@ namespace ActorDist.Testbed.Requests;
 /// </remarks>
 internal sealed class Auditor
 {
-    private static readonly TimeSpan OutageTimeout = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan FinalTimeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
 
@@ -23,6 +22,9 @@ internal sealed class Auditor
     private readonly ConcurrentDictionary<string, SeenGroup> _seen = new(StringComparer.Ordinal);
 
     public ScalingAudit Audit { get; } = new();
+
+    /// <summary>How long the read after a request is retried.</summary>
+    public TimeSpan OutageTimeout { get; init; } = TimeSpan.FromMinutes(3);
 
     /// <summary>Waits for the request's turn, sends it, and reads its group.</summary>
     /// <param name="request">A request with a new ID.</param>

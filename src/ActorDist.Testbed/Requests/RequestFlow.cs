@@ -19,7 +19,6 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
     private const double GapGrowth = 1.25;
     private static readonly TimeSpan FirstGap = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan AttemptTimeout = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan GiveUpAfter = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan LongestPause = TimeSpan.FromMilliseconds(500);
 
@@ -32,6 +31,12 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
 
     /// <summary>How long a request that is sent again is waited for. Where a slow cluster needs longer than this, it is given ever more to do.</summary>
     public TimeSpan RetryTimeout { get; init; } = AttemptTimeout;
+
+    /// <summary>How long a request is retried.</summary>
+    public TimeSpan GiveUpAfter { get; init; } = TimeSpan.FromSeconds(60);
+
+    /// <summary>Called after each attempt, with the node that it went to and its duration.</summary>
+    public Action<ScalingRequest, NodeClient, SubmitReply, TimeSpan>? Attempted { get; init; }
 
     /// <summary>Checks the effect of each request. Null if the requests are only load.</summary>
     public Auditor? Auditor { get; init; }
@@ -50,6 +55,12 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
 
     /// <summary>Sends to this node too.</summary>
     public void Use(NodeClient joined) => _targets = [.. _targets, joined];
+
+    /// <summary>Replaces the nodes to send to.</summary>
+    public void UseOnly(IEnumerable<NodeClient> targets) => _targets = [.. targets];
+
+    /// <summary>Drops an acknowledgement, so that an endless run needs bounded memory. Returns false if there was none.</summary>
+    public bool Forget(string requestId) => _acknowledged.TryRemove(requestId, out _);
 
     /// <summary>Sends to this node no more.</summary>
     public void Avoid(NodeClient dead) => _targets = [.. _targets.Where(target => target != dead)];
@@ -111,12 +122,13 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
 
     private async Task<OperationOutcome> SendUntilAnsweredAsync(ScalingRequest request, Func<NodeClient> nextNode, CancellationToken cancellation)
     {
-        var giveUpAt = clock.Elapsed + GiveUpAfter;
+        var firstSentAt = clock.Elapsed;
         var (pause, notDone) = (FirstPause, OperationOutcome.Failed);
         for (var timeout = AttemptTimeout; ; timeout = RetryTimeout)
         {
-            var sentAt = clock.Elapsed;
-            var reply = await nextNode().SubmitAsync(request, timeout, cancellation);
+            var (sentAt, node) = (clock.Elapsed, nextNode());
+            var reply = await node.SubmitAsync(request, timeout, cancellation);
+            Attempted?.Invoke(request, node, reply, clock.Elapsed - sentAt);
             if (reply.Outcome == SubmitOutcome.Unknown)
                 notDone = OperationOutcome.Unknown;
             switch (reply.Outcome)
@@ -127,7 +139,7 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
                 case SubmitOutcome.Refused:
                     _wrongAnswers.Enqueue($"{request.RequestId} was refused: {reply.Error}");
                     return OperationOutcome.Failed;
-                case SubmitOutcome.Failed or SubmitOutcome.Unknown when clock.Elapsed >= giveUpAt:
+                case SubmitOutcome.Failed or SubmitOutcome.Unknown when clock.Elapsed - firstSentAt >= GiveUpAfter:
                     return notDone;
             }
 

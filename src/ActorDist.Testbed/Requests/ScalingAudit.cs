@@ -29,6 +29,13 @@ internal sealed class ScalingAudit
             return [.. _groups.Keys];
     }
 
+    /// <summary>How many servers too many the group had at its last read. Negative if it had too few.</summary>
+    public int SurplusOf(string groupId)
+    {
+        lock (_gate)
+            return _groups.GetValueOrDefault(groupId)?.Surplus ?? 0;
+    }
+
     /// <summary>Call once per request ID, before its first attempt.</summary>
     public void Sent(ScalingRequest request)
     {

@@ -1,0 +1,86 @@
+namespace ActorDist.Lab.Timelines;
+
+/// <summary>Tracks one node through its membership, and names the mechanism behind each change.</summary>
+internal sealed class MemberStory(string name, bool isMember)
+{
+    private Phase _phase = isMember ? Phase.Up : Phase.Removed;
+    private DateTimeOffset? _unreachableAt;
+    private bool _isNoticed;
+    private bool _hasPhiRisen;
+    private bool _isRestarted;
+
+    private enum Phase
+    {
+        Up,
+        Leaving,
+        Down,
+        Removed,
+    }
+
+    /// <summary>Null unless it was removed and has not joined again.</summary>
+    public DateTimeOffset? RemovedAt { get; private set; }
+
+    public void Apply(FaultRecord fault) => _isNoticed = _isRestarted = fault.Action is "start";
+
+    /// <summary>Returns the step, or null if the event is not news.</summary>
+    /// <param name="line">An event about this node.</param>
+    /// <param name="later">The events after it that have arrived. A node may record an effect just before its cause.</param>
+    public TimelineStep? Apply(EventLine line, IEnumerable<EventLine> later)
+    {
+        switch (line.Kind)
+        {
+            case "member-up" when _phase == Phase.Removed || _isRestarted:
+                (_phase, RemovedAt, _unreachableAt) = (Phase.Up, null, null);
+                _isNoticed = _hasPhiRisen = _isRestarted = false;
+                return Step("joined", $"{name} is Up, first seen by {line.Node}");
+            case "member-leaving" or "member-exiting" when _phase == Phase.Up:
+                _phase = Phase.Leaving;
+                return Step("leaving", $"{name} announced its departure by gossip, so no failure detection is needed");
+            case "crash-suspected" when _phase == Phase.Up && !_isNoticed && $"{line.Detail}".Contains("connection", StringComparison.Ordinal):
+                _isNoticed = true;
+                return Step("noticed", $"{line.Node} suspects {name}: {line.Detail}");
+            case "phi-rose":
+                _hasPhiRisen = true;
+                return null;
+            case "member-unreachable" when _phase == Phase.Up && _unreachableAt is null && !Follows("crash-decided"):
+                _unreachableAt = line.Time;
+                var cause = _hasPhiRisen || Follows("phi-rose") ? ": its heartbeats stopped and phi passed the threshold" : "";
+                return Step("unreachable", $"{line.Node} marked {name} unreachable{cause}");
+            case "member-reachable" when _phase == Phase.Up && _unreachableAt is not null:
+                (_unreachableAt, _isNoticed, _hasPhiRisen) = (null, false, false);
+                return Step("reachable", $"{name} answers heartbeats again, first seen by {line.Node}");
+            case "crash-decided" when _phase < Phase.Down:
+                return Crashed(line);
+            case "member-down" when _phase < Phase.Down:
+                _phase = Phase.Down;
+                return Next("crash-decided") is { } decision ? Crashed(decision) : Step("downed", WithoutEvidence(line));
+            case "member-removed" when _phase != Phase.Removed:
+                (_phase, RemovedAt) = (Phase.Removed, line.Time);
+                return Step("removed", $"{name} is no longer a member");
+            default:
+                return null;
+        }
+
+        TimelineStep Step(string kind, string text) => new(line.Time, kind, name, line.Node, text, []);
+
+        TimelineStep Crashed(EventLine decided)
+        {
+            // The detail is "refused n1, n3; vetoed by nobody".
+            _phase = Phase.Down;
+            var text = $"{decided.From} downed {name} on crash evidence, not phi: its port {decided.Detail?.Split(';')[0]}";
+            return Step("downed", text) with { By = decided.From ?? decided.Node };
+        }
+
+        bool Follows(string kind) => Next(kind)?.Time - line.Time < TimeSpan.FromSeconds(1);
+
+        EventLine? Next(string kind) => later.Where(other => (other.Kind, other.Subject) == (kind, name)).MinBy(other => other.Time);
+    }
+
+    /// <summary>Akka's event does not say who asked for the downing.</summary>
+    private string WithoutEvidence(EventLine down) =>
+        string.Equals(down.Node, name, StringComparison.Ordinal) ? $"{name} downed itself"
+        : _isRestarted ? $"{down.Node} downed the previous process of {name}"
+        : down.Time - _unreachableAt is { } silence
+            ? $"{down.Node} downed {name}, unreachable for {silence.TotalSeconds:0.0} s (split-brain resolver or operator)"
+        : $"{down.Node} downed {name}";
+}

@@ -1,0 +1,156 @@
+using ActorDist.Testbed.Processes;
+using ActorDist.Testbed.Requests;
+
+namespace ActorDist.Lab.Timelines;
+
+/// <summary>
+/// Condenses the user's faults and the events of all nodes into a few steps. Every node reports each membership change, and only the
+/// first report becomes a step. No I/O and no clock. All times are from one machine.
+/// </summary>
+internal sealed class Timeline
+{
+    /// <summary>The families of events that it reads.</summary>
+    public const string EventKinds = "member,crash,phi,shard";
+
+    private const string Region = "request/";
+    private const int MaxSteps = 500;
+
+    private readonly List<(DateTimeOffset At, object Input)> _pending = [];
+    private readonly List<TimelineStep> _steps = [];
+    private readonly Dictionary<string, string> _shards = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, MemberStory> _members = new(StringComparer.Ordinal);
+    private string? _coordinator;
+    private bool _isCoordinatorTold;
+
+    /// <summary>Ordered by time.</summary>
+    public IReadOnlyList<TimelineStep> Steps => _steps;
+
+    /// <summary>The last known node of each request shard.</summary>
+    public IReadOnlyDictionary<string, string> Shards => _shards;
+
+    /// <summary>The oldest member at present.</summary>
+    public string? Oldest { get; set; }
+
+    /// <summary>Sets the state before the first event.</summary>
+    public void Begin(IEnumerable<string> members, string? oldest, IEnumerable<KeyValuePair<string, string>> shards)
+    {
+        _coordinator ??= oldest;
+        foreach (var name in members)
+            _members.TryAdd(name, new MemberStory(name, isMember: true));
+        foreach (var (shard, node) in shards)
+            _shards[shard] = node;
+    }
+
+    public void Add(EventLine line) => _pending.Add((line.Time, line));
+
+    public void Add(FaultRecord fault) => _pending.Add((fault.At, fault));
+
+    public void Add(TimelineStep step) => _pending.Add((step.At, step));
+
+    /// <summary>Turns the inputs up to a time into steps. Stay behind the present, because events arrive out of order.</summary>
+    public void Advance(DateTimeOffset until)
+    {
+        while (_pending.Count > 0 && _pending.MinBy(each => each.At) is var next && next.At <= until)
+        {
+            _pending.Remove(next);
+            if (next.Input is TimelineStep step)
+                Tell(step);
+            else if (next.Input is FaultRecord fault)
+                Apply(fault);
+            else
+                Apply((EventLine)next.Input);
+        }
+
+        // A coordinator that leaves gracefully hands off its shards first, so its successor has no allocation to show itself by.
+        if (_coordinator is { } old && Oldest is { } oldest && Member(old).RemovedAt is { } at && !_shards.ContainsValue(old))
+            TellCoordinator(at, oldest, onlyIfMoved: true);
+    }
+
+    private static bool IsAllocation(object input) =>
+        input is EventLine { To: not null } line && line.Subject.StartsWith(Region, StringComparison.Ordinal);
+
+    private void Apply(FaultRecord fault)
+    {
+        foreach (var node in fault.Nodes)
+            Member(node).Apply(fault);
+        var (names, verb) = (Names.Of(fault.Nodes), fault.Nodes.Count == 1 ? "is" : "are");
+        var shards = _shards.Values.Count(fault.Nodes.Contains);
+        var coordinator = fault.Nodes.Contains(_coordinator, StringComparer.Ordinal) ? " and the shard coordinator" : "";
+        var load = shards == 0 ? "" : $", with {shards} shards{coordinator}";
+        var (kind, text) = fault.Action switch
+        {
+            "kill" => ("killed", $"{names} {verb} dead (SIGKILL){load}"),
+            "stop" => ("stopping", $"{names} {verb} asked to leave (SIGTERM){load}"),
+            "pause" => ("paused", $"{names} {verb} paused (SIGSTOP){load}"),
+            "resume" => ("resumed", $"{names} {verb} running again (SIGCONT)"),
+            "start" => ("started", $"{names} {verb} starting"),
+            "partition" => ("partitioned", $"{names} {verb} cut off from the others{load}"),
+            "heal" => ("healed", "all links work again"),
+            _ => (fault.Action, names),
+        };
+        Tell(new TimelineStep(fault.At, kind, fault.Nodes is [var first, ..] ? first : "", By: null, text, []));
+    }
+
+    private void Apply(EventLine line)
+    {
+        if (IsAllocation(line))
+        {
+            Move(line);
+        }
+        else if (!line.Kind.StartsWith("shard-", StringComparison.Ordinal)
+            && Member(line.Subject).Apply(line, _pending.Select(each => each.Input).OfType<EventLine>()) is { } step)
+        {
+            _isCoordinatorTold &= step.Kind is not ("downed" or "leaving" or "joined");
+            Tell(step);
+        }
+    }
+
+    /// <summary>Reports a burst of allocations as one step.</summary>
+    private void Move(EventLine first)
+    {
+        var burst = _pending.Where(each => IsAllocation(each.Input) && (each.At - first.Time).TotalSeconds < 2).ToList();
+        _pending.RemoveAll(burst.Contains);
+        var moves = new List<ShardMove>();
+        foreach (var line in burst.OrderBy(each => each.At).Select(each => (EventLine)each.Input).Prepend(first))
+        {
+            // A new coordinator does not know where the shards of the dead one were.
+            var shard = line.Subject[Region.Length..];
+            if ((line.From ?? _shards.GetValueOrDefault(shard)) is { } from && !string.Equals(from, line.To, StringComparison.Ordinal))
+                moves.Add(new ShardMove(shard, from, line.To!));
+            _shards[shard] = line.To!;
+        }
+
+        TellCoordinator(first.Time, first.Node, onlyIfMoved: _isCoordinatorTold || moves.Count == 0);
+        if (moves.Count == 0)
+            return;
+        var text = $"{moves.Count} shard{(moves.Count == 1 ? "" : "s")} from {Nodes(move => move.From)} to {Nodes(move => move.To)}";
+        Tell(new TimelineStep(first.Time, "moved", moves[0].From, first.Node, text, moves));
+
+        string Nodes(Func<ShardMove, string> end) => Names.Of(new SortedSet<string>(moves.Select(end), StringComparer.Ordinal));
+    }
+
+    private void TellCoordinator(DateTimeOffset at, string node, bool onlyIfMoved)
+    {
+        var hasMoved = !string.Equals(_coordinator ?? node, node, StringComparison.Ordinal);
+        if (hasMoved || !onlyIfMoved)
+        {
+            var text = hasMoved
+                ? $"{node} is now the oldest member and takes over from {_coordinator}"
+                : $"{node}, the oldest member, reassigns shards";
+            Tell(new TimelineStep(at, "coordinator", node, node, text, []));
+            _isCoordinatorTold = true;
+        }
+
+        _coordinator = node;
+    }
+
+    private MemberStory Member(string name) =>
+        _members.TryGetValue(name, out var member) ? member : _members[name] = new MemberStory(name, isMember: false);
+
+    private void Tell(TimelineStep step)
+    {
+        _steps.Insert(_steps.FindLastIndex(earlier => earlier.At <= step.At) + 1, step);
+        if (_steps.Count > MaxSteps)
+            _steps.RemoveAt(0);
+    }
+}

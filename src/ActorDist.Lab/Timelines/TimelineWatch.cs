@@ -1,0 +1,168 @@
+using System.Net.ServerSentEvents;
+using System.Text.Json;
+using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Processes;
+using ActorDist.Testbed.Requests;
+
+namespace ActorDist.Lab.Timelines;
+
+/// <summary>Feeds a <see cref="Timeline"/> from a local cluster. It follows a node of the majority, and fails over. Thread-safe.</summary>
+internal sealed class TimelineWatch : IAsyncDisposable
+{
+    /// <summary>Nodes collect each other's events every 200 ms. Waiting longer than that puts them in order.</summary>
+    private static readonly TimeSpan Lag = TimeSpan.FromSeconds(1);
+
+    private readonly Lock _gate = new();
+    private readonly Timeline _timeline = new();
+    private readonly CancellationTokenSource _stop = new();
+    private readonly DateTimeOffset _startedAt = DateTimeOffset.UtcNow;
+    private readonly ClusterHome _home;
+    private readonly TimeSpan _interval;
+    private readonly string[] _avoided;
+    private DateTimeOffset _lastFaultAt;
+    private NodeProcess? _witness;
+    private string _position = "";
+    private Task _following = Task.CompletedTask;
+
+    private TimelineWatch(ClusterHome home, TimeSpan interval, string[] avoided) =>
+        (_home, _interval, _avoided, _lastFaultAt) = (home, interval, avoided, _startedAt.AddTicks(-1));
+
+    /// <summary>The steps from the start until a second ago, ordered by time.</summary>
+    public IReadOnlyList<TimelineStep> Steps
+    {
+        get
+        {
+            lock (_gate)
+            {
+                Advance();
+                return [.. _timeline.Steps];
+            }
+        }
+    }
+
+    /// <summary>The last known node of each request shard. Empty until every member has listed its shards.</summary>
+    public IReadOnlyDictionary<string, string> Shards
+    {
+        get
+        {
+            lock (_gate)
+                return _timeline.Shards.ToDictionary(StringComparer.Ordinal);
+        }
+    }
+
+    /// <summary>Null while no member answers.</summary>
+    public MembersView? Members { get; private set; }
+
+    /// <summary>Reads the present state, then follows the cluster until disposed, through nodes other than the avoided ones.</summary>
+    public static async Task<TimelineWatch> StartAsync(
+        ClusterHome home, TimeSpan interval, CancellationToken cancellation, params string[] avoided)
+    {
+        var watch = new TimelineWatch(home, interval, avoided);
+        await watch.PollAsync(cancellation);
+        watch._following = watch.FollowAsync(watch._stop.Token);
+        return watch;
+    }
+
+    public void Add(TimelineStep step)
+    {
+        lock (_gate)
+            _timeline.Add(step);
+    }
+
+    /// <summary>Waits until <see cref="Steps"/> covers the present moment.</summary>
+    public Task CatchUpAsync(CancellationToken cancellation) => _following.IsFaulted ? _following : Task.Delay(Lag, cancellation);
+
+    public async ValueTask DisposeAsync()
+    {
+        await _stop.CancelAsync();
+        await Task.WhenAny(_following);
+        _stop.Dispose();
+        if (_following.IsFaulted)
+            await _following;
+    }
+
+    private async Task FollowAsync(CancellationToken stop)
+    {
+        while (true)
+        {
+            using var stay = CancellationTokenSource.CreateLinkedTokenSource(stop);
+            var witness = _witness;
+            var reading = witness is null ? Task.CompletedTask : ReadEventsAsync(witness, stay.Token);
+            try
+            {
+                do
+                {
+                    await Task.Delay(_interval, stop);
+                    await PollAsync(stop);
+                }
+                while (!reading.IsCompleted && _witness?.Spec.Http == witness?.Spec.Http);
+            }
+            finally
+            {
+                await stay.CancelAsync();
+                await reading;
+            }
+        }
+    }
+
+    private async Task PollAsync(CancellationToken cancellation)
+    {
+        var view = _witness is { State: NodeState.Running } ? await Witness.MembersAsync(_witness, cancellation) : null;
+        if (view is null || Witness.Reach(view) * 2 <= view.Members.Count)
+        {
+            var candidates = new ClusterHome(_home.Folder).Running.ExceptBy(_avoided, node => node.Name, StringComparer.Ordinal);
+            (_witness, view) = await Witness.FindAsync(candidates, cancellation);
+        }
+
+        Members = view;
+        if (_witness is not null && view is not null && Shards.Count == 0)
+            await BeginAsync(_witness, view, cancellation);
+        lock (_gate)
+        {
+            _timeline.Oldest = view?.OldestName;
+            Advance();
+        }
+    }
+
+    private async Task BeginAsync(NodeProcess witness, MembersView view, CancellationToken cancellation)
+    {
+        // The list would wait seconds for a silent member.
+        var canList = view.Unreachable.Count == 0 && _home.Nodes.Except(_home.Running).All(node => view.Member(node.Name) is null);
+        var homes = canList && await Witness.ShardsAsync(witness, cancellation) is { } shards ? ShardHomes.Of(shards) : null;
+        lock (_gate)
+            _timeline.Begin(view.Members.Where(each => each.IsUp).Select(each => each.Name), view.OldestName, homes?.ToArray() ?? []);
+    }
+
+    private void Advance()
+    {
+        foreach (var fault in FaultLog.Read(_home).Where(fault => fault.At > _lastFaultAt))
+        {
+            _timeline.Add(fault);
+            _lastFaultAt = fault.At;
+        }
+
+        _timeline.Advance(DateTimeOffset.UtcNow - Lag);
+    }
+
+    private async Task ReadEventsAsync(NodeProcess node, CancellationToken stay)
+    {
+        try
+        {
+            using var reply = await NodeHttp.OpenAsync(new Uri(node.Spec.Http, $"events?kinds={Timeline.EventKinds}"), _position, stay);
+            await foreach (var item in SseParser.Create(await reply.Content.ReadAsStreamAsync(stay)).EnumerateAsync(stay))
+            {
+                _position = item.EventId ?? _position;
+                var line = item.EventType is "message" ? JsonSerializer.Deserialize<EventLine>(item.Data, JsonSerializerOptions.Web) : null;
+                if (line is not null && line.Time >= _startedAt)
+                {
+                    lock (_gate)
+                        _timeline.Add(line);
+                }
+            }
+        }
+        catch (Exception e) when (e is HttpRequestException or IOException or OperationCanceledException)
+        {
+            // The node died or was replaced. The next one resumes at the same position.
+        }
+    }
+}

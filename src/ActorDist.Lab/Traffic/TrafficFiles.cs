@@ -1,0 +1,60 @@
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.Lab.Traffic;
+
+/// <summary>Lets any process see and stop a cluster's traffic, through files in the cluster's folder.</summary>
+internal static class TrafficFiles
+{
+    private const string StatusFile = "traffic.json";
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(70);
+
+    /// <summary>The current or last run. Null if there was none.</summary>
+    public static TrafficStatus? Read(ClusterHome home)
+    {
+        var stored = HomeFile.Read<Stored>(home, StatusFile);
+        if (stored is not { Status.State: not "ended", Process: { } process } || ProcessIdentity.Parse(process) is { IsAlive: true })
+            return stored?.Status;
+
+        // The process may have written its verdict and exited since the first read.
+        var last = (HomeFile.Read<Stored>(home, StatusFile) ?? stored).Status;
+        var unfinished = last.Audit with { Verdict = "unknown", Sentence = "The traffic process ended before its final audit." };
+        return last with { State = "ended", Audit = last.State is "ended" || last.Audit.Verdict is "violated" ? last.Audit : unfinished };
+    }
+
+    /// <summary>Ends the run, if there is one, and waits for its verdict. Returns false if it has not ended in time.</summary>
+    public static async Task<bool> StopAsync(ClusterHome home, CancellationToken cancellation)
+    {
+        if (!HasEnded())
+            AtomicFile.WriteAllText(StopFile(home), "");
+        return await Polling.UntilAsync(_ => Task.FromResult(HasEnded()), StopTimeout, TimeSpan.FromMilliseconds(200), cancellation);
+
+        bool HasEnded() => Read(home) is null or { State: "ended" };
+    }
+
+    /// <summary>Excludes other runs until disposed.</summary>
+    /// <exception cref="ClusterException">Traffic is already running.</exception>
+    public static IDisposable Claim(ClusterHome home)
+    {
+        FileStream claim;
+        try
+        {
+            claim = new FileStream(Path.Combine(home.Folder, "traffic.lock"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+        }
+        catch (IOException e)
+        {
+            throw new ClusterException("Traffic is already running on this cluster. Stop it with: cluster.sh traffic --stop", e);
+        }
+
+        File.Delete(StopFile(home));
+        return claim;
+    }
+
+    public static bool IsStopRequested(ClusterHome home) => File.Exists(StopFile(home));
+
+    public static void Write(ClusterHome home, TrafficStatus status) =>
+        HomeFile.Write(home, StatusFile, new Stored(ProcessIdentity.Of(Environment.ProcessId)?.ToString(), status));
+
+    private static string StopFile(ClusterHome home) => Path.Combine(home.Folder, "traffic.stop");
+
+    private sealed record Stored(string? Process, TrafficStatus Status);
+}

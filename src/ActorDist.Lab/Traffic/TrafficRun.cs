@@ -1,0 +1,185 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Processes;
+using ActorDist.Testbed.Requests;
+
+namespace ActorDist.Lab.Traffic;
+
+/// <summary>Sends additions and removals at a steady rate with the demo's client, and checks each with the demo's auditor.</summary>
+internal sealed class TrafficRun
+{
+    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
+
+    /// <summary>Together with <see cref="AuditTimeout"/>, less than the 60 s that a command gets after Ctrl+C.</summary>
+    private static readonly TimeSpan DrainTimeout = TimeSpan.FromSeconds(20);
+
+    private static readonly TimeSpan AuditTimeout = TimeSpan.FromSeconds(35);
+
+    private readonly ClusterHome _home;
+    private readonly TrafficOptions _options;
+    private readonly DateTimeOffset _startedAt = DateTimeOffset.UtcNow;
+    private readonly Auditor _auditor = new() { OutageTimeout = TimeSpan.MaxValue };
+    private readonly TrafficGroups _groups = new($"t{Random.Shared.Next():x8}");
+    private readonly TrafficMeter _meter = new();
+    private readonly ConcurrentDictionary<Uri, string> _names = new();
+    private readonly RequestFlow _flow;
+    private string? _wrongAnswer;
+
+    public TrafficRun(ClusterHome home, TrafficOptions options)
+    {
+        (_home, _options) = (home, options);
+        _flow = new RequestFlow([], Stopwatch.StartNew())
+        {
+            Auditor = _auditor,
+            GiveUpAfter = TimeSpan.MaxValue,
+            Attempted = (request, node, reply, took) =>
+                _meter.Attempted(request.RequestId, _names[node.Address], reply, DateTimeOffset.UtcNow - took, DateTimeOffset.UtcNow),
+        };
+    }
+
+    private string? Violation =>
+        _auditor.Audit.IsViolated ? _auditor.Audit.Result().Judgement.Sentence : _wrongAnswer ?? _flow.WrongAnswers.FirstOrDefault();
+
+    /// <summary>Sends until the duration is over, a stop is requested or the audit fails. Returns the final audit in each case.</summary>
+    /// <param name="report">Called each second, and once more when the final audit begins.</param>
+    /// <param name="stop">Ends the sending.</param>
+    /// <exception cref="ClusterException">No node is ready, or traffic is already running.</exception>
+    public async Task<TrafficStatus> RunAsync(Action<TrafficStatus>? report, CancellationToken stop)
+    {
+        _ = _home.Spec;
+        using var claim = TrafficFiles.Claim(_home);
+        if ((await UseReadyNodesAsync(stop)).Count == 0)
+            throw new ClusterException("No node is ready for requests. Start the nodes with: cluster.sh up");
+        Publish("running");
+
+        using var enough = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        var (sending, balancing) = (SendAsync(enough.Token), Task.CompletedTask);
+        using var seconds = new PeriodicTimer(Second);
+        while (!sending.IsCompleted)
+        {
+            await seconds.WaitForNextTickAsync(CancellationToken.None);
+            _meter.EndSecond(DateTimeOffset.UtcNow);
+            Report("running");
+            if (Violation is not null || TrafficFiles.IsStopRequested(_home))
+                await enough.CancelAsync();
+            if (balancing.IsCompletedSuccessfully)
+                balancing = UseReadyNodesAsync(CancellationToken.None);
+        }
+
+        await (balancing.IsFaulted ? balancing : sending);
+        if (Violation is not null)
+            return Publish("ended");
+        Report("auditing");
+        return Publish("ended", await AuditAsync());
+
+        void Report(string state)
+        {
+            var status = Publish(state);
+            report?.Invoke(status);
+        }
+    }
+
+    private TrafficStatus Publish(string state, (string, string)? judged = null)
+    {
+        var status = _meter.Status(state, _startedAt, _options.Rate, Violation is { } violation ? ("violated", violation) : judged);
+        TrafficFiles.Write(_home, status);
+        return status;
+    }
+
+    /// <summary>Acts as a load balancer's health check. It rereads the folder to find added nodes.</summary>
+    private async Task<IReadOnlyList<NodeProcess>> UseReadyNodesAsync(CancellationToken cancellation)
+    {
+        var running = new ClusterHome(_home.Folder).Running;
+        var answers = await Task.WhenAll(running.Select(node => node.Client.IsReadyAsync(cancellation)));
+        var ready = running.Where((_, i) => answers[i]).ToList();
+        ready.ForEach(node => _names[node.Client.Address] = node.Name);
+        if (ready.Count > 0)
+            _flow.UseOnly(ready.Select(node => node.Client));
+        return ready;
+    }
+
+    /// <summary>An open loop: a request that waits for its shard does not delay the next one.</summary>
+    private async Task SendAsync(CancellationToken enough)
+    {
+        using var abandon = new CancellationTokenSource();
+        var (clock, open) = (Stopwatch.StartNew(), new List<Task>());
+        var total = _options.Duration?.TotalSeconds * _options.Rate ?? double.PositiveInfinity;
+        for (var turn = 0L; turn < total && !enough.IsCancellationRequested; turn++)
+        {
+            // Half a gap keeps the requests off the borders between the samples.
+            var wait = TimeSpan.FromSeconds((turn + 0.5) / _options.Rate) - clock.Elapsed;
+            if (wait > TimeSpan.Zero)
+                await Task.Delay(wait, CancellationToken.None);
+            open.RemoveAll(task => task.IsCompletedSuccessfully);
+            if (_groups.Next() is { } request)
+                open.Add(SendAsync(request, abandon.Token));
+        }
+
+        abandon.CancelAfter(DrainTimeout);
+        await Task.WhenAll(open);
+    }
+
+    private async Task SendAsync(ScalingRequest request, CancellationToken abandon)
+    {
+        _meter.Sent(request, DateTimeOffset.UtcNow);
+        try
+        {
+            await _flow.SendAsync(request, abandon);
+        }
+        catch (OperationCanceledException) when (abandon.IsCancellationRequested)
+        {
+            _auditor.Audit.Missed($"Requests such as {request.RequestId} were still waiting {DrainTimeout.TotalSeconds:0} s after the end.");
+            return;
+        }
+
+        if (!_flow.Forget(request.RequestId))
+            return;
+        var surplus = _auditor.Audit.SurplusOf(request.GroupId);
+        _meter.Checked(request, surplus);
+        if (surplus == 0)
+            _groups.Release(request);
+    }
+
+    /// <summary>Resends the oldest IDs, whose shards may have moved, and then reads every group through every node and in the cloud.</summary>
+    private async Task<(string, string)> AuditAsync()
+    {
+        using var bound = new CancellationTokenSource(AuditTimeout);
+        var oldest = _groups.Oldest();
+        try
+        {
+            if (await UseReadyNodesAsync(bound.Token) is [_, ..] ready)
+            {
+                await Task.WhenAll(oldest.Select(request => ResendAsync(request, bound.Token)));
+                await _auditor.FinishAsync(ready, _home.Cloud, bound.Token);
+            }
+            else
+            {
+                _auditor.Audit.Missed("No node was ready for the final audit.");
+            }
+        }
+        catch (OperationCanceledException)
+        {
+            _auditor.Audit.Missed("The nodes and the cloud did not confirm the final sizes in time.");
+        }
+        catch (HttpRequestException e)
+        {
+            _auditor.Audit.Missed($"The cloud's ledger could not be read: {e.Message}");
+        }
+
+        foreach (var request in oldest)
+            _meter.Checked(request, _auditor.Audit.SurplusOf(request.GroupId), isResent: true);
+        var result = _auditor.Audit.Result();
+        var verdict = result.Judgement.Verdict.ToString().ToLowerInvariant();
+        return (verdict, verdict is "held" ? $"{result.Judgement.Sentence} {result.Totals}." : result.Judgement.Sentence);
+    }
+
+    private async Task ResendAsync(ScalingRequest request, CancellationToken cancellation)
+    {
+        if (await _flow.RepeatAsync(request, cancellation) is { } reply && reply.Effect != request)
+            _wrongAnswer = $"{request.RequestId} was acknowledged, but its retry returned: {reply.Error ?? $"{reply.Effect}"}";
+    }
+}
+
+/// <summary>Requests per second, and for how long. Without a duration, traffic runs until it is stopped.</summary>
+internal sealed record TrafficOptions(int Rate, TimeSpan? Duration = null);
