@@ -61,6 +61,8 @@ public sealed class NodeEventLog
 
     internal TraceRecorder Traces { get; }
 
+    internal DateTimeOffset Now => _time.GetUtcNow();
+
     /// <summary>Records an event.</summary>
     /// <param name="kind">What happened; it says what the other values mean.</param>
     /// <param name="subject">What it happened to.</param>
@@ -136,6 +138,13 @@ public sealed class NodeEventLog
     {
         lock (_gate)
             _clock = new LamportClock(Math.Max(_clock.Time, sent));
+    }
+
+    /// <summary>Records an event that waited for the Lamport time of its cause, with the wall time at which it happened.</summary>
+    internal void RecordAt(DateTimeOffset time, EventKind kind, string subject, string? from, string? detail)
+    {
+        lock (_gate)
+            Add(kind, time, Cut(subject), from, to: null, detail is null ? null : Cut(detail), cause: default);
     }
 
     private ulong Tick()
