@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Starts a cluster, sends it scaling requests, kills a node with SIGKILL and checks that no request was lost or repeated:
 #   demo.sh [--nodes 5] [--requests 1000] [--kill NAME] [--seed N] [--mutant apply-twice] [--keep] [--json]
-# Ends with one JSON object. Exit code 0: held, 1: violated, 2: bad options, 3: unknown.
+# Piped output ends with one JSON object. Exit code 0: held, 1: violated, 2: bad options, 3: unknown.
 #   demo.sh --stage [--port 8060] [--export FILE]
 # serves the guided tour until Ctrl+C, or records it as one HTML file.
 set -euo pipefail

@@ -11,6 +11,8 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
     private static readonly string[] Options =
         ["--free-ports", "--profile", "lab", .. TestProfile.Settings(Downing.OnCrash).SelectMany(setting => new[] { "--set", setting })];
 
+    private static readonly string Scripts = Path.Combine(Script.Root, "scripts");
+
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-script-").FullName;
 
     private ClusterHome Home => new(_home);
@@ -63,7 +65,10 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
         await DoneAsync("No node is running", "down");
 
         // One of three replicas can do nothing, and nobody waits a minute to hear it.
-        await RefusedAsync("holds a cluster of 3 replicas, n1, n2, n3, and more than half of them must run; n1 would. Start them all: cluster.sh up 3", ["up", "1", .. Options]);
+        await RefusedAsync(
+            "holds a cluster of 3 replicas, n1, n2, n3, and more than half of them must run; n1 would. "
+            + $"Start them all: {Scripts}/cluster.sh up 3",
+            ["up", "1", .. Options]);
         Assert.Empty(Home.Alive);
         await DoneAsync("n2 is running and waiting for its peers", "start", "n2");
         await DoneAsync("Started n1, n3.", "up");
@@ -71,7 +76,7 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
         await DoneAsync("2 of 3 replicas are available", ["up", "2", .. Options]);
         await DoneAsync("Unavailable: registers", "kill", "n2");
         var unreported = await Script.RunAsync("scripts/cluster.sh", _home, "kill", "n1", "--no-wait");
-        Assert.Equal((0, "n1 is dead. Bring it back with: cluster.sh start n1"), (unreported.ExitCode, unreported.LastLine));
+        Assert.Equal((0, $"n1 is dead. Bring it back with: {Scripts}/cluster.sh start n1"), (unreported.ExitCode, unreported.LastLine));
     }
 
     [Theory]
@@ -82,6 +87,10 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
     [InlineData("There is no cluster", "kill", "n1")]
     [InlineData("There is no cluster", "start", "n1")]
     [InlineData("There is no cluster", "status")]
+    [InlineData("There is no cluster", "traffic")]
+    [InlineData("No traffic has run", "traffic", "--stop")]
+    [InlineData("--rate must be 1 to 1000; it is 0", "traffic", "--rate", "0")]
+    [InlineData("Name the nodes to kill", "kill")]
     [InlineData("'break'", "break")]
     public Task Should_say_what_is_wrong(string what, params string[] arguments) => RefusedAsync(what, arguments);
 
@@ -101,7 +110,7 @@ public sealed class ClusterScriptSpec : IAsyncLifetime
         var grown = await Script.RunAsync("scripts/cluster.sh", _home, ["up", "2", .. Options]);
 
         Assert.True(grown.ExitCode == 0, $"{grown}");
-        Assert.Contains("run: pbm replicas add -n n2", grown.Output);
+        Assert.Contains($"run: {Scripts}/pbm replicas add -n n2", grown.Output);
     }
 
     [Fact]

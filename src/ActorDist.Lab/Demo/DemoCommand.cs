@@ -88,7 +88,8 @@ internal static class DemoCommand
         timeline.Title($"{options.Nodes} nodes, {options.Requests} requests, seed {options.Seed}, profile {options.Profile}"
             + (options.Mutant is null ? "" : $", mutant {options.Mutant}"));
         var report = await RunAsync(options, timeline, keep, cancellation);
-        Console.WriteLine(report.ToJson());
+        if (json || Console.IsOutputRedirected)
+            Console.WriteLine(report.ToJson());
         return report.Verdict switch
         {
             Verdict.Held => CommandAction.Done,

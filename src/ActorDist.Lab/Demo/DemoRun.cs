@@ -92,7 +92,8 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
         var outage = await BreakAsync(victim, uid, survivors, flow, cancellation);
         var homesAfter = await HomesAsync(survivors[0], homesBefore.Keys.ToArray(), cancellation);
         var moves = ShardHomes.Moves(homesBefore, homesAfter);
-        ShowMoves(moves, outage);
+        var coordinator = (await survivors[0].Client.MembersAsync(cancellation)).OldestName;
+        ShowMoves(moves, outage, coordinator);
 
         takenOver.SetResult();
         await Task.WhenAll(traffic, timing.Sending);
@@ -297,13 +298,13 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
         return ledgers;
     }
 
-    private void ShowMoves(IReadOnlyList<ShardMove> moves, Outage outage)
+    private void ShowMoves(IReadOnlyList<ShardMove> moves, Outage outage, string? coordinator)
     {
-        timeline.Event("moved", $"{moves.Count} shards to other nodes{(outage.Takeover is null ? ", so far" : "")}");
+        timeline.Event("moved", $"{moves.Count} shards{(outage.Takeover is null ? " so far" : "")}, by the coordinator on {coordinator}");
         foreach (var (to, shards) in moves.GroupBy(move => move.To, StringComparer.Ordinal).OrderBy(group => group.Key, StringComparer.Ordinal)
             .Select(group => (group.Key, group.Select(move => move.ShardId))))
         {
-            timeline.Detail($"{to}  + {string.Join(' ', shards)}");
+            timeline.Detail($"to {to}: {string.Join(", ", shards)}");
         }
     }
 

@@ -58,7 +58,10 @@ internal sealed class MembershipWatch(
             if (Unreachable is null && (member is null || view.Suspects(victim)))
             {
                 Unreachable = sighting;
-                onFirst("unreachable", sighting);
+
+                // After crash evidence, Akka marks the node unreachable without its failure detector.
+                if (Evidence is null)
+                    onFirst("unreachable", sighting);
             }
 
             if (Downed is null && (member is null || member.IsDown))

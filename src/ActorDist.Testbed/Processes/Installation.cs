@@ -22,7 +22,9 @@ internal sealed partial class Installation(string folder)
     {
         var name = match.Groups["name"].Value;
         var command = !_hasScripts ? ToolCommand(name) : Scripts is null ? match.Value : $"{Quote(Scripts)}/{name}";
-        return Home is null || text.AsSpan(match.Index + match.Length).StartsWith("--home ", StringComparison.Ordinal) ? command
+        var hasHome = text.AsSpan(match.Index + match.Length).StartsWith("--home ", StringComparison.Ordinal)
+            || text.AsSpan(0, match.Index).EndsWith($"={Quote(Home ?? "")} ", StringComparison.Ordinal);
+        return Home is null || hasHome ? command
             : name is "cluster.sh " ? $"{command}--home {Quote(Home)} "
             : name is "pbm " && !OperatingSystem.IsWindows() ? $"ACTORDIST_HOME={Quote(Home)} {command}"
             : command;

@@ -37,7 +37,8 @@ public sealed class ScriptedWalkSpec() : HealthWalk(3, Downing.OnCrash, CloudSpe
         Assert.All(browser.Complaints, complaint => Assert.Matches("net::ERR_|status of 50|CORS|Content Security Policy", complaint));
     }
 
-    protected override async Task RunAsync(string[] words) => Log($"{await Script.RunAsync($"scripts/{words[0]}", Home.Folder, words[1..])}");
+    protected override async Task RunAsync(string[] words) =>
+        Log($"{await Script.RunAsync(Path.Combine("scripts", words[0]), Home.Folder, words[1..])}");
 
     protected override async Task<string> StatusAsync() => (await Script.RunAsync("scripts/cluster.sh", Home.Folder, "status")).Output;
 

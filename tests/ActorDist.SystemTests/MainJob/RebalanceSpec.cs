@@ -23,7 +23,7 @@ public sealed class RebalanceSpec(ThreeNodes cluster) : ClusterTest(cluster)
             },
             "all shards are allocated evenly");
 
-        var kill = await Script.RunAsync("scripts/cluster.sh", Cluster.Home.Folder, "kill", victim.Name);
+        var kill = await Script.RunAsync("scripts/cluster.sh", Cluster.Home.Folder, "kill", "oldest");
 
         Assert.True(kill.ExitCode == 0, $"{kill}");
         Assert.Contains($"{lost.Length} shards moved in ", kill.Output, StringComparison.Ordinal);
@@ -34,6 +34,18 @@ public sealed class RebalanceSpec(ThreeNodes cluster) : ClusterTest(cluster)
         await Eventually.HoldsAsync(async () =>
             JsonNode.Parse(await Cluster.PbmAsync(survivors[0], "--json", "cluster-sharding", "region-stats", "-r", "converger"))!
                 ["unallocated"] is JsonArray { Count: 0 });
+
+        var successor = (await survivors[0].Client.MembersAsync(Cancellation)).OldestName;
+        Assert.Contains($"downed {victim.Name} on crash evidence", kill.Output, StringComparison.Ordinal);
+        Assert.Contains($"{successor} is now the oldest member and takes over from {victim.Name}", kill.Output, StringComparison.Ordinal);
+
+        var start = await Script.RunAsync("/bin/sh", Home.Folder, "-c", kill.LastLine.Split("To repair, run: ")[1]);
+
+        Assert.True(start.ExitCode == 0, $"{start}");
+        var regained = (await Cluster.ShardHomesAsync(victim, Cancellation)).ToLookup(home => home.Value, home => home.Key, StringComparer.Ordinal);
+        var listed = start.Output.Split('\n').SelectMany(row => row.Split($" -> {victim.Name}: ") is [_, var ids] ? ids.Split(", ") : []);
+        Assert.InRange(regained[victim.Name].Count(), 16, 17);
+        Assert.Equivalent(regained[victim.Name].ToArray(), listed.ToArray(), strict: true);
     }
 
     [Fact]

@@ -1,0 +1,79 @@
+using ActorDist.Lab.Traffic;
+using ActorDist.Testbed.Clients;
+using ActorDist.Testbed.Processes;
+using ActorDist.Testbed.Requests;
+using ActorDist.Verification.Histories;
+using ActorDist.Verification.Judgements;
+using Xunit;
+
+namespace ActorDist.Lab.Tests.Processes;
+
+public sealed class TrafficSpec
+{
+    private static readonly DateTimeOffset Start = DateTimeOffset.UnixEpoch;
+
+    [Fact]
+    public async Task No_mix_of_lost_repeated_and_late_additions_and_removals_cancels()
+    {
+        // Each of six requests is applied once, never, twice, or once more during the next request.
+        for (var faults = 0; faults < 1 << 12; faults++)
+        {
+            var (groups, audit, size, late) = (new TrafficGroups("run"), new ScalingAudit(), 0, 0);
+            for (var turn = 0; turn < 7; turn++)
+            {
+                var (request, fault) = (groups.Next()!, (faults >> (2 * turn)) & 3);
+                audit.Sent(request);
+                size = Math.Max(0, Math.Max(0, size + late) + (request.Change * (fault == 1 ? 0 : fault == 2 ? 2 : 1)));
+                late = fault == 3 ? request.Change : 0;
+                audit.Ended(request, OperationOutcome.Ok);
+                await audit.ReadAsync(request.GroupId, () => Task.FromResult(size));
+                groups.Release(request);
+            }
+
+            Assert.Equal((faults, faults == 0 ? Verdict.Held : Verdict.Violated), (faults, audit.Result().Judgement.Verdict));
+        }
+    }
+
+    [Fact]
+    public void Open_requests_are_bounded_and_never_share_a_group()
+    {
+        var groups = new TrafficGroups("run");
+        groups.Release(groups.Next()!);
+        var open = Enumerable.Range(0, 1000).Select(_ => groups.Next()?.GroupId).OfType<string>().ToList();
+
+        Assert.Equal((128, 128), (open.Count, open.Distinct(StringComparer.Ordinal).Count()));
+    }
+
+    [Theory]
+    [InlineData(0, "held", 0, 0)]
+    [InlineData(2, "violated", 1, 0)]
+    [InlineData(-2, "violated", 0, 1)]
+    public void A_retried_removal_is_timed_from_its_first_attempt_and_judged_by_its_sign(int surplus, string verdict, int lost, int twice)
+    {
+        var (meter, request) = (new TrafficMeter(), new ScalingRequest("id", "acme/web", -2));
+        meter.Sent(request, Start);
+        meter.Attempted("id", "n1", new SubmitReply(SubmitOutcome.Unknown), Start, Start.AddSeconds(0.5));
+        meter.EndSecond(Start);
+        meter.Attempted("id", "n2", new SubmitReply(SubmitOutcome.Executed, request, "n3"), Start.AddSeconds(1), Start.AddSeconds(1.5));
+        meter.Checked(request, surplus);
+        meter.EndSecond(Start);
+
+        var status = meter.Status("running", Start, 1, judged: null);
+        Assert.Equal([new TrafficSample(Start, 1, 0, 1, 1, null, null), new TrafficSample(Start, 0, 1, 0, 0, 1500, 1500)], status.Samples);
+        Assert.Equal((verdict, lost, twice), (status.Audit.Verdict, status.Audit.Lost, status.Audit.Repeated));
+    }
+
+    [Fact]
+    public void A_run_whose_process_died_is_unknown()
+    {
+        using var folder = new TemporaryDirectory();
+        var home = new ClusterHome(folder["."]);
+        TrafficFiles.Write(home, new TrafficMeter().Status("running", Start, 1, ("held", "So far.")));
+        Assert.True(TrafficFiles.Read(home) is { State: "running", Audit.Verdict: "held" });
+
+        var (file, own) = (folder["traffic.json"], $"{ProcessIdentity.Of(Environment.ProcessId)}");
+        File.WriteAllText(file, File.ReadAllText(file).Replace(own, $"{Environment.ProcessId} 1", StringComparison.Ordinal));
+
+        Assert.True(TrafficFiles.Read(home) is { State: "ended", Audit.Verdict: "unknown" });
+    }
+}

@@ -1,0 +1,78 @@
+using System.Text.Json;
+using ActorDist.Lab.Traffic;
+using ActorDist.Testbed.Processes;
+using Xunit;
+
+namespace ActorDist.SystemTests.MainJob;
+
+[FullTier]
+public sealed class TrafficScriptSpec
+{
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Should_outlive_the_first_node_and_end_with_a_verdict_on_a_signal()
+    {
+        await using var cluster = await StartAsync(3, mutant: null);
+        using var traffic = Script.Start("scripts/cluster.sh", cluster.Home.Folder, "traffic", "--rate", "5", "--json");
+        await ChecksMoreAsync();
+        Assert.Contains("already running", (await Script.RunAsync("scripts/cluster.sh", cluster.Home.Folder, "traffic")).Error);
+        await cluster.Node("n1").KillAsync(Cancellation);
+        await ChecksMoreAsync();
+
+        traffic.Identity.Send(Signal.Terminate);
+
+        var audit = AuditOf(await traffic.EndAsync(), exitCode: 0);
+        var recorded = await cluster.Node("n2").Client.EffectsAsync(Cancellation);
+        Assert.Equal(("held", recorded.Count), (audit.Verdict, audit.Checked));
+        Assert.Contains(recorded, request => request.Change < 0);
+        Assert.Equal(audit.Added - audit.Removed, (await cluster.Home.Cloud!.Client.TotalsAsync(Cancellation)).Servers);
+
+        Task ChecksMoreAsync()
+        {
+            var before = TrafficFiles.Read(cluster.Home)?.Audit.Checked ?? 0;
+            return Eventually.HoldsAsync(() => TrafficFiles.Read(cluster.Home)?.Audit.Checked > before + 30);
+        }
+    }
+
+    [Theory]
+    [InlineData("apply-twice", false)]
+    [InlineData("ack-without-write", true)]
+    public async Task Should_stop_by_itself_on_broken_nodes(string mutant, bool loses)
+    {
+        await using var cluster = await StartAsync(1, mutant);
+
+        var audit = AuditOf(await Script.RunAsync("scripts/cluster.sh", cluster.Home.Folder, "traffic", "--json"), exitCode: 1);
+
+        Assert.Equal(("violated", loses, !loses), (audit.Verdict, audit.Lost > 0, audit.Repeated > 0));
+    }
+
+    [Fact]
+    public async Task Should_catch_a_node_that_forgets_the_ids_in_a_crash()
+    {
+        await using var cluster = await StartAsync(1, "lost-operation-ids");
+        using var traffic = Script.Start("scripts/cluster.sh", cluster.Home.Folder, "traffic", "--rate", "1", "--json");
+        await Eventually.HoldsAsync(() => TrafficFiles.Read(cluster.Home)?.Audit.Checked > 0);
+        await cluster.Node("n1").KillAsync(Cancellation);
+        await cluster.JoinAsync("n1", Cancellation);
+
+        var stop = await Script.RunAsync("scripts/cluster.sh", cluster.Home.Folder, "traffic", "--stop", "--json");
+
+        Assert.True(AuditOf(stop, exitCode: 1).Repeated > 0, $"{stop}");
+        Assert.Equal(stop.LastLine, (await traffic.EndAsync()).LastLine);
+    }
+
+    private static TrafficAudit AuditOf(Script.Result result, int exitCode)
+    {
+        Assert.True(result.ExitCode == exitCode && result.Output.Length > 0, $"{result}");
+        return JsonSerializer.Deserialize<TrafficAudit>(result.LastLine, JsonSerializerOptions.Web)!;
+    }
+
+    private static async Task<RealCluster> StartAsync(int nodes, string? mutant)
+    {
+        var cloud = CloudSpec.Of(freePort: true, "50ms");
+        var cluster = new RealCluster(RealCluster.Of(nodes, Downing.OnCrash) with { Mutant = mutant, Cloud = cloud });
+        await cluster.ResetAsync(Cancellation);
+        return cluster;
+    }
+}
