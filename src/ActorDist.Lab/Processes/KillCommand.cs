@@ -52,7 +52,8 @@ internal static class KillCommand
     }
 
     /// <summary>Resolves every name first, so that a mistake in one kills nothing.</summary>
-    private static async Task<OwnedProcess[]> ChooseAsync(ClusterHome home, string[] names, string? requestId, CancellationToken cancellation)
+    private static async Task<OwnedProcess[]> ChooseAsync(
+        ClusterHome home, string[] names, string? requestId, CancellationToken cancellation)
     {
         _ = home.Spec;
         var victims = names.Where(name => name is not "oldest").Select(home.Process).ToList();
@@ -75,7 +76,7 @@ internal static class KillCommand
         var route = new Uri(witness.Spec.Http, $"v1/requests/{Uri.EscapeDataString(requestId)}");
         var reply = await NodeHttp.SendAsync(HttpMethod.Get, route, body: null, OwnerTimeout, cancellation);
         var owner = reply.Text("owner") ?? throw new ClusterException(
-            $"Nothing was killed, because the owner of '{requestId}' was not found: {(reply.IsDone ? "it is no request ID" : reply.Error)}");
+            $"Nothing was killed. The owner of '{requestId}' was not found: {(reply.IsDone ? "it is no request ID" : reply.Error)}");
         Console.WriteLine($"{owner} owns {requestId}{(reply.Status == 404 ? ", which has not been submitted" : "")}.");
         return owner;
     }

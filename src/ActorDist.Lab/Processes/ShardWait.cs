@@ -43,9 +43,9 @@ internal sealed class ShardWait(ClusterHome home, string action, NodeProcess[] n
     {
         if (_members is null)
             return "no other member answered";
-        var left = home.Running.Count(node => _members.Member(node.Name) is not null);
-        return action is "kill" or "pause" && left * 2 <= _members.Members.Count ? $"only {left} of {_members.Members.Count} members are left"
-            : action is "pause" && nodes[0].State == NodeState.Running && watch.Members?.Member(nodes[0].Name) is not null ? "it has resumed"
+        var (left, all) = (home.Running.Count(node => _members.Member(node.Name) is not null), _members.Members.Count);
+        return action is "kill" or "pause" && left * 2 <= all ? $"only {left} of {all} members are left"
+            : action is "pause" && nodes[0].State == NodeState.Running && watch.Members?.Member(nodes[0].Name) is not null ? "it resumed"
             : _before.Count == 0 ? "they could not be listed before the change"
             : null;
     }

@@ -39,7 +39,9 @@ internal static class TrafficCommand
             var (home, isJson) = (ClusterCommand.OpenHome(parsed), parsed.GetValue(json));
             var options = new TrafficOptions(parsed.GetValue(rate), parsed.GetValue(seconds) * TimeSpan.FromSeconds(1));
             var rows = 0;
-            var ended = await (parsed.GetValue(stop) ? StopAsync(home, cancellation) : new TrafficRun(home, options).RunAsync(Show, cancellation));
+            var ended = parsed.GetValue(stop)
+                ? await StopAsync(home, cancellation)
+                : await new TrafficRun(home, options).RunAsync(Show, cancellation);
             return Finish(ended.Audit, isJson);
 
             void Show(TrafficStatus status)
@@ -55,7 +57,7 @@ internal static class TrafficCommand
     }
 
     private static async Task<TrafficStatus> StopAsync(ClusterHome home, CancellationToken cancellation) =>
-        !await TrafficFiles.StopAsync(home, cancellation) ? throw new ClusterException("The traffic did not stop. Is its process suspended?")
+        !await TrafficFiles.StopAsync(home, cancellation) ? throw new ClusterException("Traffic did not stop. Is its process suspended?")
         : TrafficFiles.Read(home) ?? throw new ClusterException($"No traffic has run in {home.Folder}. Start it with: cluster.sh traffic");
 
     private static void PrintRow(ClusterHome home, TrafficStatus status, int row)

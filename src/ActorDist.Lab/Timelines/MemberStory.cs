@@ -36,7 +36,8 @@ internal sealed class MemberStory(string name, bool isMember)
             case "member-leaving" or "member-exiting" when _phase == Phase.Up:
                 _phase = Phase.Leaving;
                 return Step("leaving", $"{name} announced its departure by gossip, so no failure detection is needed");
-            case "crash-suspected" when _phase == Phase.Up && !_isNoticed && $"{line.Detail}".Contains("connection", StringComparison.Ordinal):
+            case "crash-suspected" when _phase == Phase.Up && !_isNoticed
+                && $"{line.Detail}".Contains("connection", StringComparison.Ordinal):
                 _isNoticed = true;
                 return Step("noticed", $"{line.Node} suspects {name}: {line.Detail}");
             case "phi-rose":

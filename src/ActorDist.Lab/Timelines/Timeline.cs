@@ -31,8 +31,8 @@ internal sealed class Timeline
     /// <summary>The oldest member at present.</summary>
     public string? Oldest { get; set; }
 
-    /// <summary>Sets the state before the first event.</summary>
-    public void Begin(IEnumerable<string> members, string? oldest, IEnumerable<KeyValuePair<string, string>> shards)
+    /// <summary>Adds state that was read instead of reported by events. It makes no step.</summary>
+    public void Know(IEnumerable<string> members, string? oldest, IEnumerable<KeyValuePair<string, string>> shards)
     {
         _coordinator ??= oldest;
         foreach (var name in members)

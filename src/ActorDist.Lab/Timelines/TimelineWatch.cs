@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net.ServerSentEvents;
 using System.Text.Json;
 using ActorDist.Testbed.Clients;
@@ -12,6 +13,9 @@ internal sealed class TimelineWatch : IAsyncDisposable
     /// <summary>Nodes collect each other's events every 200 ms. Waiting longer than that puts them in order.</summary>
     private static readonly TimeSpan Lag = TimeSpan.FromSeconds(1);
 
+    /// <summary>A node may die with events uncollected, so the shards are listed again after this long without an event.</summary>
+    private static readonly TimeSpan QuietTime = TimeSpan.FromSeconds(4);
+
     private readonly Lock _gate = new();
     private readonly Timeline _timeline = new();
     private readonly CancellationTokenSource _stop = new();
@@ -20,6 +24,7 @@ internal sealed class TimelineWatch : IAsyncDisposable
     private readonly TimeSpan _interval;
     private readonly string[] _avoided;
     private DateTimeOffset _lastFaultAt;
+    private long _updatedAt;
     private NodeProcess? _witness;
     private string _position = "";
     private Task _following = Task.CompletedTask;
@@ -115,8 +120,8 @@ internal sealed class TimelineWatch : IAsyncDisposable
         }
 
         Members = view;
-        if (_witness is not null && view is not null && Shards.Count == 0)
-            await BeginAsync(_witness, view, cancellation);
+        if (_witness is not null && view is not null && (Shards.Count == 0 || Stopwatch.GetElapsedTime(_updatedAt) > QuietTime))
+            await ListAsync(_witness, view, cancellation);
         lock (_gate)
         {
             _timeline.Oldest = view?.OldestName;
@@ -124,13 +129,15 @@ internal sealed class TimelineWatch : IAsyncDisposable
         }
     }
 
-    private async Task BeginAsync(NodeProcess witness, MembersView view, CancellationToken cancellation)
+    private async Task ListAsync(NodeProcess witness, MembersView view, CancellationToken cancellation)
     {
+        _updatedAt = Stopwatch.GetTimestamp();
+
         // The list would wait seconds for a silent member.
         var canList = view.Unreachable.Count == 0 && _home.Nodes.Except(_home.Running).All(node => view.Member(node.Name) is null);
         var homes = canList && await Witness.ShardsAsync(witness, cancellation) is { } shards ? ShardHomes.Of(shards) : null;
         lock (_gate)
-            _timeline.Begin(view.Members.Where(each => each.IsUp).Select(each => each.Name), view.OldestName, homes?.ToArray() ?? []);
+            _timeline.Know(view.Members.Where(each => each.IsUp).Select(each => each.Name), view.OldestName, homes?.ToArray() ?? []);
     }
 
     private void Advance()
@@ -155,6 +162,7 @@ internal sealed class TimelineWatch : IAsyncDisposable
                 var line = item.EventType is "message" ? JsonSerializer.Deserialize<EventLine>(item.Data, JsonSerializerOptions.Web) : null;
                 if (line is not null && line.Time >= _startedAt)
                 {
+                    _updatedAt = Stopwatch.GetTimestamp();
                     lock (_gate)
                         _timeline.Add(line);
                 }

@@ -7,7 +7,8 @@ namespace ActorDist.Lab.Timelines;
 internal static class Witness
 {
     /// <summary>The node that reaches the most members, and its view. Nulls if none of the nodes is a member.</summary>
-    public static async Task<(NodeProcess? Node, MembersView? View)> FindAsync(IEnumerable<NodeProcess> nodes, CancellationToken cancellation)
+    public static async Task<(NodeProcess? Node, MembersView? View)> FindAsync(
+        IEnumerable<NodeProcess> nodes, CancellationToken cancellation)
     {
         var answers = await Task.WhenAll(nodes.Select(async node => (Node: node, View: await MembersAsync(node, cancellation))));
         return answers.Where(answer => Reach(answer.View) > 0).OrderByDescending(answer => Reach(answer.View)).FirstOrDefault();

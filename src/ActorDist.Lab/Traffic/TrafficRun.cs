@@ -129,7 +129,7 @@ internal sealed class TrafficRun
         }
         catch (OperationCanceledException) when (abandon.IsCancellationRequested)
         {
-            _auditor.Audit.Missed($"Requests such as {request.RequestId} were still waiting {DrainTimeout.TotalSeconds:0} s after the end.");
+            _auditor.Audit.Missed($"Requests such as {request.RequestId} were still open {DrainTimeout.TotalSeconds:0} s after the end.");
             return;
         }
 
@@ -141,7 +141,7 @@ internal sealed class TrafficRun
             _groups.Release(request);
     }
 
-    /// <summary>Resends the oldest IDs, whose shards may have moved, and then reads every group through every node and in the cloud.</summary>
+    /// <summary>Resends the oldest IDs, whose shards may have moved. Then reads every group through every node and in the cloud.</summary>
     private async Task<(string, string)> AuditAsync()
     {
         using var bound = new CancellationTokenSource(AuditTimeout);

@@ -16,7 +16,8 @@ internal sealed record TrafficStatus(
     IReadOnlyList<TrafficRequest> Requests);
 
 /// <summary>The second that ends at <c>At</c>. A latency runs from a request's first attempt to its acknowledgement.</summary>
-internal sealed record TrafficSample(DateTimeOffset At, int Sent, int Acknowledged, int Waiting, int Retries, double? MedianMs, double? MaxMs);
+internal sealed record TrafficSample(
+    DateTimeOffset At, int Sent, int Acknowledged, int Waiting, int Retries, double? MedianMs, double? MaxMs);
 
 /// <summary>The auditor's result.</summary>
 /// <param name="Verdict">held, violated or unknown.</param>
@@ -27,11 +28,18 @@ internal sealed record TrafficSample(DateTimeOffset At, int Sent, int Acknowledg
 /// <param name="Repeated">Requests after which their group had changed too much.</param>
 /// <param name="Added">Servers that the acknowledged requests added.</param>
 /// <param name="Removed">Servers that they removed.</param>
-internal sealed record TrafficAudit(string Verdict, string Sentence, int Acknowledged, int Checked, int Lost, int Repeated, int Added, int Removed);
+internal sealed record TrafficAudit(
+    string Verdict, string Sentence, int Acknowledged, int Checked, int Lost, int Repeated, int Added, int Removed);
 
 /// <summary>A request with its last attempts. <c>Owner</c> is the node that acknowledged it.</summary>
 internal sealed record TrafficRequest(
-    string Id, string Group, int Change, DateTimeOffset SentAt, DateTimeOffset? AnsweredAt, string? Owner, IReadOnlyList<TrafficAttempt> Attempts);
+    string Id,
+    string Group,
+    int Change,
+    DateTimeOffset SentAt,
+    DateTimeOffset? AnsweredAt,
+    string? Owner,
+    IReadOnlyList<TrafficAttempt> Attempts);
 
 /// <summary>One submission through the node <c>Via</c>. Its outcome is executed, failed, unknown or refused.</summary>
 internal sealed record TrafficAttempt(DateTimeOffset At, string Via, string Outcome, string? Error);

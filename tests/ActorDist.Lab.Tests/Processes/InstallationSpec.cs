@@ -32,7 +32,8 @@ public sealed class InstallationSpec : IDisposable
     [InlineData("./scripts", null, "Run: pbm n4 fault heal; cluster.sh up", "Run: ./scripts/pbm n4 fault heal; ./scripts/cluster.sh up")]
     [InlineData(".", null, "./scripts/lab.sh list shows no pbm command", "./lab.sh list shows no pbm command")]
     [InlineData("/al's code", null, "cluster.sh up", @"'/al'\''s code'/cluster.sh up")]
-    [InlineData("./scripts", "a b", "pbm top; cluster.sh up", "ACTORDIST_HOME='a b' ./scripts/pbm top; ./scripts/cluster.sh --home 'a b' up")]
+    [InlineData(
+        "./scripts", "a b", "pbm top; cluster.sh up", "ACTORDIST_HOME='a b' ./scripts/pbm top; ./scripts/cluster.sh --home 'a b' up")]
     public void Should_name_commands_as_the_user_typed_them(string scripts, string? home, string text, string expected)
     {
         var typed = new Installation(AppContext.BaseDirectory) { Scripts = scripts, Home = home };

@@ -7,7 +7,7 @@ public sealed class TimelineSpec
 {
     private readonly Timeline _timeline = new();
 
-    public TimelineSpec() => _timeline.Begin(["n1", "n2", "n3"], "n1", [new("0", "n1"), new("1", "n1"), new("2", "n2")]);
+    public TimelineSpec() => _timeline.Know(["n1", "n2", "n3"], "n1", [new("0", "n1"), new("1", "n1"), new("2", "n2")]);
 
     [Fact]
     public void A_crash_is_told_once_and_in_order_however_the_reports_arrive()

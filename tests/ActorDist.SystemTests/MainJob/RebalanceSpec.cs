@@ -42,7 +42,8 @@ public sealed class RebalanceSpec(ThreeNodes cluster) : ClusterTest(cluster)
         var start = await Script.RunAsync("/bin/sh", Home.Folder, "-c", kill.LastLine.Split("To repair, run: ")[1]);
 
         Assert.True(start.ExitCode == 0, $"{start}");
-        var regained = (await Cluster.ShardHomesAsync(victim, Cancellation)).ToLookup(home => home.Value, home => home.Key, StringComparer.Ordinal);
+        var regained = (await Cluster.ShardHomesAsync(victim, Cancellation))
+            .ToLookup(home => home.Value, home => home.Key, StringComparer.Ordinal);
         var listed = start.Output.Split('\n').SelectMany(row => row.Split($" -> {victim.Name}: ") is [_, var ids] ? ids.Split(", ") : []);
         Assert.InRange(regained[victim.Name].Count(), 16, 17);
         Assert.Equivalent(regained[victim.Name].ToArray(), listed.ToArray(), strict: true);

@@ -30,7 +30,8 @@ internal sealed class MemberWatch : ReceiveActor
         Receive<ClusterEvent.IMemberEvent>(OnMemberChanged);
         Receive<ClusterEvent.UnreachableMember>(e => Add(
             new(EventKind.MemberUnreachable, NodeDirectory.NameOf(e.Member)),
-            isOwn: HasDecided(e.Member) || (!_cluster.FailureDetector.IsAvailable(e.Member.Address) && _detectedHere.Add(e.Member.UniqueAddress))));
+            isOwn: HasDecided(e.Member)
+                || (!_cluster.FailureDetector.IsAvailable(e.Member.Address) && _detectedHere.Add(e.Member.UniqueAddress))));
         Receive<ClusterEvent.ReachableMember>(e =>
             Add(new(EventKind.MemberReachable, NodeDirectory.NameOf(e.Member)), isOwn: _detectedHere.Remove(e.Member.UniqueAddress)));
         Receive<ClusterEvent.LeaderChanged>(e => Add(new(EventKind.LeaderChanged, NameOf(e.Leader))));
@@ -84,7 +85,8 @@ internal sealed class MemberWatch : ReceiveActor
 
     private void OnMemberChanged(ClusterEvent.IMemberEvent e)
     {
-        var (isLeader, isSelf) = (_cluster.SelfAddress.Equals(_cluster.State.Leader), e.Member.UniqueAddress.Equals(_cluster.SelfUniqueAddress));
+        var isLeader = _cluster.SelfAddress.Equals(_cluster.State.Leader);
+        var isSelf = e.Member.UniqueAddress.Equals(_cluster.SelfUniqueAddress);
         (EventKind Kind, bool IsOwn)? change = e switch
         {
             ClusterEvent.MemberJoined => (EventKind.MemberJoining, false),
