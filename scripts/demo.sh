@@ -17,4 +17,4 @@ if [[ ${1:-} == --stage ]]; then
   command=stage
   shift
 fi
-ACTORDIST_SCRIPTS=$(dirname "$0") exec dotnet "$root/artifacts/bin/ActorDist.Lab/release/lab.dll" "$command" "$@"
+exec dotnet "$root/artifacts/bin/ActorDist.Lab/release/lab.dll" "$command" "$@"

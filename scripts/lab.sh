@@ -17,4 +17,4 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 
 "$root/scripts/build-lab.sh"
 
-ACTORDIST_SCRIPTS=$(dirname "$0") exec dotnet "$root/artifacts/bin/ActorDist.Lab/release/lab.dll" "$@"
+exec dotnet "$root/artifacts/bin/ActorDist.Lab/release/lab.dll" "$@"
