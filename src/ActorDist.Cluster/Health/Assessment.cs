@@ -17,6 +17,9 @@ internal sealed record Assessment(
 
     public string StartCommand { get; init; } = "";
 
+    /// <summary>In a source checkout, pbm is next to cluster.sh and not on the PATH.</summary>
+    private string Pbm => StartCommand[..(StartCommand.IndexOf("/cluster.sh ", StringComparison.Ordinal) + 1)] + "pbm";
+
     private bool IsMember => Members.Any(member => IsSelf(member.Name));
 
     private IEnumerable<Member> Missing => Replicas.Members.Where(replica => !Nodes.Any(node => node.Answers && node.Disk == replica.Id));
@@ -127,11 +130,11 @@ internal sealed record Assessment(
     private IEnumerable<string> Commands(SeenNode[] seen)
     {
         if (HasCutLinks)
-            yield return $"pbm {Self} fault heal";
+            yield return $"{Pbm} {Self} fault heal";
         if (StartCommand.Length > 0 && seen.Any(node => node.State is SeenNode.Gone or SeenNode.Unreachable or SeenNode.Waiting))
             yield return StartCommand;
         foreach (var name in OnNewDisks)
-            yield return $"pbm {Self} replicas replace -o {name}";
+            yield return $"{Pbm} {Self} replicas replace -o {name}";
     }
 
     private IEnumerable<string> Notes(SeenNode[] seen)
@@ -139,7 +142,8 @@ internal sealed record Assessment(
         if (Findings.Any(finding => finding is { Check: "registers", Tolerates: 0 }))
             yield return "The registers will not survive the failure of another replica.";
         if (Replicas.Epoch > 0 && Sorted(seen.Where(node => node is { IsReplica: false, State: "up" }).Select(node => node.Name)) is [_, ..] others)
-            yield return $"Not in the replica set: {string.Join(", ", others)}. To store data there too, run: pbm replicas add -n {string.Join(" -n ", others)}";
+            yield return $"Not in the replica set: {string.Join(", ", others)}. To store data there too, run: "
+                + $"{Pbm} replicas add -n {string.Join(" -n ", others)}";
     }
 
     private bool Passes(string check) =>

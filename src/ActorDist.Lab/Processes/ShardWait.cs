@@ -36,6 +36,7 @@ internal sealed class ShardWait(ClusterHome home, string action, NodeProcess[] n
             $"{moves.Count} shards moved in {seconds:0.0} s; {_after.Count} are running.",
             .. moves.GroupBy(move => $"{move.From} -> {move.To}", move => move.ShardId, StringComparer.Ordinal)
                 .Select(route => $"  {route.Key}: {string.Join(", ", route)}").Order(StringComparer.Ordinal),
+            .. _after.Count > _before.Count ? [$"  {_after.Count - _before.Count} more had no node just before."] : Array.Empty<string>(),
         ];
     }
 

@@ -32,6 +32,8 @@ internal static class StatusCommand
                 }
                 else
                 {
+                    // In a narrow terminal, the table would break addresses and numbers across lines.
+                    AnsiConsole.Profile.Width = Math.Max(AnsiConsole.Profile.Width, 120);
                     AnsiConsole.Write(TableOf(nodes, health));
                     foreach (var node in nodes.Where(node => node.IsCoordinator))
                         Console.WriteLine($"The shard coordinator is on {node.Name}, the oldest member.");

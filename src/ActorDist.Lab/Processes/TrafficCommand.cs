@@ -38,7 +38,7 @@ internal static class TrafficCommand
         {
             var (home, isJson) = (ClusterCommand.OpenHome(parsed), parsed.GetValue(json));
             var options = new TrafficOptions(parsed.GetValue(rate), parsed.GetValue(seconds) * TimeSpan.FromSeconds(1));
-            var rows = 0;
+            var (rows, markedAt) = (0, DateTimeOffset.UtcNow);
             var ended = parsed.GetValue(stop)
                 ? await StopAsync(home, cancellation)
                 : await new TrafficRun(home, options).RunAsync(Show, cancellation);
@@ -51,7 +51,14 @@ internal static class TrafficCommand
                 else if (isJson)
                     Console.WriteLine(JsonSerializer.Serialize(status.Samples[^1], JsonSerializerOptions.Web));
                 else
-                    PrintRow(home, status, ++rows);
+                    PrintRow(status, ++rows, NewFaults());
+            }
+
+            List<FaultRecord> NewFaults()
+            {
+                var faults = FaultLog.Read(home).Where(fault => fault.At > markedAt).ToList();
+                markedAt = faults is [.., var last] ? last.At : markedAt;
+                return faults;
             }
         });
     }
@@ -60,16 +67,14 @@ internal static class TrafficCommand
         !await TrafficFiles.StopAsync(home, cancellation) ? throw new ClusterException("Traffic did not stop. Is its process suspended?")
         : TrafficFiles.Read(home) ?? throw new ClusterException($"No traffic has run in {home.Folder}. Start it with: cluster.sh traffic");
 
-    private static void PrintRow(ClusterHome home, TrafficStatus status, int row)
+    private static void PrintRow(TrafficStatus status, int row, List<FaultRecord> faults)
     {
         if (row == 1)
             Console.Error.WriteLine($"Sending {status.Rate} requests per second. Ctrl+C stops and prints the verdict.");
         if (row == 1 || (row % RowsPerHeader == 1 && !Console.IsOutputRedirected))
             Console.WriteLine("second  sent  done  waiting  retries  p50 ms  max ms  checked  lost  twice");
         var (now, audit) = (status.Samples[^1], status.Audit);
-        var from = status.Samples is [.., var previous, _] ? previous.At : status.StartedAt;
-        var notes = FaultLog.Read(home).Where(fault => fault.At > from && fault.At <= now.At)
-            .Select(fault => $"  <- {string.Join(' ', fault.Nodes.Prepend(fault.Action))}");
+        var notes = faults.Select(fault => $"  <- {string.Join(' ', fault.Nodes.Prepend(fault.Action))}");
         var isFull = now.Waiting + audit.Acknowledged - audit.Checked > TrafficGroups.MaxGroups * 0.9 && now.Sent < status.Rate;
         Console.WriteLine($"{row,6}{now.Sent,6}{now.Acknowledged,6}{now.Waiting,9}{now.Retries,9}{Ms(now.MedianMs),8}{Ms(now.MaxMs),8}"
             + $"{audit.Checked,9}{audit.Lost,6}{audit.Repeated,7}{string.Concat(notes)}{(isFull ? "  (too many open requests)" : "")}");

@@ -105,10 +105,12 @@ internal sealed class Timeline
         }
     }
 
-    /// <summary>Reports a burst of allocations as one step.</summary>
+    /// <summary>Reports a burst of allocations as one step. The next failure ends the burst.</summary>
     private void Move(EventLine first)
     {
-        var burst = _pending.Where(each => IsAllocation(each.Input) && (each.At - first.Time).TotalSeconds < 2).ToList();
+        var end = _pending.Where(each => each.Input is FaultRecord or EventLine { Kind: "crash-suspected" })
+            .Select(each => each.At).Append(first.Time.AddSeconds(2)).Min();
+        var burst = _pending.FindAll(each => IsAllocation(each.Input) && each.At < end);
         _pending.RemoveAll(burst.Contains);
         var moves = new List<ShardMove>();
         foreach (var line in burst.OrderBy(each => each.At).Select(each => (EventLine)each.Input).Prepend(first))

@@ -46,6 +46,17 @@ public sealed class TimelineSpec
         AssertSteps("10 joined: n4 is Up, first seen by n1");
     }
 
+    [Fact]
+    public void A_kill_during_a_rebalance_gets_its_own_moves()
+    {
+        _timeline.Add(new EventLine(At(0), "n1", "shard-handed-off", "request/0", "n1", "n3"));
+        _timeline.Add(new FaultRecord(At(10), "kill", ["n3"]));
+        _timeline.Add(new EventLine(At(20), "n1", "shard-recovered", "request/0", "n3", "n2"));
+        _timeline.Advance(DateTimeOffset.MaxValue);
+
+        Assert.Equal("coordinator moved killed moved", string.Join(' ', _timeline.Steps.Select(step => step.Kind)));
+    }
+
     private static DateTimeOffset At(int ms) => DateTimeOffset.FromUnixTimeMilliseconds(ms);
 
     private void AssertSteps(string expected)

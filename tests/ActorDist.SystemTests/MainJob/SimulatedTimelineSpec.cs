@@ -15,7 +15,7 @@ public sealed class SimulatedTimelineSpec() : ClusterTest(RealCluster.Of(5, Down
     [SimulatedFact]
     public async Task Each_verb_should_name_its_mechanism_while_the_traffic_holds()
     {
-        await Cluster.ShardHomesWithAsync(Cluster.Nodes, Cancellation);
+        await Eventually.HoldsAsync(async () => (await Cluster.ShardHomesAsync(Cluster.Nodes[0], Cancellation)).Count == 50);
         using var stop = new CancellationTokenSource();
         var traffic = new TrafficRun(Home, new TrafficOptions(Rate: 3)).RunAsync(report: null, stop.Token);
 
@@ -35,8 +35,10 @@ public sealed class SimulatedTimelineSpec() : ClusterTest(RealCluster.Of(5, Down
     [SimulatedFact]
     public async Task Traffic_that_ends_without_a_majority_should_be_unknown()
     {
-        var traffic = new TrafficRun(Home, new TrafficOptions(Rate: 2, TimeSpan.FromSeconds(10))).RunAsync(report: null, Cancellation);
-        await Eventually.HoldsAsync(() => TrafficFiles.Read(Home)?.Audit.Verdict is "held");
+        var soFar = "";
+        var traffic = new TrafficRun(Home, new TrafficOptions(Rate: 2, TimeSpan.FromSeconds(10)))
+            .RunAsync(status => soFar = status.Audit.Verdict, Cancellation);
+        await Eventually.HoldsAsync(() => soFar is "held");
 
         await ExpectAsync("kill n1 n2 n3", "only 2 of 5 members are left");
 

@@ -220,7 +220,11 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
 
     private void Step(EvidenceProtocol.Input input)
     {
-        foreach (var output in _evidence.Step(input, Now))
+        var outputs = _evidence.Step(input, Now);
+
+        // The event of a vote or decision must exist before a peer can receive it.
+        _rows.Show(_evidence.Reports);
+        foreach (var output in outputs)
         {
             switch (output)
             {
@@ -239,7 +243,6 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
             }
         }
 
-        _rows.Show(_evidence.Reports);
         if (_evidence.NextTick is { } next)
             Timers.StartSingleTimer(WakeKey, Wake.Instance, next > Now ? next - Now : TimeSpan.Zero);
         else
