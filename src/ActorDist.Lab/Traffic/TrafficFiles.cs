@@ -11,13 +11,13 @@ internal static class TrafficFiles
     /// <summary>The current or last run. Null if there was none.</summary>
     public static TrafficStatus? Read(ClusterHome home)
     {
-        var stored = HomeFile.Read<Stored>(home, StatusFile);
-        if (stored is not { Status.State: not "ended", Process: { } process } || ProcessIdentity.Parse(process) is { IsAlive: true })
-            return stored?.Status;
+        var stored = HomeFile.Read<TrafficStatus>(home, StatusFile);
+        if (stored is not { State: not "ended" } || IsClaimed(home))
+            return stored;
 
-        // The process may have written its verdict and exited since the first read.
-        var last = (HomeFile.Read<Stored>(home, StatusFile) ?? stored).Status;
-        var unfinished = last.Audit with { Verdict = "unknown", Sentence = "The traffic process ended before its final audit." };
+        // The run may have written its verdict and ended since the first read.
+        var last = HomeFile.Read<TrafficStatus>(home, StatusFile) ?? stored;
+        var unfinished = last.Audit with { Verdict = "unknown", Sentence = "The traffic ended before its final audit." };
         return last with { State = "ended", Audit = last.State is "ended" || last.Audit.Verdict is "violated" ? last.Audit : unfinished };
     }
 
@@ -38,7 +38,7 @@ internal static class TrafficFiles
         FileStream claim;
         try
         {
-            claim = new FileStream(Path.Combine(home.Folder, "traffic.lock"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+            claim = new FileStream(LockFile(home), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
         }
         catch (IOException e)
         {
@@ -51,10 +51,22 @@ internal static class TrafficFiles
 
     public static bool IsStopRequested(ClusterHome home) => File.Exists(StopFile(home));
 
-    public static void Write(ClusterHome home, TrafficStatus status) =>
-        HomeFile.Write(home, StatusFile, new Stored(ProcessIdentity.Of(Environment.ProcessId)?.ToString(), status));
+    public static void Write(ClusterHome home, TrafficStatus status) => HomeFile.Write(home, StatusFile, status);
+
+    private static bool IsClaimed(ClusterHome home)
+    {
+        try
+        {
+            File.OpenRead(LockFile(home)).Dispose();
+            return false;
+        }
+        catch (IOException e)
+        {
+            return e is not FileNotFoundException;
+        }
+    }
+
+    private static string LockFile(ClusterHome home) => Path.Combine(home.Folder, "traffic.lock");
 
     private static string StopFile(ClusterHome home) => Path.Combine(home.Folder, "traffic.stop");
-
-    private sealed record Stored(string? Process, TrafficStatus Status);
 }

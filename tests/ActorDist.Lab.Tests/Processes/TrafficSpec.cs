@@ -64,15 +64,15 @@ public sealed class TrafficSpec
     }
 
     [Fact]
-    public void A_run_whose_process_died_is_unknown()
+    public void A_run_that_ends_before_its_audit_is_unknown()
     {
         using var folder = new TemporaryDirectory();
         var home = new ClusterHome(folder["."]);
-        TrafficFiles.Write(home, new TrafficMeter().Status("running", Start, 1, ("held", "So far.")));
-        Assert.True(TrafficFiles.Read(home) is { State: "running", Audit.Verdict: "held" });
-
-        var (file, own) = (folder["traffic.json"], $"{ProcessIdentity.Of(Environment.ProcessId)}");
-        File.WriteAllText(file, File.ReadAllText(file).Replace(own, $"{Environment.ProcessId} 1", StringComparison.Ordinal));
+        using (TrafficFiles.Claim(home))
+        {
+            TrafficFiles.Write(home, new TrafficMeter().Status("running", Start, 1, ("held", "So far.")));
+            Assert.True(TrafficFiles.Read(home) is { State: "running", Audit.Verdict: "held" });
+        }
 
         Assert.True(TrafficFiles.Read(home) is { State: "ended", Audit.Verdict: "unknown" });
     }
