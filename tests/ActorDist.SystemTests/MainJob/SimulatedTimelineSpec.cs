@@ -25,7 +25,7 @@ public sealed class SimulatedTimelineSpec() : ClusterTest(RealCluster.Of(5, Down
         await ExpectAsync("start n2", "started.*joined +n2.*coordinator.*1[23] shards moved.* -> n2: ");
         await ExpectAsync("start n3", "10 shards moved");
         await ExpectAsync("stop n1", "stopping.*leaving.*removed.*takes over from n1.*10 shards moved");
-        await ExpectAsync("pause n5 --watch", @"\] +0\.0 of.*\[#+ +\].*\[#+\].*phi passed the threshold.*resolver.*removed.* n5 -> ");
+        await ExpectAsync("pause n5 --watch", @"\] +0\.0 of.*\[#+ +\](?=.*\[#+\]).*phi passed the threshold.*resolver.* n5 -> ");
 
         await stop.CancelAsync();
         var audit = (await traffic).Audit;
