@@ -15,9 +15,11 @@ internal static class CommandRunner
     public static async Task<int> RunAsync(
         PbmConnection connection, Invocation invocation, AnswerWriter writer, CancellationToken cancel, Session? failover = null)
     {
-        var streaming = connection.Palettes
+        var definition = connection.Palettes
             .FirstOrDefault(p => string.Equals(p.Name, invocation.Words[0], StringComparison.Ordinal))
-            ?.Find(invocation.Words.Skip(1)) is { Streaming: true };
+            ?.Find(invocation.Words.Skip(1));
+        var streaming = definition is { Streaming: true };
+        var load = LoadRun.Of(invocation.Words, definition);
         var limit = invocation.Timeout ?? (streaming ? Timeout.InfiniteTimeSpan : DefaultTimeout);
         var unread = streaming ? OutputReader.Gone : CancellationToken.None;
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancel, unread);
@@ -27,15 +29,20 @@ internal static class CommandRunner
             var code = ExitCode.Ok;
             var responses = failover is not null && StreamPosition.CanResume(invocation.Words)
                 ? failover.FollowAsync(connection, invocation, ending.Token)
-                : connection.RunAsync(invocation.Words, ending.Token);
+                : connection.RunAsync(load?.Command ?? invocation.Words, ending.Token, invocation.Tables == true);
             await foreach (var response in responses)
             {
                 writer.Write(response);
+                load?.Progress = response.Progress ?? load.Progress;
                 if (response.Error == true)
                     code = response.Usage == true ? ExitCode.Usage : ExitCode.Of(response.Fault, invocation.Outcomes);
             }
 
             return code;
+        }
+        catch (CannotConnectException lost) when (load is not null)
+        {
+            throw new CannotConnectException($"{lost.Message}\n{load.Advice(connection, hasNodeFailed: true)}");
         }
         catch (OperationCanceledException) when (unread.IsCancellationRequested)
         {
@@ -43,6 +50,7 @@ internal static class CommandRunner
         }
         catch (OperationCanceledException) when (cancel.IsCancellationRequested)
         {
+            writer.Remark(load?.Advice(connection, hasNodeFailed: false));
             if (streaming)
                 return ExitCode.Ok;
             writer.Error("cancelled; the node may or may not have run the command");
@@ -51,6 +59,7 @@ internal static class CommandRunner
         catch (OperationCanceledException)
         {
             writer.Error($"no final answer within {limit.TotalSeconds:0.###} s; the node may or may not have run the command");
+            writer.Remark(load?.Advice(connection, hasNodeFailed: false));
             return ExitCode.TimedOut;
         }
     }

@@ -2,7 +2,6 @@ using System.Reflection;
 using ActorDist.Pbm.CommandLine;
 using ActorDist.Pbm.Interactive;
 using ActorDist.Pbm.Protocol;
-using ActorDist.Pbm.Top;
 
 namespace ActorDist.Pbm;
 
@@ -23,7 +22,7 @@ internal static class PbmApp
 
             if (invocation is { Help: true, Words.Count: 0 })
             {
-                output.Write(HelpText.General);
+                output.Write(arguments is [.., "help"] ? HelpText.Overview : HelpText.General);
                 return ExitCode.Ok;
             }
 
@@ -52,8 +51,6 @@ internal static class PbmApp
         if (invocation.Script is { } file)
             return await Script.RunAsync(session, file, cancel);
 
-        if (invocation.Words is ["top", ..])
-            return await TopScreen.RunAsync(session, invocation.WithWords([.. TopScreen.Words, .. invocation.Words.Skip(1)]), cancel);
         if (invocation.Words.Count > 0)
             return await session.RunAsync(invocation, cancel);
         if (Console.IsInputRedirected)

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using ActorDist.Pbm.CommandLine;
 using ActorDist.Pbm.Output;
 using ActorDist.Pbm.Protocol;
+using ActorDist.Pbm.Top;
 
 namespace ActorDist.Pbm;
 
@@ -91,7 +92,7 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
         for (var words = line.Words; ; words = position.Resume())
         {
             connection.DetectsSilence = true;
-            await using var responses = connection.RunAsync(words, cancel).GetAsyncEnumerator(cancel);
+            await using var responses = connection.RunAsync(words, cancel, line.Tables == true).GetAsyncEnumerator(cancel);
             while (true)
             {
                 try
@@ -119,7 +120,10 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
     public async Task<int> RunAsync(Invocation line, CancellationToken cancel)
     {
         var connection = await ConnectAsync(line, cancel);
-        line = line.For(connection.Palettes);
+        var isTop = line.Words is ["top", ..];
+        line = (isTop ? line.WithWords([.. TopScreen.Words, .. line.Words.Skip(1)]) : line).For(connection.Palettes);
+        if (isTop && IsTerminal && UsesTables(line) && !options.All && line is { Help: false, All: false, Version: false, Redirect: null })
+            return await TopScreen.RunAsync(this, connection, line, cancel);
         if (line.Redirect is not var (path, appends))
             return await RunAsync(connection, line, cancel);
         await using var file = OpenOutput(path, appends);
@@ -175,7 +179,7 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
     }
 
     public AnswerWriter Writer(Invocation line, string? node) =>
-        new(output, errors, line.Json || options.Json, node, node is null && IsTerminal) { Notes = _notes };
+        new(output, errors, line.Json || options.Json, node, node is null && IsTerminal) { Notes = _notes, Aligns = UsesTables(line) };
 
     public async ValueTask DisposeAsync()
     {
@@ -228,7 +232,11 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
     private Invocation Merge(Invocation line) => (line.Timeout is null ? line.WithTimeout(options.Timeout) : line) with
     {
         Outcomes = line.Outcomes || options.Outcomes || Environment.GetEnvironmentVariable("PBM_OUTCOMES") is { Length: > 0 },
+        Tables = UsesTables(line),
     };
+
+    private bool UsesTables(Invocation line) => !line.Json && !options.Json && (line.Tables ?? options.Tables
+        ?? (Environment.GetEnvironmentVariable("PBM_FORMAT") is { Length: > 0 } format ? OwnOptions.IsTable("PBM_FORMAT", format) : IsTerminal));
 
     private int ShowHelp(PbmConnection connection, IReadOnlyList<string> words)
     {

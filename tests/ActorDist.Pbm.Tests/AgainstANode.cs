@@ -40,6 +40,17 @@ public sealed class AgainstANode(AgainstANode.Host fixture) : IClassFixture<Agai
     }
 
     [Fact]
+    public async Task A_table_has_names_below_its_headers_and_leaves_json_alone()
+    {
+        var lines = (await Pbm("cluster", "show", "--format", "table")).Output.Split('\n');
+        foreach (var (header, cell) in new[] { ("NODE", "n1 "), ("STATUS", "up "), ("ROLES", "replica "), ("NOTES", "leader, oldest") })
+            Assert.StartsWith(cell, lines[1][lines[0].IndexOf(header, StringComparison.Ordinal)..], StringComparison.Ordinal);
+        Assert.Equal("n1\n", (await Pbm("--format=table", "cluster", "leader")).Output);
+        Assert.Equal(await Pbm("--json", "cluster", "show"), await Pbm("--json", "--format=table", "cluster", "show"));
+        Assert.Equal(2, (await Pbm("--format=yaml", "cluster", "show")).Code);
+    }
+
+    [Fact]
     public async Task Json_is_one_document_with_the_same_facts()
     {
         var (code, output, _) = await Pbm("cluster", "show", "--json");

@@ -21,6 +21,17 @@ public sealed class TopScreenTests
         Assert.Equal(["n2", "silent", "9", "0", "0", "0", "12.0", "n1", "170 MiB", "00:01:00"], rows[1]);
     }
 
+    [Fact]
+    public void Should_keep_a_row_for_a_node_that_is_gone()
+    {
+        var screen = new TopScreen();
+        Draw(screen, Look("2026-01-01T00:00:00Z", answered: 100, silentMs: 100));
+        var drawn = Draw(screen, JsonElement.Parse("""{"time": "2026-01-01T00:00:02Z", "nodes": [], "members": ["n1"], "replicas": ["n3"]}"""));
+
+        var rows = drawn.Split('\n').Select(Cells).Where(cells => cells[0] is ['n', _]).Select(cells => $"{cells[0]} {cells[1]}{cells[2]}");
+        Assert.Equal("n1 no report, n2 removed, n3 removed", string.Join(", ", rows));
+    }
+
     private static JsonElement Look(string time, int answered, int silentMs) => JsonDocument.Parse(
         $$"""
         {"time": "{{time}}", "nodes": [

@@ -102,8 +102,12 @@ public sealed class GroupEffectStore : IEffectStore
     public Task<EffectPage> ListAsync(string after, int limit) => _registers.ListAsync(after, limit);
 
     /// <summary>Like <see cref="WriteAsync"/>. Also returns the group's answer, or null if there is none.</summary>
-    public Task<(EffectWrite Write, GroupAnswer? Answer)> ScaleAsync(ScalingEffect effect) =>
-        Answers.SubmitAsync(effect, () => WriteAsync(effect), write => write.Status is EffectWriteStatus.Written or EffectWriteStatus.Refused);
+    public async Task<(EffectWrite Write, GroupAnswer? Answer)> ScaleAsync(ScalingEffect effect)
+    {
+        var (result, report) = await Answers.SubmitAsync(
+            effect, () => WriteAsync(effect), write => write.Status is EffectWriteStatus.Written or EffectWriteStatus.Refused);
+        return (result, report.Answer);
+    }
 
     private async Task<EffectWrite> ContinueAsync(ScalingEffect effect, RequestRecord record) => record.State switch
     {

@@ -25,6 +25,13 @@ internal sealed class GroupReads(IConsensus consensus)
     public async Task<GroupState?> PeekAsync(string group) =>
         await AskAsync(group, ReadMode.Stale) is { Kind: OutcomeKind.Done, Reply: { IsEmpty: false } known } ? GroupStateEncoding.Decode(known) : await ReadAsync(group);
 
+    /// <summary><c>TENANT/NAME</c> from this node's own copy, which needs no quorum. The ID if it has no copy.</summary>
+    public async Task<string> NameOfAsync(string group) => group.Split('/') is [var tenant, var id]
+        && TenantStateMachine.IsValid(tenant) && Guid.TryParse(id, out _)
+        && await AskAsync(group, ReadMode.Stale) is { Kind: OutcomeKind.Done, Reply: { IsEmpty: false } known }
+            ? $"{tenant}/{GroupStateEncoding.Decode(known).Configuration.Name}"
+            : group;
+
     /// <summary>The group's recorded answer to a change under an idempotency key, or null if it has none.</summary>
     public async Task<GroupReply?> FindReplyAsync(string group, ScalingEffect effect)
     {

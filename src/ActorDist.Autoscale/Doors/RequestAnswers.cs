@@ -15,13 +15,24 @@ internal sealed class RequestAnswers(IEffectStore store, ScalingGroups groups, I
     /// <summary>Finds the client of the sharded entities. Null in a host that has none.</summary>
     public Func<IScalingRequests?> Entities { get; set; } = () => null;
 
-    /// <summary>Submits a request. Also returns the group's answer, or null if there is none or it cannot be read.</summary>
-    public async Task<(T Result, GroupAnswer? Answer)> SubmitAsync<T>(ScalingEffect effect, Func<Task<T>> submit, Func<T, bool> isFinal)
+    /// <summary>Submits a request. The registers tell whether it is a repeat, because a new owner does not remember it.</summary>
+    public async Task<(T Result, RequestReport Report)> SubmitAsync<T>(ScalingEffect effect, Func<Task<T>> submit, Func<T, bool> isFinal)
     {
-        var earlier = await TryFindAsync(effect, isReplay: true);
+        var earlier = await LookUpAsync(effect);
         var result = await submit();
-        return (result, isFinal(result) ? earlier ?? await TryFindAsync(effect, isReplay: false) : null);
+        if (!isFinal(result))
+            return (result, new RequestReport());
+        var report = earlier.Answer is null ? await TryAsync(() => FindAsync(effect, earlier.IsRepeat)) : earlier;
+        return (result, report with { IsRepeat = earlier.IsRepeat });
     }
+
+    /// <summary>Reports on earlier attempts. It never applies the request.</summary>
+    public Task<RequestReport> LookUpAsync(ScalingEffect effect) => TryAsync(async () =>
+    {
+        var record = await _registers.ReadAsync(effect.RequestId);
+        return await FindAsync(effect, record, isRepeat: true)
+            ?? new RequestReport { IsRepeat = record.State == RequestState.Claimed && await IsAppliedAsync(record.Claim!) };
+    });
 
     /// <summary>
     /// Runs before a group is scaled under an idempotency key. The ID's register decides the race with a request of that ID: either
@@ -47,7 +58,8 @@ internal sealed class RequestAnswers(IEffectStore store, ScalingGroups groups, I
                 return new GroupAnswer(group, OutcomeKind.Done, new GroupReply(GroupOutcome.KeyReused, 0, 0, ResponseId(key)), "");
             var error = record.State == RequestState.Claimed ? await CompleteAsync(claimed.Effect) : null;
             return await _registers.ReadEffectAsync(key) is { } standing && standing != claimed.Effect ? null
-                : await FindAsync(claimed.Effect, isReplay: true) is { } answer && string.Equals(answer.Group, group, StringComparison.Ordinal)
+                : await FindAsync(claimed.Effect, isRepeat: true) is { Answer: { } answer }
+                    && string.Equals(answer.Group, group, StringComparison.Ordinal)
                     ? answer
                     : new GroupAnswer(group, OutcomeKind.Unknown, null, error is [_, ..] ? error : $"request {key} moved to another group");
         }
@@ -64,22 +76,30 @@ internal sealed class RequestAnswers(IEffectStore store, ScalingGroups groups, I
         ? (await entities.SubmitAsync(new ScalingRequest(effect.RequestId, effect.GroupId, effect.Change), CancellationToken.None)).Error
         : (await store.WriteAsync(effect)).Error;
 
-    private async Task<GroupAnswer?> TryFindAsync(ScalingEffect effect, bool isReplay)
+    private static async Task<RequestReport> TryAsync(Func<Task<RequestReport?>> find)
     {
         try
         {
-            return await FindAsync(effect, isReplay);
+            return await find() ?? new RequestReport();
         }
         catch (Exception e) when (e is QuorumUnavailableException or AmbiguousNameException or FormatException)
         {
             // The caller reports the request's own outcome instead.
-            return null;
+            return new RequestReport();
         }
     }
 
-    private async Task<GroupAnswer?> FindAsync(ScalingEffect effect, bool isReplay)
+    /// <summary>An owner may have died between the decision and its record. A ledger entry is dropped only after that record.</summary>
+    private async Task<bool> IsAppliedAsync(RequestClaim claim) =>
+        RequestLedger.Decode((await groups.ReadAsync(claim.Target.Group))?.Keys.Ledger ?? default).DecisionOf(claim.Token) is { } decision
+            ? decision.Outcome is GroupOutcome.Done or GroupOutcome.NoChange
+            : (await _registers.ReadAsync(claim.Id)).State == RequestState.Executed;
+
+    private async Task<RequestReport?> FindAsync(ScalingEffect effect, bool? isRepeat) =>
+        await FindAsync(effect, await _registers.ReadAsync(effect.RequestId), isRepeat);
+
+    private async Task<RequestReport?> FindAsync(ScalingEffect effect, RequestRecord record, bool? isRepeat)
     {
-        var record = await _registers.ReadAsync(effect.RequestId);
         var target = record.Target is { IsKeyMarker: false } bound ? bound : null;
         if (record.State is RequestState.New or RequestState.Claimed || (record.Effect ?? target?.Effect ?? effect) != effect)
             return null;
@@ -88,21 +108,25 @@ internal sealed class RequestAnswers(IEffectStore store, ScalingGroups groups, I
         if (reply is null && record.State is RequestState.Keyed or RequestState.UsedAsKey)
             return null;
         var state = group is null ? null : await groups.ReadAsync(group);
+        var after = reply?.Desired;
         if (reply is null)
         {
             // If the original size was not kept, the current one stands in.
             var decision = record.Claim is { } claim ? await DecisionAsync(claim, state) : null;
+            after = decision?.Desired;
             var outcome = record.Claim?.Rejection ?? decision?.Outcome ?? GroupOutcome.Done;
-            reply = new GroupReply(outcome, decision?.Desired ?? state?.Desired ?? 0, state?.DirtyVersion ?? 0, ResponseId(effect.RequestId));
+            reply = new GroupReply(outcome, after ?? state?.Desired ?? 0, state?.DirtyVersion ?? 0, ResponseId(effect.RequestId));
         }
 
         var waitMs = state is not null && reply.Outcome == GroupOutcome.CooldownNotMet
             ? DesiredCapacity.CooldownLeftMs(state, time.GetUtcNow().ToUnixTimeMilliseconds())
             : 0;
-        return new GroupAnswer(group ?? "", OutcomeKind.Done, reply with { IsReplay = isReplay }, "")
+        var answer = new GroupAnswer(group ?? "", OutcomeKind.Done, reply with { IsReplay = isRepeat == true }, "")
         {
             RetryAfter = waitMs > 0 ? TimeSpan.FromMilliseconds(waitMs) : null,
         };
+        var before = after is null ? null : RequestReport.SizeBefore(state, reply, effect.Change, record.Claim?.Target.AtMs, isRepeat == false);
+        return new RequestReport(answer, before, after) { IsRepeat = isRepeat };
     }
 
     /// <summary>Without <c>single-record</c>, the decision is only in the ledger. It is copied to the claim for later retries.</summary>

@@ -9,6 +9,8 @@ namespace ActorDist.Autoscale.Doors;
 /// <summary>A scaling request's messages and registers as traces show them.</summary>
 internal static class RequestTrace
 {
+    public const string KnowsAnswer = ", knows the answer";
+
     public static string SubjectOf(string id) => $"{EffectStateMachine.KindName}/{id}";
 
     public static TracedMessage Describe(IToScalingRequest message) => new(

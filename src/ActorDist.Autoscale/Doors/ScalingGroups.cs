@@ -130,6 +130,12 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
     public async Task<IReadOnlyList<string>> ListAsync(string tenant) =>
         [.. (await ListedAsync(tenant)).Select(group => $"{tenant}/{group.Id}")];
 
+    /// <summary>The groups of all tenants.</summary>
+    internal Task<List<string>> ListAllAsync() => _reads.ListAllAsync(ScalingGroupStateMachine.KindName);
+
+    /// <inheritdoc cref="GroupReads.NameOfAsync"/>
+    internal Task<string> NameOfAsync(string group) => _reads.NameOfAsync(group);
+
     /// <summary>The group that is meant, <c>TENANT/ID</c>; null where there is none.</summary>
     /// <param name="group">
     /// <c>TENANT/ID</c>, <c>TENANT/NAME</c>, a name of the tenant <see cref="GroupNames.UsualTenant"/>, or an ID or a name that only one group of all tenants has.

@@ -109,7 +109,7 @@ public sealed class ScalingRequestActor : UntypedActor
         if (_events.Traces is { IsOn: true } traces)
         {
             traces.Received(Sender.Path.Address.ToString(), RequestTrace.Describe(submit));
-            var known = _machine.Settled is null ? "" : ", knows the answer";
+            var known = _machine.Settled is null ? "" : RequestTrace.KnowsAnswer;
             traces.Note(RequestTrace.SubjectOf(_requestId), $"owns shard {Context.Parent.Path.Name}{known}");
         }
 

@@ -34,6 +34,8 @@ public static class EventRegistration
             var traces = SystemTraces.Get(system).Recorder = log.Traces;
             if (services.GetService<NodeDirectory>() is { } directory)
                 traces.NameOfDisk = disk => ReplicaNodes.ByDisk(directory.Nodes).GetValueOrDefault(disk)?.Name ?? disk.ToString();
+            if (services.GetService<IReplicas>() is { } replicas)
+                traces.Replicas = () => replicas.View.Configuration.Members.Select(member => member.Name);
             system.ActorOf(Props.Create(() => new TraceSource(traces)), TraceSource.Name);
             system.ActorOf(EventSource.Props(log), EventSource.Name);
             system.ActorOf(EventGatherer.Props(log, services.GetService<GatheredEvents>()!, TimeProvider.System), EventGatherer.Name);

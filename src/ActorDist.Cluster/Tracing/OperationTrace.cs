@@ -8,6 +8,23 @@ namespace ActorDist.Cluster.Tracing;
 /// <param name="Gaps">Sentences that say what is missing.</param>
 internal sealed record OperationTrace(string Entry, IReadOnlyList<TraceRow> Rows, IReadOnlyList<string> Gaps)
 {
+    /// <summary>A summary that fits on one screen. Empty if the operation has none.</summary>
+    public IReadOnlyList<TracePhase> Phases { get; init; } = [];
+
+    public string ToShortText() => Phases.Count == 0 ? ToText() : TextTable.Lines(
+    [
+        TextTable.Of(Phases, ["PHASE", "MS", "NODE", "STEP", "VOTES"], phase =>
+        [
+            phase.Name,
+            RowText.Of($"{phase.Ms:0.0}"),
+            phase.To is null ? phase.From : $"{phase.From} -> {phase.To}",
+            phase.Text,
+            TextTable.Notes(phase.Voters.Count > 0 ? $"{phase.Voters.Count} ({string.Join(' ', phase.Voters)})" : null, phase.Problem),
+        ]),
+        .. Gaps,
+        $"The full trace has {Rows.Count} steps. To list every step of a request, use --trace-all.",
+    ]);
+
     public string ToText()
     {
         var width = Rows.Select(row => PathOf(row).Length).DefaultIfEmpty().Max();
@@ -24,6 +41,15 @@ internal sealed record OperationTrace(string Entry, IReadOnlyList<TraceRow> Rows
 
         static string PathOf(TraceRow row) => row.To is null ? row.From : $"{row.From} -> {row.To}";
     }
+}
+
+/// <summary>One line of a summary: a message, or a consensus round of <paramref name="From"/> if <paramref name="To"/> is null.</summary>
+internal sealed record TracePhase(string Name, string From, string? To, string Text, double? Ms)
+{
+    /// <summary>The replicas that voted, including those that did so after the majority.</summary>
+    public IReadOnlyList<string> Voters { get; init; } = [];
+
+    public string? Problem { get; init; }
 }
 
 /// <summary>A message, or a local action if <paramref name="To"/> is null. <c>sequence.js</c> draws these.</summary>

@@ -27,6 +27,9 @@ internal sealed class TraceRecorder(Func<ulong> tick, TimeProvider time)
 
     public Func<ReplicaId, string> NameOfDisk { get; set; } = static disk => disk.ToString();
 
+    /// <summary>The names of the current replica set.</summary>
+    public Func<IEnumerable<string>> Replicas { get; set; } = static () => [];
+
     /// <summary>The start of a value, without a character that the limit would split.</summary>
     public static string Quote(ReadOnlySpan<byte> value) =>
         value.Length > MaxValue ? $"\"{Encoding.UTF8.GetString(value[..MaxValue]).TrimEnd('\uFFFD')}…\"" : $"\"{Encoding.UTF8.GetString(value)}\"";

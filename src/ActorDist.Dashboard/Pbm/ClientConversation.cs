@@ -126,7 +126,7 @@ internal sealed class ClientConversation(
         switch (frame)
         {
             case { Type: "run", Id: { } id, Words: { } words } when words.All(word => word is not null):
-                session.Tell(new CommandHostProtocol.Run(id, words));
+                session.Tell(new CommandHostProtocol.Run(id, words) { IsForTerminal = frame.Terminal == true });
                 break;
             case { Type: "cancel", Id: { } id }:
                 session.Tell(new CommandHostProtocol.Cancel(id));

@@ -37,6 +37,7 @@ internal sealed class ClientOutbox(ConnectionContext connection, ListenerSetting
                 Id = id,
                 Msg = note is null ? response.Msg : $"{response.Msg}\n{note}",
                 Note = note ?? response.Note,
+                Formatted = response.IsFormatted ? true : null,
                 Data = response.Data is { } data ? JsonSerializer.SerializeToElement(data, DataOptions) : null,
                 Progress = response.Progress is { } p ? new ProgressFrame(p.Done, p.Total, p.Label) : null,
                 Final = response.Final,

@@ -5,7 +5,7 @@ namespace ActorDist.Node.Commands;
 /// <summary>
 /// The protocol between <c>pbm</c> and a node: one JSON object a line (UTF-8, line feed), both ways.
 /// The client begins with <c>hello {protocol, token?}</c> and gets <c>hello {protocol, product, version, node, palettes, nodes}</c>.
-/// Then it sends <c>run {id, words}</c>, <c>cancel {id}</c> or <c>ping</c>, and gets <c>response {id, msg, data?, progress?, final,
+/// Then it sends <c>run {id, words, terminal?}</c>, <c>cancel {id}</c> or <c>ping</c>, and gets <c>response {id, msg, data?, progress?, final,
 /// error, usage?, fault?}</c> (any number a run, the last one final), <c>pong</c>, or <c>error {message}</c> about a frame that could not be served.
 /// After an error with <c>fatal</c> the node closes the connection.
 /// </summary>
@@ -23,7 +23,11 @@ internal static class CommandFrames
     }
 
     /// <summary>A line from the client; which fields count depends on <paramref name="Type"/>.</summary>
-    public sealed record ClientFrame(string? Type, int? Protocol, string? Token, long? Id, IReadOnlyList<string>? Words);
+    public sealed record ClientFrame(string? Type, int? Protocol, string? Token, long? Id, IReadOnlyList<string>? Words)
+    {
+        /// <summary>Asks for tables and names instead of rows. Older nodes ignore it.</summary>
+        public bool? Terminal { get; init; }
+    }
 
     /// <summary>A line to the client; fields that are null are left out.</summary>
     public sealed record ServerFrame(string Type)
@@ -34,6 +38,9 @@ internal static class CommandFrames
 
         /// <summary>The end of <see cref="Msg"/>, if it belongs on standard error. It is in both, so that an older client still shows it.</summary>
         public string? Note { get; init; }
+
+        /// <summary>True if the client must not align <see cref="Msg"/>.</summary>
+        public bool? Formatted { get; init; }
 
         public JsonElement? Data { get; init; }
 

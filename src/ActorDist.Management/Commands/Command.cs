@@ -7,4 +7,7 @@ public sealed record Command(CommandDefinition Definition, IReadOnlyList<(string
 {
     /// <summary>The name of the command, for example <c>show</c>.</summary>
     public string Name => Definition.Name;
+
+    /// <summary>Lets a handler skip reads that only <see cref="CommandResponse.OnTerminal"/> needs.</summary>
+    internal bool IsForTerminal { get; init; }
 }

@@ -34,6 +34,10 @@ public abstract class CommandHandlerActor : ReceiveActor
     /// <summary>Answers the client of the command being processed.</summary>
     protected void Reply(string msg, object? data = null) => Sender.Tell(new CommandResponse(msg, data: data));
 
+    /// <summary>Answers with another text on a terminal.</summary>
+    private protected void Reply(string msg, object data, Func<string?> text) =>
+        Sender.Tell(new CommandResponse(msg, data: data).OnTerminal(text));
+
     /// <summary>A child that throws fails the command it works for, so its failure is this handler's.</summary>
     protected override SupervisorStrategy SupervisorStrategy() => new OneForOneStrategy(_ => Directive.Escalate);
 

@@ -18,7 +18,10 @@ public static class CommandHostProtocol
     /// <summary>Runs a command line. A session runs one command at a time; a second is refused while the first runs.</summary>
     /// <param name="Id">The client's number for it, repeated in every response.</param>
     /// <param name="Words">The words of the line, palette first.</param>
-    public sealed record Run(long Id, IReadOnlyList<string> Words);
+    public sealed record Run(long Id, IReadOnlyList<string> Words)
+    {
+        internal bool IsForTerminal { get; init; }
+    }
 
     /// <summary>Ends the command with this number; it answers with an empty final response. Without effect when it has ended.</summary>
     public sealed record Cancel(long Id);

@@ -6,6 +6,8 @@ namespace ActorDist.Cluster.Commands;
 /// </summary>
 public class CommandResponse
 {
+    private Func<string?>? _terminalText;
+
     /// <summary>Makes a response.</summary>
     /// <param name="msg">Text for people: whole lines, joined by line feeds, without one at the end.</param>
     /// <param name="final">The last response of this command.</param>
@@ -23,7 +25,7 @@ public class CommandResponse
     public static CommandResponse Empty { get; } = new("");
 
     /// <summary>Text for people, rows separated by line feeds.</summary>
-    public string Msg { get; }
+    public string Msg { get; private set; }
 
     /// <summary>True for the last response of a command.</summary>
     public bool Final { get; }
@@ -42,6 +44,28 @@ public class CommandResponse
 
     /// <summary>The end of <see cref="Msg"/> that is a remark and not a row. pbm prints it on standard error.</summary>
     internal string? Note { get; private init; }
+
+    /// <summary>Whether <see cref="Msg"/> is already laid out for a terminal.</summary>
+    internal bool IsFormatted { get; private set; }
+
+    /// <summary>Adds the form for people. Programs parse <see cref="Msg"/>, but this text may change in any release.</summary>
+    /// <param name="text">Runs outside the handler, so it may use only immutable data. It returns null to keep <see cref="Msg"/>.</param>
+    internal CommandResponse OnTerminal(Func<string?> text)
+    {
+        var copy = (CommandResponse)MemberwiseClone();
+        copy._terminalText = text;
+        return copy;
+    }
+
+    /// <summary>The response with the text of <see cref="OnTerminal"/>, if it has one.</summary>
+    internal CommandResponse ForTerminal()
+    {
+        if (_terminalText?.Invoke() is not { } text)
+            return this;
+        var copy = (CommandResponse)MemberwiseClone();
+        (copy.Msg, copy.IsFormatted) = (TextTable.Lines(text, Note), true);
+        return copy;
+    }
 
     /// <summary>A final response of rows, followed by a note unless that is null.</summary>
     internal static CommandResponse Rows(IEnumerable<string> rows, string? note, object data) =>

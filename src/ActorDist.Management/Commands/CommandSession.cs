@@ -14,6 +14,7 @@ public sealed class CommandSession : ReceiveActor
     private readonly ICommandSink _sink;
     private readonly SupervisorStrategy _strategy;
     private (long Id, IActorRef Actor)? _running;
+    private bool _isForTerminal;
 
     /// <summary>Made through its Props by the <see cref="CommandHost"/>.</summary>
     public CommandSession(IReadOnlyList<CommandPaletteHandler> handlers, ICommandSink sink)
@@ -66,13 +67,16 @@ public sealed class CommandSession : ReceiveActor
             handler = Context.ActorOf(_handlers[palette.ModuleName].HandlerProps, palette.ModuleName);
         var actor = Context.ActorOf(CommandRun.Props());
         _running = (run.Id, actor);
-        handler.Tell(command, actor);
+        _isForTerminal = run.IsForTerminal;
+        handler.Tell(command with { IsForTerminal = _isForTerminal }, actor);
     }
 
     private void Answer(CommandResponse response)
     {
         if (_running is not { } running || !running.Actor.Equals(Sender))
             return; // a handler that answers after its command was cancelled
+        if (_isForTerminal)
+            response = response.ForTerminal();
         if (response.Final)
             Finish(running, response);
         else

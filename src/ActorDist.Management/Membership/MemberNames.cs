@@ -13,5 +13,12 @@ internal static class MemberNames
     public static string? FromRole(Member member) =>
         member.Roles.FirstOrDefault(role => role.StartsWith(RolePrefix, StringComparison.Ordinal))?[RolePrefix.Length..];
 
+    /// <summary>The member's name, or else its host and port.</summary>
+    public static string Of(Member member) => FromRole(member) ?? FromAddress(member.Address);
+
+    /// <summary>The name of the member at an address, or else the host and port.</summary>
+    public static string Of(ClusterEvent.CurrentClusterState state, Address address) =>
+        state.Members.FirstOrDefault(member => member.Address.Equals(address)) is { } found ? Of(found) : FromAddress(address);
+
     public static string FromAddress(Address address) => $"{address.Host}:{address.Port}";
 }

@@ -14,6 +14,8 @@ public sealed class PhiReadings(ActorSystem system)
     /// <summary>Members that may have crashed, and the last ones that were looked at. Safe to call from any thread.</summary>
     public IReadOnlyList<EvidenceRow> Evidence => EvidenceBoard.Get(system).Rows;
 
+    internal Akka.Cluster.ClusterEvent.CurrentClusterState State => AkkaCluster.Get(system).State;
+
     /// <summary>One reading a member other than this node, in address order. Safe to call from any thread.</summary>
     public IReadOnlyList<PhiReading> Read()
     {

@@ -28,20 +28,25 @@ internal sealed class ClusterCommands : CommandHandlerActor
 
     private void Show()
     {
-        var rows = MemberRow.Of(_cluster.State);
-        Reply(string.Join('\n', rows.Select(r => r.Text).Append($"Count: {rows.Count} nodes")), new { Members = rows, rows.Count });
+        var state = _cluster.State;
+        var rows = MemberRow.Of(state);
+        Reply(
+            string.Join('\n', rows.Select(r => r.Text).Append($"Count: {rows.Count} nodes")),
+            new { Members = rows, rows.Count },
+            () => MemberRow.Table(state, state.Members));
     }
 
     private void Status()
     {
-        var self = MemberRow.Of(_cluster.SelfMember, unreachable: false);
-        Reply(self.Text, self);
+        var (state, member) = (_cluster.State, _cluster.SelfMember);
+        var self = MemberRow.Of(member, unreachable: false);
+        Reply(self.Text, self, () => MemberRow.Table(state, [member]));
     }
 
     private void Leader()
     {
         if (_cluster.State.Leader is { } leader)
-            Reply(leader.ToString(), new { Leader = leader.ToString() });
+            ReplyAbout([leader], "", new { Leader = leader.ToString() });
         else
             Sender.Tell(new ErroredCommandResponse("this node knows of no leader: it is in no cluster, or sees no reachable one"));
     }
@@ -83,7 +88,7 @@ internal sealed class ClusterCommands : CommandHandlerActor
         if (wait)
             Context.ActorOf(MemberRemovalWatch.Props(Sender, address));
         else
-            Reply($"leaving {address}", new { Leaving = address.ToString() });
+            ReplyAbout([address], "leaving ", new { Leaving = address.ToString() });
         _cluster.Leave(address);
     }
 
@@ -92,7 +97,7 @@ internal sealed class ClusterCommands : CommandHandlerActor
         if (Downing.Refusal(_cluster.State, address, insists) is { } refusal)
             throw new CommandRefusedException($"{refusal} (--force)");
         _cluster.Down(address);
-        Reply($"downing {address}", new { Downing = new[] { address.ToString() } });
+        ReplyAbout([address], "downing ", new { Downing = new[] { address.ToString() } });
     }
 
     private void DownUnreachable()
@@ -100,9 +105,20 @@ internal sealed class ClusterCommands : CommandHandlerActor
         var unreachable = _cluster.State.Unreachable.Select(m => m.Address).Order(Akka.Cluster.Member.AddressOrdering).ToArray();
         foreach (var address in unreachable)
             _cluster.Down(address);
+        var data = new { Downing = unreachable.Select(a => a.ToString()) };
+        if (unreachable.Length == 0)
+            Reply("no member is unreachable", data);
+        else
+            ReplyAbout(unreachable, "downing ", data);
+    }
+
+    private void ReplyAbout(Address[] members, string prefix, object data)
+    {
+        var state = _cluster.State;
         Reply(
-            unreachable.Length == 0 ? "no member is unreachable" : string.Join('\n', unreachable.Select(a => $"downing {a}")),
-            new { Downing = unreachable.Select(a => a.ToString()) });
+            string.Join('\n', members.Select(address => $"{prefix}{address}")),
+            data,
+            () => string.Join('\n', members.Select(address => prefix + MemberNames.Of(state, address))));
     }
 
     private Address Target(CommandArguments arguments) => arguments.ArgumentValue("address") is { } text

@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Membership;
 using Akka.Actor;
 using Akka.Cluster;
 using AkkaCluster = Akka.Cluster.Cluster;
@@ -13,10 +14,10 @@ internal sealed class ClusterTail : ReceiveActor
     public ClusterTail(IActorRef client)
     {
         _client = client;
-        Receive<ClusterEvent.IMemberEvent>(e => Write(MemberRow.StatusName(e.Member.Status), e.Member.Address));
-        Receive<ClusterEvent.UnreachableMember>(e => Write("unreachable", e.Member.Address));
-        Receive<ClusterEvent.ReachableMember>(e => Write("reachable", e.Member.Address));
-        Receive<ClusterEvent.LeaderChanged>(e => Write("leader", e.Leader));
+        Receive<ClusterEvent.IMemberEvent>(e => Write(MemberRow.StatusName(e.Member.Status), e.Member));
+        Receive<ClusterEvent.UnreachableMember>(e => Write("unreachable", e.Member));
+        Receive<ClusterEvent.ReachableMember>(e => Write("reachable", e.Member));
+        Receive<ClusterEvent.LeaderChanged>(e => Write("leader", e.Leader, e.Leader is null ? "none" : MemberNames.Of(_cluster.State, e.Leader)));
         Receive<Terminated>(_ => Context.Stop(Self));
     }
 
@@ -33,13 +34,15 @@ internal sealed class ClusterTail : ReceiveActor
 
     protected override void PostStop() => _cluster.Unsubscribe(Self);
 
-    private void Write(string happened, Address? address)
+    private void Write(string happened, Member member) => Write(happened, member.Address, MemberNames.Of(member));
+
+    private void Write(string happened, Address? address, string name)
     {
         var time = DateTimeOffset.UtcNow;
         var member = address?.ToString() ?? "none";
         _client.Tell(new CommandResponse(
             $"{time:HH:mm:ss.fff} | {member} | {happened}",
             final: false,
-            data: new { Time = time, Address = member, Event = happened }));
+            data: new { Time = time, Address = member, Event = happened }).OnTerminal(() => $"{time:HH:mm:ss.fff}  {name}  {happened}"));
     }
 }

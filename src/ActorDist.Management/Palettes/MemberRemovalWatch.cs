@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Membership;
 using Akka.Actor;
 using Akka.Cluster;
 using AkkaCluster = Akka.Cluster.Cluster;
@@ -13,11 +14,13 @@ internal sealed class MemberRemovalWatch : ReceiveActor
     private readonly AkkaCluster _cluster = AkkaCluster.Get(Context.System);
     private readonly IActorRef _client;
     private readonly Address _address;
+    private readonly string _name;
 
     public MemberRemovalWatch(IActorRef client, Address address)
     {
         _client = client;
         _address = address;
+        _name = MemberNames.Of(_cluster.State, address);
         Receive<ClusterEvent.CurrentClusterState>(state =>
         {
             if (!state.Members.Any(m => m.Address.Equals(address)))
@@ -48,7 +51,8 @@ internal sealed class MemberRemovalWatch : ReceiveActor
 
     private void Report(string step, bool final)
     {
-        _client.Tell(new CommandResponse($"{_address} | {step}", final, new { Address = _address.ToString(), Step = step }));
+        _client.Tell(new CommandResponse($"{_address} | {step}", final, new { Address = _address.ToString(), Step = step })
+            .OnTerminal(() => $"{_name} {step}"));
         if (final)
             Context.Stop(Self);
     }

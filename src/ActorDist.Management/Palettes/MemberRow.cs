@@ -33,6 +33,25 @@ public sealed record MemberRow(string Address, IReadOnlyList<string> Roles, stri
         unreachable,
         member.AppVersion.Version);
 
+    /// <summary>Some members of a state as a table for a terminal.</summary>
+    internal static string? Table(ClusterEvent.CurrentClusterState state, IEnumerable<Member> members)
+    {
+        var oldest = state.Members.Where(member => member.Status is MemberStatus.Up or MemberStatus.Leaving).Min(Member.AgeOrdering);
+        return TextTable.Of(members, ["NODE", "STATUS", "ADDRESS", "ROLES", "VERSION", "NOTES"], member =>
+        [
+            MemberNames.FromRole(member),
+            StatusName(member.Status),
+            MemberNames.FromAddress(member.Address),
+            string.Join(',', member.Roles.Where(role => !role.StartsWith(MemberNames.RolePrefix, StringComparison.Ordinal))
+                .Order(StringComparer.Ordinal)),
+            member.AppVersion.Version,
+            TextTable.Notes(
+                state.Unreachable.Contains(member) ? "unreachable" : null,
+                member.Address.Equals(state.Leader) ? "leader" : null,
+                member.Equals(oldest) ? "oldest" : null),
+        ]);
+    }
+
     /// <summary>The status as rows and events print it.</summary>
     public static string StatusName(MemberStatus status) => status.ToString().ToLowerInvariant();
 

@@ -22,7 +22,36 @@ internal sealed class PhiCommands : CommandHandlerActor
         var rows = readings.Read();
         var evidence = readings.Evidence;
         var text = rows.Count == 0 ? "no other member" : string.Join('\n', [.. rows.Select(Text), .. evidence.Select(Text)]);
-        return new CommandResponse(text, final, new { readings.Threshold, Time = DateTimeOffset.UtcNow, Members = rows, Evidence = evidence });
+        var (state, now) = (readings.State, DateTimeOffset.UtcNow);
+        return new CommandResponse(text, final, new { readings.Threshold, Time = now, Members = rows, Evidence = evidence })
+            .OnTerminal(() => TextTable.Lines(Table(rows, readings.Threshold, state) ?? text, Table(evidence)));
+    }
+
+    private static string? Table(IReadOnlyList<PhiReading> rows, double threshold, Akka.Cluster.ClusterEvent.CurrentClusterState state) =>
+        TextTable.Of(rows, ["NODE", "PHI", "THRESHOLD", "LAST HEARTBEAT", "STATE"], row =>
+        [
+            MemberNames.Of(state, Address.Parse(row.Address)),
+            RowText.Of($"{row.Phi:0.000}"),
+            threshold,
+            row.SinceLastHeartbeatMs is { } ms ? $"{ms:0} ms ago" : null,
+            TextTable.Notes(
+                !row.IsMonitored ? "not monitored by this node" : row.IsAvailable ? "available" : "suspected",
+                row.IsUnreachable ? "unreachable" : null),
+        ]);
+
+    private static string? Table(IReadOnlyList<EvidenceRow> evidence)
+    {
+        var table = TextTable.Of(evidence, ["NODE", "SINCE", "STATE", "REFUSED BY", "VETOED BY", "DOWNED BY", "REASON"], row =>
+        [
+            row.Name,
+            $"{row.Since:HH:mm:ss.fff}",
+            TextTable.Notes(row.State.ToString().ToLowerInvariant(), row.IsOpen ? null : "closed"),
+            string.Join(", ", row.RefusedBy),
+            string.Join(", ", row.VetoedBy),
+            row.DecidedBy is null ? null : $"{row.DecidedBy} after {row.DecidedAfterMs:0} ms",
+            row.Reason,
+        ]);
+        return table is null ? null : $"\nCrash evidence:\n{table}";
     }
 
     private static string Text(EvidenceRow row) =>

@@ -17,7 +17,9 @@ internal sealed class PhiTail : ReceiveActor, IWithTimers
         Receive<Tick>(_ =>
         {
             var response = PhiCommands.Response(readings, final: false);
-            client.Tell(new CommandResponse($"{DateTime.UtcNow:HH:mm:ss.fff}\n{response.Msg}", final: false, response.Data));
+            var time = $"{DateTime.UtcNow:HH:mm:ss.fff}";
+            client.Tell(new CommandResponse($"{time}\n{response.Msg}", final: false, response.Data)
+                .OnTerminal(() => $"{time}\n{response.ForTerminal().Msg}\n"));
         });
         Receive<Terminated>(_ => Context.Stop(Self));
     }

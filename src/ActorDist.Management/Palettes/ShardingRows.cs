@@ -1,4 +1,5 @@
 using System.Globalization;
+using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Sharding;
 
 namespace ActorDist.Cluster.Commands.Palettes;
@@ -24,10 +25,12 @@ internal static class ShardingRows
                 + (r.FailedShards.IsEmpty ? "" : $" | no answer from shards: {string.Join(", ", r.FailedShards)}"))
             .Concat(silent.Select(m => $"{m.Text} | {NoAnswer}"));
         var missing = allShards?.Where(shard => !result.Answers.Any(answer => answer.Has(shard))).ToArray();
+        string? remark = null;
         if (missing is { Length: > 0 })
         {
             var label = silent.Length == 0 ? "unallocated" : "unallocated or on a node that did not answer";
             rows = rows.Append($"{label} | {missing.Length} of {allShards!.Count} shards | {string.Join(", ", missing)}");
+            remark = $"{missing.Length} of {allShards.Count} shards are {label}: {string.Join(", ", missing)}";
         }
 
         return new CommandResponse(string.Join('\n', rows), data: new
@@ -37,7 +40,7 @@ internal static class ShardingRows
             Silent = silent,
             TotalShards = allShards?.Count,
             Unallocated = silent.Length == 0 ? missing : null,
-        });
+        }).OnTerminal(() => TextTable.Lines(RegionTable(result, unreachable), remark));
     }
 
     /// <summary>A row a shard in the order of shard ids, then the silent nodes, then the count.</summary>
@@ -50,11 +53,32 @@ internal static class ShardingRows
             .ThenBy(s => s.Shard, StringComparer.Ordinal)
             .ToArray();
         var silent = result.Silent.Select(m => m.Address.ToString()).ToArray();
+        var names = result.Answers.ToLookup(a => a.Member.Address.ToString(), a => MemberNames.Of(a.Member), StringComparer.Ordinal);
         var rows = shards
             .Select(s => $"{s.Shard} | {s.Address} | {(s.Entities is { } count ? $"entities: {count}" : NoAnswer)}")
             .Concat(silent.Select(address => $"? | {address} | {NoAnswer}"))
             .Append($"Count: {shards.Length} shards{(silent.Length == 0 ? "" : " without those of silent nodes")}");
-        return new CommandResponse(string.Join('\n', rows), data: new { Region = region, Shards = shards, Silent = silent, Count = shards.Length });
+        return new CommandResponse(string.Join('\n', rows), data: new { Region = region, Shards = shards, Silent = silent, Count = shards.Length })
+            .OnTerminal(() => TextTable.Lines(
+                TextTable.Of(shards, ["SHARD", "OWNER", "ENTITIES"], s => [s.Shard, names[s.Address].First(), (object?)s.Entities ?? NoAnswer]),
+                TextTable.NoAnswerFrom(result.Silent.Select(MemberNames.Of)),
+                rows.Last()));
+    }
+
+    private static string? RegionTable(RegionSurvey.Result result, IReadOnlySet<Akka.Cluster.UniqueAddress> unreachable)
+    {
+        var members = result.Answers.Select(answer => answer.Member).Concat(result.Silent).Order();
+        return TextTable.Of(members, ["NODE", "STATUS", "SHARDS", "ENTITIES", "NOTES"], member =>
+        {
+            var answer = result.Answers.FirstOrDefault(each => each.Member.Equals(member));
+            var notes = TextTable.Notes(
+                member.Address.Equals(result.Coordinator) ? "coordinator" : null,
+                unreachable.Contains(member.UniqueAddress) ? "unreachable" : null,
+                answer is null ? NoAnswer : null,
+                answer is { FailedShards.IsEmpty: false } ? $"no answer from shards {string.Join(", ", answer.FailedShards)}" : null);
+            var shards = answer?.Entities.Count + answer?.FailedShards.Length;
+            return [MemberNames.Of(member), MemberRow.StatusName(member.Status), shards, answer?.Entities.Values.Sum(), notes];
+        });
     }
 
     private static string NoAnswer => $"no answer within {RegionSurvey.Patience.TotalSeconds:0} s";

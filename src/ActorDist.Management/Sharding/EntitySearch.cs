@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Membership;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
 
@@ -100,9 +101,21 @@ public sealed class EntitySearch : ReceiveActor, IWithTimers
         var rows = homes.Length == 0
             ? [$"{_entity} | shard {shard} | {(whole ? "no home: the shard is not allocated" : "home unknown")} | {scope}"]
             : homes.Select(h => $"{_entity} | shard {shard} | {h.Address} | {h.State} | {scope}");
+        var table = Table(shard, whole);
         return new CommandResponse(
             string.Join('\n', rows),
-            data: new { Region = _region, EntityId = _entity, ShardId = shard, Homes = homes, WholeCluster = whole, Silent = silent });
+            data: new { Region = _region, EntityId = _entity, ShardId = shard, Homes = homes, WholeCluster = whole, Silent = silent })
+            .OnTerminal(() => table);
+    }
+
+    private string Table(string shard, bool isWhole)
+    {
+        var state = Akka.Cluster.Cluster.Get(Context.System).State;
+        var homes = _states.Select(home => (Owner: MemberNames.Of(state, home.Key), State: home.Value))
+            .DefaultIfEmpty((Owner: isWhole ? "none: the shard is not allocated" : Unknown, State: ""));
+        return TextTable.Lines(
+            TextTable.Of(homes, ["ID", "SHARD", "OWNER", "ENTITY"], home => [_entity, shard, home.Owner, home.State]),
+            TextTable.NoAnswerFrom(_survey?.Silent.Select(MemberNames.Of) ?? []));
     }
 
     private sealed class Deadline : INoSerializationVerificationNeeded

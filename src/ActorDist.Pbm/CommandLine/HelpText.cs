@@ -6,6 +6,36 @@ namespace ActorDist.Pbm.CommandLine;
 /// <summary>Help at each level: pbm itself (needs no node), the palettes of a node, one palette, one command.</summary>
 internal static class HelpText
 {
+    private const string CommonCommands = """
+        Common commands:
+          autoscale submit -i order-1 -g web -c 2   add two servers, once per ID
+          autoscale owner -i order-1                the shard and node of a request
+          autoscale groups                          the groups and their sizes
+          cluster show                              the members
+          cluster doctor                            what is broken, and how to repair it
+          cluster-sharding region-stats -r request  the shards on each node
+          top                                       all nodes, live
+          register put -k color -v green            write by consensus
+          quorum put -k cart/ada -v milk --trace    write to a quorum, show the messages
+        """;
+
+    /// <summary>The answer to <c>pbm help</c>. It needs no node and fits on one screen.</summary>
+    public const string Overview = $"""
+        Usage: pbm [NODE] PALETTE COMMAND [SWITCHES], or just pbm for a prompt
+
+        {CommonCommands}
+
+        Palettes of an ActorDist node:
+          Scaling     autoscale, cloud
+          Cluster     cluster, cluster-sharding, events, fault, overview, phi, replicas
+          Data        register, txn, recipe, quorum, crdt, names, backup
+          One node    actor, log, system
+
+        pbm help PALETTE [COMMAND] lists commands and switches.
+        pbm --help lists options and exit codes.
+
+        """;
+
     public const string General = """
         pbm: the command line of ActorDist
 
@@ -14,7 +44,7 @@ internal static class HelpText
           pbm [host:port] PALETTE COMMAND [SWITCHES]  run one command
           pbm [host:port] top [-i 1s]                 show a live overview of all nodes until Ctrl+C
           pbm [host:port] -f FILE                     run a file with one command per line; - is standard input
-          pbm help [PALETTE [COMMAND]]                show this text, or help for the node's commands
+          pbm help [PALETTE [COMMAND]]                list the palettes, or show help for the node's commands
 
         The node is host:port or a name such as n2, else the environment's PBM_ADDRESS, else 127.0.0.1:9110.
         If you give no address and 127.0.0.1:9110 does not answer, pbm uses another node of the local cluster
@@ -29,6 +59,7 @@ internal static class HelpText
 
         Options (also accepted after the command, up to --, unless it has a switch of the same name):
           --json             print JSON: one line per result
+          --format FORMAT    table (the default on a terminal) or rows (in a pipe); or set PBM_FORMAT
           --all              ask every node of the cluster; each line begins with the node's name
           --outcomes         use exit codes 5 to 7 (or set PBM_OUTCOMES=1)
           --watch[=SECONDS]  repeat the command at this interval (default 2)
@@ -63,7 +94,8 @@ internal static class HelpText
 
     public static string Of(IReadOnlyList<PbmFrames.Palette> palettes)
     {
-        var text = new StringBuilder("Palettes of this node:\n");
+        var text = new StringBuilder(palettes.Any(palette => palette.Name is "autoscale") ? $"{CommonCommands}\n\n" : "");
+        text.Append("Palettes of this node:\n");
         var width = palettes.Max(p => p.Name.Length);
         foreach (var palette in palettes)
             text.Append($"  {palette.Name.PadRight(width)}  {palette.Description}\n");
@@ -131,5 +163,7 @@ internal static class HelpText
     private static string Value(PbmFrames.Argument argument) =>
         argument.Values.FirstOrDefault(value => value.Length > 0) ?? argument.Name.ToUpperInvariant();
 
-    private static string Spelling(PbmFrames.Argument argument) => string.Join(", ", argument.Switches);
+    /// <summary>Omits <c>-K</c> beside <c>-k</c>. Both still work.</summary>
+    private static string Spelling(PbmFrames.Argument argument) =>
+        string.Join(", ", argument.Switches.Distinct(StringComparer.OrdinalIgnoreCase));
 }

@@ -28,6 +28,9 @@ internal sealed record Invocation
 
     public bool Json { get; init; }
 
+    /// <summary>True for <c>--format table</c>, false for <c>--format rows</c>.</summary>
+    public bool? Tables { get; init; }
+
     public bool All { get; init; }
 
     /// <summary>Whether the exit code tells absent, refused and unknown apart.</summary>
@@ -71,7 +74,7 @@ internal sealed record Invocation
             else if (invocation.Address is null && NodeAddress.Parse(word) is { } host && IsBeforeCommand(arguments, i))
                 invocation = invocation with { Address = host, Name = word };
             else if (word.StartsWith('-'))
-                throw new UsageException($"unknown option '{word}'; `pbm help` lists the options");
+                throw new UsageException($"unknown option '{word}'; `pbm --help` lists the options");
             else if (word.Contains(':'))
                 throw new UsageException($"'{word}' is not an address; write host:port with a port from 1 to 65535");
             else

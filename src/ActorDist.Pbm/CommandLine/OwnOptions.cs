@@ -29,6 +29,7 @@ internal static class OwnOptions
             "--version" => invocation with { Version = true },
             _ when Value(words, ref i, "--timeout") is { } seconds => invocation with { Timeout = TimeoutOf(seconds) ?? throw NoTimeout(seconds) },
             _ when Value(words, ref i, "--token") is { } token => invocation with { Token = token },
+            _ when Value(words, ref i, "--format") is { } format => invocation with { Tables = IsTable("--format", format) },
             _ => null,
         };
         invocation = read ?? invocation;
@@ -44,6 +45,10 @@ internal static class OwnOptions
         invocation = invocation with { Script = file };
         return true;
     }
+
+    /// <exception cref="UsageException">The format is unknown.</exception>
+    public static bool IsTable(string source, string format) =>
+        format is "table" or "rows" ? format is "table" : throw new UsageException($"{source} must be table or rows, not '{format}'");
 
     private static TimeSpan IntervalOf(string text) => TimeoutOf(text) is { TotalSeconds: >= 0.1 and <= 3600 } interval
         ? interval

@@ -46,7 +46,7 @@ internal sealed class Completion(IReadOnlyList<PbmFrames.Palette> palettes, Func
     private IEnumerable<string> Candidates(string[] before, string typed)
     {
         if (before.Length == 0)
-            return palettes.Select(p => p.Name).Concat(OwnWords);
+            return palettes.Select(p => p.Name).Concat(Palette("overview") is null ? OwnWords : [.. OwnWords, "top"]);
         if (before is ["help"])
             return palettes.Select(p => p.Name);
         var palette = Palette(before[0] is "help" ? before[1] : before[0]);

@@ -16,6 +16,9 @@ internal sealed class AnswerWriter(TextWriter output, TextWriter errors, bool js
     /// <summary>Receives notes instead of the error stream.</summary>
     public TextWriter? Notes { get; init; }
 
+    /// <summary>Whether to align the rows that the node has not laid out.</summary>
+    public bool Aligns { get; init; }
+
     public void Write(PbmFrames.Incoming response)
     {
         if (response is { Note: { } note, Msg: { } whole } && whole.EndsWith(note, StringComparison.Ordinal))
@@ -40,14 +43,14 @@ internal sealed class AnswerWriter(TextWriter output, TextWriter errors, bool js
         if (response is { Error: true, Msg: null or "", Data: null })
             return; // only sets the exit code of a command that has printed its result
         if (response.Error == true)
-            Error(response.Msg ?? "", response.Data);
+            Error(response.Msg ?? "", response.Data, response.Formatted);
         else if (json)
             WriteAnswer(response);
         else if (response.Msg is { Length: > 0 } text)
-            WriteRows(output, text);
+            WriteRows(output, text, response.Formatted);
     }
 
-    public void Error(string message, JsonElement? data = null)
+    public void Error(string message, JsonElement? data = null, bool isFormatted = false)
     {
         if (json)
         {
@@ -62,8 +65,17 @@ internal sealed class AnswerWriter(TextWriter output, TextWriter errors, bool js
         }
         else
         {
-            WriteRows(errors, $"error: {message}");
+            WriteRows(errors, $"error: {message}", isFormatted);
         }
+    }
+
+    /// <summary>Prints text for the user on the error stream, unless it is null.</summary>
+    public void Remark(string? text)
+    {
+        if (text is null)
+            return;
+        Dispose();
+        WriteRows(Notes ?? errors, text, isFormatted: true);
     }
 
     public void Dispose()
@@ -117,16 +129,16 @@ internal sealed class AnswerWriter(TextWriter output, TextWriter errors, bool js
         output.WriteLine(Encoding.UTF8.GetString(bytes.GetBuffer(), 0, (int)bytes.Length));
     }
 
-    private void WriteRows(TextWriter target, string text)
+    private void WriteRows(TextWriter target, string text, bool isFormatted = false)
     {
         text = TerminalText.EscapeRows(text); // whatever a node of any version sends
         if (node is null)
         {
-            target.WriteLine(isTerminal ? Columns.Align(text) : text);
+            target.WriteLine(Aligns && !isFormatted ? Columns.Align(text) : text);
             return;
         }
 
-        foreach (var row in text.Split('\n'))
-            target.WriteLine($"[{node}] {row}");
+        // One write keeps a node's table together.
+        target.WriteLine(string.Join(target.NewLine, text.Split('\n').Select(row => $"[{node}] {row}")));
     }
 }

@@ -21,6 +21,8 @@ internal static class FrameText
                 writer.WriteString("token", token);
             if (frame.Id is { } id)
                 writer.WriteNumber("id", id);
+            if (frame.Terminal)
+                writer.WriteBoolean("terminal", value: true);
             if (frame.Words is { } words)
             {
                 writer.WriteStartArray("words");
@@ -71,6 +73,7 @@ internal static class FrameText
     {
         Fault = Text(frame, "fault"),
         Note = Text(frame, "note"),
+        Formatted = Find(frame, "formatted")?.GetBoolean() == true,
     };
 
     private static PbmFrames.Palette Palette(JsonElement palette) =>

@@ -74,10 +74,10 @@ internal sealed class PbmConnection : IAsyncDisposable
     /// </summary>
     /// <exception cref="CannotConnectException">The connection ended before the final response.</exception>
     public async IAsyncEnumerable<PbmFrames.Incoming> RunAsync(
-        IReadOnlyList<string> words, [EnumeratorCancellation] CancellationToken cancel)
+        IReadOnlyList<string> words, [EnumeratorCancellation] CancellationToken cancel, bool tables = false)
     {
         var id = ++_lastId;
-        await SendAsync(new PbmFrames.Outgoing("run") { Id = id, Words = words }, cancel);
+        await SendAsync(new PbmFrames.Outgoing("run") { Id = id, Words = words, Terminal = tables }, cancel);
         while (true)
         {
             PbmFrames.Incoming frame;

@@ -16,6 +16,9 @@ internal static class PbmFrames
         public long? Id { get; init; }
 
         public IReadOnlyList<string>? Words { get; init; }
+
+        /// <summary>Asks for tables and names. An older node ignores it and sends rows.</summary>
+        public bool Terminal { get; init; }
     }
 
     public sealed record Incoming(
@@ -40,6 +43,9 @@ internal static class PbmFrames
 
         /// <summary>The end of the message, if it belongs on standard error.</summary>
         public string? Note { get; init; }
+
+        /// <summary>Whether the node has laid the message out for a terminal.</summary>
+        public bool Formatted { get; init; }
     }
 
     public sealed record Node(string Name, string Address, string Pbm);

@@ -13,18 +13,12 @@ internal sealed class TopScreen
     public static readonly IReadOnlyList<string> Words = ["overview", "tail"];
 
     private readonly Dictionary<string, (double At, long Answered)> _before = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _known = new(StringComparer.Ordinal);
 
     /// <returns>An <see cref="ExitCode"/>.</returns>
     /// <exception cref="CannotConnectException">The node cannot be reached, or was lost.</exception>
-    public static async Task<int> RunAsync(Session session, Invocation invocation, CancellationToken cancel)
+    public static async Task<int> RunAsync(Session session, PbmConnection connection, Invocation invocation, CancellationToken cancel)
     {
-        var connection = await session.ConnectAsync(invocation, cancel);
-        invocation = invocation.For(connection.Palettes);
-
-        // Rows for whoever is no terminal, or wants JSON.
-        if (Console.IsOutputRedirected || invocation is { Json: true } or { Help: true } or { All: true } or { Version: true })
-            return await session.RunAsync(connection, invocation, cancel);
-
         var screen = new TopScreen();
         var failure = "";
         try
@@ -58,10 +52,22 @@ internal sealed class TopScreen
         var table = new Table().Border(TableBorder.Rounded).Title(Markup.Escape($"{time:HH:mm:ss}Z, as seen by {witness}; Ctrl+C exits"));
         foreach (var column in (string[])["node", "status", "shards", "entities", "under way", "req/s", "worst phi", "cannot reach", "memory", "up for"])
             table.AddColumn(column);
-        foreach (var node in look.GetProperty("nodes").EnumerateArray())
-            table.AddRow([.. Row(node, time).Select(cell => new Markup(cell))]);
+        var reports = look.GetProperty("nodes").EnumerateArray().ToDictionary(node => $"{node.GetProperty("node")}", StringComparer.Ordinal);
+        var members = Names(look, "members");
+        _known.UnionWith([.. reports.Keys, .. Names(look, "replicas") ?? []]);
+        foreach (var name in _known)
+        {
+            var status = members?.Contains(name, StringComparer.Ordinal) == false ? "[red]removed[/]" : "no report";
+            var cells = reports.TryGetValue(name, out var node) ? Row(node, time) : [Markup.Escape(name), status];
+            table.AddRow([.. cells.Select(cell => new Markup(cell))]);
+        }
+
         return table;
     }
+
+    /// <summary>Null if the node is too old to send this list.</summary>
+    private static string[]? Names(JsonElement look, string list) =>
+        look.TryGetProperty(list, out var names) ? [.. names.EnumerateArray().Select(name => name.ToString())] : null;
 
     private IEnumerable<string> Row(JsonElement node, DateTimeOffset time)
     {

@@ -199,6 +199,42 @@ public sealed class RequestScriptTests
         Assert.Equal(names, decoded.Requests.Select(request => request.Command.ExpectedName), StringComparer.Ordinal);
     }
 
+    [Theory]
+    [InlineData(true, true)]
+    [InlineData(true, false)]
+    [InlineData(false, false)]
+    public void A_new_owner_reports_the_original_sizes_or_admits_that_it_cannot(bool batches, bool singleRecord)
+    {
+        Assert.Equal("0 -> 6 False", Report("up", 6, NewOwner()));
+        Assert.Equal("6 -> 4 False", Report("down", -2, NewOwner()));
+        Assert.Equal("4 -> 0 False", Report("limited", -9, NewOwner()));
+        Assert.Equal("6 -> 4 True", Report("down", -2, NewOwner()));
+        Assert.Equal("4 -> 0 True", Report("limited", -9, NewOwner()));
+        for (var i = 0; i < GroupLimits.MaxActivities; i++)
+            Assert.Equal($"{i} -> {i + 1} False", Report($"r{i}", 1, NewOwner()));
+
+        Assert.Equal(" -> 0 True", Report("limited", -9, NewOwner()));
+
+        ModelNode NewOwner() => new(_cluster) { Batches = batches, SingleRecord = singleRecord };
+    }
+
+    [Fact]
+    public void A_retry_is_a_repeat_exactly_if_the_dead_owner_had_changed_the_group()
+    {
+        InterruptAfterDecision("decided");
+        Submit("claimed", new ModelNode(_cluster) { Fails = body => ScaleBatch.Is(body.Span) });
+
+        Assert.Equal("1 -> 2 False", Report("claimed", 1, _node));
+        Assert.Equal(("0 -> 1 True", 2), (Report("decided", 1, _node), Size(_web)));
+    }
+
+    private string Report(string id, int change, ModelNode node)
+    {
+        var effect = new ScalingEffect(id, "acme/web", change);
+        var (_, report) = _cluster.Run(() => node.Store.Answers.SubmitAsync(effect, () => node.Store.WriteAsync(effect), _ => true));
+        return $"{report.Before} -> {report.After} {report.IsRepeat}";
+    }
+
     private string Replace(bool deletes)
     {
         _cluster.After(0, () => _ = deletes ? RequestModelTests.DeleteAsync(_node, _web) : _node.RenameAsync(_web, "archive"));

@@ -54,6 +54,9 @@ public sealed partial class ReaderShell : IAsyncDisposable
             ? free
             : throw new InvalidOperationException($"The page uses port {port} before it starts a node there."));
 
+        // A reader sees tables, unless the example pipes or captures the output.
+        if (!RedirectedPbm().IsMatch(command))
+            command = $"export PBM_FORMAT=table; {command}";
         var result = await Script.RunAsync("/bin/bash", _home, "-ec", $"exec 2>&1; cd \"$0\"; {command}", Script.Root);
         var documented = Ports().ToDictionary(pair => pair.Actual, pair => pair.Documented);
         return (result.ExitCode, Translate(result.Output + result.Error, port => documented.GetValueOrDefault(port, port)));
@@ -66,6 +69,9 @@ public sealed partial class ReaderShell : IAsyncDisposable
 
     private static string Translate(string text, Func<int, int> map) =>
         Port().Replace(text, port => map(int.Parse(port.Value, CultureInfo.InvariantCulture)).ToString(CultureInfo.InvariantCulture));
+
+    [GeneratedRegex(@"pbm .* [|>] |\$\([^)]*pbm ", RegexOptions.None, 60_000)]
+    private static partial Regex RedirectedPbm();
 
     [GeneratedRegex(@"(?<=(?:127\.0\.0\.1|localhost):)\d+", RegexOptions.None, 60_000)]
     private static partial Regex Port();

@@ -30,7 +30,7 @@ public sealed class PbmFailoverSpec(RealCluster cluster) : SystemSpec(cluster)
         Assert.Distinct(events.Lines.Where(line => line.Contains("member-", StringComparison.Ordinal)));
         await prompt.TypeAsync("register get -k followed", "second");
         await prompt.TypeAsync("cluster leave", "Nothing was done");
-        await prompt.TypeAsync("n3 cluster status", "[name-n3]");
+        await prompt.TypeAsync("n3 cluster status", "n3    up");
         await Cluster.MembersBecomeAsync(Cluster.Others(Home.Node("n5")), [Home.Node("n1")], Cancellation);
     }
 

@@ -158,6 +158,19 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
         Assert.Contains("store \"<b>oat milk\" {n1:1}", await page.TextContentAsync("#trace .sequence"), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Should_draw_a_scaling_request_as_phases_and_expand_it()
+    {
+        var page = await stage.OpenAsync("events");
+        await page.FillAsync("#trace-command", "autoscale submit -i drawn -g drawn/web -c 2");
+        await page.GetByText("Send and trace").ClickAsync();
+        Assert.Matches("route: .*claim: .*decide: group size 2.*record: ", await page.TextContentAsync("#trace > .sequence"));
+        Assert.InRange((await page.Locator("#trace").BoundingBoxAsync())!.Height, 1, 500);
+        await Browser.PictureAsync(page, "trace-phases");
+        await page.ClickAsync("#trace summary");
+        await page.Locator("#trace details .sequence").WaitForAsync();
+    }
+
     [Theory]
     [InlineData("quorum", "drop.2 duplicate.1 deliver.1", "deliver.4")]
     [InlineData("consensus", "drop.2 deliver.1 deliver.3 deliver.4", "deliver.6")]

@@ -11,19 +11,22 @@ internal sealed class CloudCommands : CommandHandlerActor
 
     private readonly Func<string, Task<string?>> _find;
 
-    public CloudCommands(CloudConsole console, Func<string, Task<string?>> find)
+    public CloudCommands(CloudConsole console, Func<string, Task<string?>> find, Func<string, Task<string>> nameOf)
         : base(CloudPalette.Definition)
     {
         _find = find;
         Process("status", _ => Answer(console.TotalsAsync(), totals =>
-            [$"{totals["servers"]} servers | {totals["created"]} ever created | {totals["groups"]} groups | {totals["refused"]} calls of replaced owners refused"]));
+            [$"{totals["servers"]} servers | {totals["created"]} ever created | {totals["groups"]} groups | {totals["refused"]} calls of replaced owners refused"],
+            CloudTables.Totals));
         Process("servers", (_, arguments) => Answer(GroupedAsync(arguments, group => console.ServersAsync(group!)), servers => Rows(
-            servers, "servers", "no servers", server => RowText.Of($"{server["id"]} | {server["status"]} | {server["name"]} | {server["created"]} | epoch {server["epoch"]}"))));
-        Process("ledger", (_, arguments) => Answer(
-            LedgerAsync(console, arguments, arguments.Integer("after", 0, int.MaxValue), arguments.Integer("count", 1, CloudPalette.MaxEntries)),
-            ledger => Rows(ledger, "entries", "nothing was done", entry =>
-                RowText.Of($"{entry["seq"]} | {entry["at"]} | {entry["action"]} | {entry["server"]} | {entry["group"]}"
-                    + $" | epoch {entry["epoch"]} | {entry["token"]} {entry["detail"]}"))));
+            servers, "servers", "no servers", server => RowText.Of($"{server["id"]} | {server["status"]} | {server["name"]} | {server["created"]} | epoch {server["epoch"]}")),
+            CloudTables.Servers));
+        Process("ledger", (command, arguments) =>
+        {
+            var (after, count) = (arguments.Integer("after", 0, int.MaxValue), arguments.Integer("count", 1, CloudPalette.MaxEntries));
+            var ledger = GroupedAsync(arguments, group => console.LedgerAsync(group, after, count));
+            Answer(LedgerAsync(ledger, command.IsForTerminal ? nameOf : Task.FromResult));
+        });
         Process("fault", (_, arguments) =>
         {
             var fault = FaultOf(arguments);
@@ -43,8 +46,16 @@ internal sealed class CloudCommands : CommandHandlerActor
         return fault;
     }
 
-    private Task<JsonObject> LedgerAsync(CloudConsole console, CommandArguments arguments, int after, int count) =>
-        GroupedAsync(arguments, group => console.LedgerAsync(group, after, count));
+    private static async Task<CommandResponse> LedgerAsync(Task<JsonObject> answer, Func<string, Task<string>> nameOf)
+    {
+        var ledger = await answer;
+        var rows = Rows(ledger, "entries", "nothing was done", entry =>
+            RowText.Of($"{entry["seq"]} | {entry["at"]} | {entry["action"]} | {entry["server"]} | {entry["group"]}"
+                + $" | epoch {entry["epoch"]} | {entry["token"]} {entry["detail"]}"));
+        var groups = ledger["entries"]!.AsArray().Select(entry => $"{entry!["group"]}").Distinct(StringComparer.Ordinal).ToArray();
+        var names = groups.Zip(await Task.WhenAll(groups.Select(nameOf))).ToDictionary(StringComparer.Ordinal);
+        return new CommandResponse(string.Join('\n', rows), data: ledger).OnTerminal(() => CloudTables.Ledger(ledger, names));
+    }
 
     /// <summary>Asks about the group that is meant, or about all where none is given.</summary>
     private async Task<JsonObject> GroupedAsync(CommandArguments arguments, Func<string?, Task<JsonObject>> ask) =>
@@ -81,6 +92,16 @@ internal sealed class CloudCommands : CommandHandlerActor
     private static IEnumerable<string> Rows(JsonObject answer, string list, string otherwise, Func<JsonNode, string> row) =>
         answer[list]!.AsArray().Select(item => row(item!)).DefaultIfEmpty(otherwise);
 
-    private void Answer(Task<JsonObject> answer, Func<JsonObject, IEnumerable<string>> rows) => _ = answer.PipeTo(
-        Sender, Self, found => new CommandResponse(string.Join('\n', rows(found)), data: found), e => new ErroredCommandResponse(e.Message));
+    private void Answer(Task<JsonObject> answer, Func<JsonObject, IEnumerable<string>> rows, Func<JsonObject, string?>? table = null)
+    {
+        Answer(RespondAsync());
+
+        async Task<CommandResponse> RespondAsync()
+        {
+            var found = await answer;
+            return new CommandResponse(string.Join('\n', rows(found)), data: found).OnTerminal(() => table?.Invoke(found));
+        }
+    }
+
+    private void Answer(Task<CommandResponse> answer) => _ = answer.PipeTo(Sender, Self, failure: e => new ErroredCommandResponse(e.Message));
 }

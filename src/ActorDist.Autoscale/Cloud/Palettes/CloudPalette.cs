@@ -46,7 +46,10 @@ public sealed class CloudPalette(CloudConsole console, Func<string, Task<string?
     ]);
 
     /// <inheritdoc />
-    public override Props HandlerProps => Props.Create(() => new CloudCommands(console, find ?? Task.FromResult<string?>));
+    public override Props HandlerProps => Props.Create(() => new CloudCommands(console, find ?? Task.FromResult<string?>, NameOf));
+
+    /// <summary>Turns a group's ID into its name.</summary>
+    internal Func<string, Task<string>> NameOf { get; init; } = Task.FromResult;
 
     private static ArgumentDefinitionBuilder Group(ArgumentDefinitionBuilder argument) =>
         argument.WithName("group").WithDescription("the group, TENANT/NAME or TENANT/ID").WithSwitch("-g").WithSwitch("-G").WithSwitch("--group");

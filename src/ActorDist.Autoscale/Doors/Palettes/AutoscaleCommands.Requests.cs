@@ -1,3 +1,4 @@
+using System.Text.Json;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Commands;
@@ -17,19 +18,29 @@ internal sealed partial class AutoscaleCommands
     {
         var region = ClusterSharding.Get(Context.System).ShardRegion(ScalingRequestRegistration.TypeName);
         var requests = new ScalingRequestClient(region, settings, telemetry) { Removals = Removals.Get(Context.System) };
+        var shards = new ScalingRequestExtractor(settings.Shards);
         Process("submit", (_, arguments) =>
         {
             var (id, group) = (arguments.Required("id"), arguments.Required("group"));
             var change = arguments.Integer("change", -ScalingRequest.MaxChange, ScalingRequest.MaxChange);
             var request = new ScalingRequest(id, group, change);
-            if (effects is null || !group.Contains('/', StringComparison.Ordinal))
-                Answer(() => SubmitAsync(requests, request));
-            else if (request.Validate() is { } error)
+            var hasGroupRow = effects is not null && group.Contains('/', StringComparison.Ordinal);
+            if (request.Validate() is not { } error)
+                Answer(() => SubmitAsync(requests, effects?.Answers, request, shards.ShardId(id, messageHint: null), hasGroupRow));
+            else if (hasGroupRow)
                 throw new CommandRefusedException(error);
             else
-                Answer(() => ScaleAsync(requests, effects.Answers, request));
+                Answer(async () => RowOf(await requests.SubmitAsync(request, CancellationToken.None)));
         });
-        Process("request", (_, arguments) => AnswerReply(requests.ShowAsync(arguments.Required("id"), CancellationToken.None)));
+        Process("request", (command, arguments) => Answer(async () =>
+        {
+            var reply = await requests.ShowAsync(arguments.Required("id"), CancellationToken.None);
+            if (!command.IsForTerminal || reply.Effect is not { } effect)
+                return RowOf(reply);
+            var report = effects is null ? new RequestReport() : await effects.Answers.LookUpAsync(effect);
+            var shard = shards.ShardId(effect.RequestId, messageHint: null);
+            return RowOf(reply).OnTerminal(() => AutoscaleTables.Request(effect, report with { IsRepeat = false }, shard, reply.Owner));
+        }));
         Process("owner", (_, arguments) => Context.ActorOf(EntitySearch.Props(
             Sender, region, ScalingRequestRegistration.TypeName, Checked(arguments.Required("id")))));
         Process("load", (_, arguments) => Context.ActorOf(RequestLoad.Props(
@@ -41,12 +52,31 @@ internal sealed partial class AutoscaleCommands
             arguments.Integer("concurrency", 1, RequestLoad.MaxConcurrency))));
     }
 
-    private async Task<CommandResponse> SubmitAsync(ScalingRequestClient requests, ScalingRequest request)
+    /// <summary>A terminal always gets the same table. A program gets the group's row if it named a tenant, or else the request's.</summary>
+    private async Task<CommandResponse> SubmitAsync(
+        ScalingRequestClient requests, RequestAnswers? answers, ScalingRequest request, string shard, bool hasGroupRow)
     {
-        var reply = await requests.SubmitAsync(request, CancellationToken.None);
-        return reply is { Outcome: Outcome.Executed, Effect: { } effect }
-            ? RowOf(reply, await LimitAsync(effect.GroupId, effect.RequestId))
-            : RowOf(reply);
+        var effect = ScalingEffect.Of(request);
+        var (reply, report) = answers is null ? (await SendAsync(), new RequestReport()) : await answers.SubmitAsync(effect, SendAsync, IsFinal);
+        var kind = reply.Outcome == Outcome.Failed ? OutcomeKind.Failed : OutcomeKind.Unknown;
+        var answer = IsFinal(reply) ? report.Answer : new GroupAnswer(request.GroupId, kind, null, reply.Error);
+        var isExecuted = reply.Outcome == Outcome.Executed;
+        var limit = isExecuted ? await LimitAsync(answer?.Group ?? request.GroupId, request.RequestId) : null;
+        var row = hasGroupRow && answer is not null ? Row(answer, "scaled", limit) : RowOf(reply, limit);
+        if (!isExecuted)
+            return row.OnTerminal(() => AutoscaleTables.NotExecuted(reply, request.GroupId, answer));
+
+        var data = JsonSerializer.SerializeToNode(row.Data, JsonSerializerOptions.Web)!;
+        (data["requestId"], data["shard"], data["owner"]) = (request.RequestId, shard, reply.Owner);
+        (data["sizeBefore"], data["sizeAfter"], data["isRepeat"]) = (report.Before, report.After, report.IsRepeat);
+        var (table, note) = (AutoscaleTables.Request(effect, report, shard, reply.Owner), limit?.Message);
+        return row is ErroredCommandResponse { Fault: var fault }
+            ? new ErroredCommandResponse(row.Msg, data: data) { Fault = fault }.OnTerminal(() => $"{note ?? "nothing changed"}\n{table}")
+            : new CommandResponse(row.Msg, data: data).OnTerminal(() => TextTable.Lines(table, note is null ? null : $"note: {note}"));
+
+        Task<Reply> SendAsync() => requests.SubmitAsync(request, CancellationToken.None);
+
+        static bool IsFinal(Reply reply) => reply.Outcome == Outcome.Executed || reply.Cause == FailureCause.Conflict;
     }
 
     /// <summary>Reads from the group's history how its minimum or maximum limited a request. Null if the history has no such entry.</summary>
@@ -65,21 +95,6 @@ internal sealed partial class AutoscaleCommands
             // The request was executed, so this must not turn its answer into a failure.
             return new Limit(Applied: null, $"could not check the group's limits: {e.Message}");
         }
-    }
-
-    /// <summary>Submits like <see cref="SubmitAsync"/>, but prints the group's row.</summary>
-    private async Task<CommandResponse> ScaleAsync(ScalingRequestClient requests, RequestAnswers answers, ScalingRequest request)
-    {
-        var (reply, answer) = await answers.SubmitAsync(
-            ScalingEffect.Of(request), () => requests.SubmitAsync(request, CancellationToken.None), IsFinal);
-        if (!IsFinal(reply))
-            answer = new GroupAnswer(request.GroupId, reply.Outcome == Outcome.Failed ? OutcomeKind.Failed : OutcomeKind.Unknown, null, reply.Error);
-        if (answer is null)
-            return RowOf(reply);
-        var isExecuted = answer.Reply?.Outcome is GroupOutcome.Done or GroupOutcome.NoChange;
-        return Row(answer, "scaled", isExecuted ? await LimitAsync(answer.Group, request.RequestId) : null);
-
-        static bool IsFinal(Reply reply) => reply.Outcome == Outcome.Executed || reply.Cause == FailureCause.Conflict;
     }
 
     private static string Checked(string id) =>
@@ -114,8 +129,6 @@ internal sealed partial class AutoscaleCommands
                 },
             };
     }
-
-    private void AnswerReply(Task<Reply> reply) => Answer(async () => RowOf(await reply));
 
     private sealed record Limit(int? Applied, string Message)
     {

@@ -13,6 +13,7 @@ namespace ActorDist.Autoscale.Doors.Palettes;
 /// <summary>Serves <see cref="AutoscalePalette"/>.</summary>
 internal sealed partial class AutoscaleCommands : CommandHandlerActor
 {
+    private const string Decided = "decided";
     private const int MaxKey = 256;
     private const int ConcurrentReads = 32;
     private readonly ScalingGroups _groups;
@@ -40,7 +41,8 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
                 Text(arguments, "name")!, arguments.Integer("cooldown", 0, GroupLimits.MaxCooldownSeconds), min, max, DeletionOrder.OldestFirst, []);
             Answer(() => CreateAsync(Text(arguments, "tenant")!, Text(arguments, "key"), configuration));
         });
-        Process("groups", (_, arguments) => Answer(() => ListAsync(Text(arguments, "tenant")!, arguments.Has("long"))));
+        Process("groups", (command, arguments) =>
+            Answer(() => ListAsync(Text(arguments, "tenant"), arguments.Has("long"), command.IsForTerminal)));
         Process("policy", (_, arguments) =>
         {
             var cron = Text(arguments, "cron");
@@ -85,12 +87,13 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
                 group.DirtyVersion,
                 Epoch = group.Fence,
                 group.Errors,
-            })));
+            }).OnTerminal(() =>
+                TextTable.Lines([AutoscaleTables.Groups([(name, group)], withIds: false), .. group.Errors.Select(TerminalText.Escape)]))));
         Process("servers", (_, arguments) => Show(arguments, (_, group) => new CommandResponse(
             string.Join('\n', group.Servers.Items.Select(server =>
                 RowText.Of($"{server.Id} | {server.Phase.ToString().ToLowerInvariant()} | launch {server.LaunchVersion}"
                     + $"{(server.IsProtected ? " | protected" : "")}{(server.Doom is ServerDoom.None ? "" : " | to go")}")).DefaultIfEmpty("no servers")),
-            data: group.Servers.Items)));
+            data: group.Servers.Items).OnTerminal(() => AutoscaleTables.Servers(group))));
         Process("explain", (_, arguments) =>
         {
             Answer(Text(arguments, "group")!, async name => await _groups.ReadAsync(name) is { } group
@@ -101,7 +104,7 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
             string.Join('\n', group.History.Activities.Select(activity =>
                 RowText.Of($"{DateTimeOffset.FromUnixTimeMilliseconds(activity.AtMs):HH:mm:ss.fff} | {activity.Kind} | {activity.Outcome}"
                     + $" | {activity.From} -> {activity.To} | request {activity.RequestId} | {activity.Detail}")).DefaultIfEmpty("nothing has happened")),
-            data: group.History.Activities.ToArray())));
+            data: group.History.Activities.ToArray()).OnTerminal(() => AutoscaleTables.History(group))));
     }
 
     private static CommandResponse Explained(GroupState group, ConvergenceExplanation explained) => new(
@@ -155,41 +158,47 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
     }
 
     private async Task<CommandResponse> CreateAsync(string tenant, string? key, GroupConfiguration configuration) =>
-        Row(await _groups.CreateAsync(tenant, key, configuration, "{}"u8.ToArray(), []), "created");
+        Named($"{tenant}/{configuration.Name}", await _groups.CreateAsync(tenant, key, configuration, "{}"u8.ToArray(), []), "created");
 
-    private async Task<CommandResponse> ListAsync(string tenant, bool isLong)
+    private static CommandResponse Named(string name, GroupAnswer answer, string what) =>
+        Row(answer, what).OnTerminal(() => AutoscaleTables.Decision(name, answer, what is Decided ? "done" : what));
+
+    private async Task<CommandResponse> ListAsync(string? tenant, bool isLong, bool isForTerminal)
     {
-        var names = await _groups.ListAsync(tenant);
-        if (!isLong)
+        var names = tenant is null ? await _groups.ListAllAsync() : await _groups.ListAsync(tenant);
+        if (!isLong && !isForTerminal)
             return new CommandResponse(string.Join('\n', names.DefaultIfEmpty("no groups")), data: names);
         var states = new List<GroupState?>();
         foreach (var batch in names.Chunk(ConcurrentReads))
             states.AddRange(await Task.WhenAll(batch.Select(_groups.ReadAsync)));
 
         // A group can be deleted between the listing and the read.
-        var groups = names.Zip(states).Where(pair => pair.Second is not null).Select(pair => new
+        var found = names.Zip(states).Where(pair => pair.Second is not null).Select(pair => (Id: pair.First, State: pair.Second!)).ToArray();
+        var groups = Array.ConvertAll(found, group => new
         {
-            Group = pair.First,
-            pair.Second!.Configuration.Name,
-            pair.Second.Desired,
-            Active = pair.Second.Active.Count(),
-            Min = pair.Second.Configuration.MinEntities,
-            Max = pair.Second.Configuration.MaxEntities,
-        }).ToArray();
+            Group = group.Id,
+            group.State.Configuration.Name,
+            group.State.Desired,
+            Active = group.State.Active.Count(),
+            Min = group.State.Configuration.MinEntities,
+            Max = group.State.Configuration.MaxEntities,
+        });
         var rows = groups.Select(group => RowText.Of(
             $"{group.Group} | {group.Name} | {group.Desired} desired | {group.Active} active | min {group.Min} | max {group.Max}"));
-        return new CommandResponse(string.Join('\n', rows.DefaultIfEmpty("no groups")), data: groups);
+        return new CommandResponse(string.Join('\n', rows.DefaultIfEmpty("no groups")), data: groups)
+            .OnTerminal(() => AutoscaleTables.Groups(found, withIds: isLong));
     }
 
     private void Decide(CommandArguments arguments, Func<CommandStamp, GroupCommand> command) =>
-        Decide(arguments, policy: null, "decided", (stamp, _) => command(stamp));
+        Decide(arguments, policy: null, Decided, (stamp, _) => command(stamp));
 
     private void Decide(CommandArguments arguments, string? policy, string what, Func<CommandStamp, Guid, GroupCommand> command)
     {
         var (group, key) = (Text(arguments, "group")!, arguments.Takes("key") ? Text(arguments, "key") : null);
         Answer(async () => await _groups.AddresseeAsync(group, policy, webhook: null, key) switch
         {
-            { Outcome: GroupOutcome.Done } meant => Row(await _groups.DecideAsync(meant.Group, key, stamp => command(stamp, meant.Policy)), what),
+            { Outcome: GroupOutcome.Done } meant =>
+                Named(group, await _groups.DecideAsync(meant.Group, key, stamp => command(stamp, meant.Policy)), what),
             { Outcome: GroupOutcome.NoSuchPolicy, Group: var name } =>
                 new ErroredCommandResponse($"Group {name} has no policy '{policy}'; add one with: autoscale policy -g {name} -n {policy} -c 1") { Fault = CommandFault.Absent },
             _ => NoGroup(group),

@@ -39,9 +39,10 @@ public sealed class AutoscalePalette(
                 .WithDescription("the maximum number of servers").WithSwitch("--max").WithDefaultValues("1000"))
             .WithArgument(b => b.WithName("cooldown").WithDescription("seconds between executed policies").WithSwitch("--cooldown").WithDefaultValues("0"))
             .WithArgument(Key).Build(),
-        new CommandDefinitionBuilder().WithName("groups").WithDescription("lists a tenant's groups: autoscale groups -t default --long")
-            .WithArgument(Tenant)
-            .WithArgument(b => b.WithName("long").WithDescription("also show each group's name, size and limits")
+        new CommandDefinitionBuilder().WithName("groups").WithDescription("lists the groups: autoscale groups -t default --long")
+            .WithArgument(b => b.WithName("tenant").WithDescription("only this tenant's groups")
+                .WithSwitch("-t").WithSwitch("-T").WithSwitch("--tenant"))
+            .WithArgument(b => b.WithName("long").WithDescription("show each group's ID, name, size and limits")
                 .WithSwitch("-l").WithSwitch("-L").WithSwitch("--long").IsFlag()).Build(),
         new CommandDefinitionBuilder().WithName("policy")
             .WithDescription("adds a policy: autoscale policy -g acme/web -n down -c -2, or --cron '0 3 * * *' with it")
@@ -64,7 +65,7 @@ public sealed class AutoscalePalette(
                 .WithSwitch("-g").WithSwitch("-G").WithSwitch("--group").IsMandatory(true).WithDefaultValue("acme/web"))
             .WithArgument(b => b.WithName("change").WithDescription("servers to add, or to remove if negative")
                 .WithSwitch("-c").WithSwitch("-C").WithSwitch("--change").IsMandatory(true).WithDefaultValues("1", "-1"))
-            .WithArgument(TracedCommands.Flag).Build(),
+            .WithArgument(TracedCommands.Flag).WithArgument(TracedCommands.AllFlag).Build(),
         new CommandDefinitionBuilder().WithName("request").WithDescription("shows the outcome of a request").WithArgument(Id).Build(),
         new CommandDefinitionBuilder().WithName("owner")
             .WithDescription("shows the shard of a request ID and the node that owns it").WithArgument(Id).Build(),
@@ -96,7 +97,8 @@ public sealed class AutoscalePalette(
     /// <inheritdoc />
     public override Props HandlerProps => TracedCommands.Around(
         Props.Create(() => new AutoscaleCommands(groups, explainer, requests, telemetry, effects, Admit)),
-        arguments => RequestTrace.SubjectsAsync(groups, arguments.Required("id"), arguments.Required("group")));
+        arguments => RequestTrace.SubjectsAsync(groups, arguments.Required("id"), arguments.Required("group")),
+        RequestPhases.Of);
 
     /// <summary>Null in a host without admission control.</summary>
     internal RequestLoad.Admit? Admit { get; init; }

@@ -13,14 +13,17 @@ internal static class CrdtRows
     private static readonly JsonSerializerOptions Indented = new(Readable) { WriteIndented = true };
 
     /// <summary>The types.</summary>
-    public static CommandResponse Types() => new(
+    public static CommandResponse Types() => new CommandResponse(
         string.Join('\n', CrdtTypes.All.Select(type => $"{type.Name} | {string.Join(' ', type.Acts)} | {type.Description}{Origin(type.Family)}")),
-        data: CrdtTypes.All.Select(type => new { type.Name, type.Acts, type.Description, Family = type.Family.ToString().ToLowerInvariant() }).ToArray());
+        data: CrdtTypes.All.Select(type => new { type.Name, type.Acts, type.Description, Family = type.Family.ToString().ToLowerInvariant() }).ToArray())
+        .OnTerminal(() => TextTable.Of(CrdtTypes.All, ["TYPE", "OPERATIONS", "DESCRIPTION"], type =>
+            [type.Name, string.Join(' ', type.Acts), type.Description + Origin(type.Family)]));
 
     /// <summary>The objects.</summary>
-    public static CommandResponse Names(IReadOnlyList<CrdtName> names) => new(
+    public static CommandResponse Names(IReadOnlyList<CrdtName> names) => new CommandResponse(
         names.Count == 0 ? "no CRDTs yet; 'crdt types' lists the types that you can create" : string.Join('\n', names.Select(name => RowText.Of($"{name.Name} | {name.Type.Name}"))),
-        data: names.Select(name => new { Key = name.Name, Type = name.Type.Name }).ToArray());
+        data: names.Select(name => new { Key = name.Name, Type = name.Type.Name }).ToArray())
+        .OnTerminal(() => TextTable.Of(names, ["KEY", "TYPE"], name => [name.Name, name.Type.Name]));
 
     /// <summary>What an object shows, after something was done to it or not.</summary>
     public static CommandResponse Shown(CrdtView view, string? done) => new(

@@ -9,36 +9,45 @@ namespace ActorDist.Cluster.Events.Tracing;
 /// <summary>Adds <c>--trace</c> to a palette's handler: runs the command as usual, and appends its path to the response.</summary>
 internal sealed class TracedCommands : ReceiveActor
 {
-    private const string FlagName = "trace";
+    private const string FlagName = "trace", AllFlagName = "trace-all";
     private readonly ActorSystem _system = Context.System;
     private readonly IActorRef _handler;
     private readonly Func<CommandArguments, Task<string[]>> _subjectsOf;
+    private readonly Summarize? _summarize;
 
-    public TracedCommands(Props handler, Func<CommandArguments, Task<string[]>> subjectsOf)
+    public TracedCommands(Props handler, Func<CommandArguments, Task<string[]>> subjectsOf, Summarize? summarize)
     {
-        (_handler, _subjectsOf) = (Context.ActorOf(handler, "handler"), subjectsOf);
+        (_handler, _subjectsOf, _summarize) = (Context.ActorOf(handler, "handler"), subjectsOf, summarize);
         Receive<Command>(command =>
         {
-            if (new CommandArguments(command) is var arguments && arguments.Takes(FlagName) && arguments.Has(FlagName))
+            if (new CommandArguments(command) is var arguments && (Has(arguments, FlagName) || Has(arguments, AllFlagName)))
                 _ = TraceAsync(command, arguments).PipeTo(Sender, Self, failure: Failure);
             else
                 _handler.Forward(command);
         });
     }
 
+    public delegate IReadOnlyList<TracePhase> Summarize(IReadOnlyList<TraceRow> rows);
+
     public static void Flag(ArgumentDefinitionBuilder argument) =>
-        argument.WithName(FlagName).WithDescription("also prints the operation's path, message by message").WithSwitch("--trace").IsFlag();
+        argument.WithName(FlagName).WithDescription("also prints the operation's path through the cluster").WithSwitch("--trace").IsFlag();
+
+    /// <summary>For a command whose trace has a summary.</summary>
+    public static void AllFlag(ArgumentDefinitionBuilder argument) =>
+        argument.WithName(AllFlagName).WithDescription("like --trace, but lists every message").WithSwitch("--trace-all").IsFlag();
 
     /// <summary>Follows the command's <c>--key</c> in a store.</summary>
     public static Props Around(Props handler, string store) =>
         Around(handler, arguments => Task.FromResult<string[]>([$"{store}/{arguments.Required("key")}"]));
 
     /// <summary>The subjects are computed again after the command, which may have created one.</summary>
-    public static Props Around(Props handler, Func<CommandArguments, Task<string[]>> subjectsOf) =>
-        Props.Create(() => new TracedCommands(handler, subjectsOf));
+    public static Props Around(Props handler, Func<CommandArguments, Task<string[]>> subjectsOf, Summarize? summarize = null) =>
+        Props.Create(() => new TracedCommands(handler, subjectsOf, summarize));
 
     /// <summary>The session reports a handler's failure to its client.</summary>
     protected override SupervisorStrategy SupervisorStrategy() => new OneForOneStrategy(_ => Directive.Escalate);
+
+    private static bool Has(CommandArguments arguments, string flag) => arguments.Takes(flag) && arguments.Has(flag);
 
     private static ErroredCommandResponse Failure(Exception e) =>
         new(e.Message) { Fault = e is CommandRefusedException ? CommandFault.Refused : CommandFault.Unknown };
@@ -47,16 +56,21 @@ internal sealed class TracedCommands : ReceiveActor
     {
         using var trace = new ClusterTrace(
             _system, SystemTraces.Get(_system).Recorder ?? throw new CommandRefusedException("--trace needs the event stream. Call AddEvents"));
-        var words = command.Arguments.Where(each => each.Switch is not "--trace").Select(each => $" {each.Switch} {each.Value}".TrimEnd());
+        var words = command.Arguments.Where(each => each.Switch is not ("--trace" or "--trace-all"))
+            .Select(each => $" {each.Switch} {each.Value}".TrimEnd());
         await trace.BeginAsync(await _subjectsOf(arguments), command.Name + string.Concat(words));
         var response = await _handler.Ask<CommandResponse>(command, TraceSource.Lifetime);
         var error = response as ErroredCommandResponse;
         trace.Replied(error is null ? "done" : error.Fault?.ToString().ToLowerInvariant() ?? "error");
         var path = await trace.CollectAsync(await _subjectsOf(arguments));
+        path = path with { Phases = _summarize?.Invoke(path.Rows) ?? [] };
+        var display = response.ForTerminal().Msg;
 
         var data = JsonSerializer.SerializeToNode(response.Data, JsonSerializerOptions.Web) as JsonObject ?? [];
         (data["reply"], data["trace"]) = (response.Msg, JsonSerializer.SerializeToNode(path, JsonSerializerOptions.Web));
+        data["display"] = display;
         var text = $"{response.Msg}\n\n{path.ToText()}";
-        return error is null ? new CommandResponse(text, data: data) : new ErroredCommandResponse(text, data: data) { Fault = error.Fault };
+        var traced = error is null ? new CommandResponse(text, data: data) : new ErroredCommandResponse(text, data: data) { Fault = error.Fault };
+        return traced.OnTerminal(() => $"{display}\n\n{(Has(arguments, AllFlagName) ? path.ToText() : path.ToShortText())}");
     }
 }

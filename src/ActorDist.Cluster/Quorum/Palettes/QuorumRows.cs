@@ -12,19 +12,21 @@ namespace ActorDist.Cluster.Quorum.Palettes;
 /// <summary>Writes how requests to the quorum store ended, and what its replicas hold, as rows.</summary>
 internal static class QuorumRows
 {
+    private const string Waiting = "silent yet";
+
     /// <summary>The object's clock, each value with its dot, the context, and who answered.</summary>
     public static CommandResponse Values(QuorumKey key, QuorumOutcome outcome, ReplicaRing ring)
     {
         var data = Data(key, outcome, ring);
         if (outcome.Kind != OutcomeKind.Done)
-            return NotDone(key, outcome, data);
+            return NotDone(key, outcome, data).Reworded(outcome);
         if (outcome.Siblings.Count == 0)
             return new ErroredCommandResponse(
                 $"{key} | {(outcome.Context is null ? "absent" : $"deleted | context {outcome.Context}")}{Answers(outcome)}{Session(outcome)}", data: data)
             {
                 Fault = CommandFault.Absent,
-            };
-        return new CommandResponse($"{string.Join('\n', Lines(key, outcome, ring))}{Session(outcome)}", data: data);
+            }.Reworded(outcome);
+        return new CommandResponse($"{string.Join('\n', Lines(key, outcome, ring))}{Session(outcome)}", data: data).Reworded(outcome);
     }
 
     /// <summary>What a get sees, and what each replica holds by itself.</summary>
@@ -41,8 +43,8 @@ internal static class QuorumRows
         var text = string.Join('\n', [values.Msg, .. rows, .. silent]);
         var data = new { Object = values.Data, Replicas = inspections };
         return values is ErroredCommandResponse { Fault: var fault }
-            ? new ErroredCommandResponse(text, data: data) { Fault = fault }
-            : new CommandResponse(text, data: data);
+            ? new ErroredCommandResponse(text, data: data) { Fault = fault }.Reworded(outcome)
+            : new CommandResponse(text, data: data).Reworded(outcome);
     }
 
     /// <summary>The dot of a write, and who has it on disk.</summary>
@@ -50,9 +52,10 @@ internal static class QuorumRows
     {
         var data = Data(key, outcome, ring);
         if (outcome.Kind != OutcomeKind.Done)
-            return NotDone(key, outcome, data);
+            return NotDone(key, outcome, data).Reworded(outcome);
         var dot = outcome.Dot is { } written ? $" | {ClockText.Of(written, outcome.Clock, ring)}" : "";
-        return new CommandResponse($"{key} | {done}{dot}{Answers(outcome)}{Warning(outcome)}{Session(outcome)}", data: data);
+        return new CommandResponse($"{key} | {done}{dot}{Answers(outcome)}{Warning(outcome)}{Session(outcome)}", data: data)
+            .Reworded(outcome);
     }
 
     /// <summary>A row a node: the replicas it exchanged with, and what came of it.</summary>
@@ -80,14 +83,16 @@ internal static class QuorumRows
     }
 
     /// <summary>A row a replica, in the order of the key.</summary>
-    public static CommandResponse Preflist(QuorumKey key, IReadOnlyList<QuorumPlace> places) => new(
+    public static CommandResponse Preflist(QuorumKey key, IReadOnlyList<QuorumPlace> places) => new CommandResponse(
         string.Join('\n', places.Select((place, index) => string.Create(
             CultureInfo.InvariantCulture,
             $"{index + 1} | {place.Node} | {(place.IsPrimary ? "primary" : "fallback")} | {(place.IsUp ? "up" : "down")}"))),
-        data: new { Key = key.Text, Replicas = places });
+        data: new { Key = key.Text, Replicas = places })
+        .OnTerminal(() => TextTable.Of(places.Index(), ["ORDER", "NODE", "ROLE", "STATUS"], place =>
+            [place.Index + 1, place.Item.Node, place.Item.IsPrimary ? "primary" : "fallback", place.Item.IsUp ? "up" : "down"]));
 
     /// <summary>A row a node.</summary>
-    public static CommandResponse Reports(IReadOnlyList<QuorumReport> reports) => new(
+    public static CommandResponse Reports(IReadOnlyList<QuorumReport> reports) => new CommandResponse(
         string.Join('\n', reports.Select(report => report.WaitingFor is { } reason
             ? $"{report.Node} | {reason}"
             : string.Create(
@@ -95,7 +100,16 @@ internal static class QuorumRows
                 $"{report.Node} | {report.Requests} under way | {report.Repairs} read repairs | {report.HandedOff} hints handed off | "
                 + $"{report.Exchanges} exchanges, {report.Exchanged} objects received | trees {(report.IsTreeBuilt ? "built" : "being built")} | "
                 + $"sent {report.RequestBytes} + {report.HandOffBytes} + {report.AntiEntropyBytes} bytes"))),
-        data: new { Nodes = reports });
+        data: new { Nodes = reports })
+        .OnTerminal(() => TextTable.Of(
+            reports,
+            ["NODE", "REQUESTS", "READ REPAIRS", "HAND-OFFS", "EXCHANGES", "RECEIVED", "BYTES SENT", "NOTES"],
+            report =>
+            [
+                report.Node, report.Requests, report.Repairs, report.HandedOff, report.Exchanges, report.Exchanged,
+                report.RequestBytes + report.HandOffBytes + report.AntiEntropyBytes,
+                report.WaitingFor ?? (report.IsTreeBuilt ? null : "building hash trees"),
+            ]));
 
     private static IEnumerable<string> Lines(QuorumKey key, QuorumOutcome outcome, ReplicaRing ring)
     {
@@ -130,9 +144,15 @@ internal static class QuorumRows
             $" {Said(answer.Kind)}",
             answer.NeedsRepair ? " (repaired)" : "")));
 
+    /// <summary>Programs know a replica that has not answered as "silent yet". A terminal calls it "pending".</summary>
+    private static CommandResponse Reworded(this CommandResponse response, QuorumOutcome outcome) => response.OnTerminal(() =>
+        Answers(outcome) is { Length: > 0 } answers
+            ? response.Msg.Replace(answers, answers.Replace(Waiting, "pending", StringComparison.Ordinal), StringComparison.Ordinal)
+            : null);
+
     private static string Said(ReplicaAnswerKind kind) => kind switch
     {
-        ReplicaAnswerKind.Waiting => "silent yet",
+        ReplicaAnswerKind.Waiting => Waiting,
         ReplicaAnswerKind.NotFound => "not found",
         _ => kind.ToString().ToLowerInvariant(),
     };

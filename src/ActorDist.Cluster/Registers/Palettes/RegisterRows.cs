@@ -49,7 +49,10 @@ internal static class RegisterRows
     {
         var rows = page.Registers.Select(entry => withValues ? Entry(entry) : entry.Key);
         var note = page.Next is not { } next ? null : $"(continue with --after '{next.Replace("'", @"'\''", StringComparison.Ordinal)}')";
-        return CommandResponse.Rows(rows, note, RegisterListingJson.Of(page, withValues));
+        return CommandResponse.Rows(rows, note, RegisterListingJson.Of(page, withValues)).OnTerminal(() => !withValues
+            ? null
+            : TextTable.Of(page.Registers, ["KEY", "VERSION", "VALUE"], entry =>
+                entry.Exists ? [entry.Key, entry.Version, ValueText.Of(entry.Value.Span)] : [entry.Key, "absent"]));
     }
 
     /// <summary>A row a replica of the configuration; those that did not answer say so.</summary>
@@ -63,19 +66,24 @@ internal static class RegisterRows
             .Concat(silent.Select(node => $"{node} | no answer"));
         var data = new { Key = key.Text, Replicas = inspections, Silent = silent };
         if (inspections.Count > 0)
-            return new CommandResponse(string.Join('\n', rows), data: data);
+            return new CommandResponse(string.Join('\n', rows), data: data).OnTerminal(() => Table(inspections, silent));
         return new ErroredCommandResponse(
             view.WaitingFor is { } waiting ? $"the registers are not bootstrapped yet: {waiting}" : "no replica answered", data: data);
     }
 
-    private static string Row(RegisterInspection inspection)
-    {
-        var state = string.Equals(inspection.Accepted, "none", StringComparison.Ordinal) ? "nothing"
-            : inspection.Exists ? $"version {inspection.Version}, {inspection.Bytes} bytes"
-            : $"version {inspection.Version}, deleted";
-        return $"{inspection.Node} | promised {inspection.Promised} | accepted {inspection.Accepted} | chosen {inspection.Chosen} | {state}"
-            + $" | operations: {inspection.Operations} | {inspection.Round ?? "idle"}";
-    }
+    private static string Table(IReadOnlyList<RegisterInspection> inspections, string[] silent) => TextTable.Lines(
+        TextTable.Of(
+            inspections.OrderBy(held => held.Node, StringComparer.Ordinal),
+            ["NODE", "PROMISED", "ACCEPTED", "CHOSEN", "STATE", "OPERATIONS", "ROUND"],
+            held => [held.Node, held.Promised, held.Accepted, held.Chosen, State(held), held.Operations, held.Round]),
+        TextTable.NoAnswerFrom(silent));
+
+    private static string Row(RegisterInspection held) =>
+        $"{held.Node} | promised {held.Promised} | accepted {held.Accepted} | chosen {held.Chosen} | {State(held)}"
+        + $" | operations: {held.Operations} | {held.Round ?? "idle"}";
+
+    private static string State(RegisterInspection held) =>
+        held.Accepted is "none" ? "nothing" : $"version {held.Version}, {(held.Exists ? $"{held.Bytes} bytes" : "deleted")}";
 
     private static string Outcome(RegisterResult result) => result switch
     {

@@ -23,7 +23,7 @@ internal static class ReplicaRows
             view.WaitingFor,
             Reports = reports,
             Silent = silent,
-        });
+        }).OnTerminal(() => TextTable.Lines(Heading(view), Table(view, reports), TextTable.NoAnswerFrom(silent)));
     }
 
     /// <summary>Where a change stands: the driver's phase where this node drives it, and every copy under way.</summary>
@@ -94,7 +94,19 @@ internal static class ReplicaRows
         ? $"the registers are not bootstrapped yet: {waiting}"
         : $"cluster {view.Cluster} | {view.Configuration}{(view.Configuration.IsJoint ? " | changing" : "")}";
 
-    private static string Row(ReplicasView view, ReplicaReport report)
+    private static string? Table(ReplicasView view, IReadOnlyList<ReplicaReport> reports) => TextTable.Of(
+        reports.OrderBy(report => report.Node, StringComparer.Ordinal),
+        ["NODE", "DISK", "ROLE", "EPOCH", "BUSY", "LAST QUORUM", "COPY"],
+        report =>
+        [
+            report.Node, Disk(report), Role(view, report), report.Epoch, report.BusyRegisters,
+            report.LastQuorumContact is { } contact ? $"{Math.Ceiling(contact.TotalMilliseconds):0} ms ago" : "none yet",
+            report.Copied is { } copied ? Copied(copied, report.CopyDone) : null,
+        ]);
+
+    private static string Disk(ReplicaReport report) => report.Replica[..Math.Min(8, report.Replica.Length)];
+
+    private static string Role(ReplicasView view, ReplicaReport report)
     {
         // A replica that was removed may not have learned of it.
         var isMember = report.Epoch > view.Configuration.Epoch
@@ -103,8 +115,12 @@ internal static class ReplicaRows
         // A wiped disk comes back as another replica: its node's name is in the configuration, the replica is not.
         var isNewDisk = !isMember
             && view.Configuration.Members.Any(member => string.Equals(member.Name, report.Node, StringComparison.Ordinal));
-        var role = isMember ? "replica" : isNewDisk ? $"another disk: replicas replace -o {report.Node}" : "no replica";
-        return $"{report.Node} | {report.Replica[..Math.Min(8, report.Replica.Length)]} | {role} | epoch {report.Epoch}"
+        return isMember ? "replica" : isNewDisk ? $"another disk: replicas replace -o {report.Node}" : "no replica";
+    }
+
+    private static string Row(ReplicasView view, ReplicaReport report)
+    {
+        return $"{report.Node} | {Disk(report)} | {Role(view, report)} | epoch {report.Epoch}"
             + $" | busy: {report.BusyRegisters}"
             + (report.LastQuorumContact is { } contact ? $" | quorum {Math.Ceiling(contact.TotalMilliseconds):0} ms ago" : " | no quorum yet")
             + (report.Copied is { } copied ? $" | {Copied(copied, report.CopyDone)}" : "");

@@ -72,8 +72,8 @@ internal sealed class RegisterTrace(TraceRecorder traces, ReplicaId self, Func<C
         {
             Prepare m => ($"{m.Ballot}", $"prepare {Describe(m.Ballot)}{about}"),
             Promise m => ($"{m.Ballot}", $"promise {Describe(m.Ballot)}, has {Held(m.Accepted, m.State)}"),
-            Accept m => ($"{m.Ballot}", $"accept {Describe(m.Ballot)}: {Describe(key, m.State)}"),
-            Accepted m => ($"{m.Ballot}", $"accepted {Describe(m.Ballot)}"),
+            Accept m => ($"{m.Ballot}", $"accept {Describe(m.Ballot)}: {Describe(key, m.State)}{about}"),
+            Accepted m => ($"{m.Ballot}", $"accepted {Describe(m.Ballot)}{about}"),
             Refused m => ($"{m.Ballot}", $"reject {Describe(m.Ballot)}, promised {Describe(m.Promised)}"),
             Read m => ($"{envelope.From} {m.Round}", $"read{about}"),
             Sample m => ($"{envelope.To} {m.Round}", $"has {Held(m.Accepted, m.State)}"),

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorDist.Cluster.Commands;
+using ActorDist.Cluster.Membership;
 using Akka.Actor;
 
 namespace ActorDist.Cluster.Overview.Palettes;
@@ -17,7 +18,7 @@ internal sealed class OverviewTail : ReceiveActor, IWithTimers
         {
             var nodes = overview.Look();
             if (nodes.Count > 0)
-                client.Tell(Response(nodes));
+                client.Tell(Response(nodes, overview.ShardCounts));
         });
         Receive<Terminated>(_ => Context.Stop(Self));
     }
@@ -33,7 +34,7 @@ internal sealed class OverviewTail : ReceiveActor, IWithTimers
         Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, TimeSpan.Zero, _interval);
     }
 
-    private static CommandResponse Response(IReadOnlyList<(NodeReport Report, TimeSpan Age)> nodes)
+    private static CommandResponse Response(IReadOnlyList<(NodeReport Report, TimeSpan Age)> nodes, IReadOnlyDictionary<string, int> regions)
     {
         var rows = nodes.Select(node => new
         {
@@ -44,8 +45,8 @@ internal sealed class OverviewTail : ReceiveActor, IWithTimers
             node.Report.MemoryBytes,
             node.Report.RequestsUnderWay,
             node.Report.RequestsAnswered,
-            Shards = node.Report.Shards.Count,
-            Entities = node.Report.Shards.Sum(shard => shard.Entities),
+            Shards = node.Report.Shards.Count(IsCounted),
+            Entities = node.Report.Shards.Where(IsCounted).Sum(shard => shard.Entities),
             WorstPhi = node.Report.Peers.Max(peer => peer.Phi is { } phi ? Math.Min(phi, 99) : (double?)null),
             Unreachable = node.Report.Peers.Where(peer => !peer.IsReachable || !peer.IsAvailable).Select(peer => peer.Node),
         }).ToArray();
@@ -54,7 +55,16 @@ internal sealed class OverviewTail : ReceiveActor, IWithTimers
             $"{row.Node} | {row.Status} | {row.RequestsUnderWay} under way | {row.RequestsAnswered} answered | {row.Shards} shards"
             + $" | {row.Entities} entities | worst phi {row.WorstPhi ?? 0:0.0} | {row.MemoryBytes / 1024 / 1024} MiB")
             + (row.Unreachable.Any() ? $" | cannot reach {string.Join(", ", row.Unreachable)}" : ""));
-        return new CommandResponse(string.Join('\n', text), final: false, data: new { Time = DateTimeOffset.UtcNow, Nodes = rows });
+        return new CommandResponse(string.Join('\n', text), final: false, data: new
+        {
+            Time = DateTimeOffset.UtcNow,
+            Nodes = rows,
+            Members = Akka.Cluster.Cluster.Get(Context.System).State.Members.Select(MemberNames.Of),
+            nodes.MaxBy(node => node.Report.ReplicasEpoch).Report.Replicas,
+        });
+
+        // A node declares only its request region, which is also the one that the scripts and the dashboard count.
+        bool IsCounted(ShardReport shard) => regions.Count == 0 || regions.ContainsKey(shard.Type);
     }
 
     private sealed class Tick : INoSerializationVerificationNeeded

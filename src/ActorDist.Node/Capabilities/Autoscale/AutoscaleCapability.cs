@@ -75,7 +75,7 @@ internal sealed class AutoscaleCapability(Config config) : Capability
             {
                 Admit = async cancellation => await services.GetRequiredService<AdmissionControl>().EnterAsync("autoscale", cancellation),
             },
-            new CloudPalette(services.GetRequiredService<CloudConsole>(), groups.FindAsync),
+            new CloudPalette(services.GetRequiredService<CloudConsole>(), groups.FindAsync) { NameOf = groups.NameOfAsync },
         ];
     }
 

@@ -54,7 +54,8 @@ internal static class TraceRoutes
             }
 
             var trace = data["trace"].Deserialize<OperationTrace>(JsonSerializerOptions.Web)!;
-            await NodeJson.WriteAsync(http, StatusCodes.Status200OK, new TracedBody(!response.IsError, (string)data["reply"]!, trace));
+            var traced = new TracedBody(!response.IsError, (string)data["reply"]!, trace) { Display = (string)data["display"]! };
+            await NodeJson.WriteAsync(http, StatusCodes.Status200OK, traced);
         }
         finally
         {

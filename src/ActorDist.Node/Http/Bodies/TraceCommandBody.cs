@@ -8,4 +8,8 @@ namespace ActorDist.Node.Http;
 internal sealed record TraceCommandBody(string[]? Command = null);
 
 /// <summary>A traced command: whether it succeeded, the text that pbm prints for it, and its path.</summary>
-internal sealed record TracedBody(bool Succeeded, string Reply, OperationTrace Trace);
+internal sealed record TracedBody(bool Succeeded, string Reply, OperationTrace Trace)
+{
+    /// <summary>The reply as a terminal shows it.</summary>
+    public string Display { get; init; } = "";
+}

@@ -5,7 +5,8 @@ import { sortedNames } from './recording.js';
 
 /**
  * A message, or a local action if it has no receiver. Times are logical, and only their order counts.
- * @typedef {{ from: string, to?: string, text: string, sent: number, received?: number, problem?: string }} Row
+ * A local action with voters is a consensus round.
+ * @typedef {{ from: string, to?: string, text: string, sent: number, received?: number, problem?: string, voters?: string[] }} Row
  */
 
 const [rowHeight, headHeight, letterWidth] = [27, 26, 7.6];
@@ -36,7 +37,7 @@ function placeRows(rows) {
 
 /** @param {Row[]} rows @param {number} width in pixels @param {string[]} nodes lines to draw even without a message */
 export function drawSequence(rows, width, nodes = []) {
-  const names = sortedNames([...nodes, ...rows.flatMap(row => [row.from, row.to ?? row.from])]);
+  const names = sortedNames([...nodes, ...rows.flatMap(row => [row.from, row.to ?? row.from, ...row.voters ?? []])]);
   const lanes = [...names.filter(name => name === 'client'), ...names.filter(name => name !== 'client')];
   const xOf = (name = '') => Math.round(34 + (width - 110) * lanes.indexOf(name) / Math.max(1, lanes.length - 1));
   const { placed, height } = placeRows(rows);
@@ -47,7 +48,9 @@ export function drawSequence(rows, width, nodes = []) {
       h('path', { d: `M${xOf(name)} ${headHeight}V${height}` }), h('text', { x: xOf(name), y: 17 }, name),
       foot > 0 && h('text', { x: xOf(name), y: height + 19 }, name))),
     placed.map(({ row, start, end }) => h('g', { class: row.problem ? 'trouble' : [row.from, row.to].includes('client') ? 'client' : 'message' },
-      isLocal(row) ? h('circle', { cx: xOf(row.from), cy: start - 4, r: 4 }) : drawArrow(xOf(row.from), start, xOf(row.to), end, Boolean(row.problem)))),
+      row.voters?.length ? drawRound(xOf(row.from), row.voters.map(xOf), start)
+        : isLocal(row) ? h('circle', { cx: xOf(row.from), cy: start - 4, r: 4 })
+          : drawArrow(xOf(row.from), start, xOf(row.to), end, Boolean(row.problem)))),
     // Labels come last, so that no arrow crosses one.
     placed.map(({ row, start }) => {
       const [x, problem] = [xOf(row.from), row.problem ? ` (${row.problem})` : ''];
@@ -57,10 +60,16 @@ export function drawSequence(rows, width, nodes = []) {
       const goesLeft = isLocal(row) ? x + 9 + length > width : xOf(row.to) < x;
       return h('text', {
         class: row.problem ? 'trouble' : isLocal(row) ? 'local' : '', style: `text-anchor: ${goesLeft ? 'end' : 'start'}`,
-        x: goesLeft ? Math.max(x - 9, length) : Math.min(x + 9, width - length), y: start - (isLocal(row) ? 0 : 7),
+        x: goesLeft ? Math.max(x - 9, length) : Math.min(x + 9, width - length), y: start - (isLocal(row) && !row.voters?.length ? 0 : 7),
       }, text, h('title', {}, sentenceOf(row)));
     }));
 }
+
+/** A bar with a ring on the proposer and a dot on each voter. @param {number} proposer @param {number[]} voters @param {number} y */
+const drawRound = (proposer, voters, y) => [
+  h('path', { d: `M${Math.min(proposer, ...voters)} ${y}H${Math.max(proposer, ...voters)}M${proposer - 7} ${y}a7 7 0 1 0 0 -.1` }),
+  ...voters.map(x => h('circle', { cx: x, cy: y, r: 4 })),
+];
 
 /**
  * A message that has not arrived is dashed and stops short. If it failed, it ends in a cross.

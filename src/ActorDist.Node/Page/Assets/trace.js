@@ -4,6 +4,9 @@ import { drawSequence } from './sequence.js';
 
 // Sends one pbm command with --trace and draws its path.
 
+/** @typedef {{ name: string, from: string, to?: string, text: string, voters: string[], problem?: string }} Phase */
+/** @typedef {{ rows: import('./sequence.js').Row[], phases?: Phase[], gaps: string[] }} Trace */
+
 const examples = {
   'Scaling request': 'autoscale submit -i traced-1 -g demo/traced -c 2',
   'Register write': 'register put -k traced -v blue',
@@ -39,11 +42,24 @@ async function send(line, width) {
   const response = await request('v1/traces', {
     method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify({ command: wordsOf(line) }), signal: AbortSignal.timeout(100_000),
   });
-  /** @type {{ error?: string, reply?: string, succeeded?: boolean, trace?: { rows: import('./sequence.js').Row[], gaps: string[] } }} */
-  const { error, reply, succeeded, trace } = await response.json();
+  /** @type {{ error?: string, reply?: string, display?: string, succeeded?: boolean, trace?: Trace }} */
+  const { error, reply, display, succeeded, trace } = await response.json();
   return [
-    h('p', { role: 'status', class: succeeded ? '' : 'violated' }, error ?? reply),
+    h('p', { role: 'status', class: succeeded ? '' : 'violated' }, error ?? h('samp', {}, display ?? reply)),
     trace && h('p', { class: 'unknown' }, trace.gaps.join(' ')),
-    trace && drawSequence(trace.rows, width),
+    ...trace ? drawTrace(trace, width) : [],
+  ];
+}
+
+/** A trace with phases shows those, and folds its messages. @param {Trace} trace @param {number} width */
+function drawTrace({ rows, phases = [] }, width) {
+  if (phases.length === 0) return [drawSequence(rows, width)];
+  const summary = phases.map((phase, index) => ({
+    ...phase, sent: 2 * index, received: 2 * index + 1,
+    text: `${phase.name}: ${phase.text}${phase.voters.length > 1 ? `, ${phase.voters.length} votes` : ''}`,
+  }));
+  return [
+    drawSequence(summary, width, rows.map(row => row.from)),
+    h('details', {}, h('summary', {}, `Show all ${rows.length} steps`), drawSequence(rows, width)),
   ];
 }
