@@ -165,7 +165,10 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
     public async Task<PbmConnection> OpenAsync(NodeAddress address, Invocation line, CancellationToken cancel)
     {
         var timeout = line.Timeout ?? options.Timeout ?? OwnOptions.TimeoutOf(line.Behind("--timeout"));
-        var limit = timeout < ConnectTimeout ? timeout.Value : ConnectTimeout;
+
+        // A node that pbm only tries out must not use up a long timeout.
+        var isChosen = (line.Address ?? options.Address ?? FromEnvironment()) == address;
+        var limit = timeout is { } given && (isChosen || given < ConnectTimeout) ? given : ConnectTimeout;
         try
         {
             var token = line.Token ?? options.Token ?? Environment.GetEnvironmentVariable("ACTORDIST_TOKEN");
