@@ -53,7 +53,7 @@ public abstract record Adjustment
     }
 
     /// <summary>
-    /// So many servers that the metric, which falls as servers are added, meets its target: <c>ceil(current * metric / target)</c>, and no
+    /// So many servers that the metric, which falls as servers are added, meets its target: <c>ceil(serving * metric / target)</c>, and no
     /// change within the tolerance (the formula of Kubernetes' horizontal pod autoscaler).
     /// </summary>
     /// <param name="Target">The value to hold, above 0.</param>
@@ -65,14 +65,20 @@ public abstract record Adjustment
         public override bool NeedsMetric => true;
 
         /// <inheritdoc />
-        public override decimal Wanted(int current, double metric)
+        public override decimal Wanted(int current, double metric) => Wanted(current, serving: current, metric);
+
+        /// <summary>The metric describes only the servers that serve. Those that are being built are already part of the answer.</summary>
+        internal int Wanted(int desired, int serving, double metric)
         {
-            var ratio = metric / Target;
-            if (Math.Abs(ratio - 1) <= Tolerance)
-                return current;
-            // The bounds of a group are far below; a decimal holds no such number as a metric may be.
-            var wanted = (decimal)Math.Min(Math.Ceiling(current * ratio), GroupLimits.MaxPercent);
-            return ScaleIn ? wanted : Math.Max(current, wanted);
+            // Rounding keeps 25 * 56 / 50 from becoming 28.000000000000004, and so 29.
+            const int Digits = 9;
+            if (serving == 0)
+                return metric > 0 ? Math.Max(desired, 1) : desired;
+            var ratio = Math.Clamp(metric / Target, 0, GroupLimits.MaxPercent);
+            if (Math.Round(Math.Abs(ratio - 1), Digits) <= Tolerance)
+                return desired;
+            var needed = (int)Math.Min(Math.Ceiling(Math.Round(serving * ratio, Digits)), GroupLimits.MaxPercent);
+            return ratio > 1 ? Math.Max(desired, needed) : ScaleIn ? Math.Min(desired, needed) : desired;
         }
     }
 

@@ -14,6 +14,12 @@ public static class DesiredCapacity
     public static int After(GroupConfiguration configuration, int current, Adjustment adjustment, double metric = 0) =>
         (int)Math.Clamp(adjustment.Wanted(current, metric), configuration.MinEntities, configuration.MaxEntities);
 
+    /// <summary>A group that never had an owner, as in a cluster without a cloud, knows only its desired size.</summary>
+    internal static int After(GroupState group, Adjustment adjustment, double metric) =>
+        adjustment is Adjustment.TargetTracking tracking && group.Fence > 0
+            ? Within(group.Configuration, tracking.Wanted(group.Desired, group.Active.Count(), metric))
+            : After(group.Configuration, group.Desired, adjustment, metric);
+
     /// <summary>The number within the bounds of the group: a configuration that moves them changes it at once, whatever the cooldowns.</summary>
     public static int Within(GroupConfiguration configuration, int current) =>
         Math.Clamp(current, configuration.MinEntities, configuration.MaxEntities);

@@ -49,7 +49,7 @@ internal static class ExecutionDecisions
             group = SkippedRuns.Store(group, policy, skipped.Select(runs => runs.Contains(atMs) ? runs with { AfterMs = atMs } : runs));
         else
             return GroupDecision.Refused(GroupOutcome.AlreadyFired, group);
-        return Execute(group.With(policy), policy, fire.Stamp, double.NaN, ActivityKind.ScheduleFired, policy.Id);
+        return Execute(group.With(policy), policy, fire.Stamp, double.NaN, ActivityKind.ScheduleFired, policy.Id, atMs);
     }
 
     /// <summary>Moves a schedule on without firing it, or moves its start back.</summary>
@@ -78,20 +78,24 @@ internal static class ExecutionDecisions
             return (GroupOutcome.MetricMissing, group.Desired);
         if (cooldownLeftMs > 0)
             return (GroupOutcome.CooldownNotMet, group.Desired);
-        var desired = DesiredCapacity.After(group.Configuration, group.Desired, adjustment, metric);
+        var desired = DesiredCapacity.After(group, adjustment, metric);
         return (desired == group.Desired ? GroupOutcome.NoChange : GroupOutcome.Done, desired);
     }
 
+    /// <summary>For cooldowns, a scheduled run happens at its due time, so a late run has the result of a punctual one.</summary>
     private static GroupDecision Execute(
-        GroupState group, ScalingPolicy policy, in CommandStamp stamp, double metric, ActivityKind kind, Guid subject)
+        GroupState group, ScalingPolicy policy, in CommandStamp stamp, double metric, ActivityKind kind, Guid subject, long? dueMs = null)
     {
+        var atMs = dueMs ?? stamp.NowMs;
         var (outcome, desired) = stamp.WaivesCooldowns
             ? Weigh(group, policy.Draft.Adjustment, cooldownLeftMs: 0, metric)
-            : Weigh(group, policy, stamp.NowMs, metric);
+            : Weigh(group, policy, atMs, metric);
         var from = group.Desired;
         if (outcome == GroupOutcome.Done)
         {
-            group = group.With(policy with { TouchedMs = stamp.NowMs }) with { Desired = desired, TouchedMs = stamp.NowMs };
+            // A late run must not shorten the cooldown of a change that overtook it.
+            var touchedMs = group.TouchedMs <= stamp.NowMs ? Math.Max(group.TouchedMs, atMs) : atMs;
+            group = group.With(policy with { TouchedMs = atMs }) with { Desired = desired, TouchedMs = touchedMs };
         }
 
         return Logged(group, stamp, kind, from, outcome, subject);

@@ -15,7 +15,12 @@ internal static class PolicyDecisions
     {
         if (group.Policy(put.PolicyId) is not { } policy)
             return GroupDecision.Refused(GroupOutcome.NoSuchPolicy, group);
-        var edited = policy with { Draft = put.Policy, Version = policy.Version + 1, OccurrenceMs = put.Stamp.NowMs };
+        var startMs = ScalingPolicy.StartOf(put.Policy, put.Stamp.NowMs);
+
+        // A delayed edit must not repeat a run. Progress far in the future came from a wrong clock, and saving again resets it.
+        if (put.Policy.Schedule == policy.Draft.Schedule && policy.OccurrenceMs <= put.Stamp.NowMs + DesiredCapacity.MaxSkewMs)
+            startMs = Math.Max(startMs, policy.OccurrenceMs);
+        var edited = policy with { Draft = put.Policy, Version = policy.Version + 1, OccurrenceMs = startMs };
         return policy.Draft.Type == put.Policy.Type
             ? GroupDecision.Done(SkippedRuns.Edit(group.With(edited), policy, edited))
             : GroupDecision.Refused(GroupOutcome.PolicyTypeFixed, group);

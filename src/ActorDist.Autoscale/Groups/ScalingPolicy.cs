@@ -15,7 +15,13 @@ public sealed record ScalingPolicy(Guid Id, PolicyDraft Draft, long Version, IRe
 
     /// <summary>The policies that a request makes of drafts.</summary>
     public static IReadOnlyList<ScalingPolicy> Of(IEnumerable<PolicyDraft> drafts, CommandStamp request) =>
-        [.. drafts.Select((draft, i) => new ScalingPolicy(DerivedId.Of(request.RequestId, i), draft, Version: 1, []) { OccurrenceMs = request.NowMs })];
+    [
+        .. drafts.Select((draft, i) =>
+            new ScalingPolicy(DerivedId.Of(request.RequestId, i), draft, Version: 1, []) { OccurrenceMs = StartOf(draft, request.NowMs) }),
+    ];
+
+    /// <summary>A retry may store an accepted <c>at</c> after that time. Its run is then still due.</summary>
+    internal static long StartOf(PolicyDraft draft, long nowMs) => draft.Schedule?.AtMs is > 0 and { } atMs ? Math.Min(nowMs, atMs - 1) : nowMs;
 }
 
 /// <summary>Who executes a policy besides those who ask for it by name.</summary>

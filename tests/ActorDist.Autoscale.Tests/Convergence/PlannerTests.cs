@@ -295,6 +295,19 @@ public sealed class PlannerTests
             Assert.Fail("the plans do not end");
         });
 
+    [Theory]
+    [InlineData(DeletionOrder.OldestFirst)]
+    [InlineData(DeletionOrder.NewestFirst)]
+    [InlineData(DeletionOrder.OldestLaunchFirst)]
+    public void Should_remove_servers_that_the_load_balancer_refused_before_one_that_serves(DeletionOrder order)
+    {
+        BalancerNode[] attached = [new("lb", 80, IsDraining: false, ChangedMs: 0, Connections: 1)];
+        var servers = Enumerable.Range(1, 4).Select(i =>
+            Server($"s{i}", ServerStatus.Active, createdMs: i, launch: i) with { Balancing = OneBalancer, Nodes = i is 1 or 4 ? attached : [] });
+
+        Assert.Equal("s2 s3", string.Join(' ', Plan(Goal(2) with { Order = order }, [.. servers]).Victims.Order(StringComparer.Ordinal)));
+    }
+
     private static bool Counts(CloudServer server) => ServerDestinies.Of(server.Status) switch
     {
         ServerDestiny.Available or ServerDestiny.Wait or ServerDestiny.Avoid => true,

@@ -73,6 +73,8 @@ public sealed class AutoscaleDefinitionSpec : IAsyncLifetime
         """{"name":"p","cooldown":0,"type":"schedule","change":1,"args":{"at":"2090-01-01Z"}}""",
         """{"name":"p","cooldown":0,"type":"schedule","change":1,"args":{"at":"2001-01-01T00:00:00Z"}}""",
         """{"name":"p","cooldown":0,"type":"schedule","change":1,"args":{"at":"tomorrow"}}""",
+        """{"name":"p","cooldown":0,"type":"schedule","change":1,"args":{"at":"2090-01-01T00:00:00+24:00"}}""",
+        """{"name":"p","cooldown":0,"type":"schedule","change":1,"args":{"at":"9999-12-31T23:00:00-05:00"}}""",
         """{"name":"p","cooldown":0,"type":"schedule","change":1,"args":{"cron":"* * * * * *"}}""",
         """{"name":"p","cooldown":0,"type":"schedule","change":1,"args":{"cron":"@daily"}}""",
         """{"name":"p","cooldown":0,"type":"schedule","change":1,"args":{"cron":"* * * *"}}""",
@@ -235,6 +237,18 @@ public sealed class AutoscaleDefinitionSpec : IAsyncLifetime
         await RefusedAsync("GET", group + "/policies?limit=x", null, HttpStatusCode.BadRequest, "InvalidQueryArgument");
         var (_, second) = await PageAsync("?limit=2");
         Assert.Single((await SendAsync("GET", second!)).Body["policies"]!.AsArray());
+    }
+
+    [Theory]
+    [InlineData("2090-01-02T03:00:00+00:00")]
+    [InlineData("2090-01-02T08:30:00.000+05:30")]
+    [InlineData("2090-01-01T04:00:00-23:00")]
+    [InlineData("2090-01-02t03:00:00z")]
+    public async Task A_schedule_takes_any_offset(string at)
+    {
+        var body = $$$"""{"name":"p","cooldown":0,"type":"schedule","change":1,"args":{"at":"{{{at}}}"}}""";
+        var shown = await SendAsync("GET", await AddPolicyAsync(await CreateAsync(), body));
+        Assert.Equal(new DateTimeOffset(2090, 1, 2, 3, 0, 0, TimeSpan.Zero), (DateTimeOffset)shown.Body["policy"]!["args"]!["at"]!);
     }
 
     [Fact]

@@ -120,7 +120,7 @@ public static class Planner
 
     private static IEnumerable<PlanStep> Detaches(CloudServer server) => server.Nodes.Select(node => new PlanStep.Detach(server, node.Balancer));
 
-    /// <summary>Those that are too many: first what is being built, then what is waited for, what somebody works on, and what is in service.</summary>
+    /// <summary>The surplus servers. The deletion order decides only among servers that serve equally well.</summary>
     private static string[] Victims(ConvergenceGoal goal, List<CloudServer> staying, out int shortOf)
     {
         var tooMany = Math.Max(0, staying.Count - goal.Desired);
@@ -132,7 +132,9 @@ public static class Planner
 
         var victims = staying
             .Where(server => goal.IsDeleting || !goal.Protected.Contains(server.Id))
-            .OrderBy(server => Rank(ServerDestinies.Of(server.Status)))
+            .OrderBy(ServerDestinies.IsInService)
+            .ThenBy(server => !ServerDestinies.IsInService(server) && server.Nodes.Any(node => !node.IsDraining))
+            .ThenBy(server => Rank(ServerDestinies.Of(server.Status)))
             .ThenBy(server => goal.Order is DeletionOrder.OldestLaunchFirst ? server.LaunchVersion : 0)
             .ThenBy(server => goal.Order is DeletionOrder.NewestFirst ? -server.CreatedMs : server.CreatedMs)
             .ThenBy(server => server.Id, StringComparer.Ordinal)

@@ -30,6 +30,10 @@ public enum ServerDestiny
 /// <summary>Destinies by state.</summary>
 public static class ServerDestinies
 {
+    /// <summary>Whether a server counts as active: it is built, and all of its load balancers send it connections.</summary>
+    internal static bool IsInService(CloudServer server) =>
+        Of(server.Status) is ServerDestiny.Available or ServerDestiny.Avoid && !server.Unserved.Any();
+
     /// <summary>The destiny of a state.</summary>
     public static ServerDestiny Of(ServerStatus status) => status switch
     {

@@ -164,8 +164,8 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
 
     internal static ServerPhase PhaseOf(CloudServer server) => ServerDestinies.Of(server.Status) switch
     {
-        ServerDestiny.Available or ServerDestiny.Avoid => server.Unserved.Any() ? ServerPhase.Pending : ServerPhase.Active,
-        ServerDestiny.Wait or ServerDestiny.WaitWithTimeout => ServerPhase.Pending,
+        _ when ServerDestinies.IsInService(server) => ServerPhase.Active,
+        ServerDestiny.Available or ServerDestiny.Avoid or ServerDestiny.Wait or ServerDestiny.WaitWithTimeout => ServerPhase.Pending,
         _ => ServerPhase.Failed,
     };
 

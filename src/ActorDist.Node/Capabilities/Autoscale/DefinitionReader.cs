@@ -255,14 +255,24 @@ internal static class DefinitionReader
     private static long At(StrictObject args)
     {
         var text = args.Text("at", GroupLimits.MaxText);
-        if (!text.EndsWith('Z') || !text.Contains('T', StringComparison.Ordinal)
-            || !DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at))
+
+        // RFC 3339 allows lower case, and offsets beyond the 14 hours of DateTimeOffset.
+        var (utc, offset) = (text.ToUpperInvariant(), TimeSpan.Zero);
+        if (utc is [.. var local, ('+' or '-') and var sign, _, _, ':', _, _]
+            && TimeSpan.TryParseExact(utc[^5..], @"hh\:mm", CultureInfo.InvariantCulture, out var ahead))
         {
-            throw OtterRefusalException.Validation(
-                $"args.at must be an ISO 8601 time in UTC, such as 2030-01-31T03:00:00Z; it is '{text}'.");
+            (utc, offset) = ($"{local}Z", sign == '+' ? ahead : -ahead);
         }
 
-        return at.ToUnixTimeMilliseconds();
+        if (!utc.EndsWith('Z') || !utc.Contains('T', StringComparison.Ordinal)
+            || !DateTimeOffset.TryParse(utc, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at)
+            || at - DateTimeOffset.MinValue < offset || DateTimeOffset.MaxValue - at < -offset)
+        {
+            throw OtterRefusalException.Validation(
+                $"args.at must be an RFC 3339 time, such as 2030-01-31T03:00:00Z or 2030-01-31T04:00:00+01:00; it is '{text}'.");
+        }
+
+        return (at - offset).ToUnixTimeMilliseconds();
     }
 
     private static OtterRefusalException InvalidLaunch(string message) =>

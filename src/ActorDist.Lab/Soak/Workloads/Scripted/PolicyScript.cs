@@ -7,9 +7,10 @@ internal sealed class PolicyScript(Script script, ScriptedGroup group)
     private const int LongCooldown = 86_400;
 
     private int _size = ScriptedGroup.Min;
+    private bool _mayBeShrinking;
 
     /// <summary>The size that a policy asks for, before the group's limits apply.</summary>
-    private delegate int Rule(int size, int metric);
+    private delegate int Rule(int size, int serving, int metric);
 
     public static async Task RunAsync(Script script) => await new PolicyScript(script, await ScriptedGroup.CreateAsync(script, "policies")).PlayAsync();
 
@@ -57,13 +58,16 @@ internal sealed class PolicyScript(Script script, ScriptedGroup group)
     {
         var (change, percent, exact, scaleIn) = (script.Any(-2, -1, 1, 3), script.Any(-60, -10, 10, 110), script.Random.Next(ScriptedGroup.Max + 2), script.Any(true, false));
         (policy.Kind, var value, policy.Rule) = script.Any<(string, object, Rule)>(
-            ("change", change, (size, _) => size + change),
-            ("changePercent", percent, (size, _) => size + PercentOf(size, percent)),
-            ("desiredCapacity", exact, (_, _) => exact),
+            ("change", change, (size, _, _) => size + change),
+            ("changePercent", percent, (size, _, _) => size + PercentOf(size, percent)),
+            ("desiredCapacity", exact, (_, _, _) => exact),
             ("steps", new object[] { new { Upper = 75, change }, new { Lower = 125, DesiredCapacity = exact } },
-                (size, metric) => metric < 75 ? size + change : metric >= 125 ? exact : size),
+                (size, _, metric) => metric < 75 ? size + change : metric >= 125 ? exact : size),
             ("targetTracking", new { Target = 100, Tolerance = 0.3, scaleIn },
-                (size, metric) => metric > 130 || (metric < 70 && scaleIn) ? PercentOf(size, metric) : size));
+                (size, serving, metric) => serving == 0 ? size
+                    : metric > 130 ? Math.Max(size, PercentOf(serving, metric))
+                    : metric < 70 && scaleIn ? Math.Min(size, PercentOf(serving, metric))
+                    : size));
         policy.Cooldown = script.Any(0, 0, 0, LongCooldown);
         return new(StringComparer.Ordinal) { ["name"] = policy.Name, ["type"] = "webhook", ["cooldown"] = policy.Cooldown, [policy.Kind] = value };
     }
@@ -85,17 +89,31 @@ internal sealed class PolicyScript(Script script, ScriptedGroup group)
 
     private async Task ExecuteAsync(Policy policy)
     {
-        // Quarters of the target are exact in floating point.
-        var metric = script.Any(25, 50, 75, 125, 150, 175);
+        var metric = script.Any(25, 50, 70, 75, 125, 130, 150, 175);
         var url = policy.Webhook ?? $"{group.Path}{script.Any(policy.Path, $"/policies/{policy.Name}")}/execute";
-        var (reply, size) = (await script.PostAsync($"{url}?metric={metric}"), await group.SizeAsync());
+        var least = policy.Kind is "targetTracking" ? await LeastServingAsync() : _size;
+        var (reply, state) = (await script.PostAsync($"{url}?metric={metric}"), await group.StateAsync());
+        var size = (int?)state?["desiredCapacity"];
+
+        // Until a server is reported, the group may have no owner, and then scales its desired size.
+        var most = _mayBeShrinking ? ScriptedGroup.Max : least == 0 || size < _size ? _size : (int?)state?["activeCapacity"] ?? 0;
+        var allowed = Enumerable.Range(least, Math.Max(most - least, 0) + 1)
+            .Select(serving => Math.Clamp(policy.Rule(_size, serving, metric), ScriptedGroup.Min, ScriptedGroup.Max)).ToList();
         // A wrong clock may end a cooldown.
         var isCooling = policy is { HasScaled: true, Cooldown: > 0 } && (script.ClocksAgree || size == _size);
-        var expected = isCooling ? _size : Math.Clamp(policy.Rule(_size, metric), ScriptedGroup.Min, ScriptedGroup.Max);
+        var expected = isCooling ? _size : allowed.FirstOrDefault(each => each == size, allowed[0]);
         script.Expect($"the size after a {policy.Kind} policy{(isCooling ? " in its cooldown" : "")}, from {_size} with metric {metric},", expected, size);
         script.Expect($"the status of {url}", expected != _size || policy.Webhook is not null ? 202 : 403, reply.Status);
         policy.HasScaled |= expected != _size;
+        _mayBeShrinking |= expected < _size;
         _size = expected;
+    }
+
+    /// <summary>The number of active servers only rises, unless the group has shrunk since it last converged.</summary>
+    private async Task<int> LeastServingAsync()
+    {
+        _mayBeShrinking &= $"{(await script.GetAsync($"{group.Path}/history")).Json["activities"]?[0]?["kind"]}" is not "Converged";
+        return _mayBeShrinking ? 0 : (int?)(await group.StateAsync())?["activeCapacity"] ?? 0;
     }
 
     private sealed record Policy(string Name)
@@ -104,7 +122,7 @@ internal sealed class PolicyScript(Script script, ScriptedGroup group)
 
         public string Kind { get; set; } = "";
 
-        public Rule Rule { get; set; } = (size, _) => size;
+        public Rule Rule { get; set; } = (size, _, _) => size;
 
         public int Cooldown { get; set; }
 

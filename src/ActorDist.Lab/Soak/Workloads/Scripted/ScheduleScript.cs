@@ -23,8 +23,8 @@ internal static class ScheduleScript
         script.Require(size == ScriptedGroup.Min || !wasInTime, "a scheduled policy fired early");
         script.AtTheEnd(async () =>
         {
-            // After a late edit or under a wrong clock, each policy still fires at most once.
-            int?[] allowed = wasInTime && script.ClocksAgree ? [Kept] : [0, Kept, Cancelled, Kept + Cancelled];
+            // An accepted policy fires, even if it was stored late. Under a wrong clock, each still fires at most once.
+            int?[] allowed = !script.ClocksAgree ? [0, Kept, Cancelled, Kept + Cancelled] : wasInTime ? [Kept] : [Kept, Kept + Cancelled];
             var added = await group.SizeAsync() - ScriptedGroup.Min;
             if (!allowed.Contains(added))
                 return $"the scheduled policies added {added} servers instead of {string.Join(" or ", allowed)}";
