@@ -17,7 +17,7 @@ internal sealed class AddresseeFinder(GroupFinder groups, GroupReads reads, Name
         if (key is null || effects is null)
             return await LookAsync(group, policy, webhook);
         Addressee? found = null;
-        var choice = await effects.ChooseAsync($"addressee of {group}\n{policy}\n{webhook}", key, request: default, async () =>
+        var choice = await effects.ChooseAsync(ScopeOf(group, policy, webhook), key, request: default, async () =>
         {
             found = await LookAsync(group, policy, webhook);
             return found.Outcome == GroupOutcome.Done ? Encoding.UTF8.GetBytes($"{found.Group} {found.Policy} {found.Webhook}") : [];
@@ -28,6 +28,25 @@ internal sealed class AddresseeFinder(GroupFinder groups, GroupReads reads, Name
             ? new Addressee(GroupOutcome.Done, name, Guid.Parse(policyId), Guid.Parse(webhookId))
             : found!;
     }
+
+    /// <summary>The group that a name meant when a tenant's route was called with this key. Null if there was no such call.</summary>
+    public async Task<string?> RecallAsync(string tenant, string group, string key)
+    {
+        if (effects is null)
+            return null;
+        var isBare = !group.Contains('/', StringComparison.Ordinal);
+        var scope = ScopeOf(isBare ? $"{tenant}/{group}" : group, policy: null, webhook: null);
+        var choice = await effects.ChooseAsync(scope, key, request: default, () => Task.FromResult<byte[]>([]));
+        if (choice.Standing != ClaimStanding.Answered)
+            throw new QuorumUnavailableException(choice.Reason);
+
+        // A bare name may mean another tenant's group.
+        return choice.Answer.IsEmpty || (isBare && (await groups.FindAsync(group))?.StartsWith($"{tenant}/", StringComparison.Ordinal) == false)
+            ? null
+            : Encoding.UTF8.GetString(choice.Answer.Span).Split(' ')[0];
+    }
+
+    private static string ScopeOf(string group, string? policy, string? webhook) => $"addressee of {group}\n{policy}\n{webhook}";
 
     private async Task<Addressee> LookAsync(string group, string? policy, string? webhook)
     {

@@ -112,7 +112,9 @@ public sealed class GroupEffectStore : IEffectStore
     private async Task<EffectWrite> ContinueAsync(ScalingEffect effect, RequestRecord record) => record.State switch
     {
         RequestState.New => await BindAsync(effect, MayClaim(effect)),
-        RequestState.UsedAsKey => await BindAsync(effect, mayClaim: false),
+        RequestState.UsedAsKey => await Answers.FirstMeantAsync(effect, record) is { } group
+            ? await StartAsync(effect, group, mayClaim: false)
+            : await BindAsync(effect, mayClaim: false),
         RequestState.Executed => EffectWrite.Replay(effect, record.Effect!),
         _ when record.Target!.Effect != effect => new EffectWrite(EffectWriteStatus.Refused, record.Target.Effect.ConflictMessage),
         RequestState.Rejected => record.Claim!.Replay!,

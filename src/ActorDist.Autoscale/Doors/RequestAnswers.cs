@@ -39,7 +39,7 @@ internal sealed class RequestAnswers(IEffectStore store, ScalingGroups groups, I
     /// its claim is first and answers this call, or the marker is first and the request will use the same key.
     /// </summary>
     /// <returns>Null if the caller may send its command to the group.</returns>
-    public async Task<GroupAnswer?> JoinAsync(string group, string key, int change)
+    public async Task<GroupAnswer?> JoinAsync(string group, string key, int change, string? name)
     {
         // A generated key serves a single call, so it gets no marker. A request with such an ID is always keyed instead.
         if (GeneratedKey.Is(key) || new ScalingRequest(key, group, change).Validate() is not null)
@@ -48,7 +48,14 @@ internal sealed class RequestAnswers(IEffectStore store, ScalingGroups groups, I
         {
             var asked = new ScalingEffect(key, group, change);
             var record = await _registers.SettleAsync(RequestTarget.KeyMarker(asked, time.GetUtcNow().ToUnixTimeMilliseconds()));
-            if (record.Claim?.Target is not { } claimed || !string.Equals(claimed.Group, group, StringComparison.Ordinal))
+            if (record.Target is not { IsKeyMarker: false } claimed)
+                return null;
+
+            // A keyed request shares the key within its group. A name that has passed to another group still means the first one.
+            var isRetry = string.Equals(claimed.Group, group, StringComparison.Ordinal)
+                ? record.Claim is not null
+                : name is not null && (claimed.Tenant, claimed.Name) == (group.Split('/')[0], name);
+            if (!isRetry)
                 return null;
 
             // An older node may have used the key in spite of the claim. That call keeps its own answer.
@@ -56,10 +63,10 @@ internal sealed class RequestAnswers(IEffectStore store, ScalingGroups groups, I
                 return null;
             if (claimed.Effect.Change != change)
                 return new GroupAnswer(group, OutcomeKind.Done, new GroupReply(GroupOutcome.KeyReused, 0, 0, ResponseId(key)), "");
-            var error = record.State == RequestState.Claimed ? await CompleteAsync(claimed.Effect) : null;
+            var error = record.State is RequestState.Claimed or RequestState.Keyed ? await CompleteAsync(claimed.Effect) : null;
             return await _registers.ReadEffectAsync(key) is { } standing && standing != claimed.Effect ? null
                 : await FindAsync(claimed.Effect, isRepeat: true) is { Answer: { } answer }
-                    && string.Equals(answer.Group, group, StringComparison.Ordinal)
+                    && string.Equals(answer.Group, claimed.Group, StringComparison.Ordinal)
                     ? answer
                     : new GroupAnswer(group, OutcomeKind.Unknown, null, error is [_, ..] ? error : $"request {key} moved to another group");
         }
@@ -68,6 +75,10 @@ internal sealed class RequestAnswers(IEffectStore store, ScalingGroups groups, I
             return new GroupAnswer(group, OutcomeKind.Unknown, null, e.Message);
         }
     }
+
+    /// <summary>The group that had the request's name when its ID was used as a key with that name, or null.</summary>
+    public async Task<string?> FirstMeantAsync(ScalingEffect effect, RequestRecord record) =>
+        record.Target is { IsKeyMarker: true } marker ? await groups.RecallAsync(marker.Tenant, effect.GroupId, effect.RequestId) : null;
 
     private static Guid ResponseId(string requestId) => CommandStamp.Of(0, Guid.Empty, requestId, []).Key;
 
@@ -103,7 +114,7 @@ internal sealed class RequestAnswers(IEffectStore store, ScalingGroups groups, I
         var target = record.Target is { IsKeyMarker: false } bound ? bound : null;
         if (record.State is RequestState.New or RequestState.Claimed || (record.Effect ?? target?.Effect ?? effect) != effect)
             return null;
-        var group = target?.Group ?? await groups.FindAsync(effect.GroupId);
+        var group = target?.Group ?? await FirstMeantAsync(effect, record) ?? await groups.FindAsync(effect.GroupId);
         var reply = group is not null && record.Claim is null ? await _reads.FindReplyAsync(group, effect) : null;
         if (reply is null && record.State is RequestState.Keyed or RequestState.UsedAsKey)
             return null;

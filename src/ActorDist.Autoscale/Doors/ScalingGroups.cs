@@ -35,6 +35,8 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
 
     internal GroupFinder Finder { get; } = new(new GroupReads(consensus), time);
 
+    internal VacatedNames Vacated { get; } = new(consensus, time);
+
     internal IConvergence Convergence => convergence;
 
     /// <summary>Null in a process without scaling requests.</summary>
@@ -98,9 +100,20 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
         {
             var unstamped = command(default);
             if (key is not null && unstamped is GroupCommand.Scale scale && Requests is not null
-                && await Requests.JoinAsync(group, key, scale.Change) is { } answer)
+                && await Requests.JoinAsync(group, key, scale.Change, scale.ExpectedName) is { } answer)
             {
                 return answer;
+            }
+
+            try
+            {
+                if (unstamped is GroupCommand.Configure configure && MayCheckNames())
+                    await Vacated.ReserveAsync(group, configure.Configuration.Name);
+            }
+            catch (QuorumUnavailableException e)
+            {
+                // An earlier attempt under this key may have succeeded.
+                return new GroupAnswer(group, key is null ? OutcomeKind.Failed : OutcomeKind.Unknown, null, e.Message);
             }
 
             var asked = Fingerprint(unstamped);
@@ -155,6 +168,10 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
     /// <exception cref="QuorumUnavailableException">No quorum answered, or there is no room for a new key.</exception>
     public Task<Addressee> AddresseeAsync(string group, string? policy, string? webhook, string? key) =>
         new AddresseeFinder(Finder, _reads, effects).FindAsync(group, policy, webhook, key);
+
+    /// <inheritdoc cref="AddresseeFinder.RecallAsync"/>
+    internal Task<string?> RecallAsync(string tenant, string group, string key) =>
+        new AddresseeFinder(Finder, _reads, effects).RecallAsync(tenant, group, key);
 
     /// <summary>Whether a request comes before a moment that it names. With a key, whether it did when it first came.</summary>
     /// <param name="tenant">Whose request.</param>

@@ -22,6 +22,8 @@ public sealed record RequestTarget(ScalingEffect Effect, string Group, long AtMs
     /// <summary>Whether this only marks the ID as <see cref="RequestState.UsedAsKey"/>.</summary>
     internal bool IsKeyMarker => Group is MarkerGroup;
 
+    internal string Tenant => (IsKeyMarker ? Effect.GroupId : Group).Split('/')[0];
+
     /// <summary>The name that the group must have, or null if the request gave the group's ID.</summary>
     internal string? Name => GroupFinder.NameIn(Effect.GroupId, Group);
 

@@ -118,12 +118,13 @@ public sealed class RequestScriptTests
     }
 
     [Fact]
-    public void A_name_creates_a_new_group_after_its_first_one_was_renamed()
+    public void A_name_creates_a_new_group_ten_minutes_after_its_first_one_was_renamed()
     {
         _cluster.Run(() => _node.Store.WriteAsync(new("first", "auto", 1)));
         _cluster.Run(() => _node.RenameAsync(_cluster.AppliedTo[0].Group, "archive"));
 
-        Assert.Equal(EffectWrite.Written, _cluster.Run(() => new ModelNode(_cluster).Store.WriteAsync(new("second", "auto", 1))));
+        var later = new ModelNode(_cluster) { SkewMs = 10 * TimeSpan.MillisecondsPerMinute };
+        Assert.Equal(EffectWrite.Written, _cluster.Run(() => later.Store.WriteAsync(new("second", "auto", 1))));
         Assert.Equal(1, Size(_cluster.AppliedTo[0].Group));
     }
 
@@ -226,6 +227,32 @@ public sealed class RequestScriptTests
 
         Assert.Equal("1 -> 2 False", Report("claimed", 1, _node));
         Assert.Equal(("0 -> 1 True", 2), (Report("decided", 1, _node), Size(_web)));
+    }
+
+    [Theory]
+    [InlineData("acme/web", 0)]
+    [InlineData("web", 299_000)]
+    public void A_request_between_two_renames_creates_no_group_and_can_be_resent(string name, long laterMs)
+    {
+        var (next, node) = (Create("next"), new ModelNode(_cluster) { SkewMs = laterMs });
+        _cluster.Run(() => _node.RenameAsync(_web, "previous"));
+        Assert.Equal(EffectWriteStatus.Failed, _cluster.Run(() => node.Store.WriteAsync(new("between", name, 1))).Status);
+        _cluster.Run(() => _node.RenameAsync(next, "web"));
+
+        Assert.Equal(EffectWrite.Written, _cluster.Run(() => node.Store.WriteAsync(new("between", name, 1))));
+        Assert.Equal([("between", next, "web")], _cluster.AppliedTo);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_request_that_is_retried_as_a_key_stays_with_the_group_that_had_its_name(bool batches)
+    {
+        Submit("order", new ModelNode(_cluster) { Batches = batches });
+        var successor = Replace(deletes: false);
+
+        var retry = _cluster.Run(() => _node.Groups.DecideAsync(successor, "order", stamp => _node.Groups.ScaleCommand(stamp, 1, "web")));
+        Assert.Equal((GroupOutcome.Done, 1, 0), (retry.Reply!.Outcome, Size(_web), Size(successor)));
     }
 
     private string Report(string id, int change, ModelNode node)
