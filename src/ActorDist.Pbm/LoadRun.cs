@@ -16,7 +16,8 @@ internal sealed class LoadRun(IReadOnlyList<string> command)
 
     /// <summary>Null for any other command.</summary>
     public static LoadRun? Of(IReadOnlyList<string> words, PbmFrames.Command? definition) =>
-        words is not ["autoscale", "load", ..] || definition?.Arguments.FirstOrDefault(each => each.Name is "prefix") is not { } prefix ? null
+        words is not ["autoscale", "load", ..]
+            || definition?.Arguments.FirstOrDefault(each => each.Name is "prefix") is not { } prefix ? null
         : words.Intersect(prefix.Switches, StringComparer.Ordinal).Any() ? new LoadRun(words)
         : new LoadRun([.. words.Take(2), prefix.Switches[0], $"load-{Guid.NewGuid():N}"[..13], .. words.Skip(2)]);
 

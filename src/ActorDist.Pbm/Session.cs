@@ -239,7 +239,8 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
     };
 
     private bool UsesTables(Invocation line) => !line.Json && !options.Json && (line.Tables ?? options.Tables
-        ?? (Environment.GetEnvironmentVariable("PBM_FORMAT") is { Length: > 0 } format ? OwnOptions.IsTable("PBM_FORMAT", format) : IsTerminal));
+        ?? (Environment.GetEnvironmentVariable("PBM_FORMAT") is { Length: > 0 } format ? OwnOptions.IsTable("PBM_FORMAT", format)
+            : IsTerminal));
 
     private int ShowHelp(PbmConnection connection, IReadOnlyList<string> words)
     {

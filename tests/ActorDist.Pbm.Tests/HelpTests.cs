@@ -15,7 +15,8 @@ public sealed class HelpTests
         var lines = output.ToString().Split('\n');
         Assert.True(lines.Length <= 24 && lines.All(line => line.Length <= 80), output.ToString());
         Assert.Equivalent(
-            OfferedPalettes.Node.Select(palette => palette.ModuleName), Section("Palettes").SelectMany(row => row[1].Split(", ")), strict: true);
+            OfferedPalettes.Node.Select(palette => palette.ModuleName),
+            Section("Palettes").SelectMany(row => row[1].Split(", ")), strict: true);
         Assert.NotEmpty(Section("Common"));
         foreach (var command in Section("Common").Select(row => row[0]).Where(command => command is not "top"))
             Assert.True(new CommandParser(OfferedPalettes.Node).TryParse(command.Split(' '), out _, out _, out var error), error);

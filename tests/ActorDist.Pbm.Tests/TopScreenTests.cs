@@ -26,7 +26,8 @@ public sealed class TopScreenTests
     {
         var screen = new TopScreen();
         Draw(screen, Look("2026-01-01T00:00:00Z", answered: 100, silentMs: 100));
-        var drawn = Draw(screen, JsonElement.Parse("""{"time": "2026-01-01T00:00:02Z", "nodes": [], "members": ["n1"], "replicas": ["n3"]}"""));
+        var drawn = Draw(
+            screen, JsonElement.Parse("""{"time": "2026-01-01T00:00:02Z", "nodes": [], "members": ["n1"], "replicas": ["n3"]}"""));
 
         var rows = drawn.Split('\n').Select(Cells).Where(cells => cells[0] is ['n', _]).Select(cells => $"{cells[0]} {cells[1]}{cells[2]}");
         Assert.Equal("n1 no report, n2 removed, n3 removed", string.Join(", ", rows));

@@ -41,7 +41,8 @@ internal sealed class AddresseeFinder(GroupFinder groups, GroupReads reads, Name
             throw new QuorumUnavailableException(choice.Reason);
 
         // A bare name may mean another tenant's group.
-        return choice.Answer.IsEmpty || (isBare && (await groups.FindAsync(group))?.StartsWith($"{tenant}/", StringComparison.Ordinal) == false)
+        return choice.Answer.IsEmpty
+            || (isBare && (await groups.FindAsync(group))?.StartsWith($"{tenant}/", StringComparison.Ordinal) == false)
             ? null
             : Encoding.UTF8.GetString(choice.Answer.Span).Split(' ')[0];
     }

@@ -136,7 +136,8 @@ internal sealed class RequestAnswers(IEffectStore store, ScalingGroups groups, I
         {
             RetryAfter = waitMs > 0 ? TimeSpan.FromMilliseconds(waitMs) : null,
         };
-        var before = after is null ? null : RequestReport.SizeBefore(state, reply, effect.Change, record.Claim?.Target.AtMs, isRepeat == false);
+        var before = after is null ? null
+            : RequestReport.SizeBefore(state, reply, effect.Change, record.Claim?.Target.AtMs, isRepeat == false);
         return new RequestReport(answer, before, after) { IsRepeat = isRepeat };
     }
 

@@ -35,7 +35,8 @@ internal static class RequestPhases
         return
         [
             new(Route, TraceRecorder.Client, reply.From, submit?.Text ?? "submit", 0),
-            new(Route, reply.From, Same(reply.From, owns.From) ? null : owns.From, $"{owns.From} {owns.Text.Split(',')[0]}", submit?.SentMs),
+            new(Route, reply.From, Same(reply.From, owns.From) ? null : owns.From,
+                $"{owns.From} {owns.Text.Split(',')[0]}", submit?.SentMs),
             .. writes,
             .. Same(reply.From, owns.From) ? [] : (TracePhase[])[new("reply", owns.From, reply.From, answer.Text, answer.SentMs)],
             new("reply", reply.From, TraceRecorder.Client, answer.Text, reply.SentMs),

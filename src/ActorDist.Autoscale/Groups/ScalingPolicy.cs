@@ -21,7 +21,8 @@ public sealed record ScalingPolicy(Guid Id, PolicyDraft Draft, long Version, IRe
     ];
 
     /// <summary>A retry may store an accepted <c>at</c> after that time. Its run is then still due.</summary>
-    internal static long StartOf(PolicyDraft draft, long nowMs) => draft.Schedule?.AtMs is > 0 and { } atMs ? Math.Min(nowMs, atMs - 1) : nowMs;
+    internal static long StartOf(PolicyDraft draft, long nowMs) =>
+        draft.Schedule?.AtMs is > 0 and { } atMs ? Math.Min(nowMs, atMs - 1) : nowMs;
 }
 
 /// <summary>Who executes a policy besides those who ask for it by name.</summary>

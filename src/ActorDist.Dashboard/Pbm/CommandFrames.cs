@@ -5,8 +5,9 @@ namespace ActorDist.Node.Commands;
 /// <summary>
 /// The protocol between <c>pbm</c> and a node: one JSON object a line (UTF-8, line feed), both ways.
 /// The client begins with <c>hello {protocol, token?}</c> and gets <c>hello {protocol, product, version, node, palettes, nodes}</c>.
-/// Then it sends <c>run {id, words, terminal?}</c>, <c>cancel {id}</c> or <c>ping</c>, and gets <c>response {id, msg, data?, progress?, final,
-/// error, usage?, fault?}</c> (any number a run, the last one final), <c>pong</c>, or <c>error {message}</c> about a frame that could not be served.
+/// Then it sends <c>run {id, words, terminal?}</c>, <c>cancel {id}</c> or <c>ping</c>, and gets <c>response {id, msg, data?,
+/// progress?, final, error, usage?, fault?}</c> (any number a run, the last one final), <c>pong</c>, or
+/// <c>error {message}</c> about a frame that could not be served.
 /// After an error with <c>fatal</c> the node closes the connection.
 /// </summary>
 internal static class CommandFrames

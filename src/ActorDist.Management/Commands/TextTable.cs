@@ -10,7 +10,8 @@ internal static class TextTable
     /// <returns>Null if there are no items.</returns>
     public static string? Of<T>(IEnumerable<T> items, string[] headers, Func<T, object?[]> cells)
     {
-        var rows = items.Select(cells).Select(row => headers.Select((_, i) => RowText.Of($"{row.ElementAtOrDefault(i)}")).ToArray()).ToList();
+        var rows = items.Select(cells)
+            .Select(row => headers.Select((_, i) => RowText.Of($"{row.ElementAtOrDefault(i)}")).ToArray()).ToList();
         if (rows.Count == 0)
             return null;
         var used = Enumerable.Range(0, headers.Length).Where(i => rows.Exists(row => row[i].Length > 0)).ToArray();

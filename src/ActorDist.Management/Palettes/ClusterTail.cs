@@ -17,7 +17,8 @@ internal sealed class ClusterTail : ReceiveActor
         Receive<ClusterEvent.IMemberEvent>(e => Write(MemberRow.StatusName(e.Member.Status), e.Member));
         Receive<ClusterEvent.UnreachableMember>(e => Write("unreachable", e.Member));
         Receive<ClusterEvent.ReachableMember>(e => Write("reachable", e.Member));
-        Receive<ClusterEvent.LeaderChanged>(e => Write("leader", e.Leader, e.Leader is null ? "none" : MemberNames.Of(_cluster.State, e.Leader)));
+        Receive<ClusterEvent.LeaderChanged>(e =>
+            Write("leader", e.Leader, e.Leader is null ? "none" : MemberNames.Of(_cluster.State, e.Leader)));
         Receive<Terminated>(_ => Context.Stop(Self));
     }
 

@@ -58,9 +58,11 @@ internal static class ShardingRows
             .Select(s => $"{s.Shard} | {s.Address} | {(s.Entities is { } count ? $"entities: {count}" : NoAnswer)}")
             .Concat(silent.Select(address => $"? | {address} | {NoAnswer}"))
             .Append($"Count: {shards.Length} shards{(silent.Length == 0 ? "" : " without those of silent nodes")}");
-        return new CommandResponse(string.Join('\n', rows), data: new { Region = region, Shards = shards, Silent = silent, Count = shards.Length })
+        return new CommandResponse(
+            string.Join('\n', rows), data: new { Region = region, Shards = shards, Silent = silent, Count = shards.Length })
             .OnTerminal(() => TextTable.Lines(
-                TextTable.Of(shards, ["SHARD", "OWNER", "ENTITIES"], s => [s.Shard, names[s.Address].First(), (object?)s.Entities ?? NoAnswer]),
+                TextTable.Of(shards, ["SHARD", "OWNER", "ENTITIES"], s =>
+                    [s.Shard, names[s.Address].First(), (object?)s.Entities ?? NoAnswer]),
                 TextTable.NoAnswerFrom(result.Silent.Select(MemberNames.Of)),
                 rows.Last()));
     }

@@ -10,19 +10,22 @@ internal sealed class ProgressBar : IDisposable
     private readonly TaskCompletionSource<ProgressTask> _started = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Task _drawing;
 
-    public ProgressBar()
+    public ProgressBar(IAnsiConsole? console = null)
     {
-        _drawing = AnsiConsole.Progress()
+        _drawing = (console ?? AnsiConsole.Console).Progress()
             .Columns(new TaskDescriptionColumn(), new ProgressBarColumn(), new PercentageColumn(), new RemainingTimeColumn())
             .StartAsync(async context =>
             {
-                _started.SetResult(context.AddTask("", autoStart: true));
+                // Spectre.Console rejects an empty description.
+                _started.SetResult(context.AddTask("starting", autoStart: true));
                 await _ended.Task;
             });
     }
 
     public void Show(PbmFrames.Progress progress)
     {
+        // If the drawing fails to start, this throws instead of waiting forever.
+        Task.WhenAny(_started.Task, _drawing).Unwrap().GetAwaiter().GetResult();
         var task = _started.Task.GetAwaiter().GetResult();
         task.MaxValue = Math.Max(progress.Total, 1);
         task.Value = progress.Done;

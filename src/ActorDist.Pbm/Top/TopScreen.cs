@@ -12,6 +12,8 @@ internal sealed class TopScreen
     /// <summary>The command of the node behind it.</summary>
     public static readonly IReadOnlyList<string> Words = ["overview", "tail"];
 
+    private const int WidthWithBorders = 108;
+
     private readonly Dictionary<string, (double At, long Answered)> _before = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _known = new(StringComparer.Ordinal);
 
@@ -30,7 +32,7 @@ internal sealed class TopScreen
                     if (response.Error == true)
                         failure = response.Msg ?? "the command failed";
                     else if (response.Data is { } data)
-                        live.UpdateTarget(screen.Draw(data, connection.Hello.Node ?? connection.Address.ToString()));
+                        live.UpdateTarget(Fit(screen.Draw(data, connection.Hello.Node ?? connection.Address.ToString())));
                 }
             });
         }
@@ -52,7 +54,8 @@ internal sealed class TopScreen
         var table = new Table().Border(TableBorder.Rounded).Title(Markup.Escape($"{time:HH:mm:ss}Z, as seen by {witness}; Ctrl+C exits"));
         foreach (var column in (string[])["node", "status", "shards", "entities", "under way", "req/s", "worst phi", "cannot reach", "memory", "up for"])
             table.AddColumn(column);
-        var reports = look.GetProperty("nodes").EnumerateArray().ToDictionary(node => $"{node.GetProperty("node")}", StringComparer.Ordinal);
+        var reports = look.GetProperty("nodes").EnumerateArray()
+            .ToDictionary(node => $"{node.GetProperty("node")}", StringComparer.Ordinal);
         var members = Names(look, "members");
         _known.UnionWith([.. reports.Keys, .. Names(look, "replicas") ?? []]);
         foreach (var name in _known)
@@ -64,6 +67,8 @@ internal sealed class TopScreen
 
         return table;
     }
+
+    private static Table Fit(Table table) => AnsiConsole.Profile.Width < WidthWithBorders ? table.NoBorder() : table;
 
     /// <summary>Null if the node is too old to send this list.</summary>
     private static string[]? Names(JsonElement look, string list) =>

@@ -303,9 +303,10 @@ public sealed class PlannerTests
     {
         BalancerNode[] attached = [new("lb", 80, IsDraining: false, ChangedMs: 0, Connections: 1)];
         var servers = Enumerable.Range(1, 4).Select(i =>
-            Server($"s{i}", ServerStatus.Active, createdMs: i, launch: i) with { Balancing = OneBalancer, Nodes = i is 1 or 4 ? attached : [] });
+            Server($"s{i}", ServerStatus.Active, createdMs: i, launch: i)
+                with { Balancing = OneBalancer, Nodes = i is 1 or 4 ? attached : [] });
 
-        Assert.Equal("s2 s3", string.Join(' ', Plan(Goal(2) with { Order = order }, [.. servers]).Victims.Order(StringComparer.Ordinal)));
+        Assert.Equal("s2 s3", string.Join(' ', Plan(Goal(2) with { Order = order }, [.. servers]).NewVictims.Order(StringComparer.Ordinal)));
     }
 
     private static bool Counts(CloudServer server) => ServerDestinies.Of(server.Status) switch

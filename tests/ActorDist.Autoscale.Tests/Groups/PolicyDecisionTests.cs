@@ -68,7 +68,8 @@ public sealed class PolicyDecisionTests
         Assert.Equal(2, CatchUp(register));
     }
 
-    private static PolicyDraft At(long atMs, int change) => new("at", 0, PolicyType.Schedule, new Adjustment.Change(change), new(atMs, null));
+    private static PolicyDraft At(long atMs, int change) =>
+        new("at", 0, PolicyType.Schedule, new Adjustment.Change(change), new(atMs, null));
 
     private static int CatchUp(GroupRegister register)
     {

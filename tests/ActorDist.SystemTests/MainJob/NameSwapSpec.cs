@@ -27,12 +27,15 @@ public sealed class NameSwapSpec(ThreeNodes cluster) : ClusterTest(cluster)
     private async Task<int> RequestAsync(string id, string groupId, int change) =>
         (await SendAsync(HttpMethod.Put, $"v1/requests/{id}", new { groupId, change })).Status;
 
-    private async Task<int> ScaleAsync(string key) => (await SendAsync(HttpMethod.Post, $"{Groups}/live/scale", new { Change = -2 }, key)).Status;
+    private async Task<int> ScaleAsync(string key) =>
+        (await SendAsync(HttpMethod.Post, $"{Groups}/live/scale", new { Change = -2 }, key)).Status;
 
     private async Task<int> RenameAsync(string group, string name) => (await SendAsync(
-        HttpMethod.Put, $"{Groups}/{group}/config", new { name, Cooldown = 0, MinEntities = 0, MaxEntities = 9, Metadata = new { } })).Status;
+        HttpMethod.Put, $"{Groups}/{group}/config",
+        new { name, Cooldown = 0, MinEntities = 0, MaxEntities = 9, Metadata = new { } })).Status;
 
-    private Task<ActorDist.Client.Reply> SendAsync(HttpMethod method, string path, object? body = null, string? key = null) => NodeHttp.SendAsync(
+    private Task<ActorDist.Client.Reply> SendAsync(HttpMethod method, string path, object? body = null, string? key = null) =>
+        NodeHttp.SendAsync(
         method, new Uri(Cluster.Nodes[0].Spec.Http, path), body is null ? null : NodeHttp.Json(body), RealCluster.Deadline, Cancellation,
         ("Idempotency-Key", key));
 }

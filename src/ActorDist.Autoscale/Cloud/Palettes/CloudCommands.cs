@@ -19,7 +19,8 @@ internal sealed class CloudCommands : CommandHandlerActor
             [$"{totals["servers"]} servers | {totals["created"]} ever created | {totals["groups"]} groups | {totals["refused"]} calls of replaced owners refused"],
             CloudTables.Totals));
         Process("servers", (_, arguments) => Answer(GroupedAsync(arguments, group => console.ServersAsync(group!)), servers => Rows(
-            servers, "servers", "no servers", server => RowText.Of($"{server["id"]} | {server["status"]} | {server["name"]} | {server["created"]} | epoch {server["epoch"]}")),
+            servers, "servers", "no servers", server =>
+                RowText.Of($"{server["id"]} | {server["status"]} | {server["name"]} | {server["created"]} | epoch {server["epoch"]}")),
             CloudTables.Servers));
         Process("ledger", (command, arguments) =>
         {
@@ -103,5 +104,6 @@ internal sealed class CloudCommands : CommandHandlerActor
         }
     }
 
-    private void Answer(Task<CommandResponse> answer) => _ = answer.PipeTo(Sender, Self, failure: e => new ErroredCommandResponse(e.Message));
+    private void Answer(Task<CommandResponse> answer) => _ = answer.PipeTo(
+        Sender, Self, failure: e => new ErroredCommandResponse(e.Message));
 }

@@ -19,5 +19,6 @@ internal static class CloudTables
 
     public static string? Ledger(JsonObject answer, IReadOnlyDictionary<string, string> groupNames) =>
         TextTable.Of(answer["entries"]!.AsArray(), ["ENTRY", "TIME", "ACTION", "SERVER", "GROUP", "EPOCH", "DETAIL"], entry =>
-            [entry!["seq"], entry["at"], entry["action"], entry["server"], groupNames[$"{entry["group"]}"], entry["epoch"], entry["detail"]]);
+            [entry!["seq"], entry["at"], entry["action"], entry["server"],
+                groupNames[$"{entry["group"]}"], entry["epoch"], entry["detail"]]);
 }

@@ -52,12 +52,13 @@ internal sealed partial class AutoscaleCommands
             arguments.Integer("concurrency", 1, RequestLoad.MaxConcurrency))));
     }
 
-    /// <summary>A terminal always gets the same table. A program gets the group's row if it named a tenant, or else the request's.</summary>
+    /// <summary>A terminal gets one table. A program gets the group's row if it named a tenant, or else the request's.</summary>
     private async Task<CommandResponse> SubmitAsync(
         ScalingRequestClient requests, RequestAnswers? answers, ScalingRequest request, string shard, bool hasGroupRow)
     {
         var effect = ScalingEffect.Of(request);
-        var (reply, report) = answers is null ? (await SendAsync(), new RequestReport()) : await answers.SubmitAsync(effect, SendAsync, IsFinal);
+        var (reply, report) = answers is null ? (await SendAsync(), new RequestReport())
+            : await answers.SubmitAsync(effect, SendAsync, IsFinal);
         var kind = reply.Outcome == Outcome.Failed ? OutcomeKind.Failed : OutcomeKind.Unknown;
         var answer = IsFinal(reply) ? report.Answer : new GroupAnswer(request.GroupId, kind, null, reply.Error);
         var isExecuted = reply.Outcome == Outcome.Executed;

@@ -173,7 +173,8 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
             states.AddRange(await Task.WhenAll(batch.Select(_groups.ReadAsync)));
 
         // A group can be deleted between the listing and the read.
-        var found = names.Zip(states).Where(pair => pair.Second is not null).Select(pair => (Id: pair.First, State: pair.Second!)).ToArray();
+        var found = names.Zip(states).Where(pair => pair.Second is not null)
+            .Select(pair => (Id: pair.First, State: pair.Second!)).ToArray();
         var groups = Array.ConvertAll(found, group => new
         {
             Group = group.Id,

@@ -15,7 +15,8 @@ internal static class CrdtRows
     /// <summary>The types.</summary>
     public static CommandResponse Types() => new CommandResponse(
         string.Join('\n', CrdtTypes.All.Select(type => $"{type.Name} | {string.Join(' ', type.Acts)} | {type.Description}{Origin(type.Family)}")),
-        data: CrdtTypes.All.Select(type => new { type.Name, type.Acts, type.Description, Family = type.Family.ToString().ToLowerInvariant() }).ToArray())
+        data: CrdtTypes.All.Select(type =>
+            new { type.Name, type.Acts, type.Description, Family = type.Family.ToString().ToLowerInvariant() }).ToArray())
         .OnTerminal(() => TextTable.Of(CrdtTypes.All, ["TYPE", "OPERATIONS", "DESCRIPTION"], type =>
             [type.Name, string.Join(' ', type.Acts), type.Description + Origin(type.Family)]));
 

@@ -70,7 +70,8 @@ internal sealed class TracedCommands : ReceiveActor
         (data["reply"], data["trace"]) = (response.Msg, JsonSerializer.SerializeToNode(path, JsonSerializerOptions.Web));
         data["display"] = display;
         var text = $"{response.Msg}\n\n{path.ToText()}";
-        var traced = error is null ? new CommandResponse(text, data: data) : new ErroredCommandResponse(text, data: data) { Fault = error.Fault };
+        var traced = error is null ? new CommandResponse(text, data: data)
+            : new ErroredCommandResponse(text, data: data) { Fault = error.Fault };
         return traced.OnTerminal(() => $"{display}\n\n{(Has(arguments, AllFlagName) ? path.ToText() : path.ToShortText())}");
     }
 }

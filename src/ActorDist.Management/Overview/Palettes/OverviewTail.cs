@@ -34,7 +34,8 @@ internal sealed class OverviewTail : ReceiveActor, IWithTimers
         Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, TimeSpan.Zero, _interval);
     }
 
-    private static CommandResponse Response(IReadOnlyList<(NodeReport Report, TimeSpan Age)> nodes, IReadOnlyDictionary<string, int> regions)
+    private static CommandResponse Response(
+        IReadOnlyList<(NodeReport Report, TimeSpan Age)> nodes, IReadOnlyDictionary<string, int> regions)
     {
         var rows = nodes.Select(node => new
         {
