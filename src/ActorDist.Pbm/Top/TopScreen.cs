@@ -12,7 +12,7 @@ internal sealed class TopScreen
     /// <summary>The command of the node behind it.</summary>
     public static readonly IReadOnlyList<string> Words = ["overview", "tail"];
 
-    private const int WidthWithBorders = 108;
+    private const int WidthWithBorders = 100;
 
     private readonly Dictionary<string, (double At, long Answered)> _before = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _known = new(StringComparer.Ordinal);
@@ -53,7 +53,7 @@ internal sealed class TopScreen
         var time = look.GetProperty("time").GetDateTimeOffset();
         var table = new Table().Border(TableBorder.Rounded).Title(Markup.Escape($"{time:HH:mm:ss}Z, as seen by {witness}; Ctrl+C exits"));
         foreach (var column in (string[])["node", "status", "shards", "entities", "under way", "req/s", "worst phi", "cannot reach", "memory", "up for"])
-            table.AddColumn(column);
+            table.AddColumn(column.Replace(' ', '\n'));
         var reports = look.GetProperty("nodes").EnumerateArray()
             .ToDictionary(node => $"{node.GetProperty("node")}", StringComparer.Ordinal);
         var members = Names(look, "members");

@@ -9,7 +9,7 @@ namespace ActorDist.Autoscale.Tests.Convergence;
 public sealed class ConvergerInvariantTests
 {
     private const int Seeds = 400;
-    private const int Steps = 800;
+    private const int Steps = 1300;
 
     [Fact]
     public void Should_keep_the_invariants_whatever_is_late_lost_or_done_twice()
