@@ -54,6 +54,8 @@ internal sealed class Machine(string name)
 
     public bool IsRunning => _process is { HasEnded: false };
 
+    public bool IsPaused => _process is { HasEnded: false, Pauses: > 0 };
+
     public bool HasPower { get; private set; } = true;
 
     /// <summary>Powers the machine on and starts a process, which ends with its main function.</summary>

@@ -83,7 +83,7 @@ internal static class Launcher
         List<ClusterOutcome> earlier = [];
         var failure = Simulator.Run(plan.Seed, async () => outcome = await Batch.RunAsync(plan, folder, log, earlier));
         if (failure is not null && outcome?.Verdict != Verdict.Violated)
-            outcome = new ClusterOutcome(plan.Then.Prepend(plan).ElementAt(earlier.Count).Seed, Verdict.Unknown, $"simulator: {failure}");
+            outcome = new ClusterOutcome(plan.Then.Prepend(plan).ElementAt(earlier.Count).Seed, Verdict.Violated, $"simulator: {failure}");
         Save(folder, outcome! with { Earlier = earlier });
         SaveCoverage();
         Simulator.Exit(0);

@@ -9,6 +9,7 @@ using ActorDist.Lab.Soak.Workloads;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Scheduling;
 using ActorDist.SimulationHost.Checks;
+using ActorDist.SimulationHost.Checks.Failover;
 using ActorDist.SimulationHost.Faults;
 using ActorDist.Testbed.Clients;
 using ActorDist.Testbed.Processes;
@@ -47,7 +48,7 @@ internal sealed class Scenario
 
     public Scenario(ClusterPlan plan, string folder, MachineLog log, int portOffset)
     {
-        (_plan, _folder, _monitor) = (plan, folder, new NodeMonitor(_run, plan));
+        (_plan, _folder, _monitor) = (plan, folder, new NodeMonitor(_run));
         log.Restart(_monitor.Logged);
         BranchProbe.Listener = branch => _probes[branch]++;
         TinyLimits.ApplyShared(plan.TinyLimit);
@@ -56,6 +57,7 @@ internal sealed class Scenario
         // The workloads take their addresses from a cluster home. Nothing is started through it.
         _home.Save(cluster with { Nodes = [.. nodes], Cloud = new CloudSpec(CloudSpec.DefaultPort + portOffset, CloudSpec.UsualBuildTime) });
         _nodes = [.. _home.Spec.Nodes.Select(node => new SimulatedNode(node, _home.Spec, plan, _monitor, log))];
+        _monitor.Failover = new FailoverMonitor(plan, _nodes, _run, _monitor);
         _operator = new Operator(_nodes, log);
         _place = new WorkloadPlace(_home.Nodes, _home.Cloud, _run, "", plan.Seed)
         {
@@ -80,7 +82,11 @@ internal sealed class Scenario
         var exercise = ExerciseAsync();
         var alarm = Polling.UntilAsync(_ => Task.FromResult(EarlyViolation() is not null), TimeSpan.MaxValue, Interval, CancellationToken.None);
         // Supervisors and observers end only by throwing.
-        await await Task.WhenAny([exercise, alarm, .. _nodes.Select(node => node.SuperviseAsync()), .. _nodes.Select(ObserveAsync), MessageSampler.RunAsync(_nodes, _run)]);
+        await await Task.WhenAny(
+        [
+            exercise, alarm, .. _nodes.Select(node => node.SuperviseAsync()), .. _nodes.Select(ObserveAsync),
+            MessageSampler.RunAsync(_nodes, _run), _monitor.Failover.RunAsync(),
+        ]);
         var ((verdict, reason), traceHash) = (EarlyViolation() is { } early ? (Verdict.Violated, early) : await exercise, Trace.Hash);
 
         _nodes.ForEach(node => node.HeldDown++);
@@ -172,7 +178,7 @@ internal sealed class Scenario
         var notStarted = await _operator.RepairAsync(BootstrapTimeout, addReplicas: !_plan.GrowsFromOne);
         _nodes.ForEach(node => node.IsInService = true);
         if ((notStarted ?? await _operator.RepairAsync(BootstrapTimeout, addReplicas: false)) is { } problem)
-            return (Verdict.Unknown, $"bootstrap: {problem}");
+            return (Verdict.Violated, $"bootstrap: {problem}");
 
         if (_plan.CountsMessages)
             _messages = await new MessageCounter(_nodes).RunAsync();
@@ -183,8 +189,7 @@ internal sealed class Scenario
         try
         {
             return _worst.Verdict == Checked.Violated ? (Verdict.Violated, _worst.Sentence)
-                : _runner.Stuck is { } stuck ? (Verdict.Violated, $"liveness: {stuck}")
-                : _runner.Trouble is { } trouble ? (Verdict.Unknown, $"workloads: {trouble}")
+                : (_runner.Stuck ?? _runner.Trouble ?? UnfinishedScaling()) is { } stuck ? (Verdict.Violated, $"liveness: {stuck}")
                 : await CheckClusterAsync() is { } violation ? (Verdict.Violated, violation)
                 : _worst.Verdict == Checked.Held ? (Verdict.Held, null) : (Verdict.Unknown, _worst.Sentence);
         }
@@ -193,6 +198,10 @@ internal sealed class Scenario
             return (Verdict.Violated, $"liveness: in the {_run.CurrentPhase} check, {e.Message}");
         }
     }
+
+    /// <summary>These audits are undecided if a group or the cloud is late. In virtual time, a busy machine cannot be the cause.</summary>
+    private string? UnfinishedScaling() => _results!.Where(each => each.Name is "requests" or "groups").SelectMany(each => each.Judgements)
+        .FirstOrDefault(each => each is { Verdict: Checked.Unknown, Property: "exactly-once" or "as-asked" })?.Sentence;
 
     /// <summary>The checks after the final reads. Returns the first violation, or null.</summary>
     private async Task<string?> CheckClusterAsync()
@@ -210,6 +219,7 @@ internal sealed class Scenario
         foreach (var check in checks.Where(each => each.Applies))
         {
             _run.Phase(check.Phase);
+            _monitor.Failover.HasDeadlines &= check.Phase is not ("recover" or "restore");
             Console.WriteLine($"checking: {check.Phase}");
             if (await check.Run() is { } violation)
                 return violation;

@@ -90,8 +90,8 @@ internal sealed class SimulatedNode
     /// <summary>Whether the operator wants it to run.</summary>
     public bool IsInService { get; set; }
 
-    /// <summary>While this is set, no fault explains an exit.</summary>
-    public bool MustStayUp { get; set; }
+    /// <summary>Whether its latest process was asked to exit.</summary>
+    public bool IsTerminating => _terminate is { IsCancellationRequested: true };
 
     public bool IsDamaged { get; set; }
 

@@ -1,19 +1,17 @@
 using ActorDist.Lab.Nemeses;
 using ActorDist.Lab.Runs;
-using ActorDist.Lab.Simulation.WholeNode;
+using ActorDist.SimulationHost.Checks.Failover;
 
 namespace ActorDist.SimulationHost.Checks;
 
 /// <summary>Ends the run at the first exit, exception or logged error that no fault explains.</summary>
-internal sealed class NodeMonitor(RunRecorder run, ClusterPlan plan)
+internal sealed class NodeMonitor(RunRecorder run)
 {
-    /// <summary>A node may learn this many seconds late that a fault got it downed.</summary>
+    /// <summary>A fault explains errors for this many seconds after its end.</summary>
     private const double Aftermath = 60;
 
-    /// <summary>No profile downs a node that is silent for fewer seconds.</summary>
-    private const double ToleratedSilence = 2;
-
     private const string FullDisk = "full-disk";
+    private const string Quarantine = "Akka.Remote.ResendUnfulfillableException";
 
     private readonly List<string> _violations = [];
 
@@ -30,13 +28,15 @@ internal sealed class NodeMonitor(RunRecorder run, ClusterPlan plan)
         // A node that is downed while it leaves waits for its shutdown phase to time out. Akka tries to restart its replicator meanwhile.
         ("Cluster node must not be terminated", "stop"),
         // Without TLS, Akka.Remote takes a TCP reset for the peer's shutdown, forgets its sequence numbers, and is then quarantined.
-        ("Akka.Remote.ResendUnfulfillableException", "reset"),
+        (Quarantine, "reset"),
         // Cluster.Sharding retries until a majority of the members answers.
         ("The ShardCoordinator was unable to", ""),
         ("No space left on device", FullDisk),
         // After the storage has failed, its engines cancel the calls of background actors until the node has shut down.
         ("error A task was canceled.", FullDisk),
     ];
+
+    public FailoverMonitor Failover { get; set; } = null!;
 
     public string? Violation => _violations.FirstOrDefault();
 
@@ -53,13 +53,15 @@ internal sealed class NodeMonitor(RunRecorder run, ClusterPlan plan)
     {
         if (code == SimulatedNode.CannotStart && node.Starts == 1 && run.Faults.Count == 0)
             RejectedSettings ??= lastLine;
-        var isExplained = !node.MustStayUp && (code is SimulatedNode.Failed or SimulatedNode.CannotStart ? node.IsDamaged || Follows(FullDisk, node.Name) : MayHaveLeft(node.Name));
-        if (!isExplained)
-            Report("exit", node.Name, $"exited with code {code}{(node.MustStayUp ? " on the side of the majority" : "")}. Its log ends with: {lastLine}");
+        var hasFailed = code is SimulatedNode.Failed or SimulatedNode.CannotStart;
+        if (!(hasFailed ? node.IsDamaged || Follows(FullDisk, node.Name) : Failover.MayStop(node)))
+            Report("exit", node.Name, $"exited with code {code}. Its log ends with: {lastLine}");
     }
 
     public void Logged(string machine, string line)
     {
+        if (line.Contains(Quarantine, StringComparison.Ordinal))
+            Failover.Quarantined(machine, line);
         if (line.Split(' ', 3) is [_, "error" or "fatal", _]
             && !Expected.Any(each => line.Contains(each.Text, StringComparison.Ordinal) && Follows(each.Fault, machine)))
         {
@@ -71,27 +73,11 @@ internal sealed class NodeMonitor(RunRecorder run, ClusterPlan plan)
     private bool Follows(string fault, string node) => Recent().Any(each =>
         each.Kind.Name.StartsWith(fault, StringComparison.Ordinal) && (fault is not FullDisk || each.Nodes.Contains(node, StringComparer.Ordinal)));
 
-    /// <summary>Short faults, wrong clocks and the crash of a minority of other nodes must not get a node downed.</summary>
-    private bool MayHaveLeft(string node)
-    {
-        HashSet<string> stopped = new(StringComparer.Ordinal);
-        foreach (var (kind, nodes, seconds) in Recent())
-        {
-            var silences = kind.IsOfLinks || kind.Name is "pause" or "stutter" or "slow-disk";
-            if (kind.LosesDisk || kind.Name is "reset" or "cancel-change" || (silences && seconds >= ToleratedSilence))
-                return true;
-            if (kind.Name is "restart-alone" || (!silences && !kind.ShiftsClock))
-                stopped.UnionWith(nodes);
-        }
-
-        return stopped.Contains(node) || stopped.Count * 2 >= (plan.GrowsFromOne ? 1 : plan.Replicas);
-    }
-
-    private IEnumerable<(Nemesis Kind, string[] Nodes, double Seconds)> Recent() =>
+    private IEnumerable<(Nemesis Kind, string[] Nodes)> Recent() =>
         from fault in run.Faults
         where fault.To > (run.Now / 1e9) - Aftermath
         let label = fault.What.Split(' ')
-        select (KnownNemeses.Of(label[0]), label[1].Split(','), fault.To - fault.From);
+        select (KnownNemeses.Of(label[0]), label[1].Split(','));
 
-    private void Report(string check, string node, string what) => _violations.Add($"{check}: at {run.Now / 1e9:0.000} s, {node} {what}");
+    public void Report(string check, string node, string what) => _violations.Add($"{check}: at {run.Now / 1e9:0.000} s, {node} {what}");
 }

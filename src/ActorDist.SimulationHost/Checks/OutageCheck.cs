@@ -31,7 +31,6 @@ internal sealed class OutageCheck(ScheduledFault outage, IReadOnlyList<Simulated
         await MachineFaults.SleepAsync(outage.At);
         var conflicts = outage.Nemesis.Name is "cut" && nodes.Except(_majority).First() is { IsSpare: false } cutOff ? new ConflictCheck(_majority[0], cutOff) : null;
         await (conflicts?.PrepareAsync() ?? Task.CompletedTask);
-        _majority.ForEach(node => node.MustStayUp = true);
         await faults.ApplyAsync(outage, async () =>
         {
             var least = MachineFaults.SleepAsync(outage.For);
@@ -41,7 +40,6 @@ internal sealed class OutageCheck(ScheduledFault outage, IReadOnlyList<Simulated
             problem ??= await CheckReportsAsync();
         });
         await faults.HealAsync(CancellationToken.None);
-        _majority.ForEach(node => node.MustStayUp = false);
         return problem ?? await CheckRepairAsync() ?? (conflicts is null ? null : await conflicts.CompareAsync());
     }
 

@@ -23,6 +23,13 @@ public sealed class ClusterPlanTests
         Assert.Contains(mainJob, plan => plan is { Replicas: 5, Profile: "demo", TinyLimit: null, Settings.Count: 1 });
     }
 
+    [Fact]
+    public void A_third_of_the_seeds_silence_a_node_for_longer_than_a_failover_under_scaling_requests() => Assert.InRange(
+        Enumerable.Range(1, 300).Select(ClusterPlan.Of).Count(plan => plan.Workloads.Contains("requests", StringComparer.Ordinal)
+            && plan.Faults.Any(fault => fault.For > (plan.Profile is "demo" ? 20 : 30) && fault.Kind is not "kill")),
+        100,
+        200);
+
     [Theory]
     [InlineData("delay", "n1", "no effect")]
     [InlineData("clock-step", "n1", "no effect")]

@@ -96,6 +96,33 @@ public sealed class SimulatedClusterSpec : SimulationTest
         Assert.Equal(mutant is not null, run["timeline"]!.AsArray().Any(line => $"{line}".Contains("  audit-1/pool-", StringComparison.Ordinal)));
     }
 
+    [Theory]
+    [FullTier]
+    [InlineData("cut-off-is-dead", "cut", "exit: ")]
+    [InlineData("silent-stays-member", "cut", "failover: ")]
+    [InlineData("silent-stays-member", "kill", "shards: ")]
+    public async Task A_failover_that_is_early_or_late_is_violated(string mutant, string fault, string check)
+    {
+        // The slow disk of another node must excuse nothing.
+        ScheduledFault[] faults = [new("slow-disk", At: 0, For: 2.5, ["n2"], Amount: 0.01), new(fault, At: 6, For: 25, ["n3"])];
+        var plan = Blackout with { Faults = faults, Think = 2, RegisterClients = 3, Mutant = mutant };
+
+        var run = await SimulateAsync([], 1, "--plan", await SaveAsync(plan));
+
+        Assert.StartsWith(check, (string?)run["reason"], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [FullTier]
+    public async Task Servers_that_are_never_created_are_a_violation()
+    {
+        var plan = Blackout with { Workloads = ["requests"], Settings = ["actordist.autoscale.cloud.url=\"\""], Faults = [], Think = 1 };
+
+        var run = await SimulateAsync([], 1, "--plan", await SaveAsync(plan));
+
+        Assert.StartsWith("liveness: The cloud created 0", (string?)run["reason"], StringComparison.Ordinal);
+    }
+
     [Fact]
     [FullTier]
     public async Task A_violation_in_a_batch_replays_and_hides_no_later_seed()

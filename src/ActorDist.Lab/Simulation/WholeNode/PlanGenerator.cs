@@ -3,7 +3,10 @@ using ActorDist.Lab.Nemeses;
 
 namespace ActorDist.Lab.Simulation.WholeNode;
 
-/// <summary>Draws the plan of a seed: a few bursts of load, each with many short faults and the start of one or two long ones.</summary>
+/// <summary>
+/// Draws the plan of a seed. A mixed plan has a few bursts of load, each with many short faults and the start of one or two long ones.
+/// A failover plan has few clients, and a fault that outlasts the resolver.
+/// </summary>
 internal sealed class PlanGenerator(int seed)
 {
     /// <summary>A seed runs one workload from each row. A repeated name is more likely.</summary>
@@ -23,6 +26,9 @@ internal sealed class PlanGenerator(int seed)
     private const double BurstSeconds = 1.5;
 
     private static readonly string[] ShortFaults = ["cut", "one-way", "cut-link", "delay", "pause", "slow-disk"];
+    private static readonly string[] Outages =
+        ["cut-link", "cut-link", "bridge", "ring", "cut", "one-way", "pause", "power-loss", "restart-alone"];
+
     private static readonly string[] Crashes = ["kill", "kill", "restart", "power-loss", "blackout"];
 
     /// <summary>Small limits and short intervals, so that eviction, overflow and collection run all the time.</summary>
@@ -51,7 +57,34 @@ internal sealed class PlanGenerator(int seed)
     // System.Random gives correlated numbers for consecutive seeds.
     private readonly Random _random = new(BitConverter.ToInt32(SHA256.HashData(BitConverter.GetBytes(seed))));
 
-    public ClusterPlan Draw()
+    public ClusterPlan Draw() => seed % 5 is 1 or 3 ? DrawFailover() : DrawMixed();
+
+    private ClusterPlan DrawFailover()
+    {
+        var (replicas, spares) = Any((3, 0), (3, 0), (3, 0), (3, 1), (3, 2), (4, 0), (5, 0));
+        var (profile, resolver) = OneIn(4) ? ("demo", 9.0) : ("production", 15.0);
+        string[] settings = [$"actordist.requests.shards={Any(6, 6, 12, 50)}", "actordist.autoscale.convergence.shards=2"];
+        var plan = new ClusterPlan(seed, replicas + spares, GrowsFromOne: false, profile, settings, ["requests", "registers"], [])
+        {
+            Spares = spares,
+            Think = 3,
+            RegisterClients = 3,
+        };
+        var outage = Fault(Outages, LogUniform(1, 8), resolver * LogUniform(2.5, 4));
+        // The second fault ends just before or after a timeout. If it is repeated, a link flaps or a node crashes in a loop.
+        var second = Fault(OneIn(2) ? ["kill", "kill", "restart", "stop"] : Outages, LogUniform(1, outage.For), resolver * LogUniform(0.3, 1.2));
+        var period = second.For + LogUniform(1, 8);
+        var repeats = Enumerable.Range(0, Any(0, 1, 1, 3)).Select(number => second with { At = Math.Round(second.At + (number * period), 3) });
+        return plan with { Faults = [.. repeats.Append(outage).OrderBy(fault => fault.At)], Bursts = [new(outage.At - 0.25, 0.5)] };
+
+        ScheduledFault Fault(string[] kinds, double at, double duration)
+        {
+            var fault = DrawFault(plan, KnownNemeses.Of(Any(kinds)), at, isShort: false) with { For = Math.Round(duration, 3) };
+            return fault.Problem(plan) is null ? fault : Fault(kinds, at, duration);
+        }
+    }
+
+    private ClusterPlan DrawMixed()
     {
         var isDemo = OneIn(16);
         var plan = WithFaults(isDemo ? new(seed, 5, GrowsFromOne: false, "demo", ["actordist.requests.single-record=on"], ["requests", "registers"], []) : DrawCluster());

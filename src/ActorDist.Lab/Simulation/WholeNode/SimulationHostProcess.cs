@@ -21,7 +21,7 @@ internal static class SimulationHostProcess
         Directory.CreateDirectory(folder);
         await File.WriteAllTextAsync(Path.Combine(folder, ClusterOutcome.PlanFile), JsonSerializer.Serialize(plan, ClusterPlan.Json), cancellation);
         return await ErrorOfAsync([folder], cancellation) is { } error
-            ? new ClusterOutcome(plan.Seed, Verdict.Unknown, $"simulator: {error}")
+            ? new ClusterOutcome(plan.Seed, Verdict.Violated, $"simulator: {error}")
             : JsonSerializer.Deserialize<ClusterOutcome>(
                 await File.ReadAllTextAsync(Path.Combine(folder, ClusterOutcome.OutcomeFile), cancellation), ClusterPlan.Json)!;
     }

@@ -1,0 +1,140 @@
+using ActorDist.Core.Consensus;
+using ActorDist.Lab.Runs;
+using ActorDist.Lab.Simulation.WholeNode;
+using ActorDist.SimulationHost.Faults;
+using ActorDist.Testbed.Processes;
+
+namespace ActorDist.SimulationHost.Checks.Failover;
+
+/// <summary>Computes from the links, the processes and the replica set which nodes must keep running, which must stop, and by when.</summary>
+internal sealed class FailoverMonitor
+{
+    private const double Interval = 0.1;
+
+    private readonly Dictionary<SimulatedNode, Incarnation> _latest = [];
+    private readonly IReadOnlyList<SimulatedNode> _nodes;
+    private readonly RunRecorder _run;
+    private readonly NodeMonitor _monitor;
+    private readonly FailoverTimes _times;
+    private readonly LinkWatch _links;
+    private readonly ShardMonitor _shards;
+    private List<Incarnation> _survivors = [];
+
+    public FailoverMonitor(ClusterPlan plan, IReadOnlyList<SimulatedNode> nodes, RunRecorder run, NodeMonitor monitor)
+    {
+        (_nodes, _run, _monitor, _times) = (nodes, run, monitor, FailoverTimes.Of(plan.Profile));
+        (_links, _shards) = (new LinkWatch(nodes, _times), new ShardMonitor(run, monitor, _times));
+        HasDeadlines = plan.Profile is not "stage" && !plan.Settings.Any(setting =>
+            setting.StartsWith("akka.cluster.", StringComparison.Ordinal) || setting.StartsWith("actordist.takeover.", StringComparison.Ordinal));
+    }
+
+    /// <summary>False if the plan changes the timeouts, and once the cluster is being replaced.</summary>
+    public bool HasDeadlines { get; set; }
+
+    private double Now => _run.Now / 1e9;
+
+    /// <summary>Runs until the simulation ends.</summary>
+    public async Task RunAsync()
+    {
+        await await Task.WhenAny([SampleAsync(), .. _nodes.Select(_shards.ProbeAsync)]);
+
+        async Task SampleAsync()
+        {
+            for (var last = Now; ; last = Now)
+            {
+                await MachineFaults.SleepAsync(Interval);
+                Sample(Now - last);
+            }
+        }
+    }
+
+    /// <summary>Whether the rule stops the node's current process.</summary>
+    public bool MayStop(SimulatedNode node) =>
+        node.IsTerminating || (_latest.GetValueOrDefault(node) is { } last && last.Start == node.Starts && last.Excluded >= _times.Tolerance);
+
+    /// <summary>A quarantine breaks a link until one of its ends restarts. <paramref name="line"/> has the other end's address.</summary>
+    public void Quarantined(string node, string line)
+    {
+        _latest.Values.FirstOrDefault(each => string.Equals(each.Name, node, StringComparison.Ordinal))?.Quarantined
+            .UnionWith(_latest.Values.Where(other => line.Contains($"@{other.Node.Spec.Address}]", StringComparison.Ordinal)));
+        _shards.Allow(_times.Recovery);
+    }
+
+    private void Sample(double elapsed)
+    {
+        foreach (var node in _nodes.Where(node => node.Services is not null))
+        {
+            if (_latest.GetValueOrDefault(node) is not { IsAlive: true })
+                _latest[node] = new Incarnation(node, node.Services!);
+            _latest[node].NoteMembers();
+        }
+
+        if (_links.Sample(elapsed))
+            _shards.Allow(_times.Recovery - _times.Silence);
+        var running = _latest.Values.Where(each => each is { IsAlive: true, HasJoined: true }).ToList();
+        var members = running.FindAll(each => !each.IsDowned);
+        var groups = ExpectedSurvivors.Groups(members, _links.AreConnected);
+        var fastGroups = ExpectedSurvivors.Groups(members, (a, b) => _links.AreConnected(a, b) && !_links.IsSlow(a, b));
+        var replicas = members.Select(each => each.Replicas).MaxBy(each => each.Epoch) ?? Configuration.None;
+        var survivors = ExpectedSurvivors.Of(groups, replicas);
+        var fastSurvivors = ExpectedSurvivors.Of(fastGroups, replicas);
+        foreach (var each in running)
+        {
+            // A node that is cut off during a replica change decides by the replica set that it knows.
+            var known = each.Replicas.Epoch == replicas.Epoch ? survivors : ExpectedSurvivors.Of(groups, each.Replicas);
+            bool[] survives = [survivors.Contains(each), fastSurvivors.Contains(each), known.Contains(each)];
+            CheckStays(each, survives.Contains(false), survivors, elapsed);
+
+            // If its membership has no replica majority, half of the members may continue.
+            var knowsMajority = ExpectedSurvivors.Of([survivors.FindAll(each.HasMet)], each.Replicas).Count > 0;
+            var connected = groups.Where(group => group.Contains(each)).Select(group => group.Count).Append(1).Max();
+            CheckStops(each, survives.Contains(true) || (!knowsMajority && 2 * connected >= each.MemberCount), elapsed);
+        }
+
+        // The bootstrap is no failover, and must not extend the deadline of the first fault.
+        if (_run.Faults.Count == 0 && HasDeadlines)
+            _shards.Allow(survivors.Count < _nodes.Count ? FailoverTimes.ShardMove : 0);
+        else if (!HasDeadlines || NeedsTimeouts(members, survivors))
+            _shards.Allow(_times.Recovery);
+        if (!survivors.SequenceEqual(_survivors))
+            Console.WriteLine($"must keep running: {(survivors.Count == 0 ? "no node" : Names.Of(survivors.Select(each => each.Name)))}");
+        _shards.Sample(running, _survivors = survivors, replicas);
+    }
+
+    private void CheckStays(Incarnation member, bool isExcluded, List<Incarnation> survivors, double elapsed)
+    {
+        if (isExcluded)
+            (member.Excluded, member.LastExcluded) = (member.Excluded + elapsed, Now);
+        else if (Now - member.LastExcluded > _times.Stop)
+            member.Excluded = 0;
+        if (member.IsDowned || survivors.Where(each => each.Excluded < _times.Tolerance).Prepend(member).All(each => !each.HasDowned(member)))
+            return;
+        member.IsDowned = true;
+        if (!MayStop(member.Node))
+        {
+            _monitor.Report("exit", member.Name, "was downed, but it was outside the fully connected replica majority for only "
+                + $"{member.Excluded:0.0} s. It must tolerate {_times.Tolerance} s");
+        }
+    }
+
+    private void CheckStops(Incarnation member, bool mayRun, double elapsed)
+    {
+        member.Overdue = mayRun || !HasDeadlines || member.Node.Machine.IsPaused ? 0 : member.Overdue + elapsed;
+        var limit = _times.Stop + (member.IsUp ? 0 : FailoverTimes.JoiningGrace);
+        if (member.Overdue > limit - _times.Silence)
+            _monitor.Report("failover", member.Name, $"still runs {limit} s after it lost its place in a fully connected majority");
+    }
+
+    /// <summary>Whether shards may now wait for a timeout. A crash in an otherwise healthy cluster is no reason, nor is a loser's restart.</summary>
+    private bool NeedsTimeouts(List<Incarnation> members, List<Incarnation> survivors)
+    {
+        var pairs = members.SelectMany(a => members.Where(b => a != b), (a, b) => (a, b)).ToList();
+        var isPerfect = pairs.TrueForAll(pair => _links.IsPerfect(pair.a, pair.b));
+        var lost = _survivors.Except(survivors).ToList();
+        return survivors.Count == 0
+            || pairs.Exists(pair => LinkWatch.IsLagging(pair.a, pair.b))
+            || members.Exists(each => each.Replicas.Epoch == 0)
+            || lost.Exists(each => each.Node.Machine.IsRunning && each.Start == each.Node.Starts)
+            || ((!isPerfect || lost.Exists(each => !each.Node.Machine.HasPower)) && !survivors.SequenceEqual(_survivors));
+    }
+}

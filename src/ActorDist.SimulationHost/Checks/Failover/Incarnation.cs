@@ -1,0 +1,68 @@
+using ActorDist.Cluster.Registers.Replication;
+using ActorDist.Cluster.Sharding;
+using ActorDist.Core.Consensus;
+using Akka.Actor;
+using Akka.Cluster;
+using Microsoft.Extensions.DependencyInjection;
+using Member = Akka.Cluster.Member;
+
+namespace ActorDist.SimulationHost.Checks.Failover;
+
+/// <summary>One start of a node. It is read directly, so the checks send no messages and see both sides of a partition.</summary>
+internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
+{
+    private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(services.GetRequiredService<ActorSystem>());
+    private readonly ReplicaEngine _engine = services.GetRequiredService<ReplicaEngine>();
+    private readonly HashSet<UniqueAddress> _met = [];
+
+    public SimulatedNode Node => node;
+
+    public string Name => node.Name;
+
+    public int Start { get; } = node.Starts;
+
+    public ReplicaId Disk { get; } = services.GetRequiredService<EngineOptions>().Self;
+
+    public Configuration Replicas => _engine.Replica?.Configuration ?? Configuration.None;
+
+    public bool IsAlive => node.Services == services;
+
+    public bool HasJoined => _met.Count > 0;
+
+    public Member Member => _cluster.SelfMember;
+
+    public bool IsUp => Member.Status is MemberStatus.Up or MemberStatus.Leaving;
+
+    public int MemberCount => _cluster.State.Members.Count(member => member.Status is MemberStatus.Up);
+
+    /// <summary>The cluster has downed it, although it may not know that yet.</summary>
+    public bool IsDowned { get; set; }
+
+    /// <summary>The seconds for which recent faults have kept it out of the survivors.</summary>
+    public double Excluded { get; set; }
+
+    public double LastExcluded { get; set; }
+
+    /// <summary>The seconds for which it has run without a right to.</summary>
+    public double Overdue { get; set; }
+
+    public HashSet<Incarnation> Quarantined { get; } = [];
+
+    public IEnumerable<string> ExpectedShards => Regions.ShardIds.SelectMany(type => type.Value, (type, shard) => $"{type.Key}/{shard}");
+
+    /// <summary>The shard actors that exist, whatever the coordinator believes.</summary>
+    public IEnumerable<string> RunningShards =>
+        from region in Regions.Actors.OfType<ActorRefWithCell>()
+        where Regions.ShardIds.ContainsKey(region.Path.Name)
+        from shard in region.Children
+        select $"{region.Path.Name}/{shard.Path.Name}";
+
+    private LocalRegions Regions => LocalRegions.Of(_cluster.System);
+
+    public void NoteMembers() => _met.UnionWith(_cluster.State.Members.Select(member => member.UniqueAddress));
+
+    public bool HasMet(Incarnation other) => _met.Contains(other._cluster.SelfUniqueAddress);
+
+    public bool HasDowned(Incarnation other) => HasMet(other) && !_cluster.State.Members.Any(member =>
+        member.UniqueAddress.Equals(other._cluster.SelfUniqueAddress) && member.Status is not MemberStatus.Down);
+}

@@ -1,0 +1,45 @@
+using ActorDist.Simulation.Networking;
+
+namespace ActorDist.SimulationHost.Checks.Failover;
+
+/// <summary>Measures how long each pair of machines has been unable to exchange messages.</summary>
+internal sealed class LinkWatch(IReadOnlyList<SimulatedNode> nodes, FailoverTimes times)
+{
+    private readonly Dictionary<(SimulatedNode, SimulatedNode), double> _silences = [];
+
+    /// <summary>Returns whether a link has just broken or healed.</summary>
+    public bool Sample(double elapsed)
+    {
+        var hasChanged = false;
+        foreach (var (a, b) in nodes.SelectMany(a => nodes.Where(b => a != b), (a, b) => (a, b)))
+        {
+            var wasBroken = IsBroken(a, b);
+            var isSilent = a.Machine.IsPaused || b.Machine.IsPaused || !Between(a, b).IsUp || !Between(b, a).IsUp;
+            _silences[(a, b)] = isSilent ? _silences.GetValueOrDefault((a, b)) + elapsed : 0;
+            hasChanged |= wasBroken != IsBroken(a, b);
+        }
+
+        return hasChanged;
+    }
+
+    public bool AreConnected(Incarnation a, Incarnation b) =>
+        (a.HasMet(b) || b.HasMet(a)) && !IsBroken(a.Node, b.Node) && !a.Quarantined.Contains(b) && !b.Quarantined.Contains(a);
+
+    /// <summary>A failure detector may or may not take such a link for broken.</summary>
+    public bool IsSlow(Incarnation a, Incarnation b)
+    {
+        var (there, back) = (Between(a.Node, b.Node), Between(b.Node, a.Node));
+        return (there.Shaper ?? back.Shaper) is not null || (there.Delay + back.Delay).TotalSeconds >= times.Silence;
+    }
+
+    public bool IsPerfect(Incarnation a, Incarnation b) =>
+        _silences.GetValueOrDefault((a.Node, b.Node)) == 0 && Between(a.Node, b.Node) is { Delay.Ticks: 0, Shaper: null };
+
+    /// <summary>Moving a shard takes about ten round trips, so no deadline applies over a link with this much latency.</summary>
+    public static bool IsLagging(Incarnation a, Incarnation b) =>
+        Between(a.Node, b.Node) is { Delay.TotalSeconds: > 0.2 } or { Shaper: not null };
+
+    private static Link Between(SimulatedNode from, SimulatedNode to) => Network.Between(from.Machine, to.Machine);
+
+    private bool IsBroken(SimulatedNode a, SimulatedNode b) => _silences.GetValueOrDefault((a, b)) >= times.Silence;
+}

@@ -1,0 +1,64 @@
+using ActorDist.Core.Consensus;
+using ActorDist.Lab.Runs;
+using ActorDist.SimulationHost.Faults;
+
+namespace ActorDist.SimulationHost.Checks.Failover;
+
+/// <summary>Checks that each shard has one owner, and that the survivors run all shards and answer for them once a failover is due.</summary>
+internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, FailoverTimes times)
+{
+    private const double ProbeInterval = 1, AnswerSeconds = 10;
+
+    private readonly Dictionary<string, double> _lastSeen = new(StringComparer.Ordinal);
+    private readonly Dictionary<Incarnation, double> _lastPaused = [];
+    private List<Incarnation> _survivors = [];
+    private double _due;
+
+    private double Now => run.Now / 1e9;
+
+    /// <summary>Suspends the deadlines for a failover that begins now.</summary>
+    public void Allow(double seconds) => _due = Math.Max(_due, Now + seconds);
+
+    public void Sample(List<Incarnation> running, List<Incarnation> survivors, Configuration replicas)
+    {
+        _survivors = survivors;
+        foreach (var paused in running.Where(each => each.Node.Machine.IsPaused && !survivors.Contains(each)))
+            _lastPaused[paused] = Now;
+        var owners = running.SelectMany(each => each.RunningShards, (owner, shard) => (owner, shard))
+            .ToLookup(each => each.shard, each => each.owner, StringComparer.Ordinal);
+        foreach (var shard in survivors.Take(1).SelectMany(each => each.ExpectedShards).Order(StringComparer.Ordinal))
+        {
+            _lastSeen.TryAdd(shard, Now);
+            if (owners[shard].FirstOrDefault(survivors.Contains) is { } owner)
+            {
+                _lastSeen[shard] = Now;
+                if (owners[shard].FirstOrDefault(other => other != owner && MustHaveYielded(other)) is { } second)
+                    monitor.Report("shards", second.Name, $"and {owner.Name} both run the shard {shard}");
+            }
+            else if (Now > _due && Now - _lastSeen[shard] > FailoverTimes.ShardMove)
+            {
+                monitor.Report("shards", $"the shard {shard}", $"has not run in the connected majority for {Now - _lastSeen[shard]:0.0} s");
+            }
+        }
+
+        // A paused node cannot stop its shards in time, and neither can one that does not know of the majority. Fencing covers both.
+        bool MustHaveYielded(Incarnation other) => Now - _lastPaused.GetValueOrDefault(other, double.MinValue) > times.Stop
+            && other.Replicas.Epoch == replicas.Epoch && ExpectedSurvivors.Of([survivors.FindAll(other.HasMet)], replicas).Count > 0;
+    }
+
+    /// <summary>Reads request IDs through a node, which takes the shard's owner and a majority of the replicas. Never returns.</summary>
+    public async Task ProbeAsync(SimulatedNode node)
+    {
+        for (var (number, since) = (0, Now); ; await MachineFaults.SleepAsync(ProbeInterval))
+        {
+            var id = $"probe-{node.Name}-{number}";
+            if (!MustServe() || await node.Client.OwnerAnswersAsync(id, TimeSpan.FromSeconds(ProbeInterval * 2), CancellationToken.None))
+                (number, since) = (number + 1, Now);
+            else if (MustServe() && Now - since > AnswerSeconds)
+                monitor.Report("failover", node.Name, $"is in the connected majority, but could not read the request {id} for {AnswerSeconds} s");
+        }
+
+        bool MustServe() => Now > _due && _survivors.Exists(each => each.Node == node && each.IsUp)
+            && _survivors.TrueForAll(each => each.Node.Machine.Disk is { Fillers: 0, SyncDelay.Ticks: 0 });
+    }
+}
