@@ -125,6 +125,7 @@ internal sealed record Assessment(
     /// <summary>Findings that the replica count does not show. Repair and streams are left out: they follow from any restart, and pass.</summary>
     private IEnumerable<HealthFinding> OtherProblems() => Probe is null ? [] : Findings.Where(finding => finding.Status != HealthStatus.Ok
         && (finding.Check is NodeChecks.Disk or "certificates" or "budgets" or "restore" or "access" or NodeChecks.ReplicaChange
+                or PartitionHealth.Name
             || (finding.Check is "clocks" && Nodes.Any(node => node.Report is not null))));
 
     private IEnumerable<string> Commands(SeenNode[] seen)

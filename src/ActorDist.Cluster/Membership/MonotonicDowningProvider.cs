@@ -14,21 +14,21 @@ namespace ActorDist.Cluster.Membership;
 /// removes a minority that is still running, and a step back postpones downing by the size of the step.
 /// </summary>
 /// <remarks>
-/// The resolver is internal to Akka and cannot be subclassed, so its deadline is bound by name. <see cref="ResolverVoters"/> makes it
-/// keep the side with the majority of the replicas.
+/// The resolver is internal to Akka and cannot be subclassed, so its deadline is bound by name. With the default strategy, that
+/// deadline never passes, and <see cref="PartitionResolver"/> decides instead.
 /// </remarks>
 internal class MonotonicDowningProvider(ActorSystem system, Akka.Cluster.Cluster cluster) : IDowningProvider
 {
     private static readonly Deadline Passed = new(DateTime.MinValue);
     private static readonly Deadline NotPassed = new(DateTime.MaxValue);
     private readonly SplitBrainResolverProvider _akka = new(system, cluster);
-    private readonly ReplicaMembership _replicas = ReplicaMembership.Get(system);
+    private readonly Akka.Cluster.Cluster _cluster = cluster;
 
     /// <inheritdoc />
     public TimeSpan DownRemovalMargin => _akka.DownRemovalMargin;
 
     /// <inheritdoc />
-    public Props DowningActorProps => Props.CreateBy(new Producer(_akka.DowningActorProps, Time, _replicas));
+    public Props DowningActorProps => Props.CreateBy(new Producer(_akka.DowningActorProps, Time, _cluster));
 
     /// <summary>The source of monotonic timestamps.</summary>
     protected virtual TimeProvider Time => TimeProvider.System;
@@ -37,16 +37,16 @@ internal class MonotonicDowningProvider(ActorSystem system, Akka.Cluster.Cluster
     public static void CheckAkka() => AkkaInternals.Require(nameof(MonotonicDowningProvider), static () =>
     {
         RuntimeHelpers.RunClassConstructor(typeof(Producer).TypeHandle);
-        RuntimeHelpers.RunClassConstructor(typeof(ResolverVoters).TypeHandle);
+        RuntimeHelpers.RunClassConstructor(typeof(GossipReachability).TypeHandle);
     });
 
-    private sealed class Producer(Props props, TimeProvider time, ReplicaMembership replicas) : IIndirectActorProducer
+    private sealed class Producer(Props props, TimeProvider time, Akka.Cluster.Cluster cluster) : IIndirectActorProducer
     {
         private static readonly Type Resolver = Type.GetType("Akka.Cluster.SBR.SplitBrainResolverBase, Akka.Cluster", throwOnError: true)!;
         private static readonly FieldInfo StableDeadline = AkkaInternals.Member<FieldInfo>(Resolver, "_stableDeadline");
         private static readonly MethodInfo OnReceive = AkkaInternals.Member<MethodInfo>(Resolver, "Receive");
         private static readonly PropertyInfo StableAfter = AkkaInternals.Member<PropertyInfo>(Resolver, "StableAfter");
-        private static readonly PropertyInfo Strategy = AkkaInternals.Member<PropertyInfo>(Resolver, "Strategy");
+        private static readonly Type Tick = Resolver.Assembly.GetType($"{Resolver.FullName}+Tick", throwOnError: true)!;
 
         public Type ActorType => props.Type;
 
@@ -56,11 +56,14 @@ internal class MonotonicDowningProvider(ActorSystem system, Akka.Cluster.Cluster
             var receive = OnReceive.CreateDelegate<Receive>(resolver);
             var stableAfter = (TimeSpan)StableAfter.GetValue(resolver)!;
             var stableSince = time.GetTimestamp();
+            var own = ReplicaMembership.HasDefaultStrategy(cluster.System) ? new PartitionResolver(cluster, stableAfter, time) : null;
             InternalCurrentActorCellKeeper.Current!.Become(new Receive(message =>
             {
-                var deadline = time.GetElapsedTime(stableSince) >= stableAfter ? Passed : NotPassed;
+                if (message.GetType() == Tick)
+                    own?.Tick();
+                var deadline = own is null && time.GetElapsedTime(stableSince) >= stableAfter ? Passed : NotPassed;
                 StableDeadline.SetValue(resolver, deadline);
-                var isHandled = ResolverVoters.Receive(Strategy.GetValue(resolver)!, replicas, receive, message);
+                var isHandled = receive(message);
 
                 // The resolver replaces its deadline when membership or reachability changes.
                 if (!ReferenceEquals(StableDeadline.GetValue(resolver), deadline))

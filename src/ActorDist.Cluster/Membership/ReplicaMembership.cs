@@ -10,6 +10,7 @@ internal sealed class ReplicaMembership(ActorSystem system) : IExtension
     /// <summary>From this <see cref="NodeDescription.NewestWire"/> on, a node counts replicas in its downing decisions.</summary>
     private const int WireOfReplicaDowning = NodeDescription.WireOfGroupNames;
 
+    private readonly bool _hasDefaultStrategy = HasDefaultStrategy(system);
     private volatile Source? _source;
     private volatile Snapshot? _last;
 
@@ -38,25 +39,25 @@ internal sealed class ReplicaMembership(ActorSystem system) : IExtension
         }
     }
 
-    /// <summary>A resolver that counts members would stop one side while early minority stops the other.</summary>
-    private bool ResolverAgrees => Akka.Cluster.Cluster.Get(system).DowningProvider switch
-    {
-        NoDowning => true,
-        MonotonicDowningProvider => system.Settings.Config.GetString("akka.cluster.split-brain-resolver.active-strategy") is "keep-majority"
-            && string.IsNullOrEmpty(system.Settings.Config.GetString("akka.cluster.split-brain-resolver.keep-majority.role")),
-        _ => false,
-    };
+    /// <summary>Whether <see cref="PartitionResolver"/> decides. It does not if downing is off, or with another provider or strategy.</summary>
+    public bool ResolvesPartitions => _hasDefaultStrategy && Akka.Cluster.Cluster.Get(system).DowningProvider is MonotonicDowningProvider;
+
+    /// <summary>Null if an older member or another resolver counts members. With two rules, both sides could continue or stop.</summary>
+    public ReplicaQuorum? ForDowning => _source?.Directory.AllSpeak(WireOfReplicaDowning) == true
+        && (ResolvesPartitions || Akka.Cluster.Cluster.Get(system).DowningProvider is NoDowning) ? Current : null;
+
+    public static bool HasDefaultStrategy(ActorSystem system) =>
+        system.Settings.Config.GetString("akka.cluster.split-brain-resolver.active-strategy") is "keep-majority"
+        && string.IsNullOrEmpty(system.Settings.Config.GetString("akka.cluster.split-brain-resolver.keep-majority.role"));
 
     public static ReplicaMembership Get(ActorSystem system) => system.WithExtension<ReplicaMembership, Provider>();
 
     /// <summary>Called when the registers start.</summary>
     public void Follow(Source source) => _source = source;
 
-    /// <summary>
-    /// See <see cref="ReplicaQuorum.Voters"/>. All members vote until all are upgraded: with two rules, both sides could continue or stop.
-    /// </summary>
+    /// <inheritdoc cref="ReplicaQuorum.Voters"/>
     public IReadOnlyList<UniqueAddress> Voters(IReadOnlyList<UniqueAddress> members, Func<UniqueAddress, bool> isOnThisSide) =>
-        _source?.Directory.AllSpeak(WireOfReplicaDowning) == true && ResolverAgrees ? Current!.Voters(members, isOnThisSide) : members;
+        ForDowning?.Voters(members, isOnThisSide) ?? members;
 
     internal sealed record Source(
         Func<Configuration> Replicas,

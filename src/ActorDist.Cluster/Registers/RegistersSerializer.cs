@@ -37,9 +37,13 @@ public sealed class RegistersSerializer : ProtobufSerializer
                 HasMajority = m.Whereabouts.HasMajority,
                 Follows = m.Whereabouts.Follows is { } leader ? ReplicaWire.Encode(leader) : null,
                 WantsAnswer = m.WantsAnswer,
+                MustReach = { m.MustReach.Select(member => member.ToString()) },
             },
             m => new RejoiningProtocol.Here(
-                new Whereabouts(Decode(m.Standing), m.IsMember, m.HasMajority, m.Follows is { } leader ? ReplicaWire.Decode(leader) : null), m.WantsAnswer));
+                new Whereabouts(Decode(m.Standing), m.IsMember, m.HasMajority, m.Follows is { } leader ? ReplicaWire.Decode(leader) : null), m.WantsAnswer)
+            {
+                MustReach = m.MustReach.Select(Address.Parse).ToArray(),
+            });
         Bind("ra", Schema.AskReport.Parser, ReplicaProtocol.AskReport.Instance);
         Bind("rr", Schema.Report.Parser, Encode, Decode);
         Bind(

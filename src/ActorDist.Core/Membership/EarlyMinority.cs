@@ -37,26 +37,27 @@ public sealed class EarlyMinority(TimeSpan after, TimeSpan longestGap)
     /// <summary>Looks; true where this member must end now.</summary>
     /// <param name="members">The members that count towards a majority, in the order of their addresses, each with whether it is heard; this one is.</param>
     /// <param name="now">The time on a clock that does not go backwards.</param>
-    public bool Look(IReadOnlyList<Hearing> members, TimeSpan now) => HasLasted(members, now, after);
+    public bool Look(IReadOnlyList<Hearing> members, TimeSpan now) => HasLasted(IsMinority(members), isJoining: false, now);
 
     /// <summary>
     /// The same for a node that is none of the members yet. Akka's resolver does nothing there, so it would stay for ever in a membership that has removed it,
     /// and nodes that come back would try to join that one.
     /// </summary>
-    public bool LookWhileJoining(IReadOnlyList<Hearing> members, TimeSpan now) => HasLasted(members, now, after + JoiningGrace);
+    public bool LookWhileJoining(IReadOnlyList<Hearing> members, TimeSpan now) => HasLasted(IsMinority(members), isJoining: true, now);
 
-    private bool HasLasted(IReadOnlyList<Hearing> members, TimeSpan now, TimeSpan wait)
+    /// <summary>The timer alone, for a caller that decides by a <see cref="PartitionView"/>.</summary>
+    internal bool HasLasted(bool isLosing, bool isJoining, TimeSpan now)
     {
         var isGap = now - _lastLook > longestGap;
         _lastLook = now;
-        if (isGap || !IsMinority(members))
+        if (isGap || !isLosing)
         {
             _since = null;
             return false;
         }
 
         _since ??= now;
-        return now - _since >= wait;
+        return now - _since >= (isJoining ? after + JoiningGrace : after);
     }
 
     private static bool IsMinority(IReadOnlyList<Hearing> members)

@@ -25,6 +25,7 @@ public sealed class AkkaInternalsSpec
 
     [Theory]
     [InlineData("_stableDeadline")]
+    [InlineData("ReadView")]
     [InlineData("GetShardHome")]
     [InlineData("get_DataEnvelope")]
     [InlineData("DeletedData")]

@@ -22,11 +22,14 @@ public sealed class MonotonicDowningSpec : IAsyncDisposable
     public async ValueTask DisposeAsync() => await Task.WhenAll(_systems.Select(system => system.Terminate()));
 
     [Theory]
-    [InlineData(1)] // The wall clock passes the deadline first, as after a step forward.
-    [InlineData(3_600_000)] // The wall clock never reaches it, as after a step back.
-    public async Task An_unreachable_member_is_downed_when_stable_after_has_passed_on_the_monotonic_clock(int stableAfterMs)
+    [InlineData(1, "keep-majority")] // The wall clock passes the deadline first, as after a step forward.
+    [InlineData(3_600_000, "keep-majority")] // The wall clock never reaches it, as after a step back.
+    [InlineData(1, "keep-oldest")]
+    [InlineData(3_600_000, "keep-oldest")]
+    public async Task An_unreachable_member_is_downed_when_stable_after_has_passed_on_the_monotonic_clock(int stableAfterMs, string strategy)
     {
-        var nodes = new[] { Start(stableAfterMs), Start(stableAfterMs) }.OrderBy(node => node.SelfAddress, Member.AddressOrdering).ToArray();
+        var nodes = new[] { Start(stableAfterMs, strategy), Start(stableAfterMs, strategy) }
+            .OrderBy(node => node.SelfAddress, Member.AddressOrdering).ToArray();
         var (leader, lost) = (nodes[0], nodes[1]);
         foreach (var node in nodes)
             await node.JoinAsync(leader.SelfAddress, Cancel).WaitAsync(Eventually.Patience, Cancel);
@@ -61,7 +64,7 @@ public sealed class MonotonicDowningSpec : IAsyncDisposable
         return state.Members.Count(member => member.Status == MemberStatus.Up) == 1;
     }
 
-    private AkkaCluster Start(int stableAfterMs)
+    private AkkaCluster Start(int stableAfterMs, string strategy)
     {
         _systems.Add(ActorSystem.Create("downing", ConfigurationFactory.ParseString(
             $$"""
@@ -75,6 +78,7 @@ public sealed class MonotonicDowningSpec : IAsyncDisposable
               periodic-tasks-initial-delay = 100ms
               failure-detector.acceptable-heartbeat-pause = 1h
               downing-provider-class = "{{typeof(ManualProvider).AssemblyQualifiedName}}"
+              split-brain-resolver.active-strategy = {{strategy}}
               split-brain-resolver { stable-after = {{stableAfterMs}}ms, down-all-when-unstable = off }
             }
             """)));

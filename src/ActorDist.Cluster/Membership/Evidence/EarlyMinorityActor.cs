@@ -7,8 +7,8 @@ using Akka.Event;
 namespace ActorDist.Cluster.Membership.Evidence;
 
 /// <summary>
-/// Looks at an interval whether this node hears no more than a minority, and then ends it. On a tick, because the cluster's state lags
-/// the event that announces it.
+/// Stops this node if it is on the losing side of a partition, before the resolver moves its shards. It polls, because the cluster's
+/// state lags the event that announces it.
 /// </summary>
 internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
 {
@@ -55,26 +55,35 @@ internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
             return;
         }
 
-        Akka.Cluster.Member[] members =
-        [
-            .. _cluster.State.Members.Where(Counts).OrderBy(member => member.Address, Akka.Cluster.Member.AddressOrdering),
-        ];
-        var isMember = members.Any(IsSelf);
-        if (!isMember && _cluster.SelfMember.Status is not (MemberStatus.Joining or MemberStatus.WeaklyUp))
+        var status = _cluster.SelfMember.Status;
+        var (isJoining, now) = (status is MemberStatus.Joining or MemberStatus.WeaklyUp, Stopwatch.GetElapsedTime(_startedAt));
+        if (!isJoining && status is not (MemberStatus.Up or MemberStatus.Leaving))
             return;
+        var reason = ReplicaMembership.Get(Context.System).ResolvesPartitions ? CheckLinks(isJoining, now) : CountHeard(isJoining, now);
+        if (reason is null)
+            return;
+        _isEnding = true;
+        _log.Warning("{Reason} Shutting down before the majority takes over", reason);
+        _cluster.Down(_cluster.SelfAddress);
+    }
+
+    private string? CheckLinks(bool isJoining, TimeSpan now)
+    {
+        var partition = SeenPartition.Of(_cluster);
+        return _rule.HasLasted(partition is { ExcludesSelf: true }, isJoining, now) ? partition!.Describe() : null;
+    }
+
+    /// <summary>Another resolver could pick other survivors of a partial partition, so only a clear minority stops early.</summary>
+    private string? CountHeard(bool isJoining, TimeSpan now)
+    {
+        var members = _cluster.State.Members.Where(Counts).OrderBy(member => member.Address, Akka.Cluster.Member.AddressOrdering).ToList();
         var heard = members.Where(IsHeard).Select(member => member.UniqueAddress).ToHashSet();
         var voters = ReplicaMembership.Get(Context.System).Voters([.. members.Select(member => member.UniqueAddress)], heard.Contains);
         Hearing[] hearings = [.. voters.Select(voter => new Hearing(EvidenceActor.KeyOf(voter), heard.Contains(voter)))];
-        var now = Stopwatch.GetElapsedTime(_startedAt);
-        if (!(isMember ? _rule.Look(hearings, now) : _rule.LookWhileJoining(hearings, now)))
-            return;
-        _isEnding = true;
-        _log.Warning(
-            "This node reaches only a minority ({Heard} of {Members} {Voters}). Shutting down before the majority takes over",
-            hearings.Count(hearing => hearing.IsHeard),
-            hearings.Length,
-            voters.Count < members.Length ? "replicas" : "members");
-        _cluster.Down(_cluster.SelfAddress);
+        var counted = voters.Count < members.Count ? "replicas" : "members";
+        return (isJoining ? _rule.LookWhileJoining(hearings, now) : _rule.Look(hearings, now))
+            ? $"This node reaches only a minority ({voters.Count(heard.Contains)} of {voters.Count} {counted})."
+            : null;
     }
 
     private bool Counts(Akka.Cluster.Member member) =>

@@ -35,6 +35,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     private readonly HashSet<ReplicaId> _withMajority = [];
     private readonly Core.Consensus.Rejoining _rejoining = new();
     private readonly Parts _parts;
+    private readonly JoinGate _gate;
     private readonly long _began = Environment.TickCount64;
     private HashSet<Address> _missing = [];
     private TimeSpan _pause = ShortestPause;
@@ -47,8 +48,9 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     public RejoiningActor(Parts parts)
     {
         _parts = parts;
+        _gate = new JoinGate(_cluster, parts.Directory);
         Receive<Here>(Hear);
-        Receive<ActorIdentity>(identity => identity.Subject?.Tell(new Here(Look(Together()).Says, WantsAnswer: true)));
+        Receive<ActorIdentity>(identity => identity.Subject?.Tell(_gate.WithMembers(new Here(Look(Together()).Says, WantsAnswer: true))));
         Receive<ClusterEvent.IClusterDomainEvent>(_ => Note([], static _ => true));
         Receive<Tick>(_ => Ask());
     }
@@ -126,7 +128,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         var mayBeSecond = step.Says.Standing.Configuration is { Epoch: 1 } initial && initial.Members.Length < _parts.Seeds.Count;
         var missing = Known(isSettled && !mayBeSecond).Where(peer => !members.Contains(peer)).ToHashSet();
         var isKnown = missing.SetEquals(_missing);
-        var here = new Here(step.Says, WantsAnswer: true);
+        var here = _gate.WithMembers(new Here(step.Says, WantsAnswer: true));
         // One that has just left may be ending. A connection that it takes and never answers would keep this node from its next start for 15 s.
         foreach (var peer in missing.Where(peer => !isSettled || _missing.Contains(peer)))
         {
@@ -149,12 +151,14 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
 
     /// <summary>Where others may be; one that has its place asks only for replicas.</summary>
     private IEnumerable<Address> Known(bool isSettled) =>
-        _parts.Book.Of(_cluster.SelfAddress).Union(isSettled ? [] : _parts.Seeds.Concat(_board.Seeds)).Where(peer => !peer.Equals(_cluster.SelfAddress));
+        _parts.Book.Of(_cluster.SelfAddress).Union(isSettled ? [] : _parts.Seeds.Concat(_board.Seeds).Concat(_gate.Peers))
+            .Where(peer => !peer.Equals(_cluster.SelfAddress));
 
     private void Hear(Here here)
     {
         var (other, now) = (here.Whereabouts, Environment.TickCount64);
         _heard[other.Standing.Self.Id] = Sender.Path.Address;
+        _gate.Hear(Sender.Path.Address, here, now);
         _ = other.HasMajority ? _withMajority.Add(other.Standing.Self.Id) : _withMajority.Remove(other.Standing.Self.Id);
         if (_parts.Seeds.Concat(_board.Seeds).Contains(Sender.Path.Address))
             _rejoining.AddSeed(other.Standing.Self.Id);
@@ -162,7 +166,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         var together = Together();
         var step = Look(together);
         if (here.WantsAnswer)
-            Sender.Tell(new Here(step.Says, WantsAnswer: false));
+            Sender.Tell(_gate.WithMembers(new Here(step.Says, WantsAnswer: false)));
         if (together.Contains(other.Standing.Self.Id))
             return;
         _lastHeard = now;
@@ -193,6 +197,12 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
             Say(waited);
             if (now - _began > Patience)
                 AskAsBefore(now);
+        }
+        else if (step.Join is { } member && _gate.Waits(_heard[member], now) is { } connection)
+        {
+            // On a healthy network, the other answers are only a moment behind.
+            if (now - _began > Patience)
+                Say(connection);
         }
         else if (step.Join is { } disk)
         {

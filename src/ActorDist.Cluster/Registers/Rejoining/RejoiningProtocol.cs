@@ -1,4 +1,5 @@
 using ActorDist.Core.Consensus;
+using Akka.Actor;
 
 namespace ActorDist.Cluster.Registers.Rejoining;
 
@@ -8,5 +9,9 @@ internal static class RejoiningProtocol
     /// <summary>Where a node is.</summary>
     /// <param name="Whereabouts">What it says.</param>
     /// <param name="WantsAnswer">Whether it asks the same.</param>
-    public sealed record Here(Whereabouts Whereabouts, bool WantsAnswer) : IRegistersMessage;
+    public sealed record Here(Whereabouts Whereabouts, bool WantsAnswer) : IRegistersMessage
+    {
+        /// <summary>The members that a node must reach before it joins through the sender. See <see cref="JoinGate"/>.</summary>
+        public IReadOnlyList<Address> MustReach { get; init; } = [];
+    }
 }

@@ -49,6 +49,7 @@ public static class HealthRoutes
         .. services.GetRequiredService<NodeHealth>().Check(),
         .. await services.GetRequiredService<Capabilities.RestoredGroups>().FindingsAsync(),
         .. services.GetRequiredService<RepairHealth>().Check(),
+        .. PartitionHealth.Check(services.GetRequiredService<ActorSystem>()),
     ];
 
     internal static async Task<HealthProbe> ProbeAsync(IServiceProvider services)

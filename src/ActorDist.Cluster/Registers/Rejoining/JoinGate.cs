@@ -1,0 +1,47 @@
+using ActorDist.Cluster.Membership;
+using Akka.Actor;
+using Akka.Cluster;
+using static ActorDist.Cluster.Registers.Rejoining.RejoiningProtocol;
+
+namespace ActorDist.Cluster.Registers.Rejoining;
+
+/// <summary>
+/// Keeps a restarted node out of a serving cluster until every member has answered it. Akka admits a node that reaches any one member.
+/// Behind a broken link, it would take shards that some members cannot reach, and be downed again after every restart.
+/// </summary>
+internal sealed class JoinGate(Akka.Cluster.Cluster cluster, NodeDirectory directory)
+{
+    private readonly Dictionary<Address, long> _answered = [];
+    private readonly Dictionary<Address, IReadOnlyList<Address>> _required = [];
+
+    /// <summary>The members to ask. This node may not have known them before its restart.</summary>
+    public IEnumerable<Address> Peers => cluster.State.Members.IsEmpty ? _required.Values.SelectMany(members => members) : [];
+
+    /// <summary>Adds the members that a newcomer must reach. A cluster without a connected replica majority needs any newcomer.</summary>
+    public Here WithMembers(Here here)
+    {
+        var replicas = ReplicaMembership.Get(cluster.System);
+        var heard = cluster.State.Members
+            .Where(member => member.Status is MemberStatus.Up && cluster.FailureDetector.IsAvailable(member.Address))
+            .Where(member => cluster.IsParticipant(member, directory)).Select(member => member.UniqueAddress).ToList();
+        return replicas.ResolvesPartitions && replicas.Current?.IsMajority(heard) == true
+            ? here with { MustReach = heard.ConvertAll(member => member.Address) }
+            : here;
+    }
+
+    /// <summary>Only an answer shows that a link works in both directions.</summary>
+    public void Hear(Address sender, Here here, long now)
+    {
+        _required[sender] = here.MustReach;
+        if (!here.WantsAnswer)
+            _answered[sender] = now;
+    }
+
+    /// <summary>What this node must wait for before it joins through a member, or null.</summary>
+    public string? Waits(Address through, long now) => _required.GetValueOrDefault(through, [])
+        .Where(member => !member.Equals(cluster.SelfAddress))
+        .Where(member => !_answered.TryGetValue(member, out var at) || now - at > Core.Consensus.Rejoining.Fresh)
+        .Select(member => $"{member.Host}:{member.Port}").ToList() is [_, ..] silent
+        ? $"a connection to {string.Join(", ", silent)}, because a node must reach every member before it joins"
+        : null;
+}

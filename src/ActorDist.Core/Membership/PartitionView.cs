@@ -1,0 +1,109 @@
+using ActorDist.Core.Consensus;
+
+namespace ActorDist.Core.Membership;
+
+/// <summary>
+/// One node's knowledge of the members and their broken links, and the rule that picks the members that continue. The survivors are fully
+/// connected and form a quorum. Any two quorums overlap, so views that disagree about the links never pick two separate sides.
+/// </summary>
+/// <param name="members">The members, oldest first. Indices refer to this list.</param>
+/// <param name="replicas">The replica set. With <see cref="Configuration.None"/>, only members are counted.</param>
+/// <param name="reports">The observers that get no heartbeats from a subject.</param>
+internal sealed class PartitionView(
+    IReadOnlyList<PartitionMember> members, Configuration replicas, IReadOnlySet<(int Observer, int Subject)> reports)
+{
+    /// <summary>The search is exponential in the number of broken links. Up to 12 members cannot reach this bound.</summary>
+    private const int MaxSteps = 10_000;
+
+    /// <summary>The links whose ends have both reported. They are alive, and still connected through other members.</summary>
+    public IEnumerable<(int Observer, int Subject)> ConfirmedLinks =>
+        reports.Where(report => report.Observer < report.Subject && IsConfirmed(report)).Order();
+
+    private IEnumerable<int> All => Enumerable.Range(0, members.Count);
+
+    /// <summary>The members that continue, in ascending order. Empty if all must stop.</summary>
+    public int[] Survivors()
+    {
+        // Until all reports are in, a dead member looks like one broken link. It must not win against the member that noticed it first.
+        var silent = reports.Where(report => !IsConfirmed(report)).Select(report => report.Subject).ToHashSet();
+        var candidates = All.Where(index => members[index].Phase != MemberPhase.Departing).ToList();
+        var best = Best([.. candidates.Where(index => !silent.Contains(index))]);
+        return HasReplicaMajority(best) ? best : Best([.. candidates.Where(index => !silent.Contains(index) || members[index].IsHeard)]);
+    }
+
+    public bool HasReplicaMajority(IEnumerable<int> group) =>
+        replicas.IsMajority(group.Select(ReplicaIndex).Where(index => index >= 0).Aggregate(0u, (votes, index) => votes | 1u << index));
+
+    /// <summary>The members that the leader downs. Without a quorum in sight, it leaves the unreachable ones alone: they may have one.</summary>
+    public IEnumerable<int> Losers(int self) =>
+        (Survivors() is [_, ..] survivors ? All.Except(survivors) : All.Except(reports.Select(report => report.Subject)).Union([self]))
+        .Where(index => members[index].Phase != MemberPhase.Departing);
+
+    private int[] Best(int[] candidates)
+    {
+        int[] best = [];
+        var open = new Stack<int[]>([candidates]);
+        for (var step = 0; step < MaxSteps && open.TryPop(out var group); step++)
+        {
+            if (!IsQuorum(group) || Rank(group).CompareTo(Rank(best)) <= 0)
+                continue;
+            var oldest = group.FirstOrDefault(member => group.Any(other => IsBroken(member, other)), -1);
+            if (oldest < 0)
+            {
+                best = group;
+                continue;
+            }
+
+            // The groups that keep the older member are tried first, so they win a tie.
+            open.Push([.. group.Where(member => member != oldest)]);
+            open.Push([.. group.Where(member => !IsBroken(member, oldest))]);
+        }
+
+        return best;
+    }
+
+    /// <summary>A joining member adds no weight, so it displaces others only if it completes a replica majority.</summary>
+    private (bool HasMajority, int Replicas, int Members) Rank(int[] group) =>
+        (HasReplicaMajority(group), group.Count(index => IsUp(index) && ReplicaIndex(index) >= 0), group.Count(IsUp));
+
+    private bool IsQuorum(int[] group)
+    {
+        int[] own = [.. group.Where(IsUp)];
+        if (own.Length == 0 || HasReplicaMajority(group))
+            return own.Length > 0;
+
+        // Joining and departing members count against the group, because the other side may see them as Up.
+        int[] others = [.. All.Except(group)];
+        return !HasReplicaMajority(others)
+            && (own.Length > others.Length || (own.Length == others.Length && LowestAddress(own) < LowestAddress(others)));
+    }
+
+    private int LowestAddress(int[] group) => group.Min(index => members[index].AddressOrder);
+
+    private int ReplicaIndex(int index) => replicas.IndexOf(members[index].Disk);
+
+    private bool IsUp(int index) => members[index].Phase == MemberPhase.Up;
+
+    private bool IsBroken(int a, int b) => reports.Contains((a, b)) || reports.Contains((b, a));
+
+    private bool IsConfirmed((int Observer, int Subject) report) => reports.Contains((report.Subject, report.Observer));
+}
+
+/// <summary>A member in a <see cref="PartitionView"/>.</summary>
+/// <param name="Disk">Decides whether it is a replica.</param>
+/// <param name="Phase">Its status.</param>
+/// <param name="AddressOrder">Its place in the order of addresses.</param>
+/// <param name="IsHeard">Whether it is this node, or answers this node's heartbeats.</param>
+internal sealed record PartitionMember(ReplicaId Disk, MemberPhase Phase, int AddressOrder, bool IsHeard);
+
+internal enum MemberPhase
+{
+    /// <summary>Joining or WeaklyUp.</summary>
+    Joining,
+
+    /// <summary>Up or Leaving.</summary>
+    Up,
+
+    /// <summary>Down or Exiting, and silent. It counts until it is removed, or an isolated node could down its peers one by one.</summary>
+    Departing,
+}
