@@ -200,7 +200,10 @@ internal sealed class Scenario
     }
 
     /// <summary>These audits are undecided if a group or the cloud is late. In virtual time, a busy machine cannot be the cause.</summary>
-    private string? UnfinishedScaling() => _results!.Where(each => each.Name is "requests" or "groups").SelectMany(each => each.Judgements)
+    private string? UnfinishedScaling() => _results!
+        // The clients of "groups" give up after 60 s, which long faults and a failover can use up.
+        .Where(each => each.Name is "requests" || (each.Name is "groups" && _runner.FaultTime.To - _runner.FaultTime.From < 30))
+        .SelectMany(each => each.Judgements)
         .FirstOrDefault(each => each is { Verdict: Checked.Unknown, Property: "exactly-once" or "as-asked" })?.Sentence;
 
     /// <summary>The checks after the final reads. Returns the first violation, or null.</summary>

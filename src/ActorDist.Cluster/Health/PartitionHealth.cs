@@ -9,7 +9,8 @@ internal static class PartitionHealth
     public const string Name = "partition";
 
     public static IEnumerable<HealthFinding> Check(ActorSystem system) =>
-        ReplicaMembership.Get(system).ResolvesPartitions && SeenPartition.Of(Akka.Cluster.Cluster.Get(system)) is { HasConfirmedLinks: true } seen
+        ReplicaMembership.Get(system).ResolvesPartitions
+        && SeenPartition.Of(Akka.Cluster.Cluster.Get(system)) is { HasConfirmedLinks: true } seen
             ? [new(Name, HealthStatus.Warning, seen.Describe(), "Repair the network, or the nodes outside a majority will shut down.")]
             : [];
 }

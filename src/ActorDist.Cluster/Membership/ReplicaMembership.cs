@@ -39,7 +39,7 @@ internal sealed class ReplicaMembership(ActorSystem system) : IExtension
         }
     }
 
-    /// <summary>Whether <see cref="PartitionResolver"/> decides. It does not if downing is off, or with another provider or strategy.</summary>
+    /// <summary>Whether <see cref="PartitionResolver"/> decides, which requires the default provider and strategy.</summary>
     public bool ResolvesPartitions => _hasDefaultStrategy && Akka.Cluster.Cluster.Get(system).DowningProvider is MonotonicDowningProvider;
 
     /// <summary>Null if an older member or another resolver counts members. With two rules, both sides could continue or stop.</summary>

@@ -16,10 +16,10 @@ internal sealed class ReplicaQuorum(Configuration replicas, IReadOnlyDictionary<
 
     public Configuration Replicas => replicas;
 
-    /// <summary>A member behind a broken link cannot introduce itself. It is taken for the replica of its name, as others will see it.</summary>
+    /// <summary>A member behind a broken link cannot introduce itself. It is taken for the replica of its name.</summary>
     public ReplicaId LikelyDiskOf(Akka.Cluster.Member member) => disks.TryGetValue(member.UniqueAddress, out var disk)
         ? disk
-        : replicas.Members.FirstOrDefault(replica => string.Equals(replica.Name, NodeDirectory.NameOf(member), StringComparison.Ordinal)).Id;
+        : replicas.Members.FirstOrDefault(replica => replica.Name.Equals(NodeDirectory.NameOf(member), StringComparison.Ordinal)).Id;
 
     /// <summary>Whether the members include a majority of the replica set, or of both sets during a change.</summary>
     public bool IsMajority(IEnumerable<UniqueAddress> members) => replicas.IsMajority(Votes(members));

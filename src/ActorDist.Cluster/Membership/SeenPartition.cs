@@ -64,5 +64,6 @@ internal sealed class SeenPartition(List<Member> members, int self, PartitionVie
     };
 
     private string Names(string separator, params int[] group) => string.Join(
-        separator, group.Select(index => MemberNames.FromRole(members[index]) ?? $"{members[index].Address}").Order(StringComparer.Ordinal));
+        separator,
+        group.Select(index => MemberNames.FromRole(members[index]) ?? $"{members[index].Address}").Order(StringComparer.Ordinal));
 }

@@ -40,7 +40,9 @@ public sealed class RegistersSerializer : ProtobufSerializer
                 MustReach = { m.MustReach.Select(member => member.ToString()) },
             },
             m => new RejoiningProtocol.Here(
-                new Whereabouts(Decode(m.Standing), m.IsMember, m.HasMajority, m.Follows is { } leader ? ReplicaWire.Decode(leader) : null), m.WantsAnswer)
+                new Whereabouts(
+                    Decode(m.Standing), m.IsMember, m.HasMajority, m.Follows is { } leader ? ReplicaWire.Decode(leader) : null),
+                m.WantsAnswer)
             {
                 MustReach = m.MustReach.Select(Address.Parse).ToArray(),
             });

@@ -34,7 +34,7 @@ internal sealed class PartitionView(
     public bool HasReplicaMajority(IEnumerable<int> group) =>
         replicas.IsMajority(group.Select(ReplicaIndex).Where(index => index >= 0).Aggregate(0u, (votes, index) => votes | 1u << index));
 
-    /// <summary>The members that the leader downs. Without a quorum in sight, it leaves the unreachable ones alone: they may have one.</summary>
+    /// <summary>The members that the leader downs. If it sees no quorum, it spares the unreachable ones, which may have one.</summary>
     public IEnumerable<int> Losers(int self) =>
         (Survivors() is [_, ..] survivors ? All.Except(survivors) : All.Except(reports.Select(report => report.Subject)).Union([self]))
         .Where(index => members[index].Phase != MemberPhase.Departing);

@@ -26,7 +26,8 @@ public sealed class MonotonicDowningSpec : IAsyncDisposable
     [InlineData(3_600_000, "keep-majority")] // The wall clock never reaches it, as after a step back.
     [InlineData(1, "keep-oldest")]
     [InlineData(3_600_000, "keep-oldest")]
-    public async Task An_unreachable_member_is_downed_when_stable_after_has_passed_on_the_monotonic_clock(int stableAfterMs, string strategy)
+    public async Task An_unreachable_member_is_downed_when_stable_after_has_passed_on_the_monotonic_clock(
+        int stableAfterMs, string strategy)
     {
         var nodes = new[] { Start(stableAfterMs, strategy), Start(stableAfterMs, strategy) }
             .OrderBy(node => node.SelfAddress, Member.AddressOrdering).ToArray();

@@ -81,7 +81,8 @@ public sealed class PartitionViewTests
     {
         var members = Enumerable.Range(0, count).Select(node => new PartitionMember(
             Disk(node), node == count - 1 ? youngest : MemberPhase.Up, AddressOrder: node, IsHeard: !reports.Contains((self, node))));
-        var set = replicas == 0 ? Configuration.None : Configuration.Stable(1, Nodes(replicas).Select(node => new Member(Disk(node), $"n{node}")));
+        var set = replicas == 0 ? Configuration.None
+            : Configuration.Stable(1, Nodes(replicas).Select(node => new Member(Disk(node), $"n{node}")));
         return new PartitionView([.. members], set, reports);
 
         static ReplicaId Disk(int node) => new(0, (ulong)node + 1);
@@ -95,9 +96,11 @@ public sealed class PartitionViewTests
     }
 
     private static int GossipPeers(int count, HashSet<(int A, int B)> links, int self) => Enumerable.Range(0, count).Aggregate(
-        1 << self, (reached, _) => Mask(Enumerable.Range(0, count).Where(node => Nodes(reached).Any(peer => !links.Contains((peer, node))))));
+        1 << self,
+        (reached, _) => Mask(Enumerable.Range(0, count).Where(node => Nodes(reached).Any(peer => !links.Contains((peer, node))))));
 
-    private static HashSet<(int, int)> Known(HashSet<(int A, int B)> links, int observers) => [.. links.Where(link => Has(observers, link.A))];
+    private static HashSet<(int, int)> Known(HashSet<(int A, int B)> links, int observers) =>
+        [.. links.Where(link => Has(observers, link.A))];
 
     private static bool IsConnected(int set, HashSet<(int A, int B)> links) => !links.Any(link => Has(set, link.A) && Has(set, link.B));
 

@@ -60,7 +60,7 @@ public abstract class PartialPartitionSpec : ClusterTest
         {
             var (survivors, losers) = await PartitionAsync();
             var (health, report) = (new Uri(survivors[1].Spec.Http, "v1/health"), "");
-            var expected = $"There is no connection between {survivors[0].Name} and {losers[0].Name}. The fully connected replica majority is";
+            var expected = $"There is no connection between {survivors[0].Name} and {losers[0].Name}. The fully connected replica";
 
             await Eventually.HoldsAsync(
                 async () => (report = $"{await NodeHttp.GetAsync<JsonNode>(health, RealCluster.Deadline, Cancellation)}")

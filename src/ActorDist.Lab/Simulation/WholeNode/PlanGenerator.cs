@@ -72,9 +72,11 @@ internal sealed class PlanGenerator(int seed)
         };
         var outage = Fault(Outages, LogUniform(1, 8), resolver * LogUniform(2.5, 4));
         // The second fault ends just before or after a timeout. If it is repeated, a link flaps or a node crashes in a loop.
-        var second = Fault(OneIn(2) ? ["kill", "kill", "restart", "stop"] : Outages, LogUniform(1, outage.For), resolver * LogUniform(0.3, 1.2));
+        var second = Fault(
+            OneIn(2) ? ["kill", "kill", "restart", "stop"] : Outages, LogUniform(1, outage.For), resolver * LogUniform(0.3, 1.2));
         var period = second.For + LogUniform(1, 8);
-        var repeats = Enumerable.Range(0, Any(0, 1, 1, 3)).Select(number => second with { At = Math.Round(second.At + (number * period), 3) });
+        var repeats = Enumerable.Range(0, Any(0, 1, 1, 3))
+            .Select(number => second with { At = Math.Round(second.At + (number * period), 3) });
         return plan with { Faults = [.. repeats.Append(outage).OrderBy(fault => fault.At)], Bursts = [new(outage.At - 0.25, 0.5)] };
 
         ScheduledFault Fault(string[] kinds, double at, double duration)

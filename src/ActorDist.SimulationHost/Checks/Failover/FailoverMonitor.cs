@@ -6,7 +6,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.SimulationHost.Checks.Failover;
 
-/// <summary>Computes from the links, the processes and the replica set which nodes must keep running, which must stop, and by when.</summary>
+/// <summary>Computes from the links, processes and replica set which nodes must keep running, which must stop, and by when.</summary>
 internal sealed class FailoverMonitor
 {
     private const double Interval = 0.1;
@@ -25,7 +25,8 @@ internal sealed class FailoverMonitor
         (_nodes, _run, _monitor, _times) = (nodes, run, monitor, FailoverTimes.Of(plan.Profile));
         (_links, _shards) = (new LinkWatch(nodes, _times), new ShardMonitor(run, monitor, _times));
         HasDeadlines = plan.Profile is not "stage" && !plan.Settings.Any(setting =>
-            setting.StartsWith("akka.cluster.", StringComparison.Ordinal) || setting.StartsWith("actordist.takeover.", StringComparison.Ordinal));
+            setting.StartsWith("akka.cluster.", StringComparison.Ordinal)
+            || setting.StartsWith("actordist.takeover.", StringComparison.Ordinal));
     }
 
     /// <summary>False if the plan changes the timeouts, and once the cluster is being replaced.</summary>
@@ -49,8 +50,8 @@ internal sealed class FailoverMonitor
     }
 
     /// <summary>Whether the rule stops the node's current process.</summary>
-    public bool MayStop(SimulatedNode node) =>
-        node.IsTerminating || (_latest.GetValueOrDefault(node) is { } last && last.Start == node.Starts && last.Excluded >= _times.Tolerance);
+    public bool MayStop(SimulatedNode node) => node.IsTerminating
+        || (_latest.GetValueOrDefault(node) is { } last && last.Start == node.Starts && last.Excluded >= _times.Tolerance);
 
     /// <summary>A quarantine breaks a link until one of its ends restarts. <paramref name="line"/> has the other end's address.</summary>
     public void Quarantined(string node, string line)
@@ -91,10 +92,11 @@ internal sealed class FailoverMonitor
             CheckStops(each, survives.Contains(true) || (!knowsMajority && 2 * connected >= each.MemberCount), elapsed);
         }
 
+        _shards.IsSuspended = !HasDeadlines || members.Exists(a => members.Exists(b => LinkWatch.IsLagging(a, b)));
         // The bootstrap is no failover, and must not extend the deadline of the first fault.
         if (_run.Faults.Count == 0 && HasDeadlines)
             _shards.Allow(survivors.Count < _nodes.Count ? FailoverTimes.ShardMove : 0);
-        else if (!HasDeadlines || NeedsTimeouts(members, survivors))
+        else if (_shards.IsSuspended || NeedsTimeouts(members, survivors))
             _shards.Allow(_times.Recovery);
         if (!survivors.SequenceEqual(_survivors))
             Console.WriteLine($"must keep running: {(survivors.Count == 0 ? "no node" : Names.Of(survivors.Select(each => each.Name)))}");
@@ -107,7 +109,8 @@ internal sealed class FailoverMonitor
             (member.Excluded, member.LastExcluded) = (member.Excluded + elapsed, Now);
         else if (Now - member.LastExcluded > _times.Stop)
             member.Excluded = 0;
-        if (member.IsDowned || survivors.Where(each => each.Excluded < _times.Tolerance).Prepend(member).All(each => !each.HasDowned(member)))
+        var witnesses = survivors.Where(each => each.Excluded < _times.Tolerance).Prepend(member);
+        if (member.IsDowned || !witnesses.Any(each => each.HasDowned(member)))
             return;
         member.IsDowned = true;
         if (!MayStop(member.Node))
@@ -125,14 +128,12 @@ internal sealed class FailoverMonitor
             _monitor.Report("failover", member.Name, $"still runs {limit} s after it lost its place in a fully connected majority");
     }
 
-    /// <summary>Whether shards may now wait for a timeout. A crash in an otherwise healthy cluster is no reason, nor is a loser's restart.</summary>
+    /// <summary>Whether shards may wait for a timeout. A crash in a healthy cluster is no reason, nor is a loser's restart.</summary>
     private bool NeedsTimeouts(List<Incarnation> members, List<Incarnation> survivors)
     {
-        var pairs = members.SelectMany(a => members.Where(b => a != b), (a, b) => (a, b)).ToList();
-        var isPerfect = pairs.TrueForAll(pair => _links.IsPerfect(pair.a, pair.b));
+        var isPerfect = members.TrueForAll(a => members.TrueForAll(b => _links.IsPerfect(a, b)));
         var lost = _survivors.Except(survivors).ToList();
         return survivors.Count == 0
-            || pairs.Exists(pair => LinkWatch.IsLagging(pair.a, pair.b))
             || members.Exists(each => each.Replicas.Epoch == 0)
             || lost.Exists(each => each.Node.Machine.IsRunning && each.Start == each.Node.Starts)
             || ((!isPerfect || lost.Exists(each => !each.Node.Machine.HasPower)) && !survivors.SequenceEqual(_survivors));

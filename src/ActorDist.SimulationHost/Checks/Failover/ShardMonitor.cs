@@ -4,7 +4,7 @@ using ActorDist.SimulationHost.Faults;
 
 namespace ActorDist.SimulationHost.Checks.Failover;
 
-/// <summary>Checks that each shard has one owner, and that the survivors run all shards and answer for them once a failover is due.</summary>
+/// <summary>Checks that each shard has one owner, and that the survivors run all shards and answer for them in time.</summary>
 internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, FailoverTimes times)
 {
     private const double ProbeInterval = 1, AnswerSeconds = 10;
@@ -13,6 +13,8 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
     private readonly Dictionary<Incarnation, double> _lastPaused = [];
     private List<Incarnation> _survivors = [];
     private double _due;
+
+    public bool IsSuspended { get; set; }
 
     private double Now => run.Now / 1e9;
 
@@ -54,11 +56,15 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
             var id = $"probe-{node.Name}-{number}";
             if (!MustServe() || await node.Client.OwnerAnswersAsync(id, TimeSpan.FromSeconds(ProbeInterval * 2), CancellationToken.None))
                 (number, since) = (number + 1, Now);
-            else if (MustServe() && Now - since > AnswerSeconds)
-                monitor.Report("failover", node.Name, $"is in the connected majority, but could not read the request {id} for {AnswerSeconds} s");
+            else if (MustServe() && Now > Deadline(since))
+                monitor.Report("failover", node.Name, $"is in the connected majority, but could not read {id} for {Now - since:0} s");
         }
 
-        bool MustServe() => Now > _due && _survivors.Exists(each => each.Node == node && each.IsUp)
+        // Each break of a flapping link extends the deadline, but not for ever.
+        double Deadline(double since) => Math.Min(Math.Max(since, _due) + AnswerSeconds, since + (2 * times.Recovery));
+
+        bool MustServe() => !IsSuspended && run.CurrentPhase is "faults" or "outage"
+            && _survivors.Exists(each => each.Node == node && each.IsUp)
             && _survivors.TrueForAll(each => each.Node.Machine.Disk is { Fillers: 0, SyncDelay.Ticks: 0 });
     }
 }
