@@ -34,7 +34,7 @@ internal sealed class SeenPartition(List<Member> members, int self, PartitionVie
             return null;
 
         var quorum = ReplicaMembership.Get(cluster.System).ForDowning;
-        var byAddress = members.Order(Member.Ordering).ToList();
+        var byAddress = members.OrderBy(member => member.Address, Member.AddressOrdering).ToList();
         var described = members.ConvertAll(member => new PartitionMember(
             quorum?.LikelyDiskOf(member) ?? default, PhaseOf(member), byAddress.IndexOf(member), IsHeard(member.UniqueAddress)));
         return new SeenPartition(members, IndexOf(own), new PartitionView(described, quorum?.Replicas ?? Configuration.None, reports));

@@ -1,5 +1,4 @@
 using ActorDist.Cluster.Registers.Replication;
-using ActorDist.Cluster.Sharding;
 using ActorDist.Core.Consensus;
 using Akka.Actor;
 using Akka.Cluster;
@@ -11,6 +10,9 @@ namespace ActorDist.SimulationHost.Checks.Failover;
 /// <summary>One start of a node. It is read directly, so the checks send no messages and see both sides of a partition.</summary>
 internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
 {
+    private static readonly (string Name, string Count)[] Regions =
+        [("request", "actordist.requests.shards"), ("converger", "actordist.autoscale.convergence.shards")];
+
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(services.GetRequiredService<ActorSystem>());
     private readonly ReplicaEngine _engine = services.GetRequiredService<ReplicaEngine>();
     private readonly HashSet<UniqueAddress> _met = [];
@@ -48,16 +50,16 @@ internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
 
     public HashSet<Incarnation> Quarantined { get; } = [];
 
-    public IEnumerable<string> ExpectedShards => Regions.ShardIds.SelectMany(type => type.Value, (type, shard) => $"{type.Key}/{shard}");
+    /// <summary>A node without a cloud has no converger region.</summary>
+    public IEnumerable<string> ExpectedShards =>
+        from region in Regions
+        where region.Name is "request" || Region(region.Name) is not null
+        from shard in Enumerable.Range(0, _cluster.System.Settings.Config.GetInt(region.Count))
+        select $"{region.Name}/{shard}";
 
     /// <summary>The shard actors that exist, whatever the coordinator believes.</summary>
     public IEnumerable<string> RunningShards =>
-        from region in Regions.Actors.OfType<ActorRefWithCell>()
-        where Regions.ShardIds.ContainsKey(region.Path.Name)
-        from shard in region.Children
-        select $"{region.Path.Name}/{shard.Path.Name}";
-
-    private LocalRegions Regions => LocalRegions.Of(_cluster.System);
+        Regions.SelectMany(region => Region(region.Name)?.Children ?? [], (region, shard) => $"{region.Name}/{shard.Path.Name}");
 
     public void NoteMembers() => _met.UnionWith(_cluster.State.Members.Select(member => member.UniqueAddress));
 
@@ -65,4 +67,6 @@ internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
 
     public bool HasDowned(Incarnation other) => HasMet(other) && !_cluster.State.Members.Any(member =>
         member.UniqueAddress.Equals(other._cluster.SelfUniqueAddress) && member.Status is not MemberStatus.Down);
+
+    private ActorRefWithCell? Region(string name) => _cluster.System.SystemGuardian.GetChild(["sharding", name]) as ActorRefWithCell;
 }

@@ -28,7 +28,7 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
             _lastPaused[paused] = Now;
         var owners = running.SelectMany(each => each.RunningShards, (owner, shard) => (owner, shard))
             .ToLookup(each => each.shard, each => each.owner, StringComparer.Ordinal);
-        foreach (var shard in survivors.Take(1).SelectMany(each => each.ExpectedShards).Order(StringComparer.Ordinal))
+        foreach (var shard in survivors.Take(1).SelectMany(each => each.ExpectedShards))
         {
             _lastSeen.TryAdd(shard, Now);
             if (owners[shard].FirstOrDefault(survivors.Contains) is { } owner)
