@@ -14,7 +14,6 @@ public sealed class PartitionViewTests
     [InlineData(2)]
     [InlineData(3)]
     [InlineData(4)]
-    [InlineData(5)]
     public void With_any_links_and_replicas_exactly_the_best_connected_majority_continues(int count)
     {
         foreach (var links in Matrices(count))
@@ -43,11 +42,6 @@ public sealed class PartitionViewTests
     [InlineData(4, 0)]
     [InlineData(4, 0b1110)]
     [InlineData(4, 0b1111)]
-    [InlineData(5, 0b10000)]
-    [InlineData(5, 0b11000)]
-    [InlineData(5, 0b11100)]
-    [InlineData(5, 0b11110)]
-    [InlineData(5, 0b11111)]
     public void No_two_views_choose_separate_sides(int count, int replicas)
     {
         var sides = (
@@ -59,6 +53,15 @@ public sealed class PartitionViewTests
 
         Assert.True(sides.Count > 1);
         Assert.All(sides, side => Assert.DoesNotContain(sides, other => (side & other) == 0));
+    }
+
+    [Fact]
+    [FullTier]
+    public void Both_properties_hold_for_five_nodes()
+    {
+        With_any_links_and_replicas_exactly_the_best_connected_majority_continues(5);
+        foreach (var replicas in (int[])[0b10000, 0b11000, 0b11100, 0b11110, 0b11111])
+            No_two_views_choose_separate_sides(5, replicas);
     }
 
     [Fact]
