@@ -27,6 +27,7 @@ internal static class ClusterCommand
         NodeVerbs.Resume(),
         NodeVerbs.Logs(),
         DownCommand.Create(),
+        LocalDashboard.DashboardCommand.Create(),
     };
 
     /// <summary>The value of <c>--home</c>, or null if the command line has none.</summary>

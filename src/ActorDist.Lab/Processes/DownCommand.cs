@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ActorDist.Bench.Commands;
+using ActorDist.Lab.Traffic;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Processes;
@@ -9,9 +10,13 @@ internal static class DownCommand
 {
     public static Command Create() =>
         new Command(
-            "down", "Stop all nodes and the cloud. Their data is kept for the next start.").WithAction(async (parsed, cancellation) =>
+            "down", "Stop the traffic, the dashboard, all nodes and the cloud. The data is kept.").WithAction(async (parsed, cancellation) =>
         {
             var home = ClusterCommand.OpenHome(parsed);
+            await TrafficFiles.StopAsync(home, cancellation);
+            // The dashboard may hold the lock while it starts a node.
+            await new ClusterControl(home).EndDashboardAsync(cancellation);
+            home = ClusterCommand.OpenHome(parsed);
             using var change = home.Lock();
             var alive = home.Alive;
             if (alive.Count == 0 && home.Cloud is null or { State: NodeState.Ended })

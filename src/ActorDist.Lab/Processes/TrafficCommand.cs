@@ -11,7 +11,7 @@ namespace ActorDist.Lab.Processes;
 /// <summary><c>lab cluster traffic</c>.</summary>
 internal static class TrafficCommand
 {
-    private const int MaxRate = 1000;
+    public const int MaxRate = 1000;
     private const int RowsPerHeader = 20;
 
     public static Command Create()

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Diagnostics;
 using ActorDist.Bench.Commands;
+using ActorDist.Lab.Timelines;
 using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Processes;
@@ -49,7 +50,7 @@ internal static class UpCommand
             DefaultValueFactory = _ => CloudSpec.UsualBuildTime,
         };
 
-        return new Command("up", "Start a cluster and a simulated cloud, and wait until every node is ready. "
+        return new Command("up", "Start a cluster, a simulated cloud and a dashboard, and wait until every node is ready. "
             + "If the cluster is running, start its ended nodes and resume its paused ones. Example: cluster.sh up 5")
         {
             nodes, replicas, profile, freePorts, settings, clockSkews, buildTime,
@@ -81,14 +82,17 @@ internal static class UpCommand
                 return await CompleteAsync(home, count, [.. ignored], cancellation);
             }
 
+            await new ClusterControl(home).EndDashboardAsync(cancellation);
+            string[] faults = parsed.GetValue(profile) is "demo" ? ["actordist.faults.enabled=on"] : [];
             var spec = ClusterSpec.Of(
                 count.Value,
                 parsed.GetRequiredValue(profile),
                 parsed.GetValue(freePorts),
-                [StartCommandSetting, .. WithRecordFormat(home, parsed.GetRequiredValue(settings))]) with
+                [StartCommandSetting, .. faults, .. WithRecordFormat(home, parsed.GetRequiredValue(settings))]) with
             {
                 Replicas = storing ?? KeptReplicas(earlier, count.Value),
                 Cloud = CloudSpec.Of(parsed.GetValue(freePorts), parsed.GetRequiredValue(buildTime)),
+                DashboardPort = parsed.GetValue(freePorts) ? FreePorts.Next() : DashboardProcess.DefaultPort,
             };
             spec = parsed.GetRequiredValue(clockSkews).Aggregate(spec, WithClockSkew);
             var clock = Stopwatch.StartNew();
@@ -104,6 +108,7 @@ internal static class UpCommand
 
             Console.WriteLine($"  cloud  {home.Cloud!.Spec.Http}");
             Console.WriteLine(await ClusterHealth.SettledAsync(home, cancellation));
+            await StartDashboardAsync(home, cancellation);
             Console.WriteLine(Installation.Current.Hint("Inspect: cluster.sh status   Kill a node: cluster.sh kill n2   Stop: cluster.sh down"));
             return CommandAction.Done;
         });
@@ -126,7 +131,8 @@ internal static class UpCommand
         var paused = Array.FindAll(processes, process => process?.State == NodeState.Paused);
         foreach (var process in paused)
         {
-            await process!.ResumeAsync(cancellation);
+            FaultLog.Append(home, "resume", process!.Name);
+            await process.ResumeAsync(cancellation);
             Console.WriteLine($"Resumed {process.Name}.");
         }
 
@@ -134,6 +140,8 @@ internal static class UpCommand
         if (paused.Length > 0)
             await ClusterHealth.SettledAsync(home, cancellation);
         await new ClusterControl(home).StartCloudAsync(cancellation);
+        if (names.Except(home.Alive.Select(node => node.Name), StringComparer.Ordinal).ToArray() is [_, ..] ended)
+            FaultLog.Append(home, "start", ended);
         var (isReady, started) = (false, (IReadOnlyCollection<string>)[]);
         await StartProgress.ShowAsync("up", async progress =>
         {
@@ -142,9 +150,33 @@ internal static class UpCommand
         });
         if (started.Count > 0)
             Console.WriteLine($"Started {Names.Of(started)}.");
+        await StartDashboardAsync(home, cancellation);
         Console.WriteLine(isReady ? $"The cluster is up: {Names.Of(home.Running.Select(node => node.Name))}." : "The nodes are running, but not all are ready.");
         Console.WriteLine(await ClusterHealth.SettledAsync(home, cancellation));
         return isReady ? CommandAction.Done : CommandAction.Failed;
+    }
+
+    /// <summary>The nodes work without the dashboard, so its failure is only a warning.</summary>
+    private static async Task StartDashboardAsync(ClusterHome home, CancellationToken cancellation)
+    {
+        if (home.Dashboard is { State: NodeState.Ended, Http.Port: var port } && !FreePorts.IsFree(port))
+        {
+            await Console.Error.WriteLineAsync($"Warning: port {port} is in use, so the dashboard gets another.");
+            home.Save(home.Spec with { DashboardPort = FreePorts.Next() });
+        }
+
+        if (home.Dashboard is not { } dashboard)
+            return;
+        try
+        {
+            if (dashboard.State == NodeState.Ended)
+                await dashboard.StartAsync(cancellation);
+            Console.WriteLine($"Dashboard: {dashboard.Http}");
+        }
+        catch (ClusterException e)
+        {
+            await Console.Error.WriteLineAsync($"Warning: {e.Message}");
+        }
     }
 
     /// <summary>A new cluster stores requests as one from <c>actordist init</c> does. An existing one keeps its format.</summary>

@@ -15,7 +15,11 @@ internal static class PlayerPage
     };
 
     /// <summary>In dependency order. Browsers do not load modules from a local file, so these are joined and must not share top-level names.</summary>
-    private static readonly string[] Modules = ["render.js", "recording.js", "picture.js", "sequence.js", "models.js", "evidence.js", "player.js", "slides.js", "standalone.js"];
+    private static readonly string[] Modules =
+    [
+        "render.js", "ring.js", "transport.js", "recording.js", "picture.js", "sequence.js", "models.js", "evidence.js", "player.js",
+        "slides.js", "standalone.js",
+    ];
 
     private static readonly string Script = string.Join(
         '\n', Modules.SelectMany(name => Read(name).Split('\n')).Where(line => !line.StartsWith("import ", StringComparison.Ordinal)));

@@ -9,8 +9,8 @@ namespace ActorDist.Lab.Stage;
 
 /// <summary>Passes requests on to nodes of the cluster on the stage, whichever that is now: the page asks one address, whatever lives or dies.</summary>
 /// <param name="forwarder">Passes them on.</param>
-/// <param name="director">Knows the cluster.</param>
-internal sealed class NodeDoor(IHttpForwarder forwarder, Director director) : IDisposable
+/// <param name="current">Returns the cluster.</param>
+internal sealed class NodeDoor(IHttpForwarder forwarder, Func<Scene> current) : IDisposable
 {
     private readonly HttpMessageInvoker _client = new(new SocketsHttpHandler
     {
@@ -25,16 +25,16 @@ internal sealed class NodeDoor(IHttpForwarder forwarder, Director director) : ID
     /// <summary>Passes a request on to any node that can answer.</summary>
     public Task ToAnyAsync(HttpContext http)
     {
-        var scene = director.Scene;
-        return scene.Home.Running.Count > 0
-            ? SendAsync(http, scene, scene.Home.Running[0], Target(http))
-            : StageJson.RefuseAsync(http, StatusCodes.Status503ServiceUnavailable, "No node is running. Start a tour step to restart them.");
+        var scene = current();
+        return scene.Running is [var node, ..]
+            ? SendAsync(http, scene, node, Target(http))
+            : StageJson.RefuseAsync(http, StatusCodes.Status503ServiceUnavailable, "No node is running. Restart one in the Cluster view.");
     }
 
     /// <summary>Passes /stage/nodes/NAME/http/PATH on to that node as /PATH.</summary>
     public Task ToAsync(HttpContext http, string name)
     {
-        var scene = director.Scene;
+        var scene = current();
         return scene.Home.Nodes.FirstOrDefault(node => string.Equals(node.Name, name, StringComparison.Ordinal)) is { } node
             ? SendAsync(http, scene, node, "/" + Target(http).Split('/', 6).ElementAtOrDefault(5))
             : StageJson.RefuseAsync(http, StatusCodes.Status404NotFound, $"There is no node '{name}' on the stage.");

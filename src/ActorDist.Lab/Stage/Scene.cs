@@ -15,7 +15,14 @@ internal sealed class Scene : IDisposable
     public Scene(ClusterHome home, int number) => (Home, Number, Over) = (home, number, _over.Token);
 
     /// <summary>The cluster.</summary>
-    public ClusterHome Home { get; }
+    public ClusterHome Home { get; set; }
+
+    /// <summary>A node that is known to be up, or null.</summary>
+    public string? Preferred { get; set; }
+
+    /// <summary>The running nodes, with the preferred one first.</summary>
+    public IReadOnlyList<NodeProcess> Running =>
+        [.. Home.Running.OrderBy(node => !string.Equals(node.Name, Preferred, StringComparison.Ordinal))];
 
     /// <summary>Its number.</summary>
     public int Number { get; }

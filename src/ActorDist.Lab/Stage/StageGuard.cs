@@ -19,6 +19,6 @@ internal static class StageGuard
         if (isHere && (origin.Length == 0 || string.Equals(origin, $"{http.Request.Scheme}://{host}", StringComparison.OrdinalIgnoreCase)))
             return next(http);
         http.Response.StatusCode = StatusCodes.Status403Forbidden;
-        return http.Response.WriteAsync("The stage serves its own page on this machine only.");
+        return http.Response.WriteAsync("The lab serves its own page on this machine only.");
     });
 }

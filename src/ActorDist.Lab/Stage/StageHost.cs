@@ -1,14 +1,9 @@
 using System.Globalization;
 using ActorDist.Lab.Experiments;
 using ActorDist.Lab.Reports;
-using ActorDist.Testbed.Processes;
 using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
-using Yarp.ReverseProxy.Forwarder;
 
 namespace ActorDist.Lab.Stage;
 
@@ -22,32 +17,29 @@ internal static class StageHost
     /// <exception cref="IOException">The port is taken.</exception>
     public static async Task<WebApplication> StartAsync(int port, Director director, CancellationToken cancellation)
     {
-        var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { ApplicationName = "actordist-stage" });
-        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.ListenLocalhost(port));
-        builder.Services.AddRoutingCore();
-        builder.Services.AddHttpForwarder();
-        builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromSeconds(1));
-        builder.Services.AddSingleton(services => new NodeDoor(services.GetRequiredService<IHttpForwarder>(), director));
-        var app = builder.Build();
-        app.UseStageGuard();
-        app.UseWebSockets();
-        app.UseRouting();
+        var app = ClusterProxy.Create(port, () => director.Scene);
         MapSteps(app, director);
-        Map(app, director, app.Services.GetRequiredService<NodeDoor>());
+        Map(app, director);
         await app.StartAsync(cancellation);
         return app;
     }
 
+    /// <summary>The folder of the experiment's source file.</summary>
+    private static string TopicOf(IExperiment experiment) =>
+        experiment.GetType().Namespace!.Split('.').ElementAtOrDefault(3)?.Replace("Crdts", "CRDTs", StringComparison.Ordinal)
+        ?? "Workloads under faults";
+
     private static void MapSteps(WebApplication app, Director director)
     {
-        app.MapPost("/stage/steps/{name}", http => DoAsync(http, () => director.BeginStepAsync((string)http.Request.RouteValues["name"]!)));
+        app.MapPost("/stage/steps/{name}", http => StageJson.DoAsync(
+            http, () => director.BeginStepAsync((string)http.Request.RouteValues["name"]!)));
         app.MapGet("/stage/steps/{name}", http =>
         {
             var act = director.Step((string)http.Request.RouteValues["name"]!);
             _ = int.TryParse(http.Request.Query["after"], NumberStyles.None, CultureInfo.InvariantCulture, out var after);
             return StageJson.WriteAsync(http, act?.Take(string.Equals(http.Request.Query["id"], act.Id, StringComparison.Ordinal) ? after : 0));
         });
-        app.MapPost("/stage/act/continue", http => DoAsync(http, () =>
+        app.MapPost("/stage/act/continue", http => StageJson.DoAsync(http, () =>
         {
             director.Continue();
             return Task.CompletedTask;
@@ -59,13 +51,14 @@ internal static class StageHost
         });
     }
 
-    private static void Map(WebApplication app, Director director, NodeDoor nodes)
+    private static void Map(WebApplication app, Director director)
     {
         app.MapGet("/stage/tour", http => StageJson.WriteAsync(http, new
         {
             Steps = TourStep.All,
-            Experiments = ExperimentCommand.Experiments.Select(each => (each.Name, each.Claim)).Prepend((FreePlay.Name, FreePlay.Claim))
-                .Select(each => new { Name = each.Item1, Claim = each.Item2 }),
+            Experiments = ExperimentCommand.Experiments
+                .Select(each => new { each.Name, each.Claim, Topic = TopicOf(each) })
+                .Prepend(new { FreePlay.Name, FreePlay.Claim, Topic = "This cluster" }),
         }));
         app.MapGet("/stage/state", http =>
         {
@@ -73,17 +66,17 @@ internal static class StageHost
             var (last, operations) = director.Feed.After(after);
             return StageJson.WriteAsync(http, new { director.Act, director.Verdicts, Last = last, Operations = operations });
         });
-        app.MapPost("/stage/experiments/{name}", http => DoAsync(http, () =>
+        app.MapPost("/stage/experiments/{name}", http => StageJson.DoAsync(http, () =>
         {
             director.Begin((string)http.Request.RouteValues["name"]!);
             return Task.CompletedTask;
         }));
-        app.MapDelete("/stage/act", http => DoAsync(http, () =>
+        app.MapDelete("/stage/act", http => StageJson.DoAsync(http, () =>
         {
             director.Stop();
             return Task.CompletedTask;
         }));
-        app.MapPost("/stage/nodes/{name}/start", http => DoAsync(
+        app.MapPost("/stage/nodes/{name}/start", http => StageJson.DoAsync(
             http, () => director.StartNodeAsync((string)http.Request.RouteValues["name"]!, http.RequestAborted)));
         app.MapGet("/stage/reports/{run}", http =>
         {
@@ -93,22 +86,7 @@ internal static class StageHost
             http.Response.Headers.ContentSecurityPolicy = PlayerPage.Policy;
             return http.Response.SendFileAsync(file, http.RequestAborted);
         });
-        app.Map("/stage/nodes/{name}/http/{**path}", http => nodes.ToAsync(http, (string)http.Request.RouteValues["name"]!));
         app.MapGet("/cluster/overview", async http => await StageJson.WriteAsync(
             http, await WholeOverview.OfAsync(director.Scene, http.Request.QueryString.ToString(), http.RequestAborted)));
-        app.MapFallback("{**path}", nodes.ToAnyAsync);
-    }
-
-    private static async Task DoAsync(HttpContext http, Func<Task> act)
-    {
-        try
-        {
-            await act();
-            await StageJson.WriteAsync(http, new { done = true });
-        }
-        catch (ClusterException e)
-        {
-            await StageJson.RefuseAsync(http, StatusCodes.Status409Conflict, e.Message);
-        }
     }
 }

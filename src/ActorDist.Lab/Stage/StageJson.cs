@@ -1,4 +1,5 @@
 using ActorDist.Lab.Reports;
+using ActorDist.Testbed.Processes;
 using Microsoft.AspNetCore.Http;
 
 namespace ActorDist.Lab.Stage;
@@ -14,5 +15,19 @@ internal static class StageJson
     {
         http.Response.StatusCode = status;
         return WriteAsync(http, new { error });
+    }
+
+    /// <summary>Runs an action, and answers 409 with the reason if it is not possible.</summary>
+    public static async Task DoAsync(HttpContext http, Func<Task> act)
+    {
+        try
+        {
+            await act();
+            await WriteAsync(http, new { done = true });
+        }
+        catch (ClusterException e)
+        {
+            await RefuseAsync(http, StatusCodes.Status409Conflict, Installation.Current.Hint(e.Message));
+        }
     }
 }

@@ -16,7 +16,10 @@ internal static class WholeOverview
     public static async Task<JsonObject> OfAsync(Scene scene, string query, CancellationToken cancellation)
     {
         var nodes = scene.Home.Nodes;
-        var said = (await Task.WhenAll(nodes.Where(node => node.State == NodeState.Running).Select(node => HearAsync(scene, node, query, cancellation))))
+        // A restarted node must not be shown with the shards of its previous process.
+        foreach (var ended in nodes.Where(node => node.State == NodeState.Ended))
+            scene.Said.TryRemove(ended.Name, out _);
+        var said = (await Task.WhenAll(scene.Running.Select(node => HearAsync(scene, node, query, cancellation))))
             .OfType<JsonObject>().ToList();
         var whole = said.Count > 0 ? (JsonObject)said[0].DeepClone() : new JsonObject
         {

@@ -114,7 +114,11 @@ public static class NodeJson
     public sealed record SubmitBody(string GroupId, int Change);
 
     /// <summary>The answer about a request.</summary>
-    public sealed record RequestBody(string RequestId, string Outcome, string? GroupId, int? Change, string? Owner, string? Error);
+    public sealed record RequestBody(string RequestId, string Outcome, string? GroupId, int? Change, string? Owner, string? Error)
+    {
+        /// <summary>The shard that the ID belongs to. Only a read returns it.</summary>
+        public string? Shard { get; init; }
+    }
 
     /// <summary>A page of the effects; next is null at the end.</summary>
     public sealed record EffectsBody(IReadOnlyList<EffectBody> Effects, string? Next);

@@ -112,9 +112,17 @@ internal sealed class ClusterControl(ClusterHome home)
         return killed;
     }
 
-    /// <summary>Kills every node that still runs, and the cloud.</summary>
-    public Task KillAllAsync() => Task.WhenAll(
-        [.. home.Alive.Select(node => node.EndAsync(TimeSpan.Zero, CancellationToken.None)), EndCloudAsync(TimeSpan.Zero, CancellationToken.None)]);
+    /// <summary>Kills the dashboard, every node that still runs, and the cloud.</summary>
+    public async Task KillAllAsync()
+    {
+        await EndDashboardAsync(CancellationToken.None);
+        await Task.WhenAll(home.Alive.Select(Task (node) => node.EndAsync(TimeSpan.Zero, CancellationToken.None))
+            .Append(EndCloudAsync(TimeSpan.Zero, CancellationToken.None)));
+    }
+
+    /// <summary>Ends the dashboard, so that it starts no more nodes.</summary>
+    public Task EndDashboardAsync(CancellationToken cancellation) =>
+        home.Dashboard?.EndAsync(TimeSpan.FromSeconds(3), cancellation) ?? Task.CompletedTask;
 
     /// <summary>The name of the oldest member, as the first node that knows one sees it; null where none does.</summary>
     private async Task<string?> OldestAsync(CancellationToken cancellation)

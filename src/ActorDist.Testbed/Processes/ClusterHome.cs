@@ -37,6 +37,9 @@ internal sealed class ClusterHome
     /// <summary>The simulated cloud that runs with the nodes; null where there is none.</summary>
     public CloudProcess? Cloud { get; private set; }
 
+    /// <summary>The lab's dashboard, or null if the cluster has none.</summary>
+    public DashboardProcess? Dashboard => _spec?.DashboardPort is { } port ? new DashboardProcess(Folder, port) : null;
+
     /// <summary>The nodes whose process has not ended.</summary>
     public IReadOnlyList<NodeProcess> Alive => [.. Nodes.Where(node => node.State != NodeState.Ended)];
 

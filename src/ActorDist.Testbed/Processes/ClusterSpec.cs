@@ -20,6 +20,9 @@ internal sealed record ClusterSpec(
     /// <summary>The simulated cloud that runs with the nodes; null for none.</summary>
     public CloudSpec? Cloud { get; init; }
 
+    /// <summary>The port of the lab's dashboard, or null if the cluster has none.</summary>
+    public int? DashboardPort { get; init; }
+
     /// <summary>The one rule that every node breaks, by the name of the mutant; null for nodes as they are.</summary>
     public string? Mutant { get; init; }
 

@@ -32,6 +32,10 @@ public sealed class PlaygroundSpec : IAsyncLifetime
     [InlineData("quorum", "drop:13 duplicate:12 all crash.n1 read.n3 all", "write \"A\": done, read: \"A\"")]
     [InlineData("quorum", "write.n3 all read.n2 all write.n2 all read.n1 all", "write \"A\": done, write \"B\": done, read: \"A\" and \"B\", write \"C\": done, read: \"C\"")]
     [InlineData("quorum", "crash.n2 crash.n3 wait.n1 restart.n2 read.n2 all", "write \"A\": unknown, read: \"A\"")]
+    [InlineData("quorum&r=1&w=2", "drop:13 all read.n3", "write \"A\": done, read: nothing")]
+    [InlineData("quorum&r=2&w=1", "drop:12 drop:13 crash.n1 read.n3 wait.n3", "write \"A\": done, read: nothing")]
+    [InlineData("quorum&r=3&w=1", "drop:12 drop:13 read.n3 all", "write \"A\": done, read: \"A\"")]
+    [InlineData("quorum&r=1&w=3", "drop:13 all", "")]
     [InlineData("consensus", "deliver:12 deliver:21 deliver:12 deliver:21", "write \"A\": done")]
     [InlineData("consensus", "drop:13 deliver:12 deliver:21 drop:13 deliver:12 crash.n1 crash.n2 restart.n2 read.n3 wait.n3", "read: \"A\"")]
     [InlineData("consensus", "drop:13 deliver:12 deliver:21 drop:13 drop:12 crash.n1 read.n3 wait.n3", "read: nothing")]
@@ -83,6 +87,8 @@ public sealed class PlaygroundSpec : IAsyncLifetime
 
     [Theory]
     [InlineData("protocol=raft", "raft")]
+    [InlineData("r=4", "r must be 1, 2 or 3")]
+    [InlineData("protocol=consensus&w=1", "only to the quorum protocol")]
     [InlineData("moves=drop.1,deliver.1", "deliver.1")]
     [InlineData("moves=crash.n2,write.n2", "write.n2")]
     public async Task An_impossible_move_is_named(string query, string named)

@@ -63,7 +63,8 @@ public sealed partial class ReaderShell : IAsyncDisposable
     }
 
     private IEnumerable<(int Documented, int Actual)> Ports() => new ClusterHome(_home).Nodes
-        .SelectMany(node => PortsOf(NodeSpec.WithDefaultPorts(node.Spec.Number)).Zip(PortsOf(node.Spec)));
+        .SelectMany(node => PortsOf(NodeSpec.WithDefaultPorts(node.Spec.Number)).Zip(PortsOf(node.Spec)))
+        .Concat(new ClusterHome(_home).Dashboard is { } page ? [(DashboardProcess.DefaultPort, page.Http.Port)] : []);
 
     private static int[] PortsOf(NodeSpec node) => [node.Port, node.HttpPort, node.Http2Port, node.PbmPort];
 

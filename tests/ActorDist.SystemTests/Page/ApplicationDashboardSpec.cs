@@ -29,8 +29,10 @@ public sealed class ApplicationDashboardSpec
             },
             "half of the shards on the new member");
         await ShowsAsync("#moves", $"{plain.Name}{added.Name}");
+        await page.Locator($"#ring .moved[data-owner='{added.Name}']").First.WaitForAsync();
+        await page.Locator($"#ring [data-node='{plain.Name}'] .coordinator").WaitForAsync();
         await ShowsAsync("#story", "3 of 3 members are up and reachable.");
-        await Browser.ShowsAsync(page, "shards at rest", "() => !document.getAnimations().some(a => a.effect.target.matches('.cell, .bead'))");
+        await Browser.ShowsAsync(page, "shards at rest", "() => !document.getAnimations().some(a => a.effect.target.matches('.shard'))");
         await Browser.PictureAsync(page, "application-dashboard");
         Assert.Empty(await Browser.AccessibilityFaultsAsync(page, TestContext.Current.CancellationToken));
 

@@ -24,10 +24,13 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         var page = await browser.OpenAsync(own.Spec.Http);
         await Browser.ShowsAsync(page, "every node is up", "() => document.querySelectorAll('#nodes tr[data-state=up]').length === 5");
         await Browser.ShowsAsync(page, "every shard has an owner", $"() => {Owned} === {Shards} && {Unowned} === 0");
-        await Browser.ShowsAsync(page, "the way of a request is drawn", "() => document.querySelectorAll('#spacetime circle').length >= 4");
         await Browser.ShowsAsync(page, "phi of every pair is drawn", "() => document.querySelectorAll('#matrix polyline').length === 25");
-        Assert.Equal(Shards, await page.Locator("#ring .bead").CountAsync());
+        Assert.Equal(Shards, await page.Locator("#ring .shard").CountAsync());
         Assert.InRange(await CellsOfAsync(page, victim), 1, 2 * ExpectedPerNode);
+        await Browser.ViewAsync(page, "events");
+        await page.FillAsync("#contains", "request-answered");
+        await page.ClickAsync("#timeline tr[data-kind=request-answered] button");
+        await Browser.ShowsAsync(page, "the way of a request is drawn", "() => document.querySelectorAll('#spacetime circle').length >= 4");
         await Browser.ViewAsync(page, "data");
         await LookUpRegisterAsync(page, own);
         await LookUpSiblingsAsync(page, own);
@@ -46,6 +49,9 @@ public sealed class PageSpec(RealCluster cluster) : SystemSpec(cluster)
         await SendAsync(own, EveryShard);
         await Browser.ShowsAsync(page, "every shard has an owner again", $"() => {Owned} === {Shards} && {Unowned} === 0");
         Assert.Equal(0, await CellsOfAsync(page, victim));
+        var late = await browser.OpenAsync(own.Spec.Http);
+        await late.Locator($".card[data-node={victim.Name}][data-state=gone]:has-text('shards moved away')").WaitForAsync();
+        await late.CloseAsync();
         await Browser.ViewAsync(page, "events");
         foreach (var kind in (string[])["member-unreachable", "member-down", "member-removed"])
         {

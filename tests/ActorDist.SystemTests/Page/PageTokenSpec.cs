@@ -28,6 +28,8 @@ public sealed class PageTokenSpec : IAsyncDisposable
 
         await Browser.ShowsAsync(page, "events arrive", "() => document.querySelector('#timeline tbody tr')");
         await page.ReloadAsync();
+        await Browser.ViewAsync(page, "data");
+        await page.ClickAsync("#work-details summary");
         await page.SelectOptionAsync("#work-do", "write");
         await page.ClickAsync("#work-submit");
         await Browser.ShowsAsync(page, "the write succeeds", "() => document.getElementById('answer-registers').dataset.outcome === 'ok'");

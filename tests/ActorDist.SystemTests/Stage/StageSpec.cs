@@ -12,7 +12,8 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
 {
     /// <summary>The parts of a slide that are empty, outside the viewport or scrolled out of their box.</summary>
     private const string Misfits = """
-        () => ['html', '#tour-claim', '.picture', '.evidence', '.evidence figure', '.caption', '.transport', '#tour-do', '#tour-verdict'].filter(selector => {
+        () => ['html', '#tour-claim', '#tour .picture', '.evidence', '.evidence figure', '.caption',
+          '#tour .transport', '#tour-do', '#tour-verdict'].filter(selector => {
           const part = document.querySelector(selector), box = part?.getBoundingClientRect();
           return !part?.textContent || !box.height || box.top < 0 || box.left < 0 || box.bottom > innerHeight || box.right > innerWidth
             || part.scrollHeight > part.clientHeight + 1 || part.scrollWidth > part.clientWidth + 1;
@@ -197,6 +198,19 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
     }
 
     [Fact]
+    public async Task Should_let_a_student_choose_quorums_that_miss_a_write()
+    {
+        var page = await stage.OpenAsync("playground/quorum");
+        await page.SelectOptionAsync("#quorum-r", "1");
+        await page.GetByText("r + w ≤ 3").WaitForAsync();
+        await page.SelectOptionAsync("#quorum-w", "1");
+        await page.Locator("#playground .sequence:has-text('\"A\": done')").WaitForAsync();
+        await page.ClickAsync("[data-move='read.n3']");
+        await page.Locator("#playground .sequence:has-text('read: nothing')").WaitForAsync();
+        await Browser.PictureAsync(page, "playground-stale");
+    }
+
+    [Fact]
     public async Task Should_browse_registers_and_crdts()
     {
         var page = await stage.OpenAsync("data");
@@ -255,23 +269,26 @@ public sealed class StageSpec(RunningStage stage) : IClassFixture<RunningStage>
     /// <summary>The picture, the words beside it and both stores under the same hand.</summary>
     private static async Task BreakAsync(IPage page)
     {
-        await Browser.ShowsAsync(page, "three nodes are up in the picture", "() => document.querySelectorAll('#ring .node[data-state=up]').length === 3");
+        await Browser.ShowsAsync(page, "three nodes are up in the picture", "() => document.querySelectorAll('#ring .card[data-state=up]').length === 3");
         await Browser.ShowsAsync(page, "all is said to be well", "() => document.getElementById('story').textContent.includes('3 of 3 replicas are available. Available')");
-        await Browser.ShowsAsync(page, "both stores answer", "() => ['registers', 'quorum'].every(store => document.getElementById(`count-${store}`).textContent.includes('answered'))");
-        await page.Locator("#ring .node[data-node=n3]").ClickAsync();
+        await page.Locator("#ring .card[data-node=n3]").ClickAsync();
         Assert.Equal("n3", await page.Locator("#fault-node").InputValueAsync());
-        await page.ClickAsync("#fault-isolate");
+        await page.ClickAsync("#fault-partition");
         await Browser.ShowsAsync(page, "n3 is said to refuse", "() => document.getElementById('story').textContent.includes('Seen from n3: 1 of 3 replicas are available. Unavailable: registers')");
-        Assert.Equal(2, await page.Locator("#ring .wire[data-look=cut]").CountAsync());
+        Assert.Equal(2, await page.Locator("#ring .edge[data-look=cut]").CountAsync());
+        await Browser.ViewAsync(page, "data");
+        await page.ClickAsync("#work-details summary");
+        await Browser.ShowsAsync(page, "both stores answer", "() => ['registers', 'quorum'].every(store => document.getElementById(`count-${store}`).textContent.includes('answered'))");
         await page.SelectOptionAsync("#work-node", "n3");
         await page.SelectOptionAsync("#work-do", "write");
         await page.ClickAsync("#work-submit");
         await Browser.ShowsAsync(page, "the register does not take the write", "() => ['refused', 'unknown'].includes(document.getElementById('answer-registers').dataset.outcome)");
         await Browser.ShowsAsync(page, "the quorum store takes it", "() => document.getElementById('answer-quorum').dataset.outcome === 'ok'");
         await Browser.PictureAsync(page, "stage-isolated");
+        await Browser.ViewAsync(page, "cluster");
         await page.ClickAsync("#fault-heal");
         await page.ClickAsync("#fault-kill");
-        await Browser.ShowsAsync(page, "n3 is dead in the picture", "() => document.querySelector('#ring .node[data-node=n3]').dataset.state === 'dead'");
+        await Browser.ShowsAsync(page, "n3 is dead in the picture", "() => document.querySelector('#ring .card[data-node=n3]').dataset.state === 'dead'");
         await page.ClickAsync("#fault-start");
         await Browser.ShowsAsync(page, "all is well again", "() => document.getElementById('story').textContent.includes('3 of 3 replicas are available. Available')");
     }

@@ -1,8 +1,11 @@
-import { element, keyed, seconds, setText } from './dom.js';
+import { seconds, setText } from './dom.js';
+import { Histories } from './history.js';
 import { drawMatrix } from './matrix.js';
 import { byName, Model } from './model.js';
+import { drawMoment } from './moment.js';
 import { find, h, render } from './render.js';
-import { Ring } from './ring.js';
+import { clockOf, Rewind } from './rewind.js';
+import { drawLegend } from './ring.js';
 import { drawShards } from './shards.js';
 
 // The read-only dashboard of an application's cluster. All URLs are relative, so it works under any path prefix.
@@ -19,11 +22,10 @@ import { drawShards } from './shards.js';
 const pollInterval = 1000;
 const keptMoves = 200;
 const model = new Model();
-const ring = new Ring(find('#ring'), model, null);
-/** @type {Map<string, string>} */
-const lastOwners = new Map();
-/** @type {string[][]} */
-const moves = [];
+const histories = new Histories();
+const rewind = new Rewind(drawPicture);
+/** The region in the drawing, or '' while there is none. */
+let shownRegion = '';
 
 poll();
 
@@ -61,13 +63,33 @@ function draw(overview) {
   const silent = overview.members.map(({ node }) => node).filter(node => !model.nodes.get(node)?.fresh);
   setText(find('h1'), document.title = `${overview.system} – cluster dashboard`);
   render(find('#pbm'), overview.pbm ? ['On this member\'s machine: ', h('code', {}, `pbm ${overview.pbm} cluster show`)] : []);
-  ring.draw();
+  for (const region of reports.flatMap(report => report.regions)) histories.of(region);
+  shownRegion ||= regionNames()[0] ?? '';
+  histories.of(shownRegion);
+  for (const [region, history] of histories) history.observe(model, region);
+  drawPicture();
   drawMatrix(model);
   drawSummary(overview.members, silent, reports);
   drawMembers(overview.members, reports);
   drawSingletons(reports);
   drawRegions(reports, silent);
   drawMoves();
+}
+
+function regionNames() { return [...histories.keys()].filter(Boolean).sort(byName); }
+
+function drawPicture() {
+  const history = histories.of(shownRegion);
+  const moment = history.at(rewind.time);
+  const onchange = (/** @type {Event} */ event) => {
+    shownRegion = /** @type {HTMLSelectElement} */ (event.target).value;
+    drawPicture();
+  };
+  const options = regionNames().map(region => h('option', { value: region }, region));
+  render(find('#ring'), [drawMoment(moment)]);
+  render(find('#legend'), !shownRegion ? []
+    : [h('label', {}, 'Region ', h('select', { value: shownRegion, onchange }, options)), drawLegend(moment.shards)]);
+  render(find('#rewind'), [rewind.draw(history.frames.map(frame => frame.at), [], Date.now())]);
 }
 
 /** @param {Member[]} members @param {string[]} silent @param {Report[]} reports */
@@ -116,25 +138,20 @@ function drawRegions(reports, silent) {
   const types = [...new Set(reports.flatMap(report => report.regions))].sort(byName);
   setText(find('#regions-note'), silent.length > 0 ? `Shards on ${silent.join(', ')} are missing here.`
     : types.length === 0 ? 'No shard regions found.' : 'A shard appears when it gets its first message.');
-  /** @type {(place: HTMLElement, type: string) => void} */
-  const update = (place, type) => {
-    const hosts = reports.filter(report => report.regions.includes(type));
-    const shards = hosts.flatMap(({ node, shards }) => shards.filter(shard => shard.type === type).map(shard => ({ node, ...shard })));
-    const owners = new Map(shards.map(({ shard, node }) => [`${type}/${shard}`, node]));
-    setText(find('h3', place), `${type}: ${owners.size} shards, ${entitiesIn(shards)} entities`);
-    const nodes = new Map(hosts.map(({ node }) => [node, model.nodes.get(node)]));
-    drawShards({ shardCounts: {}, owners, nodes, colourOf: model.colourOf.bind(model) }, find('div', place));
-  };
-  keyed(find('#regions'), types, () => element('div', {}, element('h3'), element('div')), update);
+  render(find('#regions'), types.map(type => {
+    const shards = reports.flatMap(report => report.shards.filter(shard => shard.type === type));
+    const moment = histories.of(type).at();
+    const isHost = (/** @type {string} */ node) => model.nodes.get(node)?.report?.regions.includes(type);
+    const states = Object.fromEntries(Object.entries(moment.states).filter(([node]) => isHost(node)));
+    return h('div', {}, h('h3', {}, `${type}: ${new Set(shards.map(({ shard }) => shard)).size} shards, ${entitiesIn(shards)} entities`),
+      drawShards(type, { ...moment, states }));
+  }));
 }
 
 function drawMoves() {
-  for (const [shard, owner] of model.owners) {
-    const previous = lastOwners.get(shard);
-    if (previous && previous !== owner) moves.unshift([new Date().toLocaleTimeString(), shard, previous, owner]);
-    lastOwners.set(shard, owner);
-  }
-  moves.splice(keptMoves);
+  const moves = [...histories].flatMap(([region, history]) => history.moves.map(move => ({ region, ...move })))
+    .sort((a, b) => b.at - a.at).slice(0, keptMoves)
+    .map(({ at, region, shard, from, to }) => [clockOf(at), `${region}/${shard}`, from, to]);
   drawTable('#moves', ['Seen at', 'Shard', 'From', 'To'], moves, 'No shard has moved since this page was opened.');
 }
 

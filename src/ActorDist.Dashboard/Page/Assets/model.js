@@ -2,7 +2,8 @@
 
 const keptEvents = 5000;
 const keptSamples = 60;
-const keptFresh = 60;
+const keptRates = 3600;
+const keptChanges = 1000;
 // So many nodes have a chart a pair; of more, only the last phi is shown.
 export const mostWithCharts = 12;
 
@@ -12,19 +13,18 @@ export class Model {
   shardCounts = {};
   owners = new Map();
   events = [];
+  /** The events about members and shards, which frequent events must not push out. */
+  changes = [];
   lost = 0;
   taken = 0;
   rates = [];
   version = 0;
-  /** The names of those that must agree, as the newest of their configurations has them. */
-  replicas = [];
   /** What is done to links, by from>to, and how wrong clocks are, by node; nothing where all is right. */
   rules = new Map();
   clocks = new Map();
   /** The shard region that the ring and the totals count, or '' for all. */
   region = '';
   #states = new Map();
-  #fresh = [];
   #ids = new Set();
   #colours = new Map();
 
@@ -40,10 +40,9 @@ export class Model {
     this.features = overview.features;
     this.tour = overview.tour;
     this.processes = overview.processes;
-    this.replicas = overview.nodes.reduce((last, { report }) => (report.replicasEpoch > last.replicasEpoch ? report : last), { replicasEpoch: 0, replicas: [] }).replicas;
     this.doors = new Map(overview.doors.map(door => [door.node, door.http]));
     const reports = new Map(overview.nodes.map(entry => [entry.report.node, entry]));
-    const seen = new Set([...reports.keys(), ...this.#states.keys()]);
+    const seen = new Set([...reports.keys(), ...this.#states.keys(), ...Object.keys(overview.processes ?? {})]);
     for (const { report } of overview.nodes) for (const peer of report.peers) seen.add(peer.node);
     for (const name of [...this.nodes.keys()]) {
       const node = this.nodes.get(name);
@@ -63,9 +62,9 @@ export class Model {
       node.fresh = Boolean(entry) && entry.ageMs < 3000;
       node.process = overview.processes?.[name];
       if (entry) this.#takeReport(node, entry.report, now);
-      node.state = this.#states.get(name) ?? 'unknown';
+      node.state = this.#states.get(name) ?? (node.process === 'ended' ? 'gone' : 'unknown');
     }
-    this.#takeRate(now);
+    this.#takeRate();
     this.#takeOwners(overview.nodes);
     this.version++;
     return isOther;
@@ -74,7 +73,9 @@ export class Model {
   /** Takes each node's state as one observer reports it. Without a report, the map is empty and every state is unknown. */
   takeStates(states) {
     this.#states = states;
-    for (const node of this.nodes.values()) node.state = states.get(node.name) ?? (node.goneAt ? 'gone' : 'unknown');
+    for (const node of this.nodes.values()) {
+      node.state = states.get(node.name) ?? (node.goneAt || node.process === 'ended' ? 'gone' : 'unknown');
+    }
     if (states.size === 0) for (const node of this.nodes.values()) node.fresh &&= performance.now() - node.reportedAt < 3000;
     this.version++;
   }
@@ -89,7 +90,7 @@ export class Model {
     let place = this.events.length;
     while (place > 0 && this.events[place - 1].at > event.at) place--;
     this.events.splice(place, 0, event);
-    if (this.#fresh.length < keptFresh) this.#fresh.push(event);
+    if (/^(member|shard|crash)-/.test(event.kind)) this.changes = [...this.changes, event].sort((a, b) => a.at - b.at).slice(-keptChanges);
     if (this.events.length > keptEvents + 500) {
       for (const old of this.events.splice(0, 500)) this.#ids.delete(old.id);
     }
@@ -103,9 +104,6 @@ export class Model {
     this.clocks = new Map(nodes.filter(({ clockSkew }) => !clockSkew.startsWith('0')).map(({ node, clockSkew }) => [node, clockSkew]));
     this.version++;
   }
-
-  /** The events since they were last asked for, of many only the first. */
-  takeFresh() { return this.#fresh.splice(0); }
 
   shardsOf(name) {
     return [...this.nodes.get(name)?.fresh ? this.owners : []]
@@ -121,6 +119,7 @@ export class Model {
   #forget() {
     this.nodes.clear();
     this.owners.clear();
+    this.changes = [];
     this.#ids.clear();
     this.#states.clear();
     [this.events, this.rates, this.rules, this.clocks, this.position] = [[], [], new Map(), new Map(), ''];
@@ -141,7 +140,6 @@ export class Model {
       const delta = report.requestsAnswered - before.requestsAnswered;
       node.rate = node.fresh ? delta * 1000 / (now - node.reportedAt) : 0;
     }
-    if (before?.incarnation !== report.incarnation) node.startedAt = Date.now() - report.uptimeSeconds * 1000;
     node.report = report;
     node.reportedAt = now;
     for (const peer of report.peers.length < mostWithCharts ? report.peers : []) {
@@ -154,20 +152,20 @@ export class Model {
     node.peers = new Map(report.peers.map(peer => [peer.node, peer]));
   }
 
-  #takeRate(now) {
+  #takeRate() {
     let [rate, underWay] = [0, 0];
     for (const node of this.nodes.values()) {
       if (!node.fresh) continue;
       rate += node.rate;
       underWay += node.report.requestsUnderWay;
     }
-    this.rates.push({ now, rate, underWay });
-    if (this.rates.length > keptSamples) this.rates.shift();
+    if ([...this.nodes.values()].some(node => node.fresh)) this.rates.push({ at: Date.now(), rate, underWay });
+    if (this.rates.length > keptRates) this.rates.shift();
   }
 
   #takeOwners(entries) {
     const owners = new Map();
-    for (const { report, ageMs } of entries) {
+    for (const { report, ageMs } of entries.toSorted((a, b) => b.ageMs - a.ageMs)) {
       if (ageMs > 3000) continue;
       for (const shard of report.shards) owners.set(`${shard.type}/${shard.shard}`, report.node);
     }
@@ -178,4 +176,4 @@ export class Model {
 /** Whether a node may still own shards, although it does not report them. */
 export const isSilent = node => !node.fresh && node.state !== 'gone' && node.process !== 'ended';
 
-export const byName = (a, b) => a.localeCompare(b, undefined, { numeric: true });
+export const byName = new Intl.Collator(undefined, { numeric: true }).compare;

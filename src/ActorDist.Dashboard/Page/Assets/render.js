@@ -44,6 +44,8 @@ function renderTag(parent, old, { tag, attributes, children }) {
   }
   renderedAttributes.set(node, attributes);
   render(node, children);
+  // A list can take its value only after it has the options.
+  if (node instanceof HTMLSelectElement && 'value' in attributes && node !== document.activeElement) node.value = String(attributes.value);
   return node;
 }
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ActorDist.Autoscale.Requests;
+using ActorDist.Cluster.Overview;
 using ActorDist.Cluster.Registers;
 using ActorDist.Node.Http.Description;
 using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
@@ -68,8 +69,13 @@ public static class RequestRoutes
             : await requests.SubmitAsync(new ScalingRequest(RequestId(http), body.GroupId, body.Change), http.RequestAborted));
     }
 
-    private static async Task ShowAsync(HttpContext http, IScalingRequests requests) =>
-        await WriteAsync(http, await requests.ShowAsync(RequestId(http), http.RequestAborted));
+    private static async Task ShowAsync(HttpContext http, IScalingRequests requests)
+    {
+        var id = RequestId(http);
+        var shard = http.RequestServices.GetService<ClusterOverview>()?.ShardCounts.GetValueOrDefault(ScalingRequestRegistration.TypeName)
+            is int shards and > 0 ? new ScalingRequestExtractor(shards).ShardId(id, messageHint: null) : null;
+        await WriteAsync(http, await requests.ShowAsync(id, http.RequestAborted), shard);
+    }
 
     private static async Task ListAsync(HttpContext http)
     {
@@ -115,7 +121,7 @@ public static class RequestRoutes
         await NodeJson.WriteAsync(http, StatusCodes.Status200OK, body(known));
     }
 
-    private static Task WriteAsync(HttpContext http, Reply reply) => NodeJson.WriteAsync(
+    private static Task WriteAsync(HttpContext http, Reply reply, string? shard = null) => NodeJson.WriteAsync(
         http,
         (reply.Outcome, reply.Cause) switch
         {
@@ -131,7 +137,8 @@ public static class RequestRoutes
             reply.Effect?.GroupId,
             reply.Effect?.Change,
             reply.Owner.Length > 0 ? reply.Owner : null,
-            reply.Error.Length > 0 ? reply.Error : null));
+            reply.Error.Length > 0 ? reply.Error : null)
+        { Shard = shard });
 
     private static string RequestId(HttpContext http) => RegisterName.Of(http, "requestId", Prefix);
 

@@ -16,11 +16,11 @@ internal sealed class Playground
     private int _messages;
     private int _writes;
 
-    private Playground(string protocol)
+    private Playground(string protocol, int r, int w)
     {
         _nodes = Array.ConvertAll(PlaygroundNode.Members, PlaygroundNode (member) => protocol switch
         {
-            "quorum" or "" => new QuorumNode(member),
+            "quorum" or "" => new QuorumNode(member, r, w),
             "consensus" => new ConsensusNode(member),
             _ => throw new FormatException($"protocol must be quorum or consensus; it is '{protocol}'."),
         });
@@ -29,14 +29,24 @@ internal sealed class Playground
         Act("write", _nodes[0]);
     }
 
-    /// <exception cref="FormatException">The protocol is unknown, or a move is impossible.</exception>
-    public static PlaygroundBody Replay(string protocol, IReadOnlyList<string> moves)
+    /// <exception cref="FormatException">The protocol, r or w is invalid, or a move is impossible.</exception>
+    public static PlaygroundBody Replay(string protocol, IReadOnlyList<string> moves, string r, string w)
     {
         if (moves.Count > MaxMoves)
             throw new FormatException($"moves has {moves.Count} entries, and the limit is {MaxMoves}. Go back or start again.");
-        var playground = new Playground(protocol);
+        if (protocol is "consensus" && r.Length + w.Length > 0)
+            throw new FormatException("r and w apply only to the quorum protocol. Consensus always needs a majority.");
+        var playground = new Playground(protocol, SizeOf(nameof(r), r), SizeOf(nameof(w), w));
         return playground.View([.. moves.Select(playground.Play)]);
     }
+
+    private static int SizeOf(string name, string text) => text switch
+    {
+        "1" => 1,
+        "2" or "" => 2,
+        "3" => 3,
+        _ => throw new FormatException($"{name} must be 1, 2 or 3; it is '{text}'."),
+    };
 
     private PlaygroundBody View(string[] history) => new(
         _nodes[0].Summarize(_nodes),

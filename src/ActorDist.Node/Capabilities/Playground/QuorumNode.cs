@@ -5,8 +5,8 @@ using ActorDist.Core.Quorum;
 
 namespace ActorDist.Node.Capabilities;
 
-/// <summary>A <see cref="QuorumReplica"/> with n = 3 and r = w = 2. A write replaces the values of the last read through the same node.</summary>
-internal sealed class QuorumNode(Member self) : PlaygroundNode(self)
+/// <summary>A <see cref="QuorumReplica"/> with n = 3. A write replaces the values of the last read through the same node.</summary>
+internal sealed class QuorumNode(Member self, int r, int w) : PlaygroundNode(self)
 {
     private const long Never = long.MaxValue / 4;
     private static readonly QuorumKey Key = new("playground/x");
@@ -29,7 +29,8 @@ internal sealed class QuorumNode(Member self) : PlaygroundNode(self)
 
     public override void Start()
     {
-        var buckets = new BucketSet(new BucketOptions { Sloppy = false, Timeout = RequestTimeout });
+        var buckets = new BucketSet(
+            new BucketOptions { R = QuorumSize.Of(r), W = QuorumSize.Of(w), Sloppy = false, Timeout = RequestTimeout });
         _replica = new QuorumReplica(new QuorumReplicaOptions(Self.Id, ++_incarnation, Cluster, buckets) { TreeBits = 2, ExchangeEvery = Never }, _disk);
         _replica.Install(_now, Ring, _outbox);
     }
@@ -66,7 +67,8 @@ internal sealed class QuorumNode(Member self) : PlaygroundNode(self)
 
     public override string Summarize(IReadOnlyList<PlaygroundNode> all) => string.Join(' ', all.Cast<QuorumNode>()
         .SelectMany(node => node._disk.Record?.Object.Siblings ?? []).CountBy(sibling => QuorumText.Describe([sibling]), StringComparer.Ordinal)
-        .Select(each => $"{each.Key} is on {each.Value} of 3 disks, so {(each.Value > 1 ? "every read of 2 meets it" : "a read of 2 can miss it")}."));
+        .Select(each => $"{each.Key} is on {each.Value} of 3 disks, so "
+            + (each.Value + r > 3 ? $"every read of {r} meets it." : $"a read of {r} can miss it.")));
 
     /// <summary>Every node is a primary of the only key, so there are no hints.</summary>
     private sealed class OneObject : IQuorumStore

@@ -5,6 +5,7 @@ import { find } from './render.js';
 const storageKey = 'actordist.token';
 const field = /** @type {HTMLInputElement} */ (find('#token'));
 field.value = sessionStorage.getItem(storageKey) ?? '';
+if (field.value) find('#access').hidden = false;
 field.onchange = () => sessionStorage.setItem(storageKey, field.value.trim());
 find('#token-form').onsubmit = event => {
   event.preventDefault();
@@ -28,6 +29,7 @@ export async function request(url, options = {}) {
   if (sent && /^[ -~]+$/.test(sent)) headers.set('Authorization', `Bearer ${sent}`);
   const reply = await fetch(url, { ...options, headers });
   if (reply.status !== 401) return reply;
+  find('#access').hidden = false;
   if (sent === null) {
     readsNeedToken = true;
     return await request(url, options);

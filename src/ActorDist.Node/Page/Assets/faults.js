@@ -1,122 +1,141 @@
 import { request } from './access.js';
-import { byId, element, setText } from './dom.js';
+import { byName } from './model.js';
+import { find, h, render } from './render.js';
+import { isAbsent } from './ring.js';
+import { whileShown } from './views.js';
 
-const interval = 1000;
+// The buttons of the Cluster view. Nodes inject faults themselves. Only the lab can start processes and traffic.
 
-/** What is broken, and the switches to break it: a node or a link is chosen in the picture or in the lists, and something is done to it. */
+/** @typedef {[method: string, path: string, body?: object]} Call */
+
 export class Faults {
-  #model;
+  /** The node that the buttons act on. */
+  selected = '';
+  #peer = '';
+  #isOneWay = false;
+  #rate = '10';
+  #error = '';
+  /** The actions in progress, by button. @type {Map<string, string>} */
+  #pending = new Map();
+  #source;
   #connection;
-  #node = byId('fault-node');
-  #ends = [byId('fault-from'), byId('fault-to')];
+  #onAction;
 
-  constructor(model, connection) {
-    [this.#model, this.#connection] = [model, connection];
-    const [from, to] = this.#ends;
-    const node = this.#node;
-    const link = () => ({ from: from.value, to: to.value, oneWay: byId('fault-one-way').checked });
-    const way = () => `the link from ${from.value} to ${to.value}${byId('fault-one-way').checked ? '' : ' and back'}`;
-    const on = (name, question, method, route, body) => {
-      byId(`fault-${name}`).onclick = () => this.#change(method, route, body?.() ?? null, question());
-    };
-    on('isolate', () => `Isolate ${node.value} from all others?`, 'POST', '', () => ({ shape: 'isolate', nodes: [node.value] }));
-    on('pause', () => `Pause ${node.value} for 5 s?`, 'POST', '/process', () => ({ node: node.value, fault: 'pause', for: '5s' }));
-    on('kill', () => `Kill the process of ${node.value}? It will not restart by itself.`, 'POST', '/process', () => ({ node: node.value, fault: 'kill' }));
-    on('late', () => `Set the clock of ${node.value} back by 5 s?`, 'PUT', '/clock', () => ({ node: node.value, skew: '-5s' }));
-    on('right', () => `Reset the clock of ${node.value}?`, 'PUT', '/clock', () => ({ node: node.value, skew: '0s' }));
-    on('cut', () => `Cut ${way()}?`, 'POST', '', () => ({ shape: 'cut', ...link() }));
-    on('slow', () => `Slow ${way()} by 300 ms?`, 'POST', '', () => ({ shape: 'slow', ...link(), delay: '300ms' }));
-    on('mend', () => `Heal ${way()}?`, 'POST', '', () => ({ shape: 'mend', ...link() }));
-    on('heal', () => 'Heal all links?', 'DELETE', '');
-    byId('fault-start').onclick = () => this.#start();
-    this.#poll();
+  /** @param {import('./source.js').Source} source @param {import('./connection.js').Connection} connection @param {() => void} onAction */
+  constructor(source, connection, onAction) {
+    this.#source = source;
+    this.#connection = connection;
+    this.#onAction = onAction;
+    // A click right after a choice must act on that choice.
+    find('#actions').addEventListener('change', () => this.draw());
+    // If a poll fails, the last known faults stay in the drawing.
+    whileShown(['cluster'], 1000, async () => this.#hasFaults && await connection.get('/v1/faults').then(reply => reply.json())
+      .then(({ nodes }) => nodes && source.model.takeFaults(nodes), () => {}));
   }
 
-  /** Takes what was chosen in the picture; a line that was drawn there cuts. */
-  choose({ node, from, to, cut }) {
-    // What was chosen may have come into the picture just now; a list that lacks it would go on with another node.
-    this.#list();
-    if (node) {
-      this.#node.value = node;
-      this.#node.focus();
-    } else {
-      [this.#ends[0].value, this.#ends[1].value] = [from, to];
-      if (cut) byId('fault-cut').click(); else byId('fault-cut').focus();
-    }
+  get isOffered() { return this.#hasFaults || Boolean(this.#source.model.processes); }
+
+  get #hasFaults() { return this.#source.model.features.includes('faults'); }
+
+  draw() {
+    const { isLab, problem, history: { last: { states } } } = this.#source;
+    const names = Object.keys(states).sort(byName);
+    if (!names.includes(this.selected)) this.selected = names[1] ?? names[0] ?? '';
+    const group = (/** @type {import('./render.js').Child[]} */ children) => h('div', { class: 'group' }, children);
+    render(find('#actions'), !this.isOffered || names.length === 0 ? [] : [
+      isLab && group(this.#trafficButtons()),
+      group([choice('fault-node', 'Node', names, this.selected, node => { this.selected = node; }), ...this.#nodeButtons(states)]),
+      isLab && group([this.#button('add', 'Add a node', 'Adding a node', ['POST', '/lab/nodes'])]),
+      this.#hasFaults && group(this.#networkButtons(names.filter(name => !isAbsent(states[name])))),
+      h('p', { id: 'fault-result', role: 'status', class: problem || this.#error ? 'violated' : 'quiet' },
+        problem || this.#error || [...this.#pending.values()].map(doing => `${doing} …`).join(' ')),
+    ]);
   }
 
-  async #poll() {
-    for (;;) {
-      const features = this.#model.features;
-      const isHere = features?.includes('faults') ?? false;
-      byId('faults-section').hidden = !isHere;
-      byId('faults-off').hidden = !features || isHere;
-      if (isHere && document.body.dataset.shows === 'cluster') await this.#show();
-      await new Promise(done => setTimeout(done, interval));
-    }
+  #trafficButtons() {
+    const { state = 'ended', rate } = this.#source.traffic ?? {};
+    if (state !== 'ended') this.#rate = String(rate);
+    const rates = [...new Set(['5', '10', '20', '50', '100', this.#rate])].sort(byName);
+    return [
+      state === 'ended' ? this.#button('traffic', 'Start traffic', 'Starting traffic', ['POST', `/lab/traffic?rate=${this.#rate}`])
+        : this.#button('traffic', 'Stop traffic', 'Running the final audit', ['DELETE', '/lab/traffic'], state === 'running'),
+      choice('traffic-rate', 'Requests/s', rates, this.#rate, chosen => { this.#rate = chosen; }, state !== 'ended'),
+    ];
   }
 
-  /** Puts the nodes of the picture into the lists; what is chosen there stays. */
-  #list() {
-    const names = [...this.#model.nodes.keys()].filter(name => this.#model.nodes.get(name).state !== 'gone' || this.#model.processes?.[name]);
-    for (const select of [this.#node, ...this.#ends]) {
-      if (names.join() === [...select.options].map(option => option.value).join()) continue;
-      const chosen = select.value || names[select === this.#ends[1] ? 1 : 0];
-      select.replaceChildren(...names.map(name => element('option', { value: name }, name)));
-      if (names.includes(chosen)) select.value = chosen;
-    }
+  /** @param {Record<string, string>} states */
+  #nodeButtons(states) {
+    const [{ isLab, model }, node] = [this.#source, this.selected];
+    const [isAlive, isPaused] = [!isAbsent(states[node]), states[node] === 'paused'];
+    /** @type {(verb: string, otherwise?: Call) => Call} */
+    const call = (verb, otherwise) => (!isLab && otherwise ? otherwise : ['POST', `/lab/nodes/${node}/${verb}`]);
+    const pause = call('pause', ['POST', '/v1/faults/process', { node, fault: 'pause', for: '5s' }]);
+    return [
+      this.#button('kill', 'Kill', `Killing ${node}`, call('kill', ['POST', '/v1/faults/process', { node, fault: 'kill' }]), isAlive),
+      isLab && this.#button('stop', 'Stop', `Stopping ${node} gracefully`, call('stop'), isAlive && !isPaused),
+      isLab && isPaused ? this.#button('pause', 'Resume', `Resuming ${node}`, call('resume'))
+        : this.#button('pause', isLab ? 'Pause' : 'Pause 5 s', `Pausing ${node}`, pause, isAlive),
+      model.processes
+        && this.#button('start', 'Restart', `Starting ${node}`, call('start', ['POST', `/stage/nodes/${node}/start`]), !isAlive),
+    ];
   }
 
-  async #show() {
-    this.#list();
-    for (const button of byId('faults-section').querySelectorAll('button')) button.disabled = this.#connection.isElsewhere;
-    byId('fault-start').hidden = !this.#model.processes;
+  /** @param {string[]} alive */
+  #networkButtons(alive) {
+    const [{ isLab }, node] = [this.#source, this.selected];
+    const first = Math.max(0, alive.indexOf(node));
+    const minority = [...alive, ...alive].slice(first, first + Math.max(1, Math.floor((alive.length - 1) / 2)));
+    const peers = alive.filter(name => name !== node);
+    if (!peers.includes(this.#peer)) this.#peer = peers[0] ?? '';
+    /** @type {(id: string, label: string, side: string[]) => import('./render.js').Child} */
+    const partition = (id, label, side) => this.#button(id, label, `Cutting off ${side.join(', ')}`,
+      isLab ? ['POST', `/lab/partition?nodes=${side.join()}`]
+        : ['POST', '/v1/faults', { shape: 'partition', a: side, b: alive.filter(name => !side.includes(name)) }], alive.length > 1);
+    /** @type {(shape: string, label: string, doing: string, delay?: string) => import('./render.js').Child} */
+    const link = (shape, label, doing, delay) => this.#button(shape, label, `${doing} the link from ${node} to ${this.#peer}`,
+      ['POST', '/v1/faults', { shape, from: node, to: this.#peer, oneWay: this.#isOneWay, delay }], peers.length > 0);
+    /** @type {(id: string, label: string, skew: string) => import('./render.js').Child} */
+    const clock = (id, label, skew) => this.#button(id, label, `Setting the clock of ${node}`, ['PUT', '/v1/faults/clock', { node, skew }]);
+    return [
+      partition('partition', 'Partition', minority),
+      this.#button('heal', 'Heal', 'Healing all links', ['DELETE', isLab ? '/lab/partition' : '/v1/faults']),
+      h('details', { id: 'more-faults' }, h('summary', {}, 'More'), h('div', {},
+        h('p', {}, partition('isolate', `Isolate ${node}`, [node]),
+          clock('late', 'Clock −5 s', '-5s'), clock('right', 'Reset clock', '0s')),
+        h('p', {}, choice('fault-to', `Link from ${node} to`, peers, this.#peer, peer => { this.#peer = peer; }),
+          h('label', {}, h('input', { type: 'checkbox', onchange: () => { this.#isOneWay = !this.#isOneWay; } }), ' one way'),
+          link('cut', 'Cut', 'Cutting'), link('slow', 'Slow', 'Slowing', '300ms'), link('mend', 'Heal', 'Healing')))),
+    ];
+  }
+
+  /** @param {string} id @param {string} label @param {string} doing @param {Call} call */
+  #button(id, label, doing, call, isPossible = true) {
+    const disabled = !isPossible || this.#pending.has(id) || this.#connection.isElsewhere;
+    return h('button', { id: `fault-${id}`, type: 'button', title: doing, disabled, onclick: () => this.#send(id, doing, call) }, label);
+  }
+
+  /** @param {string} id @param {string} doing @param {Call} call */
+  async #send(id, doing, [method, path, body]) {
+    const { processes, features } = this.#source.model;
+    if (!processes && !features.includes('stage') && !confirm(`${doing}. Continue?`)) return;
+    this.#pending.set(id, doing);
+    this.#error = '';
+    document.querySelector('#more-faults')?.removeAttribute('open');
+    this.#onAction();
     try {
-      const status = await (await this.#connection.get('/v1/faults')).json();
-      this.#model.takeFaults(status.nodes ?? []);
-      setText(byId('faults'), told(this.#model.rules));
+      const content = body && { headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
+      const reply = await request(path, { method, ...content });
+      const { error, nodes } = await reply.json();
+      if (!reply.ok) this.#error = error ?? `${doing} failed on some nodes: ${JSON.stringify(nodes)}`;
     } catch {
-      byId('faults').replaceChildren(element('p', {}, 'The node did not answer in time.'));
+      this.#error = `${doing} got no reply. The outcome is unknown.`;
     }
-  }
-
-  /** On the stage nobody is asked whether he is sure. */
-  async #change(method, route, body, question) {
-    if (!this.#model.processes && !this.#model.features.includes('stage') && !confirm(question)) return;
-    await this.#ask(`/v1/faults${route}`, {
-      method,
-      headers: body ? { 'Content-Type': 'application/json' } : {},
-      body: body ? JSON.stringify(body) : undefined,
-    });
-  }
-
-  /** A dead node can be started only by who started it first. */
-  async #start() {
-    const name = this.#node.value;
-    setText(byId('fault-result'), `${name} starts …`);
-    await this.#ask(`/stage/nodes/${name}/start`, { method: 'POST' });
-  }
-
-  async #ask(path, options) {
-    const result = byId('fault-result');
-    try {
-      const answer = await request(path, options);
-      const said = await answer.json();
-      setText(result, answer.ok ? `Done: ${said.fault ?? path.split('/').at(-1)}.` : said.error ?? `Failed on some nodes: ${JSON.stringify(said.nodes)}`);
-    } catch {
-      setText(result, 'No reply. The outcome is unknown.');
-    }
+    this.#pending.delete(id);
   }
 }
 
-/** What was done to links, each rule once: "cut: n1 – n5, n2 → n3". */
-function told(rules) {
-  const byRule = new Map();
-  for (const [link, rule] of rules) {
-    const [from, to] = link.split('>');
-    const isBack = rules.get(`${to}>${from}`) === rule;
-    if (isBack && from > to) continue;
-    byRule.set(rule, [...byRule.get(rule) ?? [], `${from} ${isBack ? '–' : '→'} ${to}`]);
-  }
-  return byRule.size === 0 ? 'No link faults.' : [...byRule].map(([rule, links]) => `${rule}: ${links.join(', ')}`).join('; ');
+/** @param {string} id @param {string} label @param {string[]} options @param {string} value @param {(value: string) => void} choose */
+function choice(id, label, options, value, choose, disabled = false) {
+  const onchange = (/** @type {Event} */ event) => choose(/** @type {HTMLSelectElement} */ (event.target).value);
+  return h('label', {}, `${label} `, h('select', { id, value, disabled, onchange }, options.map(option => h('option', {}, option))));
 }

@@ -45,7 +45,7 @@ export function startGroups(connection) {
 
   function makeRow(name) {
     return element('tr', {},
-      element('th', { scope: 'row' }), element('td', { className: 'quiet' }, name),
+      element('th', { scope: 'row' }), element('td', { title: name }, name.split('/')[0]),
       element('td', {}, element('span')), element('td', {}, element('span')),
       element('td', {}, element('meter', { min: 0, ariaLabel: `Active servers of ${name}` }), ' ', element('span')),
       element('td'), element('td'),

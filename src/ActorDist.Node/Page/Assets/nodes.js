@@ -1,5 +1,5 @@
 import { request } from './access.js';
-import { byId, colour, element, keyed, seconds, setText } from './dom.js';
+import { byId, element, keyed, seconds, setText } from './dom.js';
 import { isSilent } from './model.js';
 
 const looks = { up: 'good', unreachable: 'bad', down: 'bad', gone: 'bad', unknown: 'warn' };
@@ -7,7 +7,7 @@ const looks = { up: 'good', unreachable: 'bad', down: 'bad', gone: 'bad', unknow
 /** The table of nodes, and what may be asked of a member. */
 export function drawNodes(model, connection) {
   const body = byId('nodes').tBodies[0];
-  keyed(body, [...model.nodes.keys()], name => makeRow(model, connection, name), (row, name) => {
+  keyed(body, [...model.nodes.keys()], name => makeRow(name), (row, name) => {
     const node = model.nodes.get(name);
     const report = node.report;
     row.dataset.node = name;
@@ -20,23 +20,21 @@ export function drawNodes(model, connection) {
     setText(cells[4], node.fresh ? String(report.requestsUnderWay) : '');
     setText(cells[5], node.fresh ? node.rate.toFixed(0) : '');
     setText(cells[6], node.fresh ? `${Math.round(report.memoryBytes / 1048576)} MiB` : '');
-    setText(cells[7], report ? new Date(node.startedAt).toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' }) : '');
-    setText(cells[8], node.fresh ? seconds(report.uptimeSeconds) : '');
-    const [leave, down] = cells[9].children;
+    setText(cells[7], node.fresh ? seconds(report.uptimeSeconds) : '');
+    const [leave, down] = cells[8].children;
     leave.disabled = connection.isElsewhere || node.state !== 'up';
     down.disabled = connection.isElsewhere || node.state !== 'unreachable';
   });
 }
 
-function makeRow(model, connection, name) {
+function makeRow(name) {
   const row = element('tr', {},
-    element('th', { scope: 'row' }, element('span', { className: 'swatch', 'aria-hidden': 'true' }), name),
+    element('th', { scope: 'row' }, name),
     element('td', {}, element('span')),
-    ...Array.from({ length: 7 }, () => element('td')),
+    ...Array.from({ length: 6 }, () => element('td')),
     element('td', {},
       element('button', { type: 'button', ariaLabel: `Let ${name} leave`, onclick: () => change(name, 'leave') }, 'Leave'), ' ',
       element('button', { type: 'button', ariaLabel: `Declare ${name} down`, onclick: () => change(name, 'down') }, 'Down')));
-  row.querySelector('.swatch').style.background = colour(model.colourOf(name));
   return row;
 }
 

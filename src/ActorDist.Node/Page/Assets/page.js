@@ -1,19 +1,18 @@
 import { startAccounts } from './accounts.js';
+import { ClusterView } from './cluster.js';
 import { Connection } from './connection.js';
-import { byId, element, keyed, setText } from './dom.js';
+import { byId, element, setText } from './dom.js';
 import { EventFeed } from './eventfeed.js';
-import { Faults } from './faults.js';
 import { startGroups } from './groups.js';
 import { startLock } from './lock.js';
 import { drawMatrix } from './matrix.js';
-import { isSilent, Model } from './model.js';
+import { Model } from './model.js';
 import { drawNodes } from './nodes.js';
 import { startPlayground } from './playground.js';
 import { startQuorum } from './quorum.js';
 import { drawRegions } from './regions.js';
 import { startKeyBrowser } from './registers.js';
-import { drawRequests } from './requests.js';
-import { Ring } from './ring.js';
+import { Source } from './source.js';
 import { SpaceTime } from './spacetime.js';
 import { Stores } from './stores.js';
 import { startHealth } from './story.js';
@@ -48,9 +47,9 @@ startKeyBrowser(connection);
 startQuorum(model, connection);
 startGroups(connection);
 startTrace();
-startPlayground();
-const faults = new Faults(model, connection);
-const ring = new Ring(byId('ring'), model, chosen => faults.choose(chosen));
+startPlayground(connection);
+const source = new Source(model);
+const clusterView = new ClusterView(source, connection);
 const stores = new Stores(model, connection);
 startLook();
 byId('lock-details').addEventListener('toggle', startLock, { once: true });
@@ -68,29 +67,29 @@ addEventListener('hashchange', () => { drawnVersion = -1; });
 setInterval(() => {
   if (document.hidden || (isDirected && document.body.dataset.shows === 'tour')) return;
   const now = performance.now();
-  if (now - drawnAt >= drawInterval && model.version !== drawnVersion) {
-    [drawnAt, drawnVersion] = [now, model.version];
-    drawTotals();
-    drawScene();
+  if (byId('work-form').checkVisibility()) stores.draw();
+  if (now - drawnAt < drawInterval) return;
+  drawnAt = now;
+  if (model.version !== drawnVersion) {
+    drawnVersion = model.version;
+    source.update();
+    offerTour();
     drawNodes(model, connection);
     drawMatrix(model);
-    drawRegions(model);
-    drawRequests(model);
+    drawRegions(source);
     timeline.follow(now);
     spaceTime.draw();
   }
-  if (document.body.dataset.shows === 'cluster') stores.draw();
+  if (document.body.dataset.shows === 'cluster') clusterView.draw();
 }, lookInterval);
 
-/** The picture, what it means, and what belongs to it. */
-function drawScene() {
-  ring.draw();
-  byId('on-stage').hidden = !model.processes && !model.features.includes('stage');
+function offerTour() {
   if (isDirected || model.nodes.size === 0) return;
-  byId('tour-hint').hidden = Boolean(model.processes);
+  const isStage = Boolean(model.processes) && !source.isLab;
+  byId('tour-hint').hidden = isStage;
   byId('tour-link').hidden = !model.tour;
   if (model.tour) byId('tour-link').href = model.tour;
-  if (!model.processes) return;
+  if (!isStage) return;
   isDirected = true;
   byId('experiments-link').hidden = false;
   if (!location.hash) location.replace('#tour');
@@ -104,16 +103,4 @@ function startLook() {
     const isDark = (document.documentElement.dataset.theme ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light')) === 'dark';
     document.documentElement.dataset.theme = isDark ? 'light' : 'dark';
   };
-}
-
-function drawTotals() {
-  const nodes = [...model.nodes.values()];
-  const shards = nodes.flatMap(node => model.shardsOf(node.name)).length;
-  const totals = {
-    'nodes up': nodes.every(node => node.state === 'unknown') ? '?' : nodes.filter(node => node.state === 'up').length,
-    'request shards': nodes.some(isSilent) ? `${shards} known` : shards,
-    events: model.events.length,
-  };
-  keyed(byId('totals'), Object.keys(totals), name => element('div', {}, element('dt', {}, name), element('dd')),
-    (entry, name) => setText(entry.lastChild, String(totals[name])));
 }

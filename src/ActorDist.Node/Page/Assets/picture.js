@@ -1,7 +1,8 @@
 import { h } from './render.js';
 import { sortedNames } from './recording.js';
+import { drawLegend, drawRing, linkOf, ringLayout } from './ring.js';
 
-// The nodes of a recording at one moment. Red and green show health only. Nodes that hold the same value share a tint.
+// The nodes of a recording at one moment. Nodes that hold the same value share a tint.
 
 /** @typedef {import('./recording.js').Recording} Recording */
 /** @typedef {Map<string, { x: number, y: number }>} Places */
@@ -16,84 +17,57 @@ const tints = 5;
  * @param {(node: string) => void} select
  */
 export function drawPicture(recording, time, selected, select) {
-  const { nodes } = recording;
-  const spread = Math.max(1, nodes.length / 6);
-  const angles = nodes.map((_, i) => i / nodes.length * 2 * Math.PI);
-  const [widest, lowest] = [Math.max(0.5, ...angles.map(Math.sin)), Math.max(1, ...angles.map(angle => 1 - Math.cos(angle)))];
-  /** @type {Places} */
-  const places = new Map(nodes.map((node, i) =>
-    [node, { x: Math.sin(angles[i]) / widest * 260 * spread, y: (1 - Math.cos(angles[i])) / lowest * 390 * spread }]));
-  const [width, height] = [520 * spread + cardWidth + 16, 390 * spread + cardHeight + 16];
+  const layout = ringLayout(recording.nodes, cardWidth, cardHeight);
   const observer = recording.all('sees').length > 0 ? selected : '';
-  return h('svg', { viewBox: `${-width / 2} ${-cardHeight / 2 - 8} ${width} ${height}`, role: 'group', 'aria-label': 'Nodes and links' },
-    h('g', {}, drawLinks(recording, time, places)),
-    h('g', {}, [...places].map(([node, { x, y }]) => {
-      const state = recording.state(node, time, observer);
-      return h('g', {
-        class: 'card', transform: `translate(${x - cardWidth / 2} ${y - cardHeight / 2})`, tabindex: 0, role: 'button',
-        'aria-pressed': String(node === selected), 'data-node': node, 'data-state': state,
-        onclick: () => select(node),
-        onkeydown: (/** @type {KeyboardEvent} */ event) => {
-          if (event.key !== 'Enter' && event.key !== ' ') return;
-          event.preventDefault();
-          select(node);
-        },
-      }, drawCard(recording, time, node, state));
-    })),
-    h('g', {}, drawShards(recording, time, places)),
-    h('g', {}, drawMessages(recording, time, places)));
+  const shards = shardsAt(recording, time);
+  return [
+    drawRing(layout, {
+      cards: recording.nodes.map(node => cardAt(recording, time, node, recording.state(node, time, observer))),
+      link: (from, to) => linkAt(recording, time, from, to),
+      overlay: drawMessages(recording, time, layout.places),
+      shards, selected, select,
+    }),
+    shards.length > 0 && drawLegend(shards),
+  ];
 }
 
 /** @param {Recording} recording @param {number} time @param {string} node @param {string} state */
-function drawCard(recording, time, node, state) {
+function cardAt(recording, time, node, state) {
   const seen = recording.nodes.flatMap(other => recording.latest('sees', time, node, other)?.text ?? []);
   const view = recording.isNarrated || state === 'dead' || seen.length === 0 ? '' : `sees ${seen.filter(each => each === 'up').length} of ${seen.length} up`;
   const { text = '', detail = view, value } = recording.latest('holds', time, node) ?? {};
   const was = recording.faults.findLast(({ to, shape }) => to < time && shape?.effect === 'dead' && shape.targets.includes(node)) && 'killed';
   const values = [...new Set(recording.all('holds').filter(mark => mark.text && mark.value === undefined).map(mark => mark.text))];
   const fit = (/** @type {string} */ line, /** @type {number} */ size) => Math.min(size, 1.6 * cardWidth / line.length);
-  return [
-    h('rect', { class: `body tint${values.indexOf(text) % tints}`, width: cardWidth, height: cardHeight, rx: 12 }),
-    h('text', { class: 'name', x: 12, y: 26 }, node),
-    h('text', { class: 'state', x: cardWidth - 12, y: 25 }, `${state === 'up' ? '●' : state === 'dead' ? '✕' : '◆'} ${state}${state === 'up' && was ? `, was ${was}` : ''}`),
+  const content = [
     h('text', { class: 'holds', x: cardWidth / 2, y: detail || value !== undefined ? 58 : 66, 'font-size': fit(text, 24) }, text),
     detail && h('text', { x: cardWidth / 2, y: 83, 'font-size': fit(detail, 18) }, detail),
     value !== undefined && h('rect', { class: 'track', x: 12, y: 70, width: cardWidth - 24, height: 14, rx: 4 }),
     value !== undefined && h('rect', { class: 'gauge', x: 12, y: 70, width: (cardWidth - 24) * Math.min(value, 1), height: 14, rx: 4 }),
   ];
+  return { name: node, state, remark: state === 'up' && was ? `, was ${was}` : '', tint: values.indexOf(text) % tints, content };
 }
 
-/** @param {Recording} recording @param {number} time @param {Places} places */
-function drawLinks(recording, time, places) {
+/** @param {Recording} recording @param {number} time @param {string} from @param {string} to */
+function linkAt(recording, time, from, to) {
+  if ([from, to].some(node => recording.state(node, time) === 'dead')) return null;
+  const link = linkOf(from, to, recording.effect(`${from}>${to}`, time), recording.effect(`${to}>${from}`, time));
+  // The result stays on screen after the heal, and it makes sense only with the partition that caused it.
   const lastCut = recording.faults.findLast(fault => fault.shape?.effect === 'cut' && fault.from <= time);
-  return [...places].flatMap(([from, a], i, all) => all.slice(i + 1).map(([to, b]) => {
-    const [there, back] = [recording.effect(`${from}>${to}`, time), recording.effect(`${to}>${from}`, time)];
-    if ([from, to].some(node => recording.state(node, time) === 'dead')) return null;
-    // The result stays on screen after the heal, and it makes sense only with the partition that caused it.
-    const wasCut = lastCut?.shape?.targets.some(link => link === `${from}>${to}` || link === `${to}>${from}`);
-    const look = there === 'cut' || back === 'cut' ? 'cut' : there || back ? 'slow' : wasCut ? 'healed' : 'whole';
-    const label = look === 'healed' ? 'was cut' : look !== 'cut' ? there ?? back
-      : there === back ? '✕' : there === 'cut' ? `${from} ✕→ ${to}` : `${to} ✕→ ${from}`;
-    return h('g', { class: 'edge', 'data-look': look },
-      h('line', { x1: a.x, y1: a.y, x2: b.x, y2: b.y }), h('text', { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 + 6 }, label));
-  }));
+  const wasCut = lastCut?.shape?.targets.some(target => target === `${from}>${to}` || target === `${to}>${from}`);
+  return link.look === 'whole' && wasCut ? { look: 'healed', label: 'was cut' } : link;
 }
 
-/** A shard without a host stays, hollow, on its last one. @param {Recording} recording @param {number} time @param {Places} places */
-function drawShards(recording, time, places) {
+/** A shard without a host stays on its last one. @param {Recording} recording @param {number} time */
+function shardsAt(recording, time) {
   const reports = recording.all('shards').filter(mark => mark.at <= time && mark.text);
   const hosts = new Map(reports.flatMap(mark => mark.text.split(' ').map(shard => [shard, mark.subject])));
   const shards = sortedNames(hosts.keys());
   return shards.map(shard => {
     const host = hosts.get(shard) ?? '';
-    const { x, y } = places.get(host) ?? { x: 0, y: 0 };
-    const slot = shards.filter(other => hosts.get(other) === host).indexOf(shard);
     const isHosted = recording.latest('shards', time, host)?.text.split(' ').includes(shard);
     const hasMoved = reports.some(mark => mark.subject !== host && mark.text.split(' ').includes(shard));
-    return h('rect', {
-      class: `shard ${!isHosted ? 'orphan' : hasMoved ? 'series1' : 'series0'}`, width: 14, height: 14, rx: 3,
-      style: `transform: translate(${x - 82 + slot % 10 * 16.6}px, ${y - 10 + Math.floor(slot / 10) * 18}px)`,
-    });
+    return { id: shard, node: host, look: !isHosted ? 'orphan' : hasMoved ? 'moved' : 'running' };
   });
 }
 

@@ -2,16 +2,13 @@ import { drawEvidence, drawNodeView, drawViolation } from './evidence.js';
 import { drawPicture } from './picture.js';
 import { Recording } from './recording.js';
 import { h, render } from './render.js';
+import { transportButton } from './transport.js';
 
 const speeds = [0.1, 0.25, 0.5, 1, 2, 4];
 const scrubSteps = 1000;
 /** Requests take milliseconds, so playback rests this long after each reply to let people read it. */
 const restMs = 1100;
 const frameMs = matchMedia('(prefers-reduced-motion: reduce)').matches ? 250 : 33;
-const icons = {
-  play: 'M4 2l10 6l-10 6z', pause: 'M3 2h4v12h-4zM9 2h4v12h-4z', back: 'M2 2h2v12h-2zM14 2l-9 6l9 6z', forward: 'M12 2h2v12h-2zM2 2l9 6l-9 6z',
-  end: 'M0 3l7 5l-7 5zM7 3l7 5l-7 5zM14 3h2v10h-2z',
-};
 
 /** Plays a recording, which may still be growing. The tour, reports and the exported tour all use it. */
 export class Player {
@@ -123,15 +120,14 @@ export class Player {
     const recording = this.#recording;
     const { start, end, faults, violations } = recording;
     const valueOf = (/** @type {Event} */ event) => Number(/** @type {HTMLInputElement} */ (event.target).value);
-    const button = (/** @type {string} */ label, /** @type {string} */ icon, /** @type {() => void} */ onclick) =>
-      h('button', { type: 'button', 'aria-label': label, title: label, disabled: end <= start, onclick },
-        h('svg', { viewBox: '0 0 16 16', 'aria-hidden': 'true' }, h('path', { d: icon })));
+    /** @type {typeof transportButton} */
+    const button = (label, onclick) => transportButton(label, onclick, end <= start);
     const violation = violations[(violations.findIndex(each => each === this.#violation) + 1) % violations.length];
     return h('div', { class: 'transport', role: 'group', 'aria-label': 'Timeline' },
-      button(this.#isPlaying ? 'Pause' : 'Play', this.#isPlaying ? icons.pause : icons.play, () => this.#toggle()),
-      button('Step back', icons.back, () => this.#step(-1)),
-      button('Step forward', icons.forward, () => this.#step(1)),
-      button('Jump to the end', icons.end, () => this.toEnd()),
+      button(this.#isPlaying ? 'Pause' : 'Play', () => this.#toggle()),
+      button('Step back', () => this.#step(-1)),
+      button('Step forward', () => this.#step(1)),
+      button('Jump to the end', () => this.toEnd()),
       h('div', { class: 'scrubber' },
         h('input', {
           type: 'range', min: 0, max: scrubSteps, value: end > start ? Math.round(recording.fraction(this.#time) * scrubSteps) : 0,

@@ -1,8 +1,8 @@
-import { request } from './access.js';
 import { find, h, render } from './render.js';
 import { drawSequence } from './sequence.js';
 
 // The student is the network. The URL holds the moves, as in `#playground/quorum/deliver.1,drop.2`, and the node replays them.
+// Other quorums than 2 follow the lesson's name, as in `#playground/quorum-r1-w3`.
 
 /**
  * @typedef {{ summary: string, history: string[], rows: import('./sequence.js').Row[],
@@ -13,9 +13,10 @@ import { drawSequence } from './sequence.js';
 const lessons = {
   quorum: {
     title: 'Quorum write',
-    rule: 'n1 has stored "A" under a new vector clock and sent it to the others. A write needs 2 of 3 disks, and a read asks until 2 have answered.',
+    rule: 'n1 has stored "A" under a new vector clock and sent it to the others. A write needs w of 3 disks, and a read needs r answers.',
     tasks: [
       'Finish the write without n3. Then try to make a read miss "A".',
+      'Try that again with r = 1. Which values of r and w make it impossible?',
       'Write at n3 before "A" arrives there, and deliver everything. Why do both values remain? Read, then write, to replace them.',
       'Drop every message and fire n1\'s timer until the write is unknown. Can a later read still return "A"?',
     ],
@@ -37,33 +38,47 @@ const labels = {
   deliver: 'Deliver', drop: 'Drop', duplicate: 'Duplicate', write: 'Write', read: 'Read', timer: 'Fire timer', crash: 'Crash', restart: 'Restart',
 };
 
-export function startPlayground() {
-  addEventListener('hashchange', show);
-  find('#token-form').addEventListener('submit', show);
-  show();
+/** @param {import('./connection.js').Connection} connection */
+export function startPlayground(connection) {
+  addEventListener('hashchange', () => show(connection));
+  find('#token-form').addEventListener('submit', () => show(connection));
+  show(connection);
 }
 
-async function show() {
+/** @param {import('./connection.js').Connection} connection */
+async function show(connection) {
   const [root, hash] = [find('#playground'), location.hash];
   const [view, name, list = ''] = hash.slice(1).split('/');
   if (view !== 'playground') return;
   const protocol = name === 'consensus' ? name : 'quorum';
+  const [lesson = protocol, r = '2', w = '2'] = /^quorum-r([1-3])-w([1-3])$/.exec(name) ?? [];
   const moves = list.split(/,|%2C/i).filter(Boolean);
+  const query = new URLSearchParams({ protocol, moves: moves.join(), ...lesson !== protocol && { r, w } });
   /** @type {State & { error?: string }} */
-  const state = await request(`v1/playground?${new URLSearchParams({ protocol, moves: moves.join() })}`, { signal: AbortSignal.timeout(30_000) })
-    .then(response => response.json()).catch(error => ({ error: `This page's node did not answer: ${error.message}.` }));
+  const state = await connection.get(`/v1/playground?${query}`, { signal: AbortSignal.timeout(30_000) })
+    .then(response => response.json()).catch(() => ({ error: 'No node answered. Start one, then choose a lesson.' }));
   if (location.hash !== hash) return;
-  const go = (/** @type {string[]} */ next) => { location.hash = `playground/${protocol}/${next.join()}`; };
+  const go = (/** @type {string[]} */ next) => { location.hash = `playground/${lesson}/${next.join()}`; };
+  /** @type {(label: string, value: string, lessonOf: (size: string) => string) => import('./render.js').Child} */
+  const quorum = (label, value, lessonOf) => protocol === 'quorum' && h('label', {}, `${label} = `, h('select', {
+    id: `quorum-${label}`, value,
+    onchange: (/** @type {{ target: HTMLSelectElement }} */ { target }) => { location.hash = `playground/${lessonOf(target.value)}/`; },
+  }, ['1', '2', '3'].map(size => h('option', {}, size))));
+  const deliveries = (state.inFlight ?? []).map(({ id }) => `deliver.${id}`);
   render(root, [
     h('div', { class: 'controls full' }, h('h2', {}, 'You are the network'),
       Object.entries(lessons).map(([key, { title }]) =>
         h('button', { type: 'button', 'aria-pressed': String(key === protocol), onclick: () => { location.hash = `playground/${key}`; } }, title)),
+      h('button', { type: 'button', disabled: deliveries.length === 0, onclick: () => go([...moves, ...deliveries]) }, 'Deliver all'),
       h('button', { type: 'button', disabled: moves.length === 0, onclick: () => go(moves.slice(0, -1)) }, 'Undo'),
-      h('button', { type: 'button', disabled: moves.length === 0, onclick: () => go([]) }, 'Start again')),
+      h('button', { type: 'button', disabled: moves.length === 0, onclick: () => go([]) }, 'Start again'),
+      quorum('r', r, size => `quorum-r${size}-w${w}`), quorum('w', w, size => `quorum-r${r}-w${size}`),
+      protocol === 'quorum' && (Number(r) + Number(w) > 3 ? h('span', { class: 'held' }, 'r + w > 3: reads meet every finished write')
+        : h('span', { class: 'violated' }, 'r + w ≤ 3: a read can miss a finished write'))),
     h('p', { class: 'full' }, state.error ?? lessons[protocol].rule),
     ...state.error ? [] : draw(state, lessons[protocol].tasks, moves, go),
   ]);
-  root.dataset.moves = `${protocol}/${moves.join()}`;
+  root.dataset.moves = `${lesson}/${moves.join()}`;
   root.querySelector('.diagram')?.scrollTo(0, 1e6);
 }
 

@@ -1,35 +1,100 @@
+// @ts-expect-error The untyped library is served from the Vendor folder.
 import uPlot from './uplot.js';
-import { byId, setText } from './dom.js';
+import { find, h, render } from './render.js';
+import { clockOf } from './rewind.js';
+import { isRepair } from './steps.js';
 
-const height = 220;
-let chart = null;
+// Throughput and latency, with the faults marked.
 
-/** Requests per second and under way over the last minute. */
-export function drawRequests(model) {
-  const last = model.rates.at(-1);
-  if (!last) return;
-  setText(byId('request-rate'), `${last.rate.toFixed(0)} requests/s answered, ${last.underWay} in flight (dashed), across all nodes.`);
-  const place = byId('request-chart');
-  const data = [
-    model.rates.map(sample => (sample.now - last.now) / 1000), model.rates.map(sample => sample.rate), model.rates.map(sample => sample.underWay),
+/** @typedef {import('./source.js').Second} Second */
+/** @typedef {'acknowledged' | 'waiting' | 'medianMs' | 'maxMs'} Field */
+
+const [shortestSpan, longestSpan, lead] = [40_000, 300_000, 15_000];
+/** Samples that are further apart belong to different runs. */
+const longestGap = 5000;
+/** @type {Map<HTMLElement, { plot: any, marks: HTMLElement, drawn: string }>} */
+const charts = new Map();
+
+/** @param {Second[]} seconds @param {number} time */
+export const secondAt = (seconds, time) => seconds.findLast(({ at }) => at <= time && time - at < longestGap);
+
+/** @param {import('./source.js').Source} source @param {number} time */
+export function drawRequests({ seconds, steps, now, isLab }, time) {
+  const faults = steps.filter(step => step.isFault);
+  const range = rangeOf(faults.findLast(step => !isRepair(step))?.at ?? 0, time, now);
+  const left = (/** @type {number} */ at) => 100 * (at - range[0]) / (range[1] - range[0]);
+  const shown = faults.filter(({ at }) => at >= range[0] && at <= range[1]);
+  const marks = [
+    ...shown.map((step, i) => h('i', { class: isRepair(step) ? 'repair' : 'fault', style: `left: ${left(step.at)}%` },
+      (i === 0 || left(step.at) - left(shown[i - 1].at) > 20) && h('span', {}, labelOf(step)))),
+    time < now && h('i', { style: `left: ${left(time)}%` }),
   ];
-  if (chart) chart.setData(data); else chart = make(place, data);
-  if (chart.width !== place.clientWidth && place.clientWidth > 0) chart.setSize({ width: place.clientWidth, height });
+  const samples = seconds.filter(({ at }) => at >= range[0] && at <= range[1]);
+  const { acknowledged, waiting, medianMs, maxMs } = secondAt(seconds, Math.min(time, now)) ?? {};
+  find('#latency').hidden = !isLab;
+  drawCaption('#throughput', 'Requests', `${acknowledged?.toFixed(0) ?? '–'} answered/s`, `${waiting ?? '–'} waiting`);
+  drawChart(find('#throughput div'), samples, ['acknowledged', 'waiting'], range, marks, String);
+  drawCaption('#latency', 'Latency', `median ${durationOf(medianMs)}`, `slowest ${durationOf(maxMs)}`);
+  drawChart(find('#latency div'), samples, ['medianMs', 'maxMs'], range, marks, durationOf);
 }
 
-function make(place, data) {
-  const style = getComputedStyle(document.documentElement);
-  const of = name => style.getPropertyValue(name).trim();
-  place.setAttribute('role', 'img');
-  place.setAttribute('aria-label', 'Requests per second and requests in flight over the last minute.');
-  const axis = { stroke: of('--quiet'), grid: { stroke: of('--line'), width: 1 }, ticks: { show: false }, font: '12px system-ui' };
-  return new uPlot({
-    width: place.clientWidth || 600,
-    height,
-    legend: { show: false },
-    cursor: { show: false },
-    scales: { x: { time: false, range: [-60, 0] }, y: { range: (_, __, most) => [0, Math.max(10, most)] } },
-    axes: [{ ...axis, values: (_, ticks) => ticks.map(tick => `${tick} s`) }, { ...axis, size: 50 }],
-    series: [{}, { stroke: of('--accent'), width: 1.5, points: { show: false } }, { stroke: of('--warn'), width: 1.5, dash: [4, 4], points: { show: false } }],
-  }, data, place);
+/** @param {number} [ms] */
+export const durationOf = ms => (typeof ms !== 'number' ? '–' : ms < 1000 ? `${ms.toFixed(0)} ms` : `${+(ms / 1000).toFixed(1)} s`);
+
+/** A fault on several nodes names them at the start of its text. @param {import('./steps.js').Step} step */
+const labelOf = ({ node, kind, text }) => `${text.startsWith(`${node}, `) ? text.split(' are ')[0] : node} ${kind}`;
+
+/** Widens to keep the last fault in view. @param {number} faultAt @param {number} time @param {number} now */
+function rangeOf(faultAt, time, now) {
+  const start = Math.min(now - shortestSpan, now - faultAt < longestSpan ? faultAt - lead : now);
+  return time >= start ? [start, now] : [time - lead, time - lead + shortestSpan];
+}
+
+/** @param {string} figure @param {string} title @param {string} solid @param {string} dashed */
+function drawCaption(figure, title, solid, dashed) {
+  render(find(`${figure} figcaption`), [h('b', {}, title), h('span', { class: 'solid' }, solid), h('span', { class: 'dashed' }, dashed)]);
+}
+
+/**
+ * @param {HTMLElement} place @param {Second[]} samples @param {Field[]} fields @param {number[]} range
+ * @param {import('./render.js').Child[]} marks @param {(value: number) => string} format
+ */
+function drawChart(place, samples, fields, [min, max], marks, format) {
+  const size = { width: place.clientWidth, height: place.clientHeight };
+  if (size.width === 0) return;
+  const chart = charts.get(place) ?? createChart(place, size, format);
+  render(chart.marks, marks);
+  const state = JSON.stringify([size, min, max, samples.length, colourOf('--accent')()]);
+  if (state === chart.drawn) return;
+  chart.drawn = state;
+  /** @type {Partial<Second>[]} */
+  const points = samples.flatMap((each, i) => (i > 0 && each.at - samples[i - 1].at > longestGap ? [{ at: each.at - 1 }, each] : [each]));
+  const padded = [{ at: min }, ...points, { at: max }];
+  chart.plot.setSize(size);
+  chart.plot.setData([padded.map(point => point.at), ...fields.map(field => padded.map(point => point[field] ?? null))]);
+}
+
+/** @param {string} name */
+const colourOf = name => () => getComputedStyle(document.documentElement).getPropertyValue(name);
+
+/** @param {HTMLElement} place @param {{ width: number, height: number }} size @param {(value: number) => string} format */
+function createChart(place, size, format) {
+  /** @type {(label: (value: number) => string) => object} */
+  const axis = label => ({
+    stroke: colourOf('--quiet'), grid: { stroke: colourOf('--line'), width: 0.5 }, ticks: { show: false }, gap: 3, font: '12px sans-serif',
+    values: (/** @type {unknown} */ _, /** @type {number[]} */ ticks) => ticks.map(tick => label(tick)),
+  });
+  const line = { width: 2, points: { show: false } };
+  const plot = new uPlot({
+    ...size, padding: [14, 24, 0, 0], legend: { show: false }, cursor: { show: false },
+    scales: { x: { time: false }, y: { range: (/** @type {number[]} */ ...[, , most]) => [0, Math.max(10, most * 1.15)] } },
+    axes: [
+      { ...axis(clockOf), gap: 7, size: 21, space: 90, incrs: [10_000, 15_000, 30_000, 60_000, 120_000] },
+      { ...axis(format), size: 50, space: 18 },
+    ],
+    series: [{}, { ...line, stroke: colourOf('--accent') }, { ...line, stroke: colourOf('--warn'), dash: [5, 3] }],
+  }, [[], [], []], place);
+  const chart = { plot, marks: plot.over.appendChild(Object.assign(document.createElement('div'), { className: 'marks' })), drawn: '' };
+  charts.set(place, chart);
+  return chart;
 }

@@ -9,32 +9,27 @@ const maxEvents = 60;
 export class SpaceTime {
   #model;
   #key = '';
-  #field = /** @type {HTMLInputElement} */ (find('#spacetime-key'));
 
   /** @param {{ events: ClusterEvent[] }} model */
-  constructor(model) {
-    this.#model = model;
-    find('#spacetime-form').onsubmit = submit => {
-      submit.preventDefault();
-      this.show(this.#field.value);
-    };
-  }
+  constructor(model) { this.#model = model; }
 
   /** @param {string} key */
   show(key) {
-    this.#key = this.#field.value = key.trim();
+    this.#key = key;
+    find('#spacetime-section').hidden = false;
     this.draw();
   }
 
   draw() {
-    const key = this.#key || this.#model.events.findLast(event => event.kind === 'request-answered')?.subject;
-    const events = this.#model.events.filter(event => key && (event.subject === key || event.subject.endsWith(`/${key}`))).slice(-maxEvents);
+    const key = this.#key;
+    if (!key) return;
+    const events = this.#model.events.filter(event => event.subject === key || event.subject.endsWith(`/${key}`)).slice(-maxEvents);
     const rows = events.flatMap(({ node, lamport, kind, cause }) => [
       { from: node, text: `${kind} @${lamport}`, sent: lamport },
       ...events.filter(other => other.id === cause && other.node !== node)
         .map(other => ({ from: other.node, to: node, text: '', sent: other.lamport + 0.1, received: lamport - 0.1 })),
     ]);
     render(find('#spacetime'), events.length > 0 ? [h('p', {}, key), drawSequence(rows, 800)]
-      : [h('p', { class: 'quiet' }, key ? `No recent event mentions ${key}.` : 'No request has been seen yet.')]);
+      : [h('p', { class: 'quiet' }, `No recent event mentions ${key}.`)]);
   }
 }

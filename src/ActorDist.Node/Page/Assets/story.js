@@ -5,13 +5,16 @@ import { find, h, render } from './render.js';
 
 /**
  * @typedef {{ node: string, status: 'ok' | 'warning' | 'critical', message: string, causes: string[], commands: string[], notes: string[],
- *   nodes: { name: string, state: string, isSuspected: boolean }[] }} Summary
+ *   nodes: { name: string, state: string, isSuspected: boolean }[], services: Record<string, string> }} Summary
  */
 /** @typedef {import('./model.js').Model} Model */
 
 const pollInterval = 1000;
 const mostOtherViews = 12;
 const looks = { ok: 'good', warning: 'warn', critical: 'bad' };
+const services = { requests: 'Scaling', registers: 'Registers', 'quorum-store': 'Quorum store', crdts: 'Local CRDTs' };
+/** @type {Record<string, string[]>} */
+const availabilities = { available: ['good', '● works'], partial: ['warn', '◆ may fail'], unavailable: ['bad', '✕ fails'] };
 
 /** @param {Model} model @param {import('./connection.js').Connection} connection */
 export async function startHealth(model, connection) {
@@ -65,13 +68,23 @@ function draw(own, others, silent) {
     sides.set(key, [...sides.get(key) ?? [], view]);
   }
   const commands = [own, ...others].find(view => view?.commands.length)?.commands ?? [];
+  const namesOf = (/** @type {Summary[]} */ views) => views.map(({ node }) => node).join(', ');
   render(find('#story'), [
-    !own && h('p', { 'data-look': 'unknown' }, 'Health is unknown: no node has reported. For a local cluster, run ', h('code', {}, 'cluster.sh status'), '.'),
-    ...[...sides.values()].map(views => h('p', { 'data-look': looks[views[0].status] },
-      h('strong', {}, `Seen from ${views.map(({ node }) => node).join(', ')}: `), views[0].message, ' ',
-      h('small', {}, [...views[0].causes, ...views[0].notes].join(' ')))),
-    silent.length > 0 && h('p', { 'data-look': 'unknown' }, `No report from ${silent.join(', ')}. Health there is unknown.`),
-    commands.length > 0 && h('p', { 'data-look': 'warn' }, 'To repair, run: ', h('code', { id: 'repair' }, commands.join('; '))),
-    own && h('div', { class: 'hint' }, `Node states are shown as ${own.node} sees them. Small moving dots are heartbeats, and large ones are messages.`),
+    !own && h('p', { 'data-look': 'unknown' }, 'Health is unknown: no node has reported.'),
+    own && h('table', {},
+      h('tr', {}, ['Health, seen from', ...Object.values(services)].map(name => h('th', { scope: 'col' }, name))),
+      [...sides.values()].map(views => h('tr', {}, h('th', { scope: 'row' }, namesOf(views)), Object.keys(services).map(service => {
+        const [look, word] = availabilities[views[0].services[service]] ?? ['warn', '? unknown'];
+        return h('td', { class: `state-${look}`, 'data-service': service }, word);
+      })))),
+    h('details', { hidden: !own },
+      h('summary', { class: own && `state-${looks[own.status]}` },
+        own?.message.split('. ')[0], commands.length > 0 && ': causes and repair'),
+      h('div', {},
+        [...sides.values()].map(views => h('p', { 'data-look': looks[views[0].status] },
+          h('strong', {}, `Seen from ${namesOf(views)}: `), views[0].message, ' ',
+          h('small', {}, [...views[0].causes, ...views[0].notes].join(' ')))),
+        silent.length > 0 && h('p', { 'data-look': 'unknown' }, `No report from ${silent.join(', ')}. Health there is unknown.`),
+        commands.length > 0 && h('p', { 'data-look': 'warn' }, 'To repair, run: ', h('code', { id: 'repair' }, commands.join('; '))))),
   ]);
 }

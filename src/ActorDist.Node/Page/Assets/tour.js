@@ -48,14 +48,14 @@ function startSlides(steps, model) {
   }
 }
 
-/** @param {{ name: string, claim: string }[]} experiments @param {{ take(operations: object[]): void }} stores */
+/** @param {{ name: string, claim: string, topic: string }[]} experiments @param {{ take(operations: object[]): void }} stores */
 function startExperiments(experiments, stores) {
   const status = find('#experiment-status');
   const fail = (/** @type {Error} */ error) => render(status, [error.message]);
   let seen = 0;
   let isNewAddress = true;
   addEventListener('hashchange', () => { isNewAddress = true; });
-  whileShown(['cluster', 'experiments'], 400, () => ask(`state?after=${seen}`).then(draw, fail));
+  whileShown(['data', 'experiments'], 400, () => ask(`state?after=${seen}`).then(draw, fail));
 
   /** @param {{ act?: Act, verdicts: Record<string, Act>, last: number, operations: object[] }} state */
   function draw({ act, verdicts, last, operations }) {
@@ -65,14 +65,18 @@ function startExperiments(experiments, stores) {
     render(status, !act ? [] : isRunning
       ? [`${act.experiment} is running: ${act.phase} `, h('button', { type: 'button', onclick: () => ask('act', 'DELETE').catch(fail) }, 'Stop')]
       : [`${act.experiment}: ${act.verdict}. ${act.reason ?? ''}`]);
-    render(find('#experiments tbody'), experiments.map(({ name, claim }) => h('tr', {
+    const row = (/** @type {{ name: string, claim: string }} */ { name, claim }) => h('tr', {
       'data-experiment': name, 'aria-current': location.hash === `#experiments/${name}`,
     },
       h('th', { scope: 'row' }, name), h('td', { class: 'long' }, claim),
       h('td', {}, verdicts[name] && h('a', { href: verdicts[name].report ?? false, target: '_blank' }, verdicts[name].verdict)),
       h('td', {}, h('button', {
         type: 'button', 'aria-label': `Run ${name}`, disabled: isRunning, onclick: () => ask(`experiments/${name}`, 'POST').catch(fail),
-      }, 'Run')))));
+      }, 'Run')));
+    render(find('#experiments tbody'), [...new Set(experiments.map(({ topic }) => topic))].flatMap(topic => [
+      h('tr', {}, h('th', { colspan: 4 }, h('h3', {}, topic.replace(/\B[A-Z](?=[a-z]{2})/g, letter => ` ${letter.toLowerCase()}`)))),
+      ...experiments.filter(each => each.topic === topic).map(row),
+    ]));
     if (isNewAddress) document.querySelector('#experiments [aria-current]')?.scrollIntoView({ block: 'center' });
     isNewAddress = false;
   }

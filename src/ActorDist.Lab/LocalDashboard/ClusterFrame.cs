@@ -1,0 +1,38 @@
+using ActorDist.Testbed.Clients;
+
+namespace ActorDist.Lab.LocalDashboard;
+
+/// <summary>The cluster at one moment, as <c>history.js</c> reads it.</summary>
+/// <param name="At">Unix milliseconds.</param>
+/// <param name="States">The state of each node.</param>
+/// <param name="Owners">The last known node of each request shard.</param>
+/// <param name="Coordinators">The node of the shard coordinator, if it is known.</param>
+/// <param name="Links">The injected faults, by <c>from&gt;to</c>.</param>
+internal sealed record ClusterFrame(
+    long At,
+    IReadOnlyDictionary<string, string> States,
+    IReadOnlyDictionary<string, string> Owners,
+    IReadOnlyList<string> Coordinators,
+    IReadOnlyDictionary<string, string> Links)
+{
+    /// <summary>The state of a running node. Both sides of a partition suspect each other, so the larger side decides.</summary>
+    /// <param name="name">The node.</param>
+    /// <param name="views">The latest view of each running node that has answered.</param>
+    public static string StateOf(string name, IReadOnlyDictionary<string, MembersView> views)
+    {
+        if (views.GetValueOrDefault(name)?.Member(name) is not { } self)
+            return "starting";
+        if (!self.IsUp)
+            return self.Status.ToLowerInvariant();
+        var members = views.Values.Where(view => view.Members.Count > 0).ToList();
+        var reaching = members.Count(view => view.Member(name) is { IsDown: false } && !view.Suspects(name));
+        return reaching * 2 >= members.Count ? "up" : "unreachable";
+    }
+
+    public bool ShowsSameAs(ClusterFrame other) =>
+        Same(States, other.States) && Same(Owners, other.Owners) && Same(Links, other.Links)
+        && Coordinators.SequenceEqual(other.Coordinators, StringComparer.Ordinal);
+
+    private static bool Same(IReadOnlyDictionary<string, string> a, IReadOnlyDictionary<string, string> b) =>
+        a.Count == b.Count && a.All(pair => string.Equals(pair.Value, b.GetValueOrDefault(pair.Key), StringComparison.Ordinal));
+}

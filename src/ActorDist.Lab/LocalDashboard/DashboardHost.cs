@@ -1,0 +1,44 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using ActorDist.Dashboard.Page;
+using ActorDist.Lab.Stage;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+
+namespace ActorDist.Lab.LocalDashboard;
+
+/// <summary>The routes of the local cluster's dashboard. Any other request goes to a running node.</summary>
+internal static class DashboardHost
+{
+    public static WebApplication Create(int port, ClusterRecorder recorder, ClusterButtons buttons)
+    {
+        var app = ClusterProxy.Create(port, () => recorder.Scene);
+
+        // The page must also load while no node runs, because it has the button that starts one.
+        var assets = new PageAssets(typeof(DashboardHost).Assembly);
+        foreach (var (path, name) in assets.Names.Select(name => ($"/{name}", name)).Append(("/", "index.html")))
+            app.MapGet(path, http => assets.ServeAsync(http, name, $" ws://{http.Request.Host}"));
+
+        app.MapGet("/cluster/overview", async http =>
+        {
+            var overview = await WholeOverview.OfAsync(recorder.Scene, http.Request.QueryString.ToString(), http.RequestAborted);
+            overview["features"]!.AsArray().Add((JsonNode)"lab");
+            // Without the nodes' addresses, the page never switches away from this server.
+            overview["doors"] = new JsonArray();
+            await StageJson.WriteAsync(http, overview);
+        });
+        app.MapGet("/lab/history", http => StageJson.WriteAsync(http, recorder.After(Time(http, "frames"), Time(http, "seconds"))));
+        app.MapPost("/lab/nodes", http => StageJson.DoAsync(http, buttons.AddNodeAsync));
+        app.MapPost("/lab/nodes/{name}/{verb}", http => StageJson.DoAsync(
+            http, () => buttons.ChangeNodeAsync($"{http.Request.RouteValues["name"]}", $"{http.Request.RouteValues["verb"]}")));
+        app.MapPost("/lab/partition", http => StageJson.DoAsync(
+            http, () => buttons.PartitionAsync($"{http.Request.Query["nodes"]}".Split(','))));
+        app.MapDelete("/lab/partition", http => StageJson.DoAsync(http, buttons.HealAsync));
+        app.MapPost("/lab/traffic", http => StageJson.DoAsync(http, () => buttons.StartTrafficAsync($"{http.Request.Query["rate"]}")));
+        app.MapDelete("/lab/traffic", http => StageJson.DoAsync(http, buttons.StopTrafficAsync));
+        return app;
+    }
+
+    private static long Time(HttpContext http, string name) =>
+        long.TryParse(http.Request.Query[name], NumberStyles.None, CultureInfo.InvariantCulture, out var time) ? time : 0;
+}
