@@ -31,6 +31,8 @@ export class ShardHistory {
   earlierMoves = [];
   /** @type {Move[]} */
   #moves = [];
+  /** @type {{ key: string, moment: Moment } | undefined} */
+  #cached;
 
   get last() { return this.frames.at(-1) ?? nothing; }
 
@@ -38,6 +40,7 @@ export class ShardHistory {
 
   /** @param {Frame} frame */
   add(frame) {
+    this.#cached = undefined;
     for (const [shard, to] of Object.entries(frame.owners)) {
       const from = this.last.owners[shard];
       if (typeof from === 'string' && from !== to) this.#moves.push({ at: frame.at, shard, from, to });
@@ -88,6 +91,8 @@ export class ShardHistory {
   /** The cluster at a time. The shards of the latest wave are marked as moved, if they moved after `since`. @returns {Moment} */
   at(time = Infinity, since = 0) {
     const frame = this.frames.findLast(({ at }) => at <= time) ?? this.frames[0] ?? nothing;
+    const key = `${frame.at} ${time} ${since} ${this.earlierMoves.length}`;
+    if (this.#cached?.key === key) return this.#cached.moment;
     const waves = this.waves(time);
     const [arrivals, latest] = [new Map(waves.flat().map(move => [move.shard, move])), new Set(waves.at(-1))];
     const shards = Object.keys(frame.owners).sort(byName).map(id => {
@@ -95,7 +100,8 @@ export class ShardHistory {
       const hasMoved = look === 'running' && move?.to === node && latest.has(move) && move.at >= since;
       return { id, node, look: hasMoved ? 'moved' : look, from: move?.from, since: move?.at };
     });
-    return { ...frame, shards };
+    this.#cached = { key, moment: { ...frame, shards } };
+    return this.#cached.moment;
   }
 }
 

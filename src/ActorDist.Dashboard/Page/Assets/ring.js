@@ -10,6 +10,8 @@ import { h } from './render.js';
 
 /** @type {Record<string, string>} */
 const shardLooks = { running: 'in place', orphan: 'orphaned', moved: 'moved', unknown: 'not reported' };
+/** An animation repaints the whole drawing for each frame. */
+const mostAnimated = 300;
 
 /** @param {string} state */
 export const isAbsent = state => ['dead', 'gone', 'stopped'].includes(state);
@@ -48,7 +50,7 @@ export function drawRing(layout, { cards, shards, link, overlay = [], selected, 
   return h('svg', { viewBox, role: 'group', 'aria-label': 'Nodes and links' },
     h('g', {}, edges),
     h('g', {}, cards.map(card => drawCard(layout, card, card.name === selected, select))),
-    h('g', {}, drawTiles(layout, shards)),
+    h('g', { class: shards.length <= mostAnimated && 'animated' }, drawTiles(layout, shards)),
     h('g', {}, overlay));
 }
 

@@ -17,6 +17,8 @@ export class ClusterView {
   #follower;
   #rewind = new Rewind(() => this.draw());
   #scrolledTo = '';
+  /** The inputs of the drawing, which is slow to repeat for a large cluster. @type {unknown[]} */
+  #drawn = [];
 
   /** @param {import('./source.js').Source} source @param {import('./connection.js').Connection} connection */
   constructor(source, connection) {
@@ -32,7 +34,9 @@ export class ClusterView {
     this.#follower.draw(time);
     const select = this.#faults.isOffered ? (/** @type {string} */ node) => { this.#faults.selected = node; this.draw(); } : undefined;
     const options = { selected: select && this.#faults.selected, select, followed: this.#follower.shard, notes: this.#notes(moment) };
-    render(find('#ring'), [drawMoment(moment, options)]);
+    const drawn = [moment, options.selected, options.followed, [...options.notes].join()];
+    if (drawn.some((part, i) => part !== this.#drawn[i])) render(find('#ring'), [drawMoment(moment, options)]);
+    this.#drawn = drawn;
     render(find('#legend'), [drawLegend(moment.shards, /** @type {Record<string, number>} */ (source.model.shardCounts).request)]);
     find('#screen').dataset.time = source.problem ? 'stale' : isLive ? 'live' : 'past';
     this.#drawAudit(time);

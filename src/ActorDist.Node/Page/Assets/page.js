@@ -61,6 +61,7 @@ startHealth(model, connection);
 
 let isDirected = false;
 let drawnVersion = -1;
+let drawnReports = -1;
 let drawnAt = -Infinity;
 addEventListener('hashchange', () => { drawnVersion = -1; });
 // Not by animation frames: asking for one keeps the browser drawing, also where nothing changes.
@@ -72,11 +73,15 @@ setInterval(() => {
   drawnAt = now;
   if (model.version !== drawnVersion) {
     drawnVersion = model.version;
-    source.update();
+    // Most changes of the model are events, which do not change the shards.
+    if (model.version - model.taken !== drawnReports) {
+      drawnReports = model.version - model.taken;
+      source.update();
+      drawRegions(source);
+      drawNodes(model, connection);
+      drawMatrix(model);
+    }
     offerTour();
-    drawNodes(model, connection);
-    drawMatrix(model);
-    drawRegions(source);
     timeline.follow(now);
     spaceTime.draw();
   }
