@@ -11,7 +11,7 @@ internal sealed record LocalCluster(NodeAddress DefaultAddress, string Home)
 {
     public static LocalCluster FromEnvironment() => new(
         new NodeAddress("127.0.0.1", NodeAddress.UsualPort),
-        Environment.GetEnvironmentVariable("ACTORDIST_HOME") is { Length: > 0 } home ? home : ".actordist");
+        DefaultHome.Elsewhere() ?? DefaultHome.ForNewCluster);
 
     /// <summary>Connects to the first node that answers. Only the greeting is repeated: no command has been sent yet.</summary>
     /// <exception cref="CannotConnectException">No node answered, or one rejected the client.</exception>

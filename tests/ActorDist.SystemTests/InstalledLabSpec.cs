@@ -41,6 +41,34 @@ public sealed class InstalledLabSpec : IDisposable
     }
 
     [Fact]
+    public async Task Should_find_its_cluster_from_another_folder()
+    {
+        var user = new Dictionary<string, string?>(StringComparer.Ordinal) { ["ACTORDIST_HOME"] = "", ["XDG_DATA_HOME"] = _tools["data"] };
+        var pbm = Installation.Current.Find("ActorDist.Pbm", "pbm");
+        try
+        {
+            await RunInAsync("first", _lab, "cluster up 1 --free-ports");
+            Assert.Single(Home().Alive);
+            await RunInAsync("second", pbm, "n1 cluster show");
+            await RunInAsync("second", _lab, "cluster down");
+            Assert.Empty(Home().Alive);
+        }
+        finally
+        {
+            await new ClusterControl(Home()).KillAllAsync();
+        }
+
+        ClusterHome Home() => new(_tools["first/.actordist"]);
+
+        async Task RunInAsync(string folder, string program, string arguments)
+        {
+            var path = Directory.CreateDirectory(_tools[folder]).FullName;
+            var result = await Script.RunAsync("/bin/sh", _tools.Path, user, "-c", $"cd \"$0\" && \"$1\" {arguments}", path, program);
+            Assert.True(result.ExitCode == 0, $"{result}");
+        }
+    }
+
+    [Fact]
     public Task Should_report_a_missing_program_instead_of_undetected_mutants() =>
         ExpectAsync(1, "error: The program actordist-mutant was not found", "killmatrix --mutant blind-swap");
 

@@ -9,7 +9,7 @@ internal static class ClusterCommand
     private static readonly Option<string> Home = new("--home")
     {
         Description = "Directory for the cluster's process IDs, data and logs (default: $ACTORDIST_HOME, or .actordist).",
-        DefaultValueFactory = _ => Environment.GetEnvironmentVariable("ACTORDIST_HOME") is { Length: > 0 } home ? home : ".actordist",
+        DefaultValueFactory = _ => DefaultHome.ForNewCluster,
         Recursive = true,
     };
 
@@ -33,6 +33,12 @@ internal static class ClusterCommand
     /// <summary>The value of <c>--home</c>, or null if the command line has none.</summary>
     internal static string? TypedHome(ParseResult parsed) => parsed.GetResult(Home) is { Tokens: [var typed] } ? typed.Value : null;
 
-    /// <summary>The cluster that the command line names.</summary>
-    internal static ClusterHome OpenHome(ParseResult parsed) => new(parsed.GetRequiredValue(Home));
+    /// <summary>The cluster that the command line names, or else the one that was started last.</summary>
+    internal static ClusterHome OpenHome(ParseResult parsed, bool mayCreate = false)
+    {
+        if (mayCreate || TypedHome(parsed) is not null || DefaultHome.Elsewhere() is not { } folder)
+            return new ClusterHome(parsed.GetRequiredValue(Home));
+        Console.Error.WriteLine($"note: using the cluster in {folder}");
+        return new ClusterHome(folder);
+    }
 }

@@ -16,12 +16,12 @@ internal static class DownCommand
             await TrafficFiles.StopAsync(home, cancellation);
             // The dashboard may hold the lock while it starts a node.
             await new ClusterControl(home).EndDashboardAsync(cancellation);
-            home = ClusterCommand.OpenHome(parsed);
+            home = new ClusterHome(home.Folder);
             using var change = home.Lock();
             var alive = home.Alive;
             if (alive.Count == 0 && home.Cloud is null or { State: NodeState.Ended })
             {
-                Console.WriteLine("No node is running.");
+                Console.WriteLine($"No node is running in {home.Folder}.");
                 return CommandAction.Done;
             }
 

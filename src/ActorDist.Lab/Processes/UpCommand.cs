@@ -56,7 +56,7 @@ internal static class UpCommand
             nodes, replicas, profile, freePorts, settings, clockSkews, buildTime,
         }.WithAction(async (parsed, cancellation) =>
         {
-            var home = ClusterCommand.OpenHome(parsed);
+            var home = ClusterCommand.OpenHome(parsed, mayCreate: parsed.GetValue(nodes) is not null);
             using var change = home.Lock();
             var count = parsed.GetValue(nodes);
             if (count is < 1 or > NodeSpec.MaxNodes)
@@ -100,6 +100,7 @@ internal static class UpCommand
                 $"starting {spec.Nodes.Count} nodes",
                 progress => new ClusterControl(home).StartAllAsync(spec, progress, cancellation));
 
+            DefaultHome.Remember(home.Folder);
             Console.WriteLine($"{spec.Nodes.Count} nodes are up after {clock.Elapsed.TotalSeconds:0.0} s.");
             foreach (var node in home.Nodes)
             {
@@ -148,6 +149,7 @@ internal static class UpCommand
             var starter = new NodeStarter(home, progress);
             (isReady, started) = (await starter.StartAsync(names, withReplicas: count is null, cancellation), starter.Started);
         });
+        DefaultHome.Remember(home.Folder);
         if (started.Count > 0)
             Console.WriteLine($"Started {Names.Of(started)}.");
         await StartDashboardAsync(home, cancellation);
