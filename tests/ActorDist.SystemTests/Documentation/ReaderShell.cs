@@ -48,7 +48,12 @@ public sealed partial class ReaderShell : IAsyncDisposable
         if (command.StartsWith(Up, StringComparison.Ordinal))
             command += " --free-ports" + string.Concat(Settings.Select(setting => $" --set '{setting}'"));
         if (command.Contains("./scripts/pbm", StringComparison.Ordinal))
-            command = $"export PBM_ADDRESS=127.0.0.1:9110; {command}";
+        {
+            // A reader's pbm also falls back to the first running node.
+            var first = new ClusterHome(_home).Running is [var node, ..] ? node.Spec.Number : 1;
+            command = $"export PBM_ADDRESS=127.0.0.1:{NodeSpec.WithDefaultPorts(first).PbmPort}; {command}";
+        }
+
         var actual = Ports().ToDictionary();
         command = Translate(command, port => actual.TryGetValue(port, out var free)
             ? free
