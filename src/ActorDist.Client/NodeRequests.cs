@@ -15,7 +15,6 @@ internal sealed class NodeRequests : IDisposable
     private const string TooOld = "the node does not support this request. Upgrade it";
 
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(1);
 
     /// <summary>How often it is looked which nodes there are, and how long that may take.</summary>
     private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(30);
@@ -66,7 +65,7 @@ internal sealed class NodeRequests : IDisposable
         var reply = await _http.SendAsync(request, _options.Timeout, cancellation);
         if (reply.IsDone)
         {
-            Volatile.Write(ref _preferred, Math.Max(Volatile.Read(ref _nodes).ToList().IndexOf(node), 0));
+            Prefer(node);
             await LookAroundAsync(node, cancellation);
         }
 
@@ -91,12 +90,11 @@ internal sealed class NodeRequests : IDisposable
     {
         var epoch = _keys.EpochFor(_options.Patience);
         var (name, began) = (GeneratedKeys.Next(epoch), Stopwatch.GetTimestamp());
-        var (mayBeDone, pause, first) = (false, FirstPause, Volatile.Read(ref _preferred));
-        for (var attempt = 0; ; attempt++)
+        var (mayBeDone, node) = (false, InPreferredOrder()[0]);
+        RetrySchedule? retries = null;
+        while (true)
         {
-            var nodes = Volatile.Read(ref _nodes);
-            var number = (first + attempt) % nodes.Count;
-            using var request = Request(method, new Uri(nodes[number], route));
+            using var request = Request(method, new Uri(node, route));
             if (body is { } content)
                 request.Content = new ReadOnlyMemoryContent(content);
             if (repetition == Repetition.Named)
@@ -113,27 +111,27 @@ internal sealed class NodeRequests : IDisposable
             var isTooOld = repetition == Repetition.AsksUpgradedNode && reply.Status == 404;
             if (reply.Outcome == Outcome.Decided && !isMisread && !isTooOld)
             {
-                Volatile.Write(ref _preferred, number);
+                Prefer(node);
                 if (reply.IsDone || reply.Status == 304)
-                    await LookAroundAsync(nodes[number], cancellation);
+                    await LookAroundAsync(node, cancellation);
                 return reply;
             }
 
             if (isTooOld)
-                await LookAroundAsync(nodes[number], cancellation);
+                await LookAroundAsync(node, cancellation);
             mayBeDone |= repetition is not (Repetition.Asks or Repetition.AsksUpgradedNode) && reply.Outcome == Outcome.Unknown;
-            if ((mayBeDone && repetition == Repetition.Never) || Stopwatch.GetElapsedTime(began) + pause > _options.Patience)
-                throw new NotDoneException($"{nodes[number].Authority}: {(isTooOld ? TooOld : reply.Error)}", mayBeDone);
+            var (now, retryAfter) = (Stopwatch.GetElapsedTime(began), reply.RetryAfter);
             // The key may have been rejected for its epoch or for the limit. It can be replaced while no attempt can have succeeded.
-            if (!mayBeDone && _keys.EpochFor(_options.Patience) is { } current && current != epoch)
-                (epoch, name) = (current, GeneratedKeys.Next(current));
-            // Another node may answer at once; only when all were asked is there something to wait for.
-            if ((attempt + 1) % nodes.Count == 0)
-            {
-                // The random part keeps clients that were rejected together from returning together.
-                await Task.Delay(pause * (1 + Random.Shared.NextDouble()) / 2, cancellation);
-                pause = pause * 2 < LongestPause ? pause * 2 : LongestPause;
-            }
+            if (repetition == Repetition.Named && !mayBeDone && _keys.EpochFor(_options.Patience) is { } current && current != epoch)
+                (epoch, name, retryAfter) = (current, GeneratedKeys.Next(current), null);
+            retries ??= new RetrySchedule(Random.Shared);
+            retries.Failed(node, now, retryAfter);
+            var (next, due) = retries.Next(InPreferredOrder());
+            if ((mayBeDone && repetition == Repetition.Never) || due > _options.Patience || now + FirstPause > _options.Patience)
+                throw new NotDoneException($"{node.Authority}: {(isTooOld ? TooOld : reply.Error)}", mayBeDone);
+            if (due > now)
+                await Task.Delay(due - now, cancellation);
+            node = next;
         }
     }
 
@@ -183,6 +181,8 @@ internal sealed class NodeRequests : IDisposable
 
     /// <inheritdoc/>
     public void Dispose() => _http.Dispose();
+
+    private void Prefer(Uri node) => Volatile.Write(ref _preferred, Math.Max(Volatile.Read(ref _nodes).ToList().IndexOf(node), 0));
 
     private HttpRequestMessage Request(HttpMethod method, Uri at)
     {

@@ -1,3 +1,4 @@
+using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -45,6 +46,11 @@ internal sealed record Reply
         ?? (Json["error"] is JsonObject told ? told["message"] : Json["error"])?.ToString()
         ?? (Json["reasons"] as JsonArray)?.FirstOrDefault()?.ToString()
         ?? $"HTTP {Status}";
+
+    /// <summary>The pause that the Retry-After header asks for, or null. Nodes send seconds, and a proxy may send a date.</summary>
+    public TimeSpan? RetryAfter => RetryConditionHeaderValue.TryParse(Headers.GetValueOrDefault("Retry-After"), out var header)
+        ? header.Delta ?? header.Date - DateTimeOffset.UtcNow
+        : null;
 
     /// <summary>The body as text.</summary>
     public string BodyText => Encoding.UTF8.GetString(Body);

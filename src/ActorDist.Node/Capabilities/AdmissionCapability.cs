@@ -1,4 +1,5 @@
 using ActorDist.Node.Gates;
+using Akka.Actor;
 using Akka.Configuration;
 
 namespace ActorDist.Node.Capabilities;
@@ -9,5 +10,9 @@ internal sealed class AdmissionCapability(Config config) : Capability
     private readonly AdmissionSettings _settings = AdmissionSettings.From(config);
 
     /// <inheritdoc/>
-    public override void AddServices(IServiceCollection services, NodeFoundation node) => services.AddSingleton(_settings).AddSingleton<AdmissionControl>();
+    public override void AddServices(IServiceCollection services, NodeFoundation node) => services.AddSingleton(provider =>
+    {
+        var cluster = Akka.Cluster.Cluster.Get(provider.GetRequiredService<ActorSystem>());
+        return new AdmissionControl(_settings, provider.GetRequiredService<TimeProvider>(), () => !cluster.State.Unreachable.IsEmpty);
+    });
 }

@@ -4,52 +4,48 @@ using System.Diagnostics.Metrics;
 namespace ActorDist.Node.Gates;
 
 /// <summary>
-/// Limits the client operations that run at once on this node. Others wait in order for a bounded time, and are then rejected. Each store
-/// has its own limit, so that registers without a majority do not block the stores that are still available.
+/// Limits the client operations that run at once on this node. Each store has its own <see cref="AdmissionQueue"/>, so that registers
+/// without a majority do not block the stores that are still available.
 /// </summary>
 internal sealed class AdmissionControl : IDisposable
 {
     public const string Rejection = "The node is overloaded and did not start this attempt. Retry after a pause, with the same ID or key.";
 
-    /// <summary>A slower operation is waiting for a failover or a quorum. It uses no CPU, and must not keep the others out.</summary>
-    public static readonly TimeSpan MaxHold = TimeSpan.FromSeconds(2);
-
-    /// <summary>A queue absorbs a burst, but under a lasting overload it only delays every answer. So the wait shrinks after a drop.</summary>
-    private const int OverloadDivisor = 10;
-
-    private static readonly TimeSpan OverloadLasts = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(10);
 
     private readonly ConcurrentDictionary<string, Store> _stores = new(StringComparer.Ordinal);
     private readonly Meter _meter = new("ActorDist.Admission");
     private readonly Counter<long> _rejected;
-    private readonly AdmissionSettings _settings;
-    private readonly TimeProvider _time;
+    private readonly Func<string, Store> _newStore;
 
-    public AdmissionControl(AdmissionSettings settings, TimeProvider time)
+    public AdmissionControl(AdmissionSettings settings, TimeProvider time, Func<bool> hasUnreachableMember)
     {
-        (_settings, _time) = (settings, time);
+        _newStore = _ => new Store(new AdmissionQueue(settings.MaxRunning, settings.MaxWait), time, hasUnreachableMember);
         _rejected = _meter.CreateCounter<long>("actordist.admission.rejected", "{operation}", "Client operations rejected because of overload");
+        IsEnabled = settings.IsEnabled;
     }
+
+    private bool IsEnabled { get; }
 
     /// <summary>Returns a permit to dispose after the operation, or null if the operation is rejected.</summary>
     /// <param name="store">The name of the store's pbm palette.</param>
     /// <param name="cancellation">Leaves the queue when the caller has gone.</param>
     public async ValueTask<Permit?> EnterAsync(string store, CancellationToken cancellation)
     {
-        var places = _stores.GetOrAdd(store, static (_, settings) => new(settings.IsEnabled ? settings.MaxRunning : int.MaxValue), _settings);
-        var isOverloaded = places.LastDrop != 0 && _time.GetElapsedTime(places.LastDrop) < OverloadLasts;
-        Permit? permit = null;
+        cancellation.ThrowIfCancellationRequested();
+        if (!IsEnabled)
+            return new Permit(store: null, new AdmissionQueue.Operation());
+        var (permit, isAdmitted) = (_stores.GetOrAdd(store, _newStore).Arrive(), false);
         try
         {
-            if (await places.WaitAsync(_settings.MaxWait / (isOverloaded ? OverloadDivisor : 1), cancellation))
-                permit = new Permit(places, _time);
-            return permit;
+            isAdmitted = await permit.Admitted.WaitAsync(cancellation);
+            return isAdmitted ? permit : null;
         }
         finally
         {
-            if (permit is null)
+            if (!isAdmitted)
             {
-                places.LastDrop = _time.GetTimestamp();
+                permit.Abandon();
                 _rejected.Add(1, new KeyValuePair<string, object?>("store", store));
             }
         }
@@ -57,46 +53,59 @@ internal sealed class AdmissionControl : IDisposable
 
     public void Dispose() => _meter.Dispose();
 
-    internal sealed class Permit : IDisposable
+    internal sealed class Permit(Store? store, AdmissionQueue.Operation operation) : IDisposable
     {
-        private readonly TimeProvider _time;
-        private readonly long _began;
-        private readonly ITimer _expiry;
-        private Store? _store;
+        public Task<bool> Admitted => operation.Admitted.Task;
 
-        public Permit(Store store, TimeProvider time)
-        {
-            (_store, _time, _began) = (store, time, time.GetTimestamp());
-            _expiry = time.CreateTimer(static permit => ((Permit)permit!).Release(), this, MaxHold, Timeout.InfiniteTimeSpan);
-        }
+        /// <inheritdoc cref="AdmissionQueue.Abandon"/>
+        public void Abandon() => store?.Abandon(operation);
 
-        /// <summary>
-        /// For an operation whose caller has gone. The store still finishes it, unobserved, so it keeps its place for as long as
-        /// operations usually take. Waiting for <see cref="MaxHold"/> would let a few impatient clients take all places.
-        /// </summary>
-        public void Abandon()
-        {
-            if (_store?.UsualHold - _time.GetElapsedTime(_began) is { } left)
-                _expiry.Change(left > TimeSpan.Zero ? left : TimeSpan.Zero, Timeout.InfiniteTimeSpan);
-        }
-
-        public void Dispose()
-        {
-            _expiry.Dispose();
-            if (_store is { } store)
-                store.UsualHold += (_time.GetElapsedTime(_began) - store.UsualHold) / 8;
-            Release();
-        }
-
-        private void Release() => Interlocked.Exchange(ref _store, null)?.Release();
+        public void Dispose() => store?.Finish(operation);
     }
 
-    internal sealed class Store(int places) : SemaphoreSlim(places)
+    /// <summary>Gives a queue its lock and its clock. It ticks only while operations wait.</summary>
+    internal sealed class Store(AdmissionQueue queue, TimeProvider time, Func<bool> hasUnreachableMember)
     {
-        /// <summary>A moving average. A lost update does no harm.</summary>
-        public TimeSpan UsualHold { get; set; }
+        private readonly Lock _lock = new();
+        private readonly long _created = time.GetTimestamp();
+        private ITimer? _ticks;
 
-        /// <summary>When an operation last left the queue without a permit.</summary>
-        public long LastDrop { get; set; }
+        private TimeSpan Now => time.GetElapsedTime(_created);
+
+        public Permit Arrive()
+        {
+            lock (_lock)
+            {
+                var permit = new Permit(this, queue.Arrive(Now));
+                if (queue.HasWaiters)
+                    _ticks ??= time.CreateTimer(_ => Tick(), state: null, TimeSpan.Zero, TickInterval);
+                return permit;
+            }
+        }
+
+        public void Finish(AdmissionQueue.Operation operation)
+        {
+            lock (_lock)
+                queue.Finish(operation, Now);
+        }
+
+        public void Abandon(AdmissionQueue.Operation operation)
+        {
+            lock (_lock)
+                queue.Abandon(operation, Now);
+        }
+
+        private void Tick()
+        {
+            var isUnreachable = hasUnreachableMember();
+            lock (_lock)
+            {
+                queue.Tick(Now, isUnreachable);
+                if (queue.HasWaiters)
+                    return;
+                _ticks?.Dispose();
+                _ticks = null;
+            }
+        }
     }
 }

@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using System.Text;
 using ActorDist.Client;
+using Microsoft.AspNetCore.Builder;
 using Xunit;
 
 namespace ActorDist.SystemTests.Clients;
@@ -48,6 +49,28 @@ public sealed class BrokenConnectionSpec
         Assert.Null(await client.Registers.GetAsync("a", Cancellation));
         Assert.True((await Assert.ThrowsAsync<NotDoneException>(() => client.Registers.DeleteAsync("a", Cancellation))).MayBeDone);
         await node;
+    }
+
+    [Theory]
+    [InlineData("120")]
+    [InlineData("Fri, 31 Dec 2100 23:59:59 GMT")]
+    public async Task Should_not_retry_before_the_time_in_retry_after(string header)
+    {
+        var attempts = 0;
+        await using var server = LoopbackServer.Create().Build();
+        server.MapPut("/v1/requests/r", http =>
+        {
+            Interlocked.Increment(ref attempts);
+            http.Response.StatusCode = 503;
+            http.Response.Headers.RetryAfter = header;
+            return Task.CompletedTask;
+        });
+        await server.StartAsync(Cancellation);
+        using var client = new ClusterClient(new ClientOptions(new Uri(server.Urls.First())) { Patience = TimeSpan.FromSeconds(5) });
+
+        await Assert.ThrowsAsync<NotDoneException>(() => client.Groups.SubmitAsync("r", "web", 1, Cancellation));
+
+        Assert.Equal(1, attempts);
     }
 
     /// <summary>A node that dies in the middle of its second event, and one that tells that event to whoever comes; says what that one was asked.</summary>

@@ -69,18 +69,12 @@ public sealed class RecipeFaultSpec(RealCluster cluster) : SystemSpec(cluster)
     public async Task Should_pass_on_a_silent_holders_lock_in_time_though_links_are_slow_and_many_sessions_have_ended()
     {
         var (name, client) = (NewName(), ClientOf(Cluster.Nodes[0]));
-        var sessions = new string[200];
-
-        // All at once would exceed the node's admission limit.
-        foreach (var some in Enumerable.Range(0, sessions.Length).Chunk(50))
+        var sessions = await Task.WhenAll(Enumerable.Range(0, 200).Select(async number =>
         {
-            await Task.WhenAll(some.Select(async number =>
-            {
-                var session = sessions[number] = await client.OpenAsync(TimeSpan.FromMinutes(1), Cancellation);
-                Assert.True((await client.DoAsync($"lock/{name}-{number}", "acquire", new { Session = session }, Cancellation)).IsOk);
-            }));
-        }
-
+            var session = await client.OpenAsync(TimeSpan.FromMinutes(1), Cancellation);
+            Assert.True((await client.DoAsync($"lock/{name}-{number}", "acquire", new { Session = session }, Cancellation)).IsOk);
+            return session;
+        }));
         var silent = await client.OpenAsync(TimeSpan.FromSeconds(4), Cancellation);
         Assert.True((await client.DoAsync($"lock/{name}", "acquire", new { Session = silent }, Cancellation)).IsOk);
 

@@ -1,0 +1,136 @@
+namespace ActorDist.Node.Gates;
+
+/// <summary>Decides which operations of one store run, wait or are rejected. Time is an input. It is not thread-safe.</summary>
+/// <param name="places">How many operations run at once.</param>
+/// <param name="maxWait">The longest wait for a place.</param>
+internal sealed class AdmissionQueue(int places, TimeSpan maxWait)
+{
+    /// <summary>A slower operation is waiting for a failover or a quorum. It uses no CPU, and must not keep the others out.</summary>
+    public static readonly TimeSpan MaxHold = TimeSpan.FromSeconds(2);
+
+    /// <summary>A queue of up to this many operations per place is a burst, however slowly it arrives.</summary>
+    private const int BurstPerPlace = 4;
+
+    /// <summary>An operation may be blocked once it has taken this many times the usual duration.</summary>
+    private const int BlockedFactor = 4;
+
+    private static readonly TimeSpan MinHold = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan StandingWait = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan SampleInterval = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan OverloadLasts = TimeSpan.FromSeconds(1);
+
+    /// <summary>Under a lasting overload, a long queue only delays every answer.</summary>
+    private readonly TimeSpan _overloadWait = TimeSpan.FromMilliseconds(Math.Min(30, maxWait.TotalMilliseconds / 10));
+
+    private readonly LinkedList<Operation> _waiting = [];
+    private readonly HashSet<Operation> _running = [];
+    private (TimeSpan At, int Length) _sample;
+    private TimeSpan _overloadedUntil;
+    private TimeSpan _usualDuration;
+    private long _started;
+    private long _newestFinished;
+
+    /// <summary>While true, <see cref="Tick"/> must be called every few milliseconds.</summary>
+    public bool HasWaiters => _waiting.Count > 0;
+
+    /// <summary>Queues an operation, and starts it at once if a place is free.</summary>
+    public Operation Arrive(TimeSpan now)
+    {
+        var operation = new Operation { Arrived = now, Until = now + (now < _overloadedUntil ? _overloadWait : maxWait) };
+        operation.InQueue = _waiting.AddLast(operation);
+        StartWaiters(now);
+        if (KeepsGrowing(now))
+        {
+            while (_waiting.First is { } first)
+                Reject(first.Value, now);
+        }
+
+        return operation;
+    }
+
+    /// <summary>Frees the places of blocked operations, and rejects the operations that have waited too long.</summary>
+    public void Tick(TimeSpan now, bool hasUnreachableMember)
+    {
+        // Overload slows all operations. One is blocked only if a later one has overtaken it, or if a member is known to be silent.
+        var blockedBefore = now - TimeSpan.FromTicks(Math.Max(MinHold.Ticks, BlockedFactor * _usualDuration.Ticks));
+        _running.RemoveWhere(each => each.Until <= now
+            || (each.Started <= blockedBefore && (hasUnreachableMember || each.Number < _newestFinished)));
+        StartWaiters(now);
+        foreach (var late in _waiting.Where(each => each.Until <= now).ToList())
+            Reject(late, now);
+    }
+
+    /// <summary>Frees the place of a started operation. A second call does nothing.</summary>
+    public void Finish(Operation operation, TimeSpan now)
+    {
+        if (operation.IsFinished)
+            return;
+        operation.IsFinished = true;
+        _running.Remove(operation);
+        _newestFinished = Math.Max(_newestFinished, operation.Number);
+        if (now - operation.Started < MaxHold)
+            _usualDuration += (now - operation.Started - _usualDuration) / 8;
+        StartWaiters(now);
+    }
+
+    /// <summary>
+    /// For an operation whose caller has gone. A waiting one is dropped. The store still finishes a started one, unobserved, so that
+    /// keeps its place for as long as operations usually take.
+    /// </summary>
+    public void Abandon(Operation operation, TimeSpan now)
+    {
+        if (operation.InQueue?.List is not null)
+            Reject(operation, now);
+        else
+            operation.Until = operation.Started + _usualDuration;
+    }
+
+    /// <summary>Tells overload from a burst. A burst stops arriving, so its queue is shrinking by the time that the waits are long.</summary>
+    private bool KeepsGrowing(TimeSpan now)
+    {
+        var last = _sample;
+        if (now - last.At < SampleInterval)
+            return false;
+        _sample = (now, _waiting.Count);
+        return now - last.At < 2 * SampleInterval
+            && _waiting.Count > Math.Max(last.Length, (long)BurstPerPlace * places)
+            && now - _waiting.First!.Value.Arrived > StandingWait;
+    }
+
+    private void StartWaiters(TimeSpan now)
+    {
+        while (_running.Count < places && _waiting.First?.Value is { } next)
+        {
+            _waiting.RemoveFirst();
+            (next.Number, next.Started, next.Until) = (++_started, now, now + MaxHold);
+            _running.Add(next);
+            next.Admitted.SetResult(true);
+        }
+    }
+
+    private void Reject(Operation operation, TimeSpan now)
+    {
+        _waiting.Remove(operation.InQueue!);
+        _overloadedUntil = now + OverloadLasts;
+        operation.Admitted.SetResult(false);
+    }
+
+    internal sealed class Operation
+    {
+        public TaskCompletionSource<bool> Admitted { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public LinkedListNode<Operation>? InQueue { get; set; }
+
+        public TimeSpan Arrived { get; init; }
+
+        public TimeSpan Started { get; set; }
+
+        /// <summary>When it is rejected if it waits, or loses its place if it runs.</summary>
+        public TimeSpan Until { get; set; }
+
+        /// <summary>Its position in the order of starts.</summary>
+        public long Number { get; set; }
+
+        public bool IsFinished { get; set; }
+    }
+}
