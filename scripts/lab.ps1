@@ -1,3 +1,5 @@
 # Runs scripts/lab.sh from PowerShell, with the same arguments and exit code.
+#Requires -Version 7.3
+$ErrorActionPreference = 'Stop'
 & "$PSScriptRoot/run-bash.ps1" lab.sh $args
 exit $LASTEXITCODE

@@ -31,6 +31,17 @@ public sealed class PowerShellSpec
     public async Task Pbm_reads_the_pipeline() =>
         Assert.Equal(new Script.Result(0, "one\ntwo\n", ""), await RunAsync("pbm", @"tr -d '\r'", "'one', 'two' | & $wrapper"));
 
+    [Fact]
+    public async Task A_wrapper_fails_if_it_cannot_run_its_script()
+    {
+        var result = await RunAsync("test.sh", "exit 0", """
+            Set-Content (Join-Path (Split-Path $wrapper) run-bash.ps1) '#Requires -Version 99.0'
+            & $wrapper
+            """);
+
+        Assert.Equal(1, result.ExitCode);
+    }
+
     private static async Task<Script.Result> RunAsync(string script, string body, string commands)
     {
         Assert.SkipWhen(PowerShell is null, "PowerShell is missing. Run ./scripts/install-test-tools.sh.");
