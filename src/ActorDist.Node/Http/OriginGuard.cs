@@ -40,6 +40,10 @@ public static class OriginGuard
         bool IsPublic(string host) => string.Equals(host, publicUrl?.Host, StringComparison.OrdinalIgnoreCase);
     }
 
+    /// <summary>The start of absolute links. Behind a proxy, the request's own scheme and host are not those that the client used.</summary>
+    internal static string PublicOrigin(HttpContext http) =>
+        http.Features.Get<PublicAddress>()?.Url?.GetLeftPart(UriPartial.Authority) ?? $"{http.Request.Scheme}://{http.Request.Host}";
+
     /// <summary>Whether a host is this machine to itself.</summary>
     internal static bool IsLoopback(string host) => LocalRequests.IsLoopback(host);
 

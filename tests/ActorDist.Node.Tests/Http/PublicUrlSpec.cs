@@ -1,5 +1,6 @@
 using System.Net;
 using ActorDist.Node.Http;
+using ActorDist.Node.Http.Autoscale;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Xunit;
@@ -18,7 +19,11 @@ public sealed class PublicUrlSpec : IAsyncLifetime
     {
         _app = LoopbackServer.Create(kestrel => kestrel.ListenHttp(LoopbackServer.Free, LoopbackServer.Free)).Build();
         _app.UseOriginGuard(IPAddress.Loopback, new Uri("https://scaling.example:8443"));
-        _app.Run(http => http.Response.WriteAsync("served", http.RequestAborted));
+        _app.Run(http =>
+        {
+            OtterAnswer.Locate(http, "/v1.0/acme");
+            return http.Response.WriteAsync("served", http.RequestAborted);
+        });
         _http = await _app.StartWithClientAsync();
     }
 
@@ -26,6 +31,14 @@ public sealed class PublicUrlSpec : IAsyncLifetime
     {
         _http.Dispose();
         await _app.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task Should_start_absolute_links_with_the_public_url()
+    {
+        _http.DefaultRequestHeaders.Add("X-Auth-Token", "any");
+        using var answer = await _http.GetAsync("/", Cancel);
+        Assert.Equal(new Uri("https://scaling.example:8443/v1.0/acme"), answer.Headers.Location);
     }
 
     [Theory]

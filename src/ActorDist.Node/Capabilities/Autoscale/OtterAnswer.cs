@@ -54,7 +54,7 @@ internal static class OtterAnswer
 
     private static bool IsOfOtter(HttpContext http) => http.Request.Headers.ContainsKey(TokenGuard.OtterHeader);
 
-    private static string Origin(HttpContext http) => $"{http.Request.Scheme}://{http.Request.Host}";
+    private static string Origin(HttpContext http) => OriginGuard.PublicOrigin(http);
 
     private static void Complete(HttpContext http, JsonNode? node)
     {
