@@ -16,5 +16,8 @@ command=demo
 if [[ ${1:-} == --stage ]]; then
   command=stage
   shift
+else
+  # The demo ends before a second compilation of hot methods could pay off, so postpone that by 30 s (7530 in hexadecimal).
+  export DOTNET_TC_CallCountingDelayMs=${DOTNET_TC_CallCountingDelayMs:-7530}
 fi
 exec dotnet "$root/artifacts/bin/ActorDist.Lab/release/lab.dll" "$command" "$@"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the tools that the full test tier and lint.sh use: missing Debian packages (as root), and inside this checkout locked
+# Installs the tools that the full test tier and lint.sh use: missing Debian packages (as root or with sudo), and inside this checkout locked
 # npm packages, PowerShell and OpenSSL for Arm64. The default test tier needs none of them.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -23,13 +23,15 @@ if [[ $(uname -sm) == 'Linux x86_64' ]] && command -v apt-get >/dev/null; then
   [[ -e /usr/aarch64-linux-gnu/lib/libstdc++.so.6 ]] || missing+=(libstdc++6-arm64-cross)
 fi
 if [[ ${#missing[@]} -gt 0 ]]; then
-  if [[ $(id -u) -ne 0 ]] || ! command -v apt-get >/dev/null; then
-    echo "Installing packages requires root and apt-get. Install these and run the command again: ${missing[*]}" >&2
-    exit 1
+  as_root=(env DEBIAN_FRONTEND=noninteractive)
+  [[ $(id -u) -eq 0 ]] || as_root=(sudo --non-interactive "${as_root[@]}")
+  if "${as_root[@]}" apt-get --version >/dev/null 2>&1; then
+    echo "Installing ${missing[*]}"
+    "${as_root[@]}" apt-get update -qq
+    "${as_root[@]}" apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
+  else
+    echo "warning: installing packages requires apt-get, and root or sudo. Tests that need these will be skipped: ${missing[*]}" >&2
   fi
-  echo "Installing ${missing[*]}"
-  apt-get update -qq
-  DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
 fi
 
 # OpenSSL has no cross package. Private package lists leave the machine's architectures unchanged.

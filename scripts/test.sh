@@ -83,10 +83,6 @@ else
     scripts/build-lab.sh --check "tests/$name"
   done
 fi
-if [[ $tier == default ]]; then
-  step "format"
-  dotnet format whitespace . --folder --exclude artifacts --verify-no-changes
-fi
 
 results=$PWD/artifacts/test-results/$(date +%Y%m%d-%H%M%S)-${tier:-selected}-$$
 mkdir -p "$results"
@@ -136,7 +132,7 @@ run() {
   [[ $tier != fast || ! $name =~ $with_actors ]] || options+=(--filter-not-class '*Spec')
   # Exit code 8 means that no test matched. Only the default tier has tests in every project.
   if [[ $tier == default ]]; then limit=20; else options+=(--ignore-exit-code 8); fi
-  within "$limit" "artifacts/bin/$name/release/$name" --progress off --no-ansi --long-running 600 \
+  within "$limit" nice -n "${niceness:-0}" "artifacts/bin/$name/release/$name" --progress off --no-ansi --long-running 600 \
     --results-directory "$results" --report-xunit-xml --report-xunit-xml-filename "$name.xml" "${options[@]}" 2>&1 || status=$?
   echo "$status" >"$results/$name.status"
 }
@@ -145,25 +141,44 @@ run_quietly() {
   step "$1 finished"
 }
 
-# Two projects run at a time. Those that start whole clusters run alone afterwards, because their nodes need the cores.
+# Tests of actors mostly wait, so two such projects run at a time. Those that start whole clusters run alone afterwards, because their
+# nodes need the cores. The projects that only compute use the idle CPU time meanwhile, at a low priority.
 step "tests"
-alone=()
+computing=() with_timers=() alone=()
 for name in ${projects[@]+"${projects[@]}"}; do
-  if [[ $name == *SystemTests || $name == *Testbed* ]]; then
-    [[ $tier == fast ]] || alone+=("$name")
-    continue
-  fi
-  while [[ $(jobs -rp | wc -l) -ge 2 ]]; do
-    sleep 0.2
-  done
-  run_quietly "$name" &
+  case $name in
+    *SystemTests | *Testbed*) [[ $tier == fast ]] || alone+=("$name") ;;
+    *.Core.Tests | *.Verification.Tests) computing+=("$name") ;;
+    *.Cluster.Tests) with_timers=("$name" ${with_timers[@]+"${with_timers[@]}"}) ;;
+    *) with_timers+=("$name") ;;
+  esac
 done
-wait
+(
+  for name in ${computing[@]+"${computing[@]}"}; do
+    niceness=10 run_quietly "$name"
+  done
+  [[ $tier == default ]] || exit 0
+  # The report counts a failed format check as one failed test.
+  status=0
+  nice -n 10 dotnet format whitespace . --folder --exclude artifacts --verify-no-changes >"$results/ActorDist.Format.log" 2>&1 || status=$?
+  echo "$status" >"$results/ActorDist.Format.status"
+  step "format check finished"
+) &
+(
+  for name in ${with_timers[@]+"${with_timers[@]}"}; do
+    while [[ $(jobs -rp | wc -l) -ge 2 ]]; do
+      sleep 0.2
+    done
+    run_quietly "$name" &
+  done
+  wait
+)
 for name in ${alone[@]+"${alone[@]}"}; do
   run "$name" --output Detailed | tee "$results/$name.log" | while IFS= read -r line; do
     case ${line%% ActorDist.*} in passed | failed | skipped) echo "   ${line/ActorDist./}" ;; esac
   done
   step "$name finished"
 done
+wait
 
 exec scripts/test-report.sh "$results"

@@ -6,7 +6,7 @@ namespace ActorDist.SystemTests;
 [FullTier]
 public sealed class UpgradeScriptSpec : IDisposable
 {
-    private const string LastRelease = "1d6f1c0a";
+    private const string LastRelease = "fd468a0a";
 
     private readonly string _home = Directory.CreateTempSubdirectory("actordist-upgrade-spec-").FullName;
 
@@ -17,6 +17,7 @@ public sealed class UpgradeScriptSpec : IDisposable
     {
         var from = Environment.GetEnvironmentVariable("ACTORDIST_UPGRADE_FROM") is { Length: > 0 } commit ? commit : LastRelease;
         Assert.SkipUnless(Path.Exists(Path.Combine(Script.Root, ".git")), "Building an older version requires a git clone.");
+        Assert.SkipWhen(File.Exists(Path.Combine(Script.Root, ".git/shallow")), "A shallow clone lacks the release. Run: git fetch --unshallow");
         using var script = Script.Start("scripts/upgrade.sh", _home, from, "--json");
         var result = await script.EndAsync(TimeSpan.FromMinutes(10));
         Assert.True(result.ExitCode == 0, result.ToString());

@@ -14,6 +14,7 @@ public sealed class StoredDataSpec() : ClusterTest(RealCluster.Of(1))
     [InlineData("786902d")]
     [InlineData("be13fe2")]
     [InlineData("1d6f1c0a")]
+    [InlineData("fd468a0a")]
     public async Task Should_open_whole(string release)
     {
         await StartAsync(release);
@@ -38,10 +39,12 @@ public sealed class StoredDataSpec() : ClusterTest(RealCluster.Of(1))
         Assert.Empty(await ReadAsync(http, "quorum/carts/old"));
     }
 
-    [Fact]
-    public async Task Should_keep_the_maps_and_scaling_requests_of_1d6f1c0a()
+    [Theory]
+    [InlineData("1d6f1c0a")]
+    [InlineData("fd468a0a")]
+    public async Task Should_keep_maps_and_scaling_requests(string release)
     {
-        await StartAsync("1d6f1c0a");
+        await StartAsync(release);
         var node = Home.Nodes[0];
         using var http = new HttpClient { BaseAddress = node.Spec.Http };
 
@@ -60,6 +63,7 @@ public sealed class StoredDataSpec() : ClusterTest(RealCluster.Of(1))
     [Theory]
     [InlineData("be13fe2")]
     [InlineData("1d6f1c0a")]
+    [InlineData("fd468a0a")]
     public async Task Should_keep_idempotency_records_and_queues(string release)
     {
         await StartAsync(release);
@@ -77,6 +81,20 @@ public sealed class StoredDataSpec() : ClusterTest(RealCluster.Of(1))
         reply.EnsureSuccessStatusCode();
         Assert.Equal(("41", "30"), (await ReadAsync(http, "registers/visits"), await ReadAsync(http, "registers/savings")));
         Assert.Contains("resize", await Cluster.PbmAsync(node, "recipe", "work-queue", "take", "-k", "jobs"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Should_keep_scale_keys_and_schedules()
+    {
+        await StartAsync("fd468a0a");
+        var node = Home.Nodes[0];
+        using var http = new HttpClient { BaseAddress = node.Spec.Http };
+
+        // This ID has already grown the group from 1 to 5, as the key of /scale.
+        await Cluster.PbmAsync(node, "autoscale", "submit", "-i", "scaled", "-g", "mail", "-c", "4");
+
+        Assert.Contains("\"desiredCapacity\":5", await ReadAsync(http, "../v1.0/acme/groups/mail/state"), StringComparison.Ordinal);
+        Assert.Contains("2099-01-01", await ReadAsync(http, "../v1.0/acme/groups/mail/policies"), StringComparison.Ordinal);
     }
 
     private async Task StartAsync(string release)

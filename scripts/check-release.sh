@@ -1,0 +1,82 @@
+#!/usr/bin/env bash
+# The checks before a release, beside both test tiers.
+#   check-release.sh old-tests [CLASS...]   runs the last release's HTTP and pbm system tests, unchanged, against this node and pbm
+#   check-release.sh seeds [COUNT]          simulates new seeds (default: 300), and keeps the minimized plan of a violation
+# tests/release-differences.txt lists the old tests that are expected to fail, each with its upgrade note.
+# Exit code 0: passed. 1: failed. 2: bad options, or the clone lacks the release. 3: the verdict of a seed is unknown.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+release=fd468a0a
+
+build_release() {
+  git cat-file -e "$release^{commit}" 2>/dev/null || {
+    echo "This clone lacks the release $release. Run: git fetch --unshallow" >&2
+    exit 2
+  }
+  rm -rf "$old"
+  mkdir -p "$old"
+  git archive "$release" | tar -x -C "$old"
+  RunAnalyzers=false "$old/scripts/build-lab.sh" --check ActorDist.sln
+  touch "$old/built"
+}
+
+replace_programs() {
+  local program
+  for program in Node Pbm; do
+    rm -rf "$old/artifacts/bin/ActorDist.$program"
+    cp -R "artifacts/bin/ActorDist.$program" "$old/artifacts/bin/"
+  done
+  # Simulated tests load the node into their own process.
+  cp -R artifacts/bin/ActorDist.Node/release/{ActorDist.*.dll,actordist.dll,hocon} "$old/artifacts/bin/ActorDist.SimulationHost/release/"
+  for program in artifacts/bin/ActorDist.Node/release/{ActorDist.*.dll,hocon}; do
+    [[ ! -e $old_tests/${program##*/} ]] || cp -R "$program" "$old_tests/"
+  done
+}
+
+# Each failed test must be listed, with a subject that has a row in the upgrade notes.
+explain_failures() {
+  local name subject status=0
+  while IFS= read -r name; do
+    subject=$(awk -F ' [|] ' -v name="${name%%(*}" '$1 == name { print $2 }' tests/release-differences.txt)
+    if [[ -n $subject ]] && grep -qF "| $subject |" docs/compatibility.md; then
+      echo "expected: $name ($subject)"
+    else
+      echo "BREAK: $name. Fix the product, or give the difference an upgrade note and a line in tests/release-differences.txt."
+      status=1
+    fi
+  done < <(awk -F '\t' '$2 == "Fail" { print $3 }' "$1")
+  grep -q $'\tPass\t' "$1" && return "$status"
+}
+
+run_old_tests() {
+  old=$PWD/artifacts/releases/$release
+  old_tests=$old/artifacts/bin/ActorDist.SystemTests/release
+  local results=$PWD/artifacts/test-results/release-$release status=0 name classes=()
+  [[ $# -gt 0 ]] || set -- Autoscaling.Otter Clients. Crdts. Documents.DocumentSpec Doors. MainJob. Quorum. Recipes. Registers. \
+    Transactions. DoctorSpec Health.OpenAccessSpec Health.PbmFailoverSpec Machines.ThreeMachinesSpec ReleasedBehaviourSpec
+  for name; do classes+=("ActorDist.SystemTests.$name*"); done
+  scripts/build-lab.sh
+  [[ -e $old/built ]] || build_release
+  replace_programs
+  rm -rf "$results"
+  mkdir -p "$results"
+  . scripts/short-lived.env
+  ACTORDIST_TEST_RESULTS=$results timeout 2h "$old_tests/ActorDist.SystemTests" --progress off --no-ansi --output Detailed \
+    --results-directory "$results" --report-xunit-xml --report-xunit-xml-filename ActorDist.SystemTests.xml \
+    --filter-class "${classes[@]}" 2>&1 | tee "$results/ActorDist.SystemTests.log" | sed -nE '/^(passed|failed|skipped) /p' || status=$?
+  echo "$status" >"$results/ActorDist.SystemTests.status"
+  scripts/test-report.sh "$results" || explain_failures "$results/timings.tsv"
+}
+
+case ${1:-} in
+  old-tests) run_old_tests "${@:2}" ;;
+  seeds)
+    commit=$(git rev-parse HEAD)
+    scripts/lab.sh simulate cluster --seed "$((16#${commit:0:7}))" --count "${2:-300}" --batch 5 \
+      --report "artifacts/test-results/seeds-${commit:0:7}"
+    ;;
+  *)
+    sed -n '2,/^set /{s/^# \{0,1\}//p;}' scripts/check-release.sh
+    [[ ${1:-} == --help ]] || exit 2
+    ;;
+esac
