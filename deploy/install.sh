@@ -44,6 +44,12 @@ id actordist >/dev/null 2>&1 || useradd --system --user-group --home-dir /var/li
 install -d -o actordist -g actordist -m 700 /var/lib/actordist
 install -d -g actordist -m 750 /etc/actordist
 find -L "$node" -maxdepth 1 -type f -exec install -g actordist -m 640 {} /etc/actordist/ \;
+# The node deletes its permit after the bootstrap, and can write only to its data directory.
+if [ -f /etc/actordist/bootstrap-permit ]; then
+  mv /etc/actordist/bootstrap-permit /var/lib/actordist/
+  rm "$node/bootstrap-permit" || echo "Delete $node/bootstrap-permit before you install from that folder again." >&2
+fi
+sed -i 's|= "bootstrap-permit"|= "/var/lib/actordist/bootstrap-permit"|' /etc/actordist/node.conf
 install -D -m 644 "$here/actordist.service" /etc/systemd/system/actordist.service
 setpriv --reuid actordist --regid actordist --clear-groups /opt/actordist/actordist check --config /etc/actordist/node.conf ||
   fail "correct /etc/actordist/node.conf before starting the service. Its data directory must be /var/lib/actordist."

@@ -23,6 +23,15 @@ groups:
         annotations:
           summary: Some members cannot reach each other
           description: GET /cluster/members lists them. Look for a firewall or a stalled machine.
+      - alert: ActorDistShardsStalled
+        expr: >-
+          max by (actordist_region) (actordist_shards_unallocated{job="actordist"}) > 0
+          or min by (actordist_region) (actordist_shards_coordinator{job="actordist"}) == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "Some {{ $labels.actordist_region }} shards do not run"
+          description: Requests for these shards time out. pbm cluster doctor gives the reason.
       - alert: ActorDistReplicaMissing
         expr: min by (actordist_store) (actordist_replicas_answering{job="actordist"} - actordist_replicas_expected{job="actordist"}) < 0
         for: 5m

@@ -24,6 +24,8 @@ internal sealed record Assessment(
 
     private IEnumerable<Member> Missing => Replicas.Members.Where(replica => !Nodes.Any(node => node.Answers && node.Disk == replica.Id));
 
+    private IEnumerable<HealthFinding> StalledShards => Findings.Where(finding => finding.Check is "sharding");
+
     private string[] OnNewDisks =>
         Sorted(Missing.Select(replica => replica.Name).Intersect(Nodes.Where(node => node.Answers).Select(node => node.Name), StringComparer.Ordinal));
 
@@ -63,7 +65,7 @@ internal sealed record Assessment(
         var requests = registers switch
         {
             Unavailable => isSplit && hasReadyPeer ? Partial : Unavailable,
-            Available when isSplit || hasFullDisk || Probe?.NotReady is not null => Partial,
+            Available when isSplit || hasFullDisk || StalledShards.Any() || Probe?.NotReady is not null => Partial,
             _ => registers,
         };
 
@@ -82,7 +84,7 @@ internal sealed record Assessment(
 
         int Size(QuorumSize size) => size.Resolve(Math.Min(Bucket.N, Replicas.Members.Length), QuorumSize.Default);
 
-        Availability Here(Availability state) => Probe is { AwaitsRestore: true } ? Unavailable
+        Availability Here(Availability state) => Probe is { RejectsWrites: true } ? Unavailable
             : state == Available && Nodes.Any(node => IsSelf(node.Name) && !node.CanWrite) ? Partial
             : state;
     }
@@ -114,9 +116,11 @@ internal sealed record Assessment(
             yield return "An injected fault cuts links.";
         foreach (var name in OnNewDisks)
             yield return $"{name} is up on another disk, which is not a replica.";
+        foreach (var same in StalledShards.Where(_ => registers != Unavailable).GroupBy(finding => finding.Remedy, StringComparer.Ordinal))
+            yield return string.Join(' ', same.Select(finding => finding.Message).Append(same.Key));
 
         // A lost majority already explains why a member is not ready.
-        if (Probe?.NotReady is { } reason && (registers != Unavailable || !IsMember || Probe.AwaitsRestore || Replicas.Epoch == 0))
+        if (Probe?.NotReady is { } reason && (registers != Unavailable || !IsMember || Probe.RejectsWrites || Replicas.Epoch == 0))
             yield return reason;
         foreach (var same in OtherProblems().GroupBy(finding => finding.ToString(), finding => finding.Node, StringComparer.Ordinal))
             yield return same.First() is null ? same.Key : $"{string.Join(", ", same)}: {same.Key}";

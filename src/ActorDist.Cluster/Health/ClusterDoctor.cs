@@ -10,7 +10,8 @@ namespace ActorDist.Cluster.Health;
 
 /// <summary>Collects the input of <see cref="ClusterChecks"/> and <see cref="Assessment"/>. It asks each node directly, so it works without a quorum.</summary>
 internal sealed class ClusterDoctor(
-    ActorSystem system, NodeDirectory directory, IReplicas replicas, IQuorumReplicas quorum, QuorumSettings settings, NodeClock clock, LocalHealth local)
+    ActorSystem system, NodeDirectory directory, IReplicas replicas, IQuorumReplicas quorum, QuorumSettings settings, NodeClock clock,
+    LocalHealth local, ShardHealth shards)
 {
     private const long ReportLifetimeMs = 5000;
     private const long OutageLifetimeMs = 250;
@@ -90,7 +91,9 @@ internal sealed class ClusterDoctor(
             select new SeenNode(
                 name, answers ? member.Status.ToString().ToLowerInvariant() : SeenNode.Unreachable, IsSuspected: state.Unreachable.Contains(member));
         var findings = ClusterChecks.Of(nodes, configuration, quorum.Ring.Members, bucket, settings.MaxClockSkew);
-        return new Assessment(local.Name, [.. members], nodes, configuration, [.. findings])
+        var up = state.Members.Count(member => member.Status is Akka.Cluster.MemberStatus.Up);
+        var stalls = shards.Regions.Where(region => region.IsStalled).Select(region => region.Finding(up, _cluster.Settings.MinNrOfMembers));
+        return new Assessment(local.Name, [.. members], nodes, configuration, [.. findings, .. stalls])
         {
             Bucket = bucket,
             Probe = probe,

@@ -9,5 +9,5 @@ internal sealed record LocalHealth(string Name, string StartCommand, Func<bool> 
 
 /// <param name="ReadsQuorum">Whether a linearizable read succeeded.</param>
 /// <param name="NotReady">Why /ready returns 503, or null.</param>
-/// <param name="AwaitsRestore">Whether the node rejects all data requests until a restore.</param>
-internal sealed record HealthProbe(bool ReadsQuorum, string? NotReady, bool AwaitsRestore = false);
+/// <param name="RejectsWrites">Whether the node awaits a restore, or is in a second cluster.</param>
+internal sealed record HealthProbe(bool ReadsQuorum, string? NotReady, bool RejectsWrites = false);

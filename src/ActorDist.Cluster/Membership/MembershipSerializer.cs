@@ -52,6 +52,7 @@ public sealed class MembershipSerializer : ProtobufSerializer
         NewestWire = node.NewestWire,
         OldestWire = node.OldestWire,
         Scheme = node.Scheme,
+        SharedSettings = node.SharedSettings,
     };
 
     private static NodeDescription Decode(Schema.NodeDescription node) =>
@@ -65,6 +66,7 @@ public sealed class MembershipSerializer : ProtobufSerializer
             NewestWire = Math.Max(1, node.NewestWire),
             OldestWire = Math.Max(1, node.OldestWire),
             Scheme = node.Scheme.Length > 0 ? node.Scheme : "http",
+            SharedSettings = node.SharedSettings,
         };
 
     private static Schema.MemberKey Encode(MemberKey key) => new() { Address = key.Address, Uid = key.Uid };

@@ -59,6 +59,9 @@ public sealed record NodeDescription(string Name, string Address, string Http, s
     /// <summary>What its HTTP speaks: http, or https with TLS.</summary>
     public string Scheme { get; init; } = "http";
 
+    /// <summary>The settings that must agree in a cluster, one path=value per line. Empty from an older version.</summary>
+    internal string SharedSettings { get; init; } = "";
+
     /// <summary>Why two nodes cannot work together; null where they can.</summary>
     public string? Refusal(NodeDescription other) =>
         other.OldestWire > NewestWire ? $"{other.Name} runs a version that is too new for {Name}: upgrade {Name}"

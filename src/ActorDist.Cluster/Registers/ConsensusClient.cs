@@ -1,16 +1,21 @@
+using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Registers.Receipts;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Registers.Reports;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.StateMachines.Receipts;
+using Akka.Actor;
 
 namespace ActorDist.Cluster.Registers;
 
 /// <summary>Puts operations before this node's engine.</summary>
-internal sealed class ConsensusClient(ReplicaEngine engine, ReplicaAdministration replicas, RegisterSettings settings) : IConsensus
+internal sealed class ConsensusClient(
+    ReplicaEngine engine, ReplicaAdministration replicas, RegisterSettings settings, EngineOptions node, ActorSystem system) : IConsensus
 {
     public const string AwaitingRestore = "the cluster is waiting for a restore (await-restore). Run 'pbm backup restore -f FILE'";
+    public const string InSecondCluster = "this node is in a second cluster and rejects writes. Its log says what to do";
 
+    private readonly JoinBoard _board = JoinBoard.Get(system);
     private volatile bool _awaitsRestore = settings.AwaitsRestore;
     private volatile bool _awaitsResends = settings.AwaitsRestore;
 
@@ -20,11 +25,10 @@ internal sealed class ConsensusClient(ReplicaEngine engine, ReplicaAdministratio
     /// <summary>Whether the node started with await-restore, and <c>backup finish</c> has not run yet.</summary>
     public bool AwaitsResends { get => _awaitsResends; set => _awaitsResends = value; }
 
-    private static ConsensusAnswer NotRestored =>
-        new(new Outcome(OutcomeKind.Failed, null, default, AwaitingRestore), Age: null, LastQuorumContact: null);
+    /// <summary>Whether the node has found the cluster that it should have joined. Reads continue, so that its data can be saved.</summary>
+    public bool IsInSecondCluster => _board.Conflict is not null;
 
-    private static ConsensusAnswer Stopping =>
-        new(new Outcome(OutcomeKind.Failed, null, default, "this node stops"), Age: null, LastQuorumContact: null);
+    private static ConsensusAnswer Stopping => Failed("this node stops");
 
     /// <inheritdoc/>
     public Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options) =>
@@ -34,8 +38,8 @@ internal sealed class ConsensusClient(ReplicaEngine engine, ReplicaAdministratio
     public Task<ConsensusAnswer> PresentAsync(
         RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, NamedOperation? named, TimeSpan timeout)
     {
-        if (AwaitsRestore && key.Kind is not (ReceiptStateMachine.KindName or ReceiptLedgerStateMachine.KindName))
-            return Task.FromResult(NotRestored);
+        if (Refusal(key, body) is { } refusal && key.Kind is not (ReceiptStateMachine.KindName or ReceiptLedgerStateMachine.KindName))
+            return Task.FromResult(Failed(refusal));
         var operation = new Operation(key, body, named, options.Read, options.ProposeHere, (long)timeout.TotalMilliseconds);
         if (!engine.Run(operation, maySync: false))
             operation.Answer(Stopping);
@@ -63,16 +67,23 @@ internal sealed class ConsensusClient(ReplicaEngine engine, ReplicaAdministratio
         return engine.Run(known, maySync: false) ? await known.Task : null;
     }
 
+    private static ConsensusAnswer Failed(string reason) =>
+        new(new Outcome(OutcomeKind.Failed, null, default, reason), Age: null, LastQuorumContact: null);
+
+    private string? Refusal(RegisterKey key, ReadOnlyMemory<byte> body) => AwaitsRestore ? AwaitingRestore
+        : IsInSecondCluster && node.Machines.TryGet(key.Kind, out var machine) && !machine.IsRead(body.Span) ? InSecondCluster
+        : null;
+
     private OperationGroup Present(IReadOnlyList<(RegisterKey Key, ReadOnlyMemory<byte> Body)> commands, ReadMode? read)
     {
         var timeout = (long)settings.OperationTimeout.TotalMilliseconds;
         var group = new OperationGroup(commands.Count, (all, place) =>
             new Operation(commands[place].Key, commands[place].Body, named: null, read, stays: false, timeout) { Member = (all, place) });
-        var awaitsRestore = AwaitsRestore;
-        if (awaitsRestore || !engine.Run(group, maySync: false))
+        var refusal = commands.Select(command => Refusal(command.Key, command.Body)).FirstOrDefault(each => each is not null);
+        if (refusal is not null || !engine.Run(group, maySync: false))
         {
             foreach (var operation in group.Operations)
-                operation.Answer(awaitsRestore ? NotRestored : Stopping);
+                operation.Answer(refusal is null ? Stopping : Failed(refusal));
         }
 
         return group;

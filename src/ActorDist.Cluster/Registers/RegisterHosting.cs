@@ -140,7 +140,7 @@ public static class RegisterHosting
             engine.Start();
             system.ActorOf(ReplicaChannelActor.Props(engine), ReplicaChannelActor.Name);
             system.ActorOf(ReplicaReporter.Props(engine, store, options.Node), ReplicaReporter.Name);
-            system.ActorOf(FoundingActor.Props(engine, directory, options.Node, isFirstSeed, options.Settings), FoundingActor.Name);
+            system.ActorOf(FoundingActor.Props(engine, directory, options.Node, isFirstSeed, options.Settings, seeds), FoundingActor.Name);
             system.ActorOf(
                 StoreReporter.Props(engine, options.Self, [.. services.GetService<IEnumerable<IReplicatedStore>>()!]), StoreReporter.Name);
             system.ActorOf(HandOverDriver.Props(

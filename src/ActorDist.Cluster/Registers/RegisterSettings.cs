@@ -1,5 +1,6 @@
 using System.Net;
 using ActorDist.Cluster.Hocon;
+using ActorDist.Cluster.Registers.Founding;
 using ActorDist.Cluster.Registers.Receipts;
 using Akka.Configuration;
 
@@ -42,6 +43,9 @@ public sealed record RegisterSettings(
     /// <summary>Whether the node never bootstraps a cluster.</summary>
     internal bool JoinsOnly { get; init; }
 
+    /// <summary>The file that a bootstrap requires, or null if it requires none.</summary>
+    internal BootstrapPermit? Permit { get; init; }
+
     /// <summary>The address for replica streams with TLS, or null for none.</summary>
     internal IPEndPoint? TlsStreamEndPoint { get; init; }
 
@@ -80,6 +84,7 @@ public sealed record RegisterSettings(
             TlsStreamEndPoint = tls,
             AwaitsRestore = root.Switch("actordist.registers.await-restore"),
             JoinsOnly = root.Switch("actordist.node.join-only"),
+            Permit = root.GetString("actordist.node.bootstrap-permit", "") is { Length: > 0 } permit ? new(Path.GetFullPath(permit)) : null,
             Idempotency = ReceiptSettings.From(root),
             RecentBytes = root.Size("actordist.registers.recent-bytes"),
             SpreadsProposers = root.Switch("actordist.registers.spread-proposers"),

@@ -83,6 +83,7 @@ public sealed class RegistersSerializer : ProtobufSerializer
             Name = standing.Self.Name,
             Id = ReplicaWire.Encode(standing.Self.Id),
             Configuration = ByteString.CopyFrom(ConfigurationEncoding.Encode(standing.Configuration)),
+            IsFirstSeed = standing.IsFirstSeed,
         };
         if (standing.Cluster is { } cluster)
             schema.Cluster = cluster;
@@ -92,7 +93,10 @@ public sealed class RegistersSerializer : ProtobufSerializer
     private static Standing Decode(Schema.Standing schema) => new(
         new Core.Consensus.Member(ReplicaWire.Decode(schema.Id), schema.Name),
         schema.HasCluster ? schema.Cluster : null,
-        ConfigurationEncoding.Decode(schema.Configuration.Span));
+        ConfigurationEncoding.Decode(schema.Configuration.Span))
+    {
+        IsFirstSeed = schema.IsFirstSeed,
+    };
 
     private static Schema.Report Encode(ReplicaProtocol.Report report)
     {

@@ -91,6 +91,7 @@ internal static class UpCommand
                 [StartCommandSetting, .. faults, .. WithRecordFormat(home, parsed.GetRequiredValue(settings))]) with
             {
                 Replicas = storing ?? KeptReplicas(earlier, count.Value),
+                UsesPermit = true,
                 Cloud = CloudSpec.Of(parsed.GetValue(freePorts), parsed.GetRequiredValue(buildTime)),
                 DashboardPort = parsed.GetValue(freePorts) ? FreePorts.Next() : DashboardProcess.DefaultPort,
             };

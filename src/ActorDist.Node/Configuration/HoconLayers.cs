@@ -25,7 +25,7 @@ public static class HoconLayers
     [
         "actordist.node.data", "actordist.token-file", "actordist.tls.certificate", "actordist.tls.certificate-key", "actordist.tls.authority",
         "actordist.http.certificate", "actordist.http.certificate-key", "akka.remote.dot-netty.tcp.ssl.certificate.path",
-        "actordist.autoscale.cloud.openstack.cacert",
+        "actordist.autoscale.cloud.openstack.cacert", "actordist.node.bootstrap-permit",
     ];
 
     private const string EnvironmentPrefix = "ACTORDIST__";

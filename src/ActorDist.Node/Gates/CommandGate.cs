@@ -17,6 +17,8 @@ internal sealed class CommandGate : ReceiveActor
     {
         var (handler, store) = (Context.ActorOf(palette.HandlerProps, "handler"), palette.Palette.ModuleName);
         Receive<Command>(_ => clients.AwaitsRestore, _ => Sender.Tell(new ErroredCommandResponse(HttpGate.AwaitingRestore)));
+        Receive<Command>(
+            command => clients.IsInSecondCluster && !IsRead(command), command => Sender.Tell(Rejection(command, store, HttpGate.InSecondCluster)));
         Receive<Command>(IsUnlimited, handler.Forward);
         Receive<Command>(command =>
         {
@@ -24,7 +26,7 @@ internal sealed class CommandGate : ReceiveActor
             _ = admission.EnterAsync(store, CancellationToken.None).AsTask().PipeTo(Self, Sender, permit => new Decided(command, permit));
         });
         Receive<Decided>(decided => !_runs.ContainsKey(Sender), decided => decided.Permit?.Dispose());
-        Receive<Decided>(decided => decided.Permit is null, decided => Sender.Tell(Rejection(decided.Command, store)));
+        Receive<Decided>(decided => decided.Permit is null, decided => Sender.Tell(Rejection(decided.Command, store, AdmissionControl.Rejection)));
         Receive<Decided>(decided =>
         {
             _runs[Sender] = decided.Permit;
@@ -55,11 +57,14 @@ internal sealed class CommandGate : ReceiveActor
     /// <summary><c>load</c> takes a permit for each of its requests.</summary>
     private static bool IsUnlimited(Command command) => command.Name.Split(' ')[^1] is "watch" or "renew" or "keep" or "close" or "release" or "load";
 
-    private static ErroredCommandResponse Rejection(Command command, string store)
+    private static bool IsRead(Command command) => command.Name.Split(' ')[^1]
+        is "get" or "list" or "show" or "stat" or "watch" or "siblings" or "groups" or "state" or "servers" or "history" or "request";
+
+    private static ErroredCommandResponse Rejection(Command command, string store, string error)
     {
         var arguments = new CommandArguments(command);
         var mayBeRetry = command.Definition.Arguments.Any(each => (each.Name, store) is ("id", _) or ("key", "autoscale") && arguments.Has(each.Name));
-        return new ErroredCommandResponse(AdmissionControl.Rejection) { Fault = mayBeRetry ? CommandFault.Unknown : CommandFault.Refused };
+        return new ErroredCommandResponse(error) { Fault = mayBeRetry ? CommandFault.Unknown : CommandFault.Refused };
     }
 
     private sealed record Decided(Command Command, IDisposable? Permit) : INoSerializationVerificationNeeded;

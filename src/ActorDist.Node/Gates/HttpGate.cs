@@ -4,10 +4,14 @@ using ActorDist.Node.Http.Autoscale;
 
 namespace ActorDist.Node.Gates;
 
-/// <summary>Rejects data requests while the node awaits a restore or is overloaded. Health and administration routes always pass.</summary>
+/// <summary>
+/// Rejects data requests while the node awaits a restore or is overloaded, and writes in a second cluster. Health and administration
+/// routes always pass.
+/// </summary>
 internal static class HttpGate
 {
     public const string AwaitingRestore = $"Nothing was done: {ConsensusClient.AwaitingRestore}.";
+    public const string InSecondCluster = $"Nothing was done: {ConsensusClient.InSecondCluster}.";
 
     private static readonly object PermitItem = new();
 
@@ -22,12 +26,14 @@ internal static class HttpGate
 
     public static void UseGate(this IApplicationBuilder app)
     {
-        var services = app.ApplicationServices;
-        var (admission, mayAwaitRestore) = (services.GetRequiredService<AdmissionControl>(), services.GetRequiredService<RegisterSettings>().AwaitsRestore);
+        // Both require the actor system, which starts later.
+        var admission = new Lazy<AdmissionControl>(app.ApplicationServices.GetRequiredService<AdmissionControl>);
+        var clients = new Lazy<ConsensusClient>(app.ApplicationServices.GetRequiredService<ConsensusClient>);
         app.Use((http, next) => StoreOf(http.Request.Path) is not { } store ? next(http)
-            : mayAwaitRestore && services.GetRequiredService<ConsensusClient>().AwaitsRestore ? RejectAsync(http, store, AwaitingRestore)
+            : clients.Value.AwaitsRestore ? RejectAsync(http, store, AwaitingRestore)
+            : clients.Value.IsInSecondCluster && !HttpMethods.IsGet(http.Request.Method) ? RejectAsync(http, store, InSecondCluster)
             : IsUnlimited(http) ? next(http)
-            : AdmitAsync(http, next, admission, store));
+            : AdmitAsync(http, next, admission.Value, store));
     }
 
     /// <summary>For a request that will now wait for another client. Such waits have their own limit.</summary>

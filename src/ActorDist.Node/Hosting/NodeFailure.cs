@@ -1,5 +1,6 @@
 using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Storage;
+using Akka.Configuration;
 using Serilog.Core;
 
 namespace ActorDist.Node.Hosting;
@@ -18,6 +19,9 @@ internal sealed class NodeFailure
     /// <summary>Whether nothing is lost that a new start does not mend.</summary>
     public bool StartsAgain => _failed.Task is { IsCompletedSuccessfully: true, Result: StartAgainException or StorageFailedException { IsFull: true } };
 
+    /// <summary>Whether a setting must change before another start can succeed.</summary>
+    public bool IsMisconfigured => _failed.Task is { IsCompletedSuccessfully: true, Result: ConfigurationException };
+
     /// <summary>Says what failed; the first failure counts.</summary>
     public void Report(Exception failure) => _failed.TrySetResult(failure);
 
@@ -28,7 +32,7 @@ internal sealed class NodeFailure
             if (StartsAgain)
                 log.Warning("{Reason}", failed.Result.Message);
             else
-                log.Fatal(failed.Result is DataDirectoryException ? null : failed.Result, "The node stops: {Error}", failed.Result.Message);
+                log.Fatal(failed.Result is DataDirectoryException or ConfigurationException ? null : failed.Result, "The node stops: {Error}", failed.Result.Message);
             lifetime.StopApplication();
         },
         CancellationToken.None,

@@ -4,6 +4,7 @@ using ActorDist.Cluster.Commands.Palettes;
 using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Membership.Evidence;
+using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Storage;
 using ActorDist.Cluster.Tls;
@@ -124,6 +125,7 @@ internal static class NodeHost
                 Uid = evidence.Uid,
                 Hello = evidence.Hello is { } hello ? settings.Peers.Reachable(hello).ToString() : "",
                 Scheme = doors[0].Scheme,
+                SharedSettings = SharedSettingsCheck.Describe(settings.Config),
             });
         file.Write(new Endpoints(settings.Name, address, http, http2, pbm, Environment.ProcessId, identity.Incarnation));
 

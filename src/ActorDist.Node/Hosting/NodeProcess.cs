@@ -93,7 +93,7 @@ public static class NodeProcess
                 }
                 // The last word, behind all that was logged while the node left; closing the storage may have failed too.
                 await Console.Error.WriteLineAsync($"actordist has ended: {reason}");
-                return ExitFailed;
+                return failure.IsMisconfigured ? ExitCannotStart : ExitFailed;
             }
             finally
             {

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using ActorDist.Cluster.Hocon;
+using ActorDist.Cluster.Registers.Founding;
 using ActorDist.Cluster.Tls;
 using ActorDist.Core;
 using ActorDist.Node.Configuration;
@@ -34,7 +35,7 @@ internal sealed class ClusterFolder(string path, TimeProvider time)
     /// <summary>A node's folder.</summary>
     public string FolderOf(PlannedNode node) => Path.Combine(path, node.Name);
 
-    /// <summary>Creates the folders of a plan's nodes. Existing nodes are not changed.</summary>
+    /// <summary>Creates the folders of a plan's nodes. Existing nodes keep their settings and certificates.</summary>
     public void Write(ClusterPlan plan, IReadOnlyList<string> names)
     {
         var existing = Existing;
@@ -43,12 +44,18 @@ internal sealed class ClusterFolder(string path, TimeProvider time)
         using var authority = Authority();
         var (tokens, shared) = (Tokens(), SharedNames(names));
         var trusted = File.ReadAllText(Path.Combine(AuthorityFolder, "authority.pem"));
+
+        // A folder may be copied again to replace a machine. Its permit is harmless then, as long as it names every node.
+        var permit = BootstrapPermit.TextFor(Known.Concat(plan.Nodes).Select(node => node.Name));
+        foreach (var folder in Folders().Where(folder => File.Exists(Path.Combine(folder, BootstrapPermit.FileName))))
+            Put(folder, BootstrapPermit.FileName, permit, replaces: true);
         foreach (var node in plan.Nodes)
         {
             var folder = Directory.CreateDirectory(FolderOf(node)).FullName;
             Certify(authority, node, shared);
             Put(folder, "tokens", tokens, isSecret: true, replaces: true);
             Put(folder, "authority.pem", trusted);
+            Put(folder, BootstrapPermit.FileName, permit, replaces: true);
             // Last, because this file marks the folder as complete.
             Put(folder, Settings, SettingsText.Of(node, plan, replicas, isAdded: existing is not null));
         }

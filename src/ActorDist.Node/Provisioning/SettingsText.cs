@@ -1,3 +1,4 @@
+using ActorDist.Cluster.Registers.Founding;
 using ActorDist.Node.Configuration;
 
 namespace ActorDist.Node.Provisioning;
@@ -23,6 +24,8 @@ internal static class SettingsText
             data = {{HoconLayers.Quote(plan.Data)}}
             # The size of the initial replica set. It must be the same on every node.
             replicas = {{replicas}}
+            # A new cluster can form only while this file exists. The node deletes it once it is in a cluster.
+            bootstrap-permit = "{{BootstrapPermit.FileName}}"
             # Refuse the first start if the running seeds reject one of this node's tokens.
             verify-tokens = {{(isAdded ? "on" : "off")}}
           }

@@ -104,6 +104,7 @@ internal static class ForcedRecovery
                 .. options.Overrides.Where(setting => setting.Split('=')[0].Trim() is not "actordist.node.data"),
                 "actordist.node.replicas=1",
                 "actordist.node.join-only=off",
+                "actordist.node.bootstrap-permit=\"\"",
                 "actordist.discovery=list",
                 "actordist.log.level=error",
                 "actordist.registers.await-restore=off",

@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using ActorDist.Cluster.Events;
 using ActorDist.Cluster.Events.Gathering;
+using ActorDist.Cluster.Health;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Registers;
 using ActorDist.Cluster.Storage;
@@ -24,6 +25,13 @@ public sealed class ClusterMetrics : IDisposable
         IEnumerable<Measurement<int>> Replicas(Func<ReplicaCount, int> value) => (services.GetService<IReplicaCensus>()?.Count() ?? [])
             .Select(count => new Measurement<int>(value(count), new KeyValuePair<string, object?>("actordist.store", count.Store)));
 
+        void ShardGauge(string name, Func<RegionHealth, int?> value, string description) => _meter.CreateObservableGauge(
+            $"actordist.shards.{name}",
+            () => (services.GetService<ShardHealth>()?.Regions ?? []).Where(region => value(region) is not null)
+                .Select(region => new Measurement<int>(value(region)!.Value, new KeyValuePair<string, object?>("actordist.region", region.Type))),
+            unit: null,
+            description);
+
         _meter.CreateObservableUpDownCounter(
             "actordist.cluster.members",
             () => State().Members.CountBy(member => member.Status).Select(status => new Measurement<int>(
@@ -45,6 +53,8 @@ public sealed class ClusterMetrics : IDisposable
             },
             "1",
             "This node's suspicion of each other member (phi accrual failure detector)");
+        ShardGauge("unallocated", region => region.Unallocated, "Shards that no region runs. Absent while a region does not answer");
+        ShardGauge("coordinator", region => region.HasCoordinator ? 1 : 0, "1 if the shard coordinator answers this node");
         _meter.CreateObservableGauge(
             "actordist.replicas.epoch",
             () => services.GetRequiredService<IReplicas>().View.Configuration.Epoch,

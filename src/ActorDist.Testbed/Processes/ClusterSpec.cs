@@ -26,6 +26,9 @@ internal sealed record ClusterSpec(
     /// <summary>The one rule that every node breaks, by the name of the mutant; null for nodes as they are.</summary>
     public string? Mutant { get; init; }
 
+    /// <summary>Whether the nodes bootstrap only in a folder without data. Older versions of the node lack that setting.</summary>
+    public bool UsesPermit { get; init; }
+
     /// <summary>A cluster of n1 to nN.</summary>
     /// <exception cref="ClusterException">The number of nodes is out of range.</exception>
     public static ClusterSpec Of(int nodes, string profile, bool freePorts, IReadOnlyList<string> settings) =>

@@ -107,6 +107,16 @@ internal sealed class NodeProcess : OwnedProcess
         ];
     }
 
+    /// <summary>Writes the node's bootstrap permit if no node beside it has data, and returns the setting that names it.</summary>
+    private string PreparePermit()
+    {
+        var own = Directory.CreateDirectory(Path.GetDirectoryName(DataFolder)!);
+        var permit = Path.Combine(own.FullName, "bootstrap-permit");
+        if (!own.Parent!.EnumerateDirectories().Any(node => File.Exists(Path.Combine(node.FullName, "data", "identity"))))
+            File.WriteAllText(permit, "");
+        return $"actordist.node.bootstrap-permit=\"{permit.Replace('\\', '/')}\"";
+    }
+
     private IEnumerable<string> Arguments(ClusterSpec cluster, IEnumerable<NodeSpec> seeds) =>
     [
         "--name", Name,
@@ -125,6 +135,7 @@ internal sealed class NodeProcess : OwnedProcess
         .. Spec.ClockSkew is { } skew ? (string[])["--clock-skew", skew] : [],
         .. seeds.SelectMany(seed => (string[])["--seed", seed.Address]),
         .. cluster.Cloud is { } cloud ? (string[])["--set", $"actordist.autoscale.cloud.url=\"{cloud.Http}\""] : [],
+        .. cluster.UsesPermit ? (string[])["--set", PreparePermit()] : [],
         .. PrepareTls().Concat(cluster.Settings).Concat(Spec.Settings).SelectMany(setting => (string[])["--set", setting]),
     ];
 }

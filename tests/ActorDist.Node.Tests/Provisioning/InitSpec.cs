@@ -43,6 +43,20 @@ public sealed class InitSpec : IDisposable
         Assert.NotEqual(certificate, await System.IO.File.ReadAllTextAsync(File("n1", "node.pem"), Cancel), StringComparer.Ordinal);
     }
 
+    [Fact]
+    public async Task Should_name_added_nodes_in_unused_permits_and_renew_no_used_one()
+    {
+        await InitAsync("--node", "n1=node1.example", "--node", "n2=node2.example");
+        System.IO.File.Delete(Permit("n2"));
+
+        await InitAsync("--node", "n3=node3.example");
+
+        Assert.All(["n1", "n3"], node => Assert.Equal(["n1", "n2", "n3"], System.IO.File.ReadLines(Permit(node)).Skip(1), StringComparer.Ordinal));
+        Assert.False(System.IO.File.Exists(Permit("n2")));
+
+        string Permit(string node) => Read(node).Config.GetString("actordist.node.bootstrap-permit");
+    }
+
     [Theory]
     [InlineData("0.0.0.0", "NAME=HOST")]
     [InlineData("authority=node1.example", "reserved")]

@@ -88,7 +88,8 @@ public sealed class DeployFilesSpec : IAsyncLifetime
         PrometheusText? metrics = null;
         await Eventually.HoldsAsync(
             async () => (metrics = PrometheusText.Parse(await node.GetStringAsync("metrics", Cancel))).Types.ContainsKey("actordist_crdt_objects")
-                && metrics.Types.ContainsKey("actordist_quorum_hints") && metrics.Types.ContainsKey("actordist_cluster_phi"));
+                && metrics.Types.ContainsKey("actordist_quorum_hints") && metrics.Types.ContainsKey("actordist_cluster_phi")
+                && metrics.Types.ContainsKey("actordist_shards_unallocated"));
         return metrics!;
     }
 

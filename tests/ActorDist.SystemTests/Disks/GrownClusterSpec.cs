@@ -67,6 +67,7 @@ public sealed class GrownClusterSpec() : ClusterTest(RealCluster.Of(3, Downing.O
 
         await Eventually.HoldsAsync(() => SaysAsync(N1, "Two clusters are running"));
         Assert.False(await N1.Client.IsReadyAsync(Cancellation));
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, await PutAsync("lost"));
         Assert.All(await Task.WhenAll(Cluster.Others(N1).Select(node => node.Client.IsReadyAsync(Cancellation))), Assert.True);
     }
 

@@ -20,6 +20,9 @@ public sealed class JoinBoard : IExtension
     /// <summary>Describes another running cluster that this node should have joined, or is null.</summary>
     internal string? Conflict { get; set; }
 
+    /// <summary>The name of a node of an existing cluster that this empty node belongs to, or null.</summary>
+    internal string? Existing { get; set; }
+
     /// <summary>The board of an actor system.</summary>
     public static JoinBoard Get(ActorSystem system) => system.WithExtension<JoinBoard, Provider>();
 

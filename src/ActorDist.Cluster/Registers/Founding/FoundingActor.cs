@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Membership.Joining;
 using ActorDist.Cluster.Registers.Replication;
 using ActorDist.Cluster.Replicas;
 using ActorDist.Core.Consensus;
@@ -15,6 +16,9 @@ internal sealed class FoundingActor : ReceiveActor, IWithTimers
     /// <summary>The actor's name under /user, the same on every node.</summary>
     public const string Name = "replica-founding";
 
+    /// <summary>How long a silent seed delays a bootstrap without a permit. It may be a replica that is still starting.</summary>
+    private const long SeedWaitMs = 10_000;
+
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(300);
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly ILoggingAdapter _log = Context.GetLogger();
@@ -22,14 +26,19 @@ internal sealed class FoundingActor : ReceiveActor, IWithTimers
     private readonly NodeDirectory _directory;
     private readonly Member _self;
     private readonly Core.Consensus.Founding _founding;
-    private readonly bool _foundsByAge;
+    private readonly JoinBoard _board = JoinBoard.Get(Context.System);
+    private readonly RegisterSettings _settings;
+    private readonly IReadOnlyList<Address> _seeds;
+    private readonly bool? _isFounder;
+    private readonly long _began = Environment.TickCount64;
     private readonly HashSet<string> _plain = new(StringComparer.Ordinal);
     private string? _said;
 
     /// <summary>Made by <see cref="Props"/>.</summary>
-    public FoundingActor(ReplicaEngine engine, NodeDirectory directory, Member self, bool? isFounder, RegisterSettings settings)
+    public FoundingActor(
+        ReplicaEngine engine, NodeDirectory directory, Member self, bool? isFounder, RegisterSettings settings, IReadOnlyList<Address> seeds)
     {
-        (_engine, _directory, _self, _foundsByAge) = (engine, directory, self, isFounder is null);
+        (_engine, _directory, _self, _isFounder, _settings, _seeds) = (engine, directory, self, isFounder, settings, seeds);
         _founding = new Core.Consensus.Founding(isFounder ?? false, settings.FoundingReplicas) { JoinsOnly = settings.JoinsOnly };
         Receive<Ask>(_ => Sender.Tell(new Told(Standing)));
         Receive<ActorIdentity>(identity =>
@@ -45,7 +54,8 @@ internal sealed class FoundingActor : ReceiveActor, IWithTimers
     /// <inheritdoc />
     public ITimerScheduler Timers { get; set; } = null!;
 
-    private Standing Standing => new(_self, _engine.Cluster, _engine.Replica?.Configuration ?? Configuration.None);
+    private Standing Standing =>
+        new(_self, _engine.Cluster, _engine.Replica?.Configuration ?? Configuration.None) { IsFirstSeed = _isFounder == true };
 
     /// <summary>The actor's props.</summary>
     /// <param name="engine">The node's engine.</param>
@@ -53,8 +63,10 @@ internal sealed class FoundingActor : ReceiveActor, IWithTimers
     /// <param name="self">This node's name and disk.</param>
     /// <param name="isFounder">Whether this node is the first seed; null where there is no list of seeds, and the oldest member founds.</param>
     /// <param name="settings">The size of the initial replica set, and whether this node may bootstrap it.</param>
-    public static Props Props(ReplicaEngine engine, NodeDirectory directory, Member self, bool? isFounder, RegisterSettings settings) =>
-        Akka.Actor.Props.Create(() => new FoundingActor(engine, directory, self, isFounder, settings));
+    /// <param name="seeds">The members to join through.</param>
+    public static Props Props(
+        ReplicaEngine engine, NodeDirectory directory, Member self, bool? isFounder, RegisterSettings settings, IReadOnlyList<Address> seeds) =>
+        Akka.Actor.Props.Create(() => new FoundingActor(engine, directory, self, isFounder, settings, seeds));
 
     /// <inheritdoc />
     protected override void PreStart() => Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, TimeSpan.Zero, Interval);
@@ -71,11 +83,13 @@ internal sealed class FoundingActor : ReceiveActor, IWithTimers
         if (Standing.Configuration.Epoch > 0)
         {
             Timers.CancelAll();
+            if (_settings.Permit?.Consume() is { } error)
+                _log.Info("The used bootstrap permit could not be deleted: {Error}", error);
             return Task.CompletedTask;
         }
 
         var members = _cluster.State.Members.Where(MayParticipate).ToList();
-        if (_foundsByAge)
+        if (_isFounder is null)
         {
             // Two nodes that join through plain members may not see each other until they are Up.
             var self = _cluster.SelfMember;
@@ -86,7 +100,22 @@ internal sealed class FoundingActor : ReceiveActor, IWithTimers
         var others = Others().ToDictionary(node => ReplicaNodes.IdOf(node), node => node.Address);
         foreach (var address in others.Values)
             Peer(address).Tell(Ask.Instance);
+        _founding.Obstacle = Obstacle(members.Count);
         return DoAsync(_founding.Look(Standing, members.Count, others.Keys));
+    }
+
+    private string? Obstacle(int members)
+    {
+        if (_board.Existing is { } node)
+            return $"{node} belongs to an existing cluster, which this node will join. If that cluster is lost, stop {node} and restart this node";
+
+        // A cluster that awaits a restore serves no data, so it needs no permit.
+        if (_settings.Permit is { } permit && !_settings.AwaitsRestore)
+            return permit.Obstacle(Others().Select(other => other.Name).Append(_self.Name));
+        var silent = _seeds.Except(_cluster.State.Members.Select(member => member.Address)).FirstOrDefault();
+        return silent is not null && members >= _settings.FoundingReplicas && Environment.TickCount64 - _began < SeedWaitMs
+            ? $"the seed {silent.Host}:{silent.Port} has not joined, and may belong to an existing cluster. It gets {SeedWaitMs / 1000} s to answer"
+            : null;
     }
 
     /// <summary>A member without the role may be a replica of an earlier release. It counts until it confirms that it lacks this actor.</summary>
@@ -106,7 +135,11 @@ internal sealed class FoundingActor : ReceiveActor, IWithTimers
         if (step.Bind is { } cluster)
             await _engine.CallAsync((engine, now) => engine.JoinCluster(cluster, now));
         if (step.Install is { } configuration)
+        {
             await _engine.CallAsync((engine, now) => engine.Replica!.Install(now, configuration, engine.Outbox));
+            Self.Tell(Tick.Instance);
+        }
+
         foreach (var node in Others().Where(node => step.Join.Contains(ReplicaNodes.IdOf(node))))
             Peer(node.Address).Tell(new Join(step.Cluster!));
         if (step.Announce)

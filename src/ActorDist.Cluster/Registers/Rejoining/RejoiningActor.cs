@@ -125,7 +125,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         var isSettled = step.Says is { IsMember: true, HasMajority: true };
         var members = _cluster.State.Members.Select(member => member.Address).ToHashSet();
         // A cluster that was bootstrapped without some of its seeds may be a second one.
-        var mayBeSecond = step.Says.Standing.Configuration is { Epoch: 1 } initial && initial.Members.Length < _parts.Seeds.Count;
+        var mayBeSecond = step.Says.Standing.Configuration.Epoch == 1;
         var missing = Known(isSettled && !mayBeSecond).Where(peer => !members.Contains(peer)).ToHashSet();
         var isKnown = missing.SetEquals(_missing);
         var here = _gate.WithMembers(new Here(step.Says, WantsAnswer: true));
@@ -138,6 +138,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         }
 
         _missing = missing;
+        Report(step.Says.Standing, together, Environment.TickCount64);
         Do(step);
 
         // A node may be killed as soon as the registers are founded, and must find the others then.
@@ -165,6 +166,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         var isNews = _rejoining.Hear(other, now);
         var together = Together();
         var step = Look(together);
+        Report(step.Says.Standing, together, now);
         if (here.WantsAnswer)
             Sender.Tell(_gate.WithMembers(new Here(step.Says, WantsAnswer: false)));
         if (together.Contains(other.Standing.Self.Id))
@@ -179,7 +181,6 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     private void Do(RejoiningStep step)
     {
         var now = Environment.TickCount64;
-        ReportConflict(step.Says.Standing, now);
         var plain = _parts.Plain.Addresses.Where(address => !address.Equals(_cluster.SelfAddress)).ToList();
         if (step.StartAgain is not null && plain.Count > 0 && _cluster.State.Members.IsEmpty)
         {
@@ -246,16 +247,18 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         attempt();
     }
 
-    private void ReportConflict(Standing self, long now)
+    private void Report(Standing self, HashSet<ReplicaId> together, long now)
     {
-        var conflict = _rejoining.FindConflict(self, now) is { } other
-            ? $"Two clusters are running: this node is in a new one ({self.Configuration}), and {other.Self.Name} is in another ({other.Configuration}). "
-                + "If the new one is a mistake, do not add replicas to it. Save its writes and stop all of its nodes. Then start them with empty "
-                + "data directories and actordist.node.join-only = on."
-            : null;
-        if (conflict is not null && _board.Conflict is null)
-            _log.Error("{Conflict}", conflict);
-        _board.Conflict = conflict;
+        _board.Existing = _rejoining.FindExisting(self, now)?.Self.Name;
+
+        // A conflict lasts until a restart, because the other cluster may only be unreachable.
+        if (_board.Conflict is not null || _rejoining.FindConflict(self, now, together) is not { } other)
+            return;
+        _board.Conflict = $"Two clusters are running: this node is in a new one ({self.Configuration}), and {other.Self.Name} is in another "
+            + $"({other.Configuration}). This node rejects writes. If the new cluster is a mistake, save its data and stop all of its nodes. "
+            + "Then start them with empty data directories and actordist.node.join-only = on. Otherwise stop the other cluster for good, "
+            + "and restart this node.";
+        _log.Error("{Conflict}", _board.Conflict);
     }
 
     private void Say(string waits)

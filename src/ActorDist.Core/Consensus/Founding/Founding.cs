@@ -23,6 +23,9 @@ public sealed class Founding(bool isFounder, int replicas)
     /// <summary>The operator says that the cluster exists. An empty disk cannot tell a first start from a partition.</summary>
     internal bool JoinsOnly { get; init; }
 
+    /// <summary>Why this node must not bootstrap now even if enough empty members are present, or null.</summary>
+    internal string? Obstacle { get; set; }
+
     /// <summary>Another node asks this one's disk to belong to a cluster; a disk that belongs to one stays there.</summary>
     public static FoundingStep Join(Standing self, string cluster)
     {
@@ -69,9 +72,12 @@ public sealed class Founding(bool isFounder, int replicas)
         }
 
         var heard = others.Select(id => _heard.GetValueOrDefault(id)).OfType<Standing>().ToList();
-        // Who has begun to found goes on with it, also after a restart that made it the youngest member.
-        var begun = IsOldest is null ? null : heard.Select(standing => standing.Cluster).Prepend(self.Cluster).FirstOrDefault(name => name is not null);
-        if (!(begun is null ? IsOldest ?? isFounder : string.Equals(begun, self.Self.Id.ToString(), StringComparison.Ordinal)))
+        // If seed lists differ, the first seed with the lowest disk ID bootstraps. A node that has begun continues, whoever joins later.
+        var rivals = heard.Where(standing => isFounder && standing.IsFirstSeed).Select(standing => standing.Self.Id).ToList();
+        var isFirst = isFounder && rivals.Append(self.Self.Id).Min() == self.Self.Id;
+        var begun = IsOldest is null && rivals.Count == 0 ? null
+            : heard.Select(standing => standing.Cluster).Prepend(self.Cluster).FirstOrDefault(name => name is not null);
+        if (!(begun is null ? IsOldest ?? isFirst : string.Equals(begun, self.Self.Id.ToString(), StringComparison.Ordinal)))
         {
             return Wait(begun is not null && !others.Any(id => string.Equals(id.ToString(), begun, StringComparison.Ordinal))
                 ? $"the node with disk {begun} started the bootstrap and is missing. If that disk is lost, no data was stored yet: start "
@@ -80,6 +86,8 @@ public sealed class Founding(bool isFounder, int replicas)
                   + $"{replicas} nodes are up");
         }
 
+        if (Obstacle is not null)
+            return Wait(Obstacle);
         if (members < replicas || heard.Count + 1 < members)
         {
             return Wait(string.Create(

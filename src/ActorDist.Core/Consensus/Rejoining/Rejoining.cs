@@ -18,6 +18,9 @@ public sealed class Rejoining
     /// <summary>A node asks for a missing peer at least once a minute, so this spans two requests.</summary>
     private const long ConflictExpiry = 150_000;
 
+    /// <summary>How long an empty node stays alone beside an empty seed that should have joined it.</summary>
+    private const long LongSettle = 15_000;
+
     private readonly Dictionary<ReplicaId, (Whereabouts Said, long At)> _heard = [];
     private readonly HashSet<ReplicaId> _seeds = [];
     private long? _followedSince;
@@ -53,19 +56,36 @@ public sealed class Rejoining
             : new RejoiningStep(new Whereabouts(self, IsMember: false, HasMajority: false, Follows: null));
     }
 
-    /// <summary>Finds a node of a running cluster that this node should have joined instead of its own. Both clusters accept writes.</summary>
-    internal Standing? FindConflict(Standing self, long now) => _heard.Values
+    /// <summary>Finds a node of an existing cluster that this empty disk belongs to. It needs no majority to forbid a bootstrap.</summary>
+    internal Standing? FindExisting(Standing self, long now) => _heard.Values
+        .Where(heard => now - heard.At <= ConflictExpiry)
+        .GroupBy(heard => heard.Said.Standing.Self.Name, StringComparer.Ordinal)
+        .Select(disks => disks.MaxBy(heard => heard.At).Said.Standing)
+        .FirstOrDefault(other => other.Configuration.Epoch > 0 && EmptyDiskBelongsTo(self, other));
+
+    /// <summary>Finds a node of a running cluster that this node should have joined instead of its own.</summary>
+    /// <param name="self">What this node's disk knows.</param>
+    /// <param name="now">In milliseconds.</param>
+    /// <param name="together">The disks of the other members of this node's cluster.</param>
+    internal Standing? FindConflict(Standing self, long now, params IReadOnlyCollection<ReplicaId> together) => _heard.Values
         .Where(heard => now - heard.At <= ConflictExpiry && heard.Said is { IsMember: true, HasMajority: true })
         .Select(heard => heard.Said.Standing)
         .FirstOrDefault(other => !string.Equals(other.Cluster, self.Cluster, StringComparison.Ordinal)
-            && HasOutgrown(other.Configuration, self.Configuration) && EmptyDiskBelongsTo(self, other));
+            && ((HasOutgrown(other.Configuration, self.Configuration) && EmptyDiskBelongsTo(self, other)) || WasLeftOut(other, self, together)));
+
+    /// <summary>Whether this cluster was bootstrapped without a seed, and with a node that the seed's cluster expects as a replica.</summary>
+    private bool WasLeftOut(Standing seed, Standing self, IReadOnlyCollection<ReplicaId> together) =>
+        self.Configuration.Epoch == 1 && _seeds.Contains(seed.Self.Id) && !HasName(self.Configuration, seed.Self.Name)
+        && self.Configuration.Members.Any(own => (own.Id == self.Self.Id || together.Contains(own.Id)) && HasName(seed.Configuration, own.Name));
+
+    private static bool HasName(Configuration replicas, string name) =>
+        replicas.Members.Any(member => string.Equals(member.Name, name, StringComparison.Ordinal));
 
     /// <summary>At most one side reports a conflict, and a cluster that was restored at full size stays in service if the old one returns.</summary>
     private static bool HasOutgrown(Configuration other, Configuration own) =>
         own.Epoch == 1 && other.Epoch > 1 && (own.Members.Length == 1 || own.Members.Length < other.Members.Length);
 
-    private bool EmptyDiskBelongsTo(Standing self, Standing other) => _seeds.Contains(other.Self.Id)
-        || other.Configuration.Members.Any(member => string.Equals(member.Name, self.Self.Name, StringComparison.Ordinal));
+    private bool EmptyDiskBelongsTo(Standing self, Standing other) => _seeds.Contains(other.Self.Id) || HasName(other.Configuration, self.Self.Name);
 
     /// <summary>Whether this node belongs to the other's cluster. An empty disk does if the other is a seed, or has a replica of this name.</summary>
     private bool BelongsTo(Standing self, Standing other) => self.Configuration.Epoch == 0
@@ -81,12 +101,26 @@ public sealed class Rejoining
     {
         var step = new RejoiningStep(new Whereabouts(self, IsMember: true, IsMajority(self.Configuration, together.Append(self.Self.Id)), Follows: null));
         var majority = step.Says.HasMajority ? null : others.Find(other => other is { IsMember: true, HasMajority: true } && BelongsTo(self, other.Standing));
-        _apartSince = majority is null ? null : _apartSince ?? now;
 
-        // Whoever has just joined hears late who else has.
-        return now - _apartSince >= Settle
-            ? step with { StartAgain = $"{majority!.Standing.Self.Name} is in the cluster that has a majority of the replicas, and this node is in another" }
-            : step;
+        // Nodes that each list themselves as the first seed form one membership each. The one with the lowest disk ID waits for the others.
+        var island = self.Cluster is not null || together.Count > 0 ? null
+            : others.Where(other => other is { IsMember: true, Standing.Cluster: null } && _seeds.Contains(other.Standing.Self.Id))
+                .MinBy(other => other.Standing.Self.Id);
+        if ((majority ?? island)?.Standing.Self is not { } target)
+        {
+            _apartSince = null;
+            return step;
+        }
+
+        // A node that has just joined learns of the other members a little later.
+        _apartSince ??= now;
+        if (now - _apartSince < (majority is not null || target.Id.CompareTo(self.Self.Id) < 0 ? Settle : LongSettle))
+            return step;
+        return step with
+        {
+            StartAgain = majority is null ? $"its seed {target.Name} has formed a cluster too. Give every node the same seeds in the same order"
+                : $"{target.Name} is in the cluster that has a majority of the replicas, and this node is in another",
+        };
     }
 
     private RejoiningStep LookForCluster(Standing self, List<Whereabouts> others, long now)

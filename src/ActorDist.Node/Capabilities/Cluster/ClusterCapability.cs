@@ -32,6 +32,7 @@ internal sealed class ClusterCapability(Config config) : Capability
         .AddSingleton<QuorumProbe>()
         .AddSingleton<NodeHealth>()
         .AddSingleton<RepairHealth>()
+        .AddSingleton<ShardHealth>()
         .AddSingleton(provider => new LocalHealth(
             node.Settings.Name,
             _startCommand,
@@ -45,6 +46,9 @@ internal sealed class ClusterCapability(Config config) : Capability
         var (node, directory) = (services.GetRequiredService<NodeFoundation>(), services.GetRequiredService<NodeDirectory>());
         AddMembership(akka, node.Settings, services)
             .AddStartAfterQuarantine(node.OnFatal)
+            .WithActors((system, _) => services.GetRequiredService<ShardHealth>().Start(system))
+            .WithActors((system, _) => system.ActorOf(
+                SharedSettingsCheck.Props(directory, node.Settings.Config, node.OnFatal), SharedSettingsCheck.Name))
             .AddNodeDirectory(directory)
             .WithActors((system, _) => ReachabilityRepair.Start(system))
             .AddTakeover(directory, _takeover, services.GetRequiredService<ILinkFaults>().IsConnectable)

@@ -56,7 +56,8 @@ public static class HealthRoutes
     {
         var (read, reasons) = (services.GetRequiredService<QuorumProbe>().FaultAsync(), ReasonsAsync(services));
         return new HealthProbe(
-            await read is null, await reasons is [var reason, ..] ? reason : null, services.GetService<ConsensusClient>() is { AwaitsRestore: true });
+            await read is null, await reasons is [var reason, ..] ? reason : null,
+            services.GetService<ConsensusClient>() is { AwaitsRestore: true } or { IsInSecondCluster: true });
     }
 
     private static string Remedy(IServiceProvider services) => JoinBoard.Get(services.GetRequiredService<ActorSystem>()).Conflict is null

@@ -21,9 +21,15 @@ internal sealed class NodeHealth(IServiceProvider services, NodeFoundation node,
     private IEnumerable<HealthFinding> Bootstrap()
     {
         var (settings, peers) = (services.GetRequiredService<RegisterSettings>(), node.Settings.Peers);
-        var replicas = services.GetRequiredService<IReplicas>().View.Configuration.Members.Select(member => member.Name);
-        var mayBootstrap = !settings.JoinsOnly && (peers.IsFirstSeed || peers.Search is not null);
-        return mayBootstrap ? NodeChecks.Bootstrap(node.Settings.Name, settings.FoundingReplicas, [.. replicas]) : [];
+        string[] replicas = [.. services.GetRequiredService<IReplicas>().View.Configuration.Members.Select(member => member.Name)];
+        if (settings.JoinsOnly || !(peers.IsFirstSeed || peers.Search is not null))
+            return [];
+        var findings = NodeChecks.Bootstrap(node.Settings.Name, settings.FoundingReplicas, replicas);
+
+        // A permit on a read-only mount stays. It is harmless while it requires every replica.
+        return settings.Permit is not { } permit ? findings
+            : findings.Where(_ => replicas.Any(absent => permit.Obstacle(replicas.Except([absent], StringComparer.Ordinal)) is null))
+                .Select(finding => finding with { Remedy = $"Delete {permit.Path}." });
     }
 
     private IEnumerable<HealthFinding> Access() => OpenAccess.Applies(node.Settings)

@@ -47,7 +47,8 @@ internal static class TraceRoutes
                     {
                         ErroredCommandResponse { IsUsage: true } => StatusCodes.Status400BadRequest,
                         ErroredCommandResponse { Fault: CommandFault.Refused } => StatusCodes.Status503ServiceUnavailable,
-                        { Msg: HttpGate.AwaitingRestore or AdmissionControl.Rejection } => StatusCodes.Status503ServiceUnavailable,
+                        { Msg: HttpGate.AwaitingRestore or HttpGate.InSecondCluster or AdmissionControl.Rejection } =>
+                            StatusCodes.Status503ServiceUnavailable,
                         _ => StatusCodes.Status504GatewayTimeout,
                     },
                     response.Msg);

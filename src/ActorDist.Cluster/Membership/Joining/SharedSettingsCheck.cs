@@ -1,0 +1,54 @@
+using ActorDist.Cluster.Hocon;
+using Akka.Actor;
+using Akka.Cluster;
+using Akka.Configuration;
+
+namespace ActorDist.Cluster.Membership.Joining;
+
+/// <summary>Stops a joining node if it disagrees with the oldest member on a setting that must be the same in the whole cluster.</summary>
+internal sealed class SharedSettingsCheck : ReceiveActor, IWithTimers
+{
+    public const string Name = "shared-settings";
+
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>With another shard count, a node would send the same entity's messages to another shard.</summary>
+    private static readonly string[] Paths = ["actordist.requests.shards", "actordist.autoscale.convergence.shards"];
+
+    public SharedSettingsCheck(NodeDirectory directory, string own, Action<Exception> onFatal)
+    {
+        var cluster = Akka.Cluster.Cluster.Get(Context.System);
+        Receive<Check>(_ =>
+        {
+            var address = cluster.State.Members.Where(member => member.Status is MemberStatus.Up)
+                .Order(Member.AgeOrdering).FirstOrDefault()?.Address.ToString();
+            if (directory.Nodes.FirstOrDefault(node => string.Equals(node.Address, address, StringComparison.Ordinal)) is not { } oldest)
+                return;
+            Context.Stop(Self);
+            if (Differences(own, oldest).ToList() is [_, ..] differences)
+                onFatal(new ConfigurationException($"{string.Join(' ', differences)} Every node of a cluster requires the same value."));
+        });
+    }
+
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    public static Props Props(NodeDirectory directory, Config config, Action<Exception> onFatal)
+    {
+        var own = Describe(config);
+        return Akka.Actor.Props.Create(() => new SharedSettingsCheck(directory, own, onFatal)).WithDeploy(Deploy.Local);
+    }
+
+    /// <summary>The value for <see cref="NodeDescription.SharedSettings"/>.</summary>
+    public static string Describe(Config config) => string.Join('\n', Paths.Select(path => $"{path}={config.Whole(path)}"));
+
+    protected override void PreStart() => Timers.StartPeriodicTimer(nameof(Check), new Check(), Interval);
+
+    /// <summary>A setting that only one side reports comes from another version, and is not compared.</summary>
+    private static IEnumerable<string> Differences(string own, NodeDescription other) =>
+        from mine in own.Split('\n').Select(line => line.Split('=', 2))
+        from theirs in other.SharedSettings.Split('\n').Select(line => line.Split('=', 2))
+        where string.Equals(mine[0], theirs[0], StringComparison.Ordinal) && !string.Equals(mine[^1], theirs[^1], StringComparison.Ordinal)
+        select $"{mine[0]} is {mine[^1]} on this node, but {theirs[^1]} on {other.Name}.";
+
+    private sealed record Check : INoSerializationVerificationNeeded;
+}
