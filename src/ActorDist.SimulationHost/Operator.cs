@@ -65,9 +65,6 @@ internal sealed class Operator(IReadOnlyList<SimulatedNode> all, MachineLog log)
             if (!addReplicas)
                 return null;
             var view = await nodes[0].Client.ReplicasAsync(CancellationToken.None);
-            // The operator changes the setting only if the first seed asks for it, so a missing warning ends in a second cluster.
-            var warnings = await nodes[0].Client.ReasonsAsync(CancellationToken.None);
-            nodes[0].JoinsOnly |= warnings.Any(warning => warning.Contains("actordist.node.join-only = on", StringComparison.Ordinal));
             if (view.Joint)
                 return await ChangeReplicasAsync(new { Cancel = true });
             var spares = all.Where(node => node.IsSpare).Select(node => node.Name).ToList();

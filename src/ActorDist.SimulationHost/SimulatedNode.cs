@@ -97,9 +97,6 @@ internal sealed class SimulatedNode
 
     public bool AwaitsRestore { get; set; }
 
-    /// <summary>The setting for its next start, unless that is in a new cluster.</summary>
-    public bool JoinsOnly { get; set; }
-
     public int Starts { get; private set; }
 
     /// <summary>How often it has refused to start.</summary>
@@ -123,12 +120,17 @@ internal sealed class SimulatedNode
             return;
         Console.WriteLine($"starting {Name}");
         (_terminate, _services, Starts) = (new CancellationTokenSource(), null, Starts + 1);
-        var options = AwaitsRestore ? _options with { Replicas = _replicas, Overrides = [.. _options.Overrides, "actordist.registers.await-restore=on"] }
-            : JoinsOnly ? _options with { Overrides = [.. _options.Overrides, "actordist.node.join-only=on"] }
+        var options = AwaitsRestore
+            ? _options with { Replicas = _replicas, Overrides = [.. _options.Overrides, "actordist.registers.await-restore=on"] }
             : _options;
         Machine.Start(async () =>
         {
-            var code = await Node.Hosting.NodeProcess.RunAsync(options with { Data = DataFolder }, Configure, _terminate.Token);
+            // As after `actordist init`, only the first start has a permit.
+            var permit = $"{Machine.Disk.Root}/bootstrap-permit";
+            if (Starts == 1 && !IsSpare)
+                DurableFile.Replace(permit, []);
+            options = options with { Data = DataFolder, Overrides = [$"actordist.node.bootstrap-permit=\"{permit}\"", .. options.Overrides] };
+            var code = await Node.Hosting.NodeProcess.RunAsync(options, Configure, _terminate.Token);
             // All simulated processes share Environment.ExitCode.
             (Environment.ExitCode, Refusals) = (0, Refusals + (code == CannotStart ? 1 : 0));
             // SIGTERM during the start cancels it.

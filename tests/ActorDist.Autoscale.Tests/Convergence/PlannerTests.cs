@@ -304,7 +304,8 @@ public sealed class PlannerTests
         BalancerNode[] attached = [new("lb", 80, IsDraining: false, ChangedMs: 0, Connections: 1)];
         var servers = Enumerable.Range(1, 4).Select(i =>
             Server($"s{i}", ServerStatus.Active, createdMs: i, launch: i)
-                with { Balancing = OneBalancer, Nodes = i is 1 or 4 ? attached : [] });
+                with
+            { Balancing = OneBalancer, Nodes = i is 1 or 4 ? attached : [] });
 
         Assert.Equal("s2 s3", string.Join(' ', Plan(Goal(2) with { Order = order }, [.. servers]).NewVictims.Order(StringComparer.Ordinal)));
     }
