@@ -23,7 +23,7 @@ internal sealed class BackupClient(
     {
         RequireRestored();
 
-        // Keyed CRDT writes wait for the snapshot's own catch-up, which is short after this one.
+        // Catch up first: keyed CRDT writes block during the snapshot's own catch-up, and this keeps that one short.
         await stores.CatchUpAsync(cancellation);
         await using var file = new BackupWriter(to, engine.Cluster!, time.GetUtcNow(), stores.Objects?.Missing ?? [], progress);
         var (others, footer) = (new StoreSnapshot(stores, cancellation), new Schema.Footer());

@@ -14,13 +14,13 @@ internal sealed class BackupContents
 
     public long HighestVersion { get; private set; }
 
-    /// <summary>The sessions in the selected recipes.</summary>
+    /// <summary>The sessions that the selected recipes refer to.</summary>
     public List<(RegisterKey, string)> Leases { get; } = [];
 
     /// <summary>The kinds of the selected idempotency records.</summary>
     public HashSet<RecordKind> Records { get; } = [];
 
-    /// <summary>The other kinds, if some of their keys are not selected.</summary>
+    /// <summary>The kinds, other than idempotency records, that have at least one unselected key.</summary>
     public HashSet<string> UnselectedKinds { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Whether a selected record may belong to a quorum store or CRDT write.</summary>

@@ -7,18 +7,18 @@ using Google.Protobuf;
 
 namespace ActorDist.Cluster.Backups;
 
-/// <summary>Reads and writes what <c>backup.proto</c> describes.</summary>
+/// <summary>Reads and writes the file format defined in <c>backup.proto</c>.</summary>
 internal static class BackupFile
 {
     /// <summary>The version of the format.</summary>
     public const uint Version = 1;
 
-    /// <summary>Every object that can be replicated can be restored.</summary>
+    /// <summary>Matches the replication limit, so that every object that can be replicated can be restored.</summary>
     private const int LargestEntry = FramePieces.MaxFrameBytes;
 
     private const int LargestHeader = 64 * 1024;
 
-    /// <summary>Writes entries; the file is whole when this is disposed.</summary>
+    /// <summary>Opens a compressing stream for entries. Dispose it to complete the file.</summary>
     public static Stream Write(Stream to) => new GZipStream(to, CompressionLevel.Fastest, leaveOpen: true);
 
     /// <summary>Summarizes a file.</summary>
@@ -62,8 +62,8 @@ internal static class BackupFile
         }
     }
 
-    /// <summary>Reads a file to its end.</summary>
-    /// <exception cref="BackupException">It is none, is damaged or ends too early.</exception>
+    /// <summary>Reads every entry of a backup.</summary>
+    /// <exception cref="BackupException">The file is not a backup, is damaged or is truncated.</exception>
     public static async IAsyncEnumerable<Schema.Entry> ReadAsync(Stream from, [EnumeratorCancellation] CancellationToken cancellation)
     {
         await using var copy = from.CanSeek ? null : await CopyAsync(from, cancellation);

@@ -2,14 +2,14 @@ using ActorDist.Cluster.Storage;
 
 namespace ActorDist.Cluster.Backups;
 
-/// <summary>Files of backups on the machine of the node that makes them.</summary>
-/// <param name="data">The node's data directory, in whose folder <c>backups</c> a name alone is.</param>
+/// <summary>Reads and writes backup files on this node's machine.</summary>
+/// <param name="data">The node's data directory. Bare file names resolve to its <c>backups</c> folder.</param>
 public sealed class BackupFolder(string data)
 {
     private const string Unfinished = ".unfinished";
 
-    /// <summary>Where a file is.</summary>
-    /// <exception cref="BackupException">It is neither a name nor a whole path.</exception>
+    /// <summary>Resolves a file name to an absolute path.</summary>
+    /// <exception cref="BackupException">The argument is neither a bare name nor an absolute path.</exception>
     public string PathOf(string file)
     {
         if (Path.IsPathFullyQualified(file))
@@ -19,8 +19,8 @@ public sealed class BackupFolder(string data)
             : throw new BackupException($"'{file}' must be an absolute path, or the name of a file in {Path.Combine(data, "backups")}.");
     }
 
-    /// <summary>Has a file written; it has its name only once it is whole and on disk.</summary>
-    /// <exception cref="BackupException">There is such a file, or it cannot be written.</exception>
+    /// <summary>Writes to a temporary file, syncs it, and then renames it to the final path.</summary>
+    /// <exception cref="BackupException">The file already exists or cannot be written.</exception>
     public async Task<T> WriteAsync<T>(string path, Func<Stream, Task<T>> writeAsync)
     {
         if (File.Exists(path))
@@ -68,8 +68,8 @@ public sealed class BackupFolder(string data)
         return new FileStream(path, options);
     }
 
-    /// <summary>Has a file read.</summary>
-    /// <exception cref="BackupException">It cannot be.</exception>
+    /// <summary>Opens a file and passes it to the callback.</summary>
+    /// <exception cref="BackupException">The file cannot be read.</exception>
     public static async Task<T> ReadAsync<T>(string path, Func<Stream, Task<T>> readAsync)
     {
         try

@@ -20,7 +20,7 @@ namespace ActorDist.Cluster.Backups;
 /// <summary>Adds backups to a host that has the registers. They include the quorum store and the CRDTs if the host has those.</summary>
 public static class BackupHosting
 {
-    /// <summary>Adds the typed client. <c>AddActorDist</c> includes it.</summary>
+    /// <summary>Registers the client. <c>AddActorDist</c> includes it.</summary>
     public static IServiceCollection AddBackups(this IServiceCollection services)
     {
         services.TryAddSingleton<KeyedWrites>();

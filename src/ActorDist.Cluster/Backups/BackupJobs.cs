@@ -1,8 +1,6 @@
 namespace ActorDist.Cluster.Backups;
 
-/// <summary>Backups that nobody waits for: they are started, and asked about later. One at a time, since each reads all that there is.</summary>
-/// <param name="backups">Makes them.</param>
-/// <param name="folder">Where they are.</param>
+/// <summary>Runs backups in the background for clients that poll. Only one runs at a time, because each reads all data.</summary>
 public sealed class BackupJobs(IBackups backups, BackupFolder folder) : IAsyncDisposable
 {
     private readonly Lock _gate = new();
@@ -11,10 +9,10 @@ public sealed class BackupJobs(IBackups backups, BackupFolder folder) : IAsyncDi
     private BackupJob? _last;
     private Task _work = Task.CompletedTask;
 
-    /// <summary>Begins a backup; one that is there, or is being written, is not begun again.</summary>
-    /// <param name="name">Its name in the node's folder.</param>
-    /// <returns>How it stands; another one that is being written instead.</returns>
-    /// <exception cref="BackupException">It is no name.</exception>
+    /// <summary>Starts a backup, unless the file exists or a backup is already running.</summary>
+    /// <param name="name">The file name in the node's backup folder.</param>
+    /// <returns>The job's status. If another backup is running, the status of that backup.</returns>
+    /// <exception cref="BackupException">The name is invalid.</exception>
     public BackupJob Start(string name)
     {
         lock (_gate)
@@ -31,8 +29,8 @@ public sealed class BackupJobs(IBackups backups, BackupFolder folder) : IAsyncDi
         }
     }
 
-    /// <summary>How a backup stands; null where there is none of the name.</summary>
-    /// <exception cref="BackupException">It is no name.</exception>
+    /// <summary>Returns a backup's status, or null if no backup has that name.</summary>
+    /// <exception cref="BackupException">The name is invalid.</exception>
     public BackupJob? Find(string name)
     {
         lock (_gate)
@@ -47,7 +45,7 @@ public sealed class BackupJobs(IBackups backups, BackupFolder folder) : IAsyncDi
         return File.Exists(folder.PathOf(name)) ? new BackupJob(name, BackupStage.Written) : null;
     }
 
-    /// <summary>Gives up what is being written.</summary>
+    /// <summary>Cancels the running backup.</summary>
     public async ValueTask DisposeAsync()
     {
         await _ending.CancelAsync();
@@ -67,7 +65,7 @@ public sealed class BackupJobs(IBackups backups, BackupFolder folder) : IAsyncDi
         }
         catch (Exception e)
         {
-            // Nobody waits for it: whoever asks is told.
+            // No caller awaits this task, so keep the error for the next status request.
             ended = new BackupJob(name, BackupStage.Failed) { Error = e.Message };
         }
 
@@ -76,30 +74,28 @@ public sealed class BackupJobs(IBackups backups, BackupFolder folder) : IAsyncDi
     }
 }
 
-/// <summary>How a backup stands that was started.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Stage">How far it is.</param>
+/// <summary>The status of a background backup.</summary>
 public sealed record BackupJob(string Name, BackupStage Stage)
 {
-    /// <summary>What has been written until now.</summary>
+    /// <summary>The number of entries written so far.</summary>
     public BackupProgress Progress { get; init; }
 
-    /// <summary>What it holds; null while it is written, and where this node has been started since.</summary>
+    /// <summary>The summary of the finished backup. Available only for the latest job since the node started.</summary>
     public BackupReport? Report { get; init; }
 
-    /// <summary>Why it failed; null where it did not.</summary>
+    /// <summary>The error message, or null unless the backup failed.</summary>
     public string? Error { get; init; }
 }
 
-/// <summary>How far a backup is.</summary>
+/// <summary>The stage of a background backup.</summary>
 public enum BackupStage
 {
-    /// <summary>It is being written.</summary>
+    /// <summary>The backup is being written.</summary>
     Writing,
 
-    /// <summary>It is whole and on disk.</summary>
+    /// <summary>The backup is complete and on disk.</summary>
     Written,
 
-    /// <summary>There is none: it could not be made.</summary>
+    /// <summary>The backup failed and left no file.</summary>
     Failed,
 }

@@ -2,14 +2,14 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Cluster.Backups;
 
-/// <summary>What a backup holds.</summary>
-/// <param name="Cluster">The cluster that it was made of.</param>
-/// <param name="Began">What was acknowledged before is in it.</param>
-/// <param name="Ended">Nothing in it is later.</param>
-/// <param name="Registers">Registers of all kinds.</param>
-/// <param name="Objects">Objects of the quorum store.</param>
-/// <param name="Replicated">Replicated objects, a large set counted by its parts.</param>
-/// <param name="Missing">Replicas that did not answer: what only they had is missing.</param>
+/// <summary>A summary of a backup.</summary>
+/// <param name="Cluster">The ID of the source cluster.</param>
+/// <param name="Began">The start time. The backup includes writes acknowledged before it.</param>
+/// <param name="Ended">The end time. The backup includes no later write.</param>
+/// <param name="Registers">The number of registers of all kinds.</param>
+/// <param name="Objects">The number of quorum store objects.</param>
+/// <param name="Replicated">The number of CRDTs. Each part of a large set counts as one.</param>
+/// <param name="Missing">The replicas that did not answer. Writes that reached only them are missing.</param>
 public sealed record BackupReport(
     string Cluster, DateTimeOffset Began, DateTimeOffset Ended, long Registers, long Objects, long Replicated, IReadOnlyList<string> Missing)
 {
@@ -26,15 +26,15 @@ public sealed record BackupReport(
     public bool IsResendSafe { get; init; }
 }
 
-/// <summary>What became of a backup that was restored.</summary>
-/// <param name="Backup">The backup.</param>
-/// <param name="Restored">What was taken over.</param>
-/// <param name="Kept">What the cluster has in a later state, or deleted since.</param>
+/// <summary>The result of a restore.</summary>
+/// <param name="Backup">A summary of the backup.</param>
+/// <param name="Restored">The number of entries restored.</param>
+/// <param name="Kept">The number of entries skipped because the cluster has a newer value or has deleted the key.</param>
 public sealed record RestoreReport(BackupReport Backup, long Restored, long Kept)
 {
     /// <summary>
-    /// The keys that differ: 100 per kind and action, and all with effects. Without <see cref="RestoreOptions"/>, only the keys that were
-    /// kept in place of another cluster's.
+    /// The keys that differ from the backup: up to 100 per kind and action, plus all with external effects. Without
+    /// <see cref="RestoreOptions"/>, lists only keys whose current value was kept instead of the value in another cluster's backup.
     /// </summary>
     public IReadOnlyList<RestoreChange> Changes { get; init; } = [];
 
@@ -45,9 +45,9 @@ public sealed record RestoreReport(BackupReport Backup, long Restored, long Kept
     internal bool HoldsGroups { get; init; }
 }
 
-/// <summary>How far a backup, a check or a restore is.</summary>
-/// <param name="Registers">Registers done.</param>
-/// <param name="Objects">Objects of the quorum store.</param>
-/// <param name="Replicated">Replicated objects.</param>
+/// <summary>The progress of a backup, check or restore.</summary>
+/// <param name="Registers">Registers processed.</param>
+/// <param name="Objects">Quorum store objects processed.</param>
+/// <param name="Replicated">CRDTs processed.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct BackupProgress(long Registers, long Objects, long Replicated);

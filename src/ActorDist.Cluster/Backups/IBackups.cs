@@ -1,22 +1,20 @@
 namespace ActorDist.Cluster.Backups;
 
-/// <summary>Backups of everything that a cluster keeps, made while clients go on.</summary>
+/// <summary>Backs up and restores all cluster data while clients keep writing.</summary>
 public interface IBackups
 {
     /// <summary>Writes a backup of the whole cluster.</summary>
-    /// <param name="to">Where to; left open.</param>
-    /// <param name="progress">Told of every thousand.</param>
-    /// <param name="cancellation">Ends it; what was written is no backup.</param>
-    /// <exception cref="BackupException">Something could not be read.</exception>
+    /// <param name="to">The destination stream, which is left open.</param>
+    /// <param name="progress">Notified every 1,000 entries.</param>
+    /// <param name="cancellation">Cancels the backup. The partial output is unusable.</param>
+    /// <exception cref="BackupException">Some data could not be read.</exception>
     Task<BackupReport> SaveAsync(Stream to, IProgress<BackupProgress>? progress, CancellationToken cancellation);
 
-    /// <summary>Reads a backup to its end.</summary>
-    /// <exception cref="BackupException">It is damaged or not whole.</exception>
+    /// <summary>Verifies a backup by reading all of it.</summary>
+    /// <exception cref="BackupException">The backup is damaged or incomplete.</exception>
     Task<BackupReport> CheckAsync(Stream from, IProgress<BackupProgress>? progress, CancellationToken cancellation);
 
-    /// <summary>
-    /// Brings back what the cluster lacks. What it has in a later state, or has deleted since, stays. May be done again after a failure.
-    /// </summary>
+    /// <summary>Restores the keys that the cluster lacks. Later writes and deletions are kept. Safe to retry after a failure.</summary>
     /// <exception cref="BackupException">The backup is damaged or conflicts with the cluster's data, or a write failed.</exception>
     Task<RestoreReport> RestoreAsync(Stream from, IProgress<BackupProgress>? progress, CancellationToken cancellation);
 

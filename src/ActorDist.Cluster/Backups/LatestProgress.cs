@@ -1,12 +1,11 @@
 namespace ActorDist.Cluster.Backups;
 
-/// <summary>How far something is, for those who look now and then.</summary>
+/// <summary>Keeps the latest progress report for callers that poll.</summary>
 internal sealed class LatestProgress : IProgress<BackupProgress>
 {
     private readonly Lock _gate = new();
     private BackupProgress _value;
 
-    /// <summary>The last that was reported.</summary>
     public BackupProgress Value
     {
         get

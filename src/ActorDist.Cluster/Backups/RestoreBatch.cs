@@ -2,10 +2,12 @@ using ActorDist.Cluster.Backups.Parts;
 
 namespace ActorDist.Cluster.Backups;
 
-/// <summary>Restores entries that follow each other together, so that they share syncs and frames. Those of one part have ended before the next part begins.</summary>
+/// <summary>
+/// Restores consecutive entries concurrently, so that they share fsyncs and network frames. A batch covers only one store.
+/// </summary>
 internal sealed class RestoreBatch(RestorePlan plan, CancellationToken cancellation)
 {
-    /// <summary>A few of the largest values: all are to be written within the time of one operation.</summary>
+    /// <summary>Fits a few values of the maximum size. The whole batch must be written within one operation timeout.</summary>
     private const int MostBytes = 2 * 1024 * 1024;
 
     private const int MostListed = 100;
@@ -18,10 +20,10 @@ internal sealed class RestoreBatch(RestorePlan plan, CancellationToken cancellat
     /// <summary>Checks the entries that are not written.</summary>
     public RestoreGuard? Guard { get; init; }
 
-    /// <summary>Entries that were taken over.</summary>
+    /// <summary>The number of entries restored.</summary>
     public long Restored { get; private set; }
 
-    /// <summary>Entries of which the cluster knew better.</summary>
+    /// <summary>The number of entries for which the cluster's own state was kept.</summary>
     public long Kept { get; private set; }
 
     /// <inheritdoc cref="RestoreReport.Changes"/>
@@ -30,8 +32,8 @@ internal sealed class RestoreBatch(RestorePlan plan, CancellationToken cancellat
     /// <inheritdoc cref="RestoreReport.Unlisted"/>
     public long Unlisted => _differing.Values.Sum() - Changes.Count;
 
-    /// <summary>Takes an entry in; it is restored with <see cref="FlushAsync"/> at the latest.</summary>
-    /// <exception cref="BackupException">An earlier one could not be written.</exception>
+    /// <summary>Adds an entry to the batch. Call <see cref="FlushAsync"/> after the last one.</summary>
+    /// <exception cref="BackupException">An earlier entry could not be written.</exception>
     public async Task AddAsync(IBackupPart part, Schema.Entry entry)
     {
         if (part != _part || _entries.Count >= part.RestoresAtOnce || _bytes >= MostBytes)
@@ -41,8 +43,8 @@ internal sealed class RestoreBatch(RestorePlan plan, CancellationToken cancellat
         _bytes += entry.CalculateSize();
     }
 
-    /// <summary>Restores what was taken in. Where one fails, the others are waited for.</summary>
-    /// <exception cref="BackupException">One could not be written.</exception>
+    /// <summary>Restores the pending entries. Waits for all of them even if one fails.</summary>
+    /// <exception cref="BackupException">An entry could not be written.</exception>
     public async Task FlushAsync()
     {
         var actions = await Task.WhenAll(_entries.Select(entry => _part!.RestoreAsync(entry, plan, cancellation)));

@@ -14,7 +14,10 @@ internal sealed class RestoreGuard(BackupStores stores, BackupContents contents,
     private const int MostNamed = 10;
     private const string Advice = "Restore into a new cluster whose nodes start with --await-restore, or select keys with --key or --prefix.";
 
-    /// <summary>The values of an earlier backup are not later writes, so none of them may stay.</summary>
+    /// <summary>
+    /// The lowest severity that rejects the restore. After restoring an older backup, any conflict does, because the current value may be
+    /// stale.
+    /// </summary>
     private readonly Conflict _refusedFrom = earlier is not null ? Conflict.Independent
         : plan.Options.IsSelective && contents.Records.Count == 0 ? Conflict.Partial
         : Conflict.Dependent;

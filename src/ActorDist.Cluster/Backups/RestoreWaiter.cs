@@ -5,7 +5,10 @@ using Akka.Event;
 
 namespace ActorDist.Cluster.Backups;
 
-/// <summary>Lets a node with await-restore serve once any node has completed a restore, and then waits for the end of the resends.</summary>
+/// <summary>
+/// On a node with await-restore, polls until any node completes a restore and then enables clients. Stops once the operator finishes the
+/// restore.
+/// </summary>
 internal sealed class RestoreWaiter : ReceiveActor, IWithTimers
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);

@@ -3,7 +3,7 @@ using System.Numerics;
 
 namespace ActorDist.Cluster.Storage;
 
-/// <summary>The Castagnoli checksum, for which processors have an instruction.</summary>
+/// <summary>CRC-32C (Castagnoli), which CPUs compute in hardware.</summary>
 internal static class Crc32C
 {
     public static uint Of(ReadOnlySpan<byte> bytes)

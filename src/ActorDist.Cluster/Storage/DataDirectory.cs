@@ -5,8 +5,8 @@ using System.Text.RegularExpressions;
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>
-/// A node's data directory: <c>lock</c> (held while the process lives, freed by the operating system when it dies), <c>identity</c>
-/// and <c>storage/</c>. One process at a time and one node name for ever.
+/// A node's data directory, containing <c>lock</c>, <c>identity</c> and <c>storage/</c>. It is permanently bound to one node name. One
+/// process holds the lock, which the operating system releases if that process dies.
 /// </summary>
 public sealed partial class DataDirectory : IDisposable
 {
@@ -30,21 +30,18 @@ public sealed partial class DataDirectory : IDisposable
     /// <summary>The directory, absolute.</summary>
     public string Path { get; }
 
-    /// <summary>The identity of this start: its incarnation was raised and is on disk.</summary>
+    /// <summary>The node's identity, with the incarnation already incremented and saved.</summary>
     public NodeIdentity Identity { get; private set; }
 
     /// <summary>The directory that belongs to <see cref="NodeStorage"/>.</summary>
     public string StoragePath => System.IO.Path.Combine(Path, "storage");
 
-    /// <summary>
-    /// Takes the directory for this process, makes it if absent, and raises the incarnation.
-    /// </summary>
+    /// <summary>Creates the directory if necessary, locks it, and increments the incarnation.</summary>
     /// <param name="path">The directory.</param>
     /// <param name="nodeName">The configured name: letters, digits, dots, dashes and underscores, at most 64.</param>
     /// <param name="clusterId">The cluster to belong to; null for whichever the directory names. Same characters as a name.</param>
-    /// <exception cref="DataDirectoryException">
-    /// Another process holds it, it was made for another node or cluster, its identity is damaged or lost, or it cannot be written.
-    /// </exception>
+    /// <exception cref="DataDirectoryException"> Another process holds it, it was made for another node or cluster, its identity is damaged
+    /// or lost, or it cannot be written. </exception>
     public static DataDirectory Open(string path, string nodeName, string? clusterId = null)
     {
         var directory = System.IO.Path.GetFullPath(path);
@@ -100,10 +97,8 @@ public sealed partial class DataDirectory : IDisposable
         DurableFile.SyncDirectory(new DirectoryInfo(to).Parent!.FullName);
     }
 
-    /// <summary>
-    /// Notes the cluster that the directory belongs to from now on; on disk when it returns. A storage that is lost later is missed by it.
-    /// </summary>
-    /// <exception cref="DataDirectoryException">It belongs to another one, or cannot be written.</exception>
+    /// <summary>Durably binds the directory to a cluster. This also lets a later start detect that the storage was lost.</summary>
+    /// <exception cref="DataDirectoryException">The directory belongs to another cluster or cannot be written.</exception>
     public void JoinCluster(string clusterId)
     {
         RequireWord("cluster id", clusterId);
@@ -115,8 +110,8 @@ public sealed partial class DataDirectory : IDisposable
     }
 
     /// <summary>
-    /// Counts this start in the storage too, whose count goes on where that of the identity file is lower: the file was put back from a copy, and
-    /// what must never repeat across restarts carries the count.
+    /// Also records the incarnation in the storage, and continues from the stored count if the identity file was restored from an old copy.
+    /// Ballots and dots rely on the incarnation never repeating.
     /// </summary>
     /// <param name="storage">The directory's storage.</param>
     /// <param name="time">The wall clock; null for the system's.</param>
@@ -142,7 +137,7 @@ public sealed partial class DataDirectory : IDisposable
         }
     }
 
-    /// <summary>Lets another process have the directory.</summary>
+    /// <summary>Releases the lock.</summary>
     public void Dispose() => _lock.Dispose();
 
     private void Write(NodeIdentity identity)
@@ -217,7 +212,7 @@ public sealed partial class DataDirectory : IDisposable
 
     private static NodeIdentity Create(string directory, string nodeName)
     {
-        // Data without an identity: a new disk id here would let old promises speak under a name that never gave them.
+        // Do not give existing data a new disk ID. Its stored promises would be attributed to a replica that never made them.
         if (Directory.Exists(System.IO.Path.Combine(directory, "storage")))
         {
             throw new DataDirectoryException(

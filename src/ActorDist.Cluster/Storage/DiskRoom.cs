@@ -2,12 +2,9 @@ using System.Globalization;
 
 namespace ActorDist.Cluster.Storage;
 
-/// <summary>
-/// How much room is left on the disk of a directory. Below a reserve no change is taken in: what is under way still fits, and nobody meets the end of
-/// the disk in the middle of a write.
-/// </summary>
-/// <param name="path">The directory.</param>
-/// <param name="keepFree">The reserve, in bytes; of a small disk a twentieth is enough. 0 for none.</param>
+/// <summary>Monitors free disk space. New writes are rejected below a reserve, so that writes in progress cannot fill the disk.</summary>
+/// <param name="path">A directory on the disk.</param>
+/// <param name="keepFree">The reserve in bytes, capped at 5% of the disk. 0 disables the check.</param>
 internal sealed class DiskRoom(string path, long keepFree)
 {
     private const long LookEvery = 10;
@@ -18,7 +15,7 @@ internal sealed class DiskRoom(string path, long keepFree)
     private long _lookedAt = Environment.TickCount64 - LookEvery;
     private string? _shortage;
 
-    /// <summary>Why nothing is taken in, for people; null where there is room. Looks at most a hundred times a second.</summary>
+    /// <summary>The reason to reject writes, or null if there is enough free space. Cached for 10 ms.</summary>
     public string? Shortage
     {
         get
@@ -45,7 +42,7 @@ internal sealed class DiskRoom(string path, long keepFree)
         }
         catch (DriveNotFoundException)
         {
-            // What is open can still be written to, and would be gone when the node ends.
+            // Writes to open files would still succeed, but would be lost when the node stops.
             return $"{path} was moved or deleted while the node was running. Restore it, or restart the node";
         }
     }

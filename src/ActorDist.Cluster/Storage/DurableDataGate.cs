@@ -2,21 +2,21 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Storage;
 
-/// <summary>Lets <see cref="DurableDataStore"/> load: at once, unless somebody has to look at what is on disk first.</summary>
+/// <summary>Can delay loading by <see cref="DurableDataStore"/> until the stored data has been checked. Open by default.</summary>
 public sealed class DurableDataGate : IExtension
 {
     private Task<TimeSpan> _away = Task.FromResult(TimeSpan.Zero);
 
     /// <summary>
-    /// Done when it may be loaded: how long nobody could use it. The marks of what was pruned are kept that much longer, since they are needed as
-    /// long as others may come back who have not seen them.
+    /// Completes with the node's downtime once loading may begin. Pruning markers are extended by that time, because other nodes may still
+    /// return without having seen them.
     /// </summary>
     public Task<TimeSpan> Away => Volatile.Read(ref _away);
 
     /// <summary>The gate of an actor system.</summary>
     public static DurableDataGate Get(ActorSystem system) => system.WithExtension<DurableDataGate, Provider>();
 
-    /// <summary>Has it wait. Before the replicator starts.</summary>
+    /// <summary>Delays loading until the task completes. Call it before the replicator starts.</summary>
     internal void WaitFor(Task<TimeSpan> away) => Volatile.Write(ref _away, away);
 
     private sealed class Provider : ExtensionIdProvider<DurableDataGate>

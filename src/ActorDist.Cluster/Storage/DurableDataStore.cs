@@ -10,19 +10,21 @@ using Google.Protobuf;
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>
-/// Keeps the durable keys of Akka.DistributedData in the node's storage. Named by
-/// <c>akka.cluster.distributed-data.durable.store-actor-class</c>; the replicator creates it with that section. A write is answered
-/// after its synced commit, or at once with <c>write-behind = on</c>: then a crash may lose what was answered last.
+/// Stores Akka.DistributedData's durable keys in the node's storage. Select it with
+/// <c>akka.cluster.distributed-data.durable.store-actor-class</c>. A write is acknowledged after fsync. With <c>write-behind = on</c> it is
+/// acknowledged immediately, and a crash may lose it.
 /// </summary>
 public sealed class DurableDataStore : UntypedActor
 {
     /// <summary>The column family of whole states: key as UTF-8, value as the serializer's bytes of the <see cref="DurableDataEnvelope"/>.</summary>
     public const string ColumnFamily = DurableStates.WholeFamily;
 
-    /// <summary>Bound of one <see cref="LoadData"/>, so that a load needs no second copy of all data. Bytes as stored.</summary>
+    /// <summary>
+    /// The approximate stored bytes per <see cref="LoadData"/> message. Chunking avoids a second in-memory copy of all data.
+    /// </summary>
     private const int LoadChunkSize = 1024 * 1024;
 
-    /// <summary>Most bytes of a batch when deltas are folded into their wholes, and for how long that may keep the node from its end.</summary>
+    /// <summary>The batch size and time limit for compacting deltas into full states at shutdown.</summary>
     private const int FoldChunkSize = 1024 * 1024;
 
     private static readonly TimeSpan FoldTime = TimeSpan.FromSeconds(2);
@@ -73,7 +75,7 @@ public sealed class DurableDataStore : UntypedActor
         }
     }
 
-    /// <summary>An older version of the node would not read the deltas, and the next start is quicker without them.</summary>
+    /// <summary>Compacts deltas into full states. Older releases cannot read deltas, and the next start is faster without them.</summary>
     protected override void PostStop()
     {
         _retry?.Cancel();
@@ -131,7 +133,7 @@ public sealed class DurableDataStore : UntypedActor
         }
         catch (Exception fault)
         {
-            // No serializer for the data, or data over the storage's limit: the fault of one key, which must not stop the others.
+            // The data has no serializer or exceeds the storage limit. That must not affect other keys.
             _log.Error(fault, "Durable key {Key} was not stored", store.Key);
             _writer.Refused(store.Key);
             Answer(store.Reply, Self, stored: false);
@@ -234,6 +236,6 @@ public sealed class DurableDataStore : UntypedActor
 
     private sealed record Retry : INoSerializationVerificationNeeded;
 
-    /// <summary>The gate is open.</summary>
+    /// <summary>Signals that loading may begin.</summary>
     private sealed record Load(TimeSpan Away) : INoSerializationVerificationNeeded;
 }

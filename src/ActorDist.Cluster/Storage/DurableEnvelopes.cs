@@ -8,7 +8,7 @@ using Akka.DistributedData.Internal;
 
 namespace ActorDist.Cluster.Storage;
 
-/// <summary>What Akka.DistributedData knows of a durable state and shows only to itself.</summary>
+/// <summary>Accesses the internal members of Akka.DistributedData's durable envelopes.</summary>
 internal static class DurableEnvelopes
 {
     /// <summary>Fails if Akka lacks a member that is needed to read stored states, or to recognize deleted ones.</summary>
@@ -18,10 +18,10 @@ internal static class DurableEnvelopes
         _ = typeof(DataEnvelope).Assembly.GetType("Akka.DistributedData.Internal.DeletedData", throwOnError: true);
     });
 
-    /// <summary>Which nodes are pruned from a state, and how far that has come.</summary>
+    /// <summary>Returns a state's pruning markers.</summary>
     public static ImmutableDictionary<UniqueAddress, IPruningState> MarksOf(DurableDataEnvelope data) => EnvelopeOf(data).Pruning;
 
-    /// <summary>A state with one more delta, of which what is pruned here is taken away first.</summary>
+    /// <summary>Merges a delta into a state, after removing the entries of already pruned nodes from it.</summary>
     public static DurableDataEnvelope Merge(DurableDataEnvelope data, IReplicatedData delta) => new(Merge(EnvelopeOf(data), delta));
 
     [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "get_DataEnvelope")]

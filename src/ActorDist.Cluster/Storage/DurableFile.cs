@@ -4,8 +4,8 @@ using Microsoft.Win32.SafeHandles;
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>
-/// File changes that are on disk when the call returns. A created or renamed file survives a power loss only after its directory was
-/// synced too, for which .NET has no call; on Windows the file system's journal does that.
+/// File operations that are durable on return. A created or renamed file survives a power loss only if its directory is also synced, for
+/// which .NET has no API. On Windows, the file system's journal covers that.
 /// </summary>
 internal static class DurableFile
 {
@@ -44,7 +44,7 @@ internal static class DurableFile
         SyncDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
     }
 
-    /// <summary>Removes a file for good.</summary>
+    /// <summary>Durably deletes a file.</summary>
     public static void Delete(string path)
     {
         File.Delete(path);

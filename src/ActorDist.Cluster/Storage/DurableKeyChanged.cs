@@ -3,12 +3,12 @@ using Akka.DistributedData;
 
 namespace ActorDist.Cluster.Storage;
 
-/// <summary>On the event stream: the replicator has another state of a durable key.</summary>
+/// <summary>Published on the event stream when a durable key gets a new state.</summary>
 /// <param name="Key">The key.</param>
 /// <param name="Data">The state.</param>
-/// <param name="IsLoaded">Whether it comes from the disk, at a start; else it is on its way there.</param>
+/// <param name="IsLoaded">True if it was loaded at start-up, false if it is being stored.</param>
 internal sealed record DurableKeyChanged(string Key, IReplicatedData Data, bool IsLoaded) : INoSerializationVerificationNeeded
 {
-    /// <summary>Whether the state is the mark of a deleted key, whose type Akka keeps to itself.</summary>
+    /// <summary>Whether the state is a tombstone. It is matched by name, because Akka's type is internal.</summary>
     public bool IsDeleted => Data.GetType().Name is "DeletedData";
 }

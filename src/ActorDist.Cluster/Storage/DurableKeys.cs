@@ -2,10 +2,10 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Storage;
 
-/// <summary>The durable keys of this node's replicator in the order in which they came and were deleted, so that nobody has to ask it for all of them.</summary>
+/// <summary>An ordered log of key creations and deletions in the local replicator, which avoids listing all its keys.</summary>
 internal sealed class DurableKeys : IExtension
 {
-    /// <summary>Up to so many, it costs little that DistributedData walks over all keys for whatever it does by itself.</summary>
+    /// <summary>Up to this many keys, DistributedData's periodic passes over all keys are cheap.</summary>
     public const int Few = 2500;
 
     private readonly Lock _gate = new();
@@ -14,7 +14,7 @@ internal sealed class DurableKeys : IExtension
     private bool _isLoaded;
     private int _live;
 
-    /// <summary>How many there are, deleted ones too, which the replicator keeps for good; 0 until all are read from the disk.</summary>
+    /// <summary>The number of keys, including permanent tombstones. 0 until loading completes.</summary>
     public int Count => Volatile.Read(ref _isLoaded) ? _isDeleted.Count : 0;
 
     /// <summary>The number of keys that are not deleted.</summary>
@@ -22,7 +22,7 @@ internal sealed class DurableKeys : IExtension
 
     public static DurableKeys Get(ActorSystem system) => system.WithExtension<DurableKeys, Provider>();
 
-    /// <summary>A state was read from the disk, or is on its way there.</summary>
+    /// <summary>Records a state that was loaded or is being stored.</summary>
     public void Note(DurableKeyChanged state)
     {
         lock (_gate)
@@ -36,10 +36,10 @@ internal sealed class DurableKeys : IExtension
         }
     }
 
-    /// <summary>All that are on the disk have been noted.</summary>
+    /// <summary>Marks loading as complete.</summary>
     public void Loaded() => Volatile.Write(ref _isLoaded, true);
 
-    /// <summary>What has happened after so many comings and deletions.</summary>
+    /// <summary>Returns the creations and deletions from the given log index onward.</summary>
     public IReadOnlyList<(string Key, bool IsDeleted)> After(int seen)
     {
         lock (_gate)

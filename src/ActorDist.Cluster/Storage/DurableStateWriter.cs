@@ -4,26 +4,24 @@ using Akka.DistributedData.Durable;
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>
-/// Decides what of a state must go to the disk. Small ones go as a whole. Of a large one goes what was merged into it, until that is as much as
-/// the whole: then the whole is written again, so a change costs the same however large the state is.
+/// Decides whether to store a full state or a delta. Small states are always written in full. For a large one, deltas are appended until
+/// they reach its size, and then it is rewritten. The amortized cost of an update is therefore independent of the state's size.
 /// </summary>
-/// <param name="states">What lies on the disk.</param>
-/// <param name="pace">Is told of large states that change.</param>
 internal sealed class DurableStateWriter(DurableStates states, GossipPace pace)
 {
-    /// <summary>Below so many bytes a whole state costs little more than a delta, which has its record too.</summary>
+    /// <summary>States below this many bytes are written in full, because a delta record would save little.</summary>
     /// <remarks>Only the simulator changes it.</remarks>
     internal static int SmallState { get; set; } = 2048;
 
     private readonly Dictionary<string, Written> _large = new(StringComparer.Ordinal);
 
-    /// <summary>Keys of which it is not certain what the disk has.</summary>
+    /// <summary>Keys whose stored state is uncertain, and which need a full write.</summary>
     private readonly HashSet<string> _uncertain = new(StringComparer.Ordinal);
 
-    /// <summary>Keys with deltas beside them.</summary>
+    /// <summary>The keys that have stored deltas.</summary>
     public IEnumerable<string> KeysWithDeltas => _large.Where(written => written.Value.HasDeltas).Select(written => written.Key);
 
-    /// <summary>Notes what was read from the disk.</summary>
+    /// <summary>Records a state loaded at start-up.</summary>
     public void Loaded(string key, DurableDataEnvelope data, int whole, IReadOnlyList<byte[]> deltas)
     {
         if (data.Data is IGrowingData && (deltas.Count > 0 || whole >= SmallState))
@@ -32,7 +30,7 @@ internal sealed class DurableStateWriter(DurableStates states, GossipPace pace)
             _uncertain.Add(key);
     }
 
-    /// <summary>What to write; nothing where the state is on its way already.</summary>
+    /// <summary>Returns the writes for a state. The batch is empty if that state was already submitted.</summary>
     public StorageBatch Write(string key, DurableDataEnvelope data)
     {
         var batch = new StorageBatch();
@@ -45,10 +43,10 @@ internal sealed class DurableStateWriter(DurableStates states, GossipPace pace)
         return batch;
     }
 
-    /// <summary>Writes the whole of a key that has deltas beside it.</summary>
+    /// <summary>Replaces a key's stored deltas with its full state.</summary>
     public void Fold(StorageBatch batch, string key) => WriteWhole(batch, key, _large[key].Data);
 
-    /// <summary>What was to be written was not taken: the next time it is the whole.</summary>
+    /// <summary>Records a rejected write, so that the next one stores the full state.</summary>
     public void Refused(string key) => _uncertain.Add(key);
 
     private bool TryWriteDelta(StorageBatch batch, string key, DurableDataEnvelope data, Growth? growth, Written written)
@@ -79,17 +77,17 @@ internal sealed class DurableStateWriter(DurableStates states, GossipPace pace)
             _large.Remove(key);
     }
 
-    /// <summary>A large state as it is on the disk, or will be when what was written has got there.</summary>
+    /// <summary>A large state as it will be on disk once pending writes complete.</summary>
     private sealed class Written(DurableDataEnvelope data, int whole, IReadOnlyList<byte[]> deltas)
     {
         public DurableDataEnvelope Data { get; private set; } = data;
 
         public long Number => ((IGrowingData)Data.Data).Number;
 
-        /// <summary>Bytes of the whole.</summary>
+        /// <summary>The size of the stored full state, in bytes.</summary>
         public int Whole => whole;
 
-        /// <summary>Bytes of the deltas beside it.</summary>
+        /// <summary>The total size of the stored deltas, in bytes.</summary>
         public long Deltas { get; private set; } = deltas.Sum(delta => (long)delta.Length);
 
         /// <summary>The number of the next delta.</summary>
@@ -99,7 +97,7 @@ internal sealed class DurableStateWriter(DurableStates states, GossipPace pace)
 
         public void Add(DurableDataEnvelope data, int delta) => (Data, Deltas, Next) = (data, Deltas + delta, Next + 1);
 
-        /// <summary>Whether the same nodes are pruned: what is written beside the whole says nothing of that.</summary>
+        /// <summary>Whether the pruning markers are unchanged. Deltas do not carry them, so a change requires a full write.</summary>
         public bool HasMarksOf(DurableDataEnvelope other)
         {
             var (known, marks) = (DurableEnvelopes.MarksOf(Data), DurableEnvelopes.MarksOf(other));

@@ -8,15 +8,15 @@ using Akka.Serialization;
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>
-/// The durable keys of Akka.DistributedData as they lie on the disk: each as a whole, and beside a large one the deltas that were merged into it
-/// since. Merging them again, in any order, gives the state.
+/// The on-disk layout of DistributedData's durable keys: a full state per key, plus later deltas for large ones. Merging them in any order
+/// gives the current state.
 /// </summary>
 internal sealed class DurableStates
 {
     /// <summary>Key as UTF-8, value as the serializer's bytes of the <see cref="DurableDataEnvelope"/>.</summary>
     public const string WholeFamily = "ddata";
 
-    /// <summary>The key's length, the key, and the number of the delta, both numbers with 4 bytes; the value is that of an envelope around the delta.</summary>
+    /// <summary>Keys consist of a 4-byte length, the replicator key and a 4-byte delta number. Values are serialized envelopes.</summary>
     public const string DeltaFamily = "ddata-deltas";
 
     private const int NumberSize = sizeof(uint);
@@ -34,19 +34,17 @@ internal sealed class DurableStates
         _manifest = _serializer.Manifest(new DurableDataEnvelope(GCounter.Empty));
     }
 
-    /// <summary>A state, or a delta, as it is written.</summary>
     public byte[] Serialize(DurableDataEnvelope data) => _serializer.ToBinary(data);
 
-    /// <summary>What <see cref="Serialize"/> wrote.</summary>
     public DurableDataEnvelope Deserialize(byte[] data) => (DurableDataEnvelope)_serializer.FromBinary(data, _manifest);
 
-    /// <summary>Writes a whole state in the place of the one that is there.</summary>
+    /// <summary>Overwrites a key's full state.</summary>
     public void Put(StorageBatch batch, string key, byte[] data) => batch.Put(_whole, Encoding.UTF8.GetBytes(key), data);
 
-    /// <summary>Writes a delta beside the whole state.</summary>
+    /// <summary>Adds a delta for a key.</summary>
     public void Put(StorageBatch batch, string key, uint number, byte[] delta) => batch.Put(_deltas, DeltaKey(key, number), delta);
 
-    /// <summary>Removes the deltas of a key. Only where there are some: each removal is one more that reading has to step over.</summary>
+    /// <summary>Deletes a key's deltas. Call it only if there are some, because each range tombstone slows down reads.</summary>
     public void DeleteDeltas(StorageBatch batch, string key) => batch.DeleteRange(_deltas, DeltaKey(key, number: 0), DeltaKey(key, uint.MaxValue));
 
     /// <summary>Removes a state with its deltas.</summary>
@@ -57,22 +55,23 @@ internal sealed class DurableStates
             DeleteDeltas(batch, key);
     }
 
-    /// <summary>Whether there is something under a key.</summary>
     public bool Has(string key) => _whole.Get(Encoding.UTF8.GetBytes(key)) is not null;
 
-    /// <summary>The whole state of a key with all its deltas, as if it had been written whole; null where there is none.</summary>
+    /// <summary>Returns a key's serialized state with its deltas merged in, or null.</summary>
     public byte[]? Get(string key) => _whole.Get(Encoding.UTF8.GetBytes(key)) is { } whole ? Folded(key, whole) : null;
 
-    /// <summary>Shows the keys behind one in their order, each as <see cref="Get"/> does, until the visitor returns false.</summary>
+    /// <summary>
+    /// Visits the keys after the given one in order, with values as from <see cref="Get"/>, until the visitor returns false.
+    /// </summary>
     public void Scan(string after, Func<string, byte[], bool> visitor) =>
-        // The least key behind another is that with a zero more.
+        // Appending a zero byte gives the smallest key after the cursor.
         _whole.Scan(after.Length == 0 ? [] : Encoding.UTF8.GetBytes(after + '\0'), (key, whole) =>
         {
             var name = Encoding.UTF8.GetString(key);
             return visitor(name, Folded(name, whole.ToArray()));
         });
 
-    /// <summary>Shows the keys with what lies beside them, as it lies there.</summary>
+    /// <summary>Visits each key with its stored full state and unmerged deltas.</summary>
     public void ScanParts(Action<string, byte[], IReadOnlyList<byte[]>> visitor) => _whole.Scan(from: [], (key, whole) =>
     {
         var name = Encoding.UTF8.GetString(key);
@@ -80,9 +79,9 @@ internal sealed class DurableStates
         return true;
     });
 
-    /// <summary>A state with its deltas.</summary>
+    /// <summary>Merges deltas into a full state.</summary>
     public DurableDataEnvelope Fold(DurableDataEnvelope whole, IReadOnlyList<byte[]> deltas) =>
-        // A version that knows of no deltas may have written something else since, such as that the key was deleted.
+        // A release without delta support may have replaced the state since, for example with a tombstone.
         whole.Data is IGrowingData
             ? deltas.Aggregate(whole, (state, delta) => DurableEnvelopes.Merge(state, Deserialize(delta).Data))
             : whole;

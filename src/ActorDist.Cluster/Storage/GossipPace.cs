@@ -3,18 +3,22 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>
-/// How often DistributedData's anti-entropy runs. A round exchanges the whole of every state that differs, and one that is being changed always does, though
-/// its deltas are on their way. So rounds are as much rarer as those states are larger, and cost the same at every size. Once the changes end, none is left out.
+/// Throttles DistributedData's gossip while large states are changing. A round exchanges every differing state in full, and a changing
+/// state always differs, even with deltas in flight. Skipping rounds in proportion to the changing bytes keeps the cost constant. Gossip
+/// returns to its normal rate when the changes stop.
 /// </summary>
 internal sealed class GossipPace : IExtension
 {
-    /// <summary>Bytes of changing states that are exchanged at every tick.</summary>
+    /// <summary>The budget of changing state per gossip tick, in bytes.</summary>
     public const int BytesPerTick = 128 * 1024;
 
-    /// <summary>Most ticks from one round to the next: for so long a lost delta may be missing.</summary>
+    /// <summary>The maximum number of ticks between rounds, which bounds the time to repair a lost delta.</summary>
     private const int MaxTicks = 20;
 
-    /// <summary>At this tick after the last change, changes have ended. Not sooner: a replicator that is busy with a round takes none either.</summary>
+    /// <summary>
+    /// Updates count as stopped after this many quiet ticks. Fewer would mislead, because a replicator that is busy with a round applies
+    /// none.
+    /// </summary>
     private const int QuietTicks = 4;
 
     private readonly Lock _gate = new();
@@ -27,7 +31,7 @@ internal sealed class GossipPace : IExtension
 
     public static GossipPace Get(ActorSystem system) => system.WithExtension<GossipPace, Provider>();
 
-    /// <summary>A state of so many bytes has changed.</summary>
+    /// <summary>Records a change to a state of the given size.</summary>
     public void Changed(string key, long bytes)
     {
         lock (_gate)
@@ -38,7 +42,7 @@ internal sealed class GossipPace : IExtension
         }
     }
 
-    /// <summary>The replicator's interval has passed; whether a round is due.</summary>
+    /// <summary>Called on each gossip tick. Returns whether to run the round.</summary>
     public bool Tick()
     {
         lock (_gate)

@@ -18,10 +18,11 @@ internal sealed class GroupCommitter : IDisposable
     private bool _closing;
     private StorageFailedException? _failure;
 
-    /// <param name="storage">The storage's path, for messages.</param>
-    /// <param name="queueLimit">How much may wait for a sync, in bytes.</param>
-    /// <param name="writeSynced">Writes a group as one and returns when it is on disk; an exception fails the storage for good.</param>
-    /// <param name="onFatal">Called once, after every caller has its answer, when the storage has failed.</param>
+    /// <summary>Starts the commit thread.</summary>
+    /// <param name="storage">The storage path, for error messages.</param>
+    /// <param name="queueLimit">The maximum number of queued bytes.</param>
+    /// <param name="writeSynced">Writes a group atomically and durably. An exception fails the storage permanently.</param>
+    /// <param name="onFatal">Called once if the storage fails, after all waiting callers are completed.</param>
     public GroupCommitter(
         string storage,
         long queueLimit,
@@ -70,12 +71,12 @@ internal sealed class GroupCommitter : IDisposable
             throw StorageFailedException.Closed(_storage);
     }
 
-    /// <summary>Fails the storage because of something that happened outside a commit, such as a read that met damage.</summary>
+    /// <summary>Fails the storage for an error outside a commit, such as corruption found by a read.</summary>
     public StorageFailedException Fail(Exception cause) => Fail(cause, group: []);
 
     /// <summary>
-    /// Commits what waits, refuses what comes after, and returns when the commit thread has ended; called on that thread itself, from
-    /// a completion or the fatal callback, it does not wait.
+    /// Commits the queued batches, rejects new ones, and waits for the commit thread to exit. It does not wait if called from a callback on
+    /// that thread.
     /// </summary>
     public void Dispose()
     {

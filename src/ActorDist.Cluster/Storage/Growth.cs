@@ -2,9 +2,9 @@ using Akka.DistributedData;
 
 namespace ActorDist.Cluster.Storage;
 
-/// <summary>One step from a state to the next.</summary>
-/// <param name="From">The <see cref="IGrowingData.Number"/> of the state before.</param>
-/// <param name="Delta">What was merged into it.</param>
+/// <summary>The delta between two consecutive states.</summary>
+/// <param name="From">The <see cref="IGrowingData.Number"/> of the earlier state.</param>
+/// <param name="Delta">The data merged into it.</param>
 internal sealed record Growth(long From, IReplicatedData Delta)
 {
     private static long _last;

@@ -1,8 +1,8 @@
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>
-/// The keys of one capability, ordered by unsigned bytes. Reads see every batch that was committed before they began; a batch that
-/// waits for its sync is not visible.
+/// One feature's key space, in unsigned byte order. A read sees every batch committed before it began, and none that is still waiting for
+/// its sync.
 /// </summary>
 public interface IColumnFamily
 {
@@ -15,11 +15,11 @@ public interface IColumnFamily
     byte[]? Get(ReadOnlySpan<byte> key);
 
     /// <summary>
-    /// Shows the keys from <paramref name="from"/> upwards, in order and as of one moment, until the visitor returns false or no key
-    /// is left. A prefix is scanned by starting at it and stopping at the first key without it.
+    /// Visits entries in key order from a consistent snapshot, until the visitor returns false. To scan a prefix, start at it and stop at
+    /// the first key without it.
     /// </summary>
-    /// <param name="from">The first key to show, inclusive; empty for all keys.</param>
-    /// <param name="visitor">Gets each entry; its spans are valid only during the call.</param>
-    /// <exception cref="StorageFailedException">The range could not be read to its end, or the storage failed earlier.</exception>
+    /// <param name="from">The first key, inclusive. Empty for all keys.</param>
+    /// <param name="visitor">Receives each entry. Its spans are valid only during the call.</param>
+    /// <exception cref="StorageFailedException">A read failed, or the storage failed earlier.</exception>
     void Scan(ReadOnlySpan<byte> from, ScanVisitor visitor);
 }

@@ -2,12 +2,12 @@ using Akka.DistributedData;
 
 namespace ActorDist.Cluster.Storage;
 
-/// <summary>Replicated data that remembers what it grew by, so that a large state need not be written whole for each small change.</summary>
+/// <summary>Replicated data that tracks its last delta, so that a small update does not rewrite a large state.</summary>
 internal interface IGrowingData : IReplicatedData
 {
-    /// <summary>Tells this state from all others of this process.</summary>
+    /// <summary>A process-wide unique ID for this state.</summary>
     long Number { get; }
 
-    /// <summary>What was merged into the state before this one; null where that is not known or not small. It is told once, and let go then.</summary>
+    /// <summary>Returns and clears the delta from the previous state. Null if it is unknown or too large.</summary>
     Growth? TakeGrowth();
 }

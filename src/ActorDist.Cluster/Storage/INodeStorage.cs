@@ -1,29 +1,28 @@
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>
-/// The durable, ordered key-value storage of one node. Every capability keeps its data in a column family of its own; one
-/// <see cref="StorageBatch"/> may touch several and is applied as a whole or not at all.
+/// A node's durable, ordered key-value storage. Each feature has its own column family. A <see cref="StorageBatch"/> is atomic, even across
+/// families.
 /// </summary>
 /// <remarks>
-/// The interface names neither RocksDB nor Akka, so that a simulator can put a storage behind it that loses what was not synced.
+/// The interface is independent of RocksDB and Akka, so that a simulator can implement a storage that loses unsynced writes.
 /// </remarks>
 public interface INodeStorage
 {
     /// <summary>
-    /// A number that rises with every change that is on disk: a storage that comes back with a lower one has lost something. 0 where nobody
-    /// counts.
+    /// A sequence number that rises with every durable write. A lower value after a restart means data loss. 0 if not tracked.
     /// </summary>
     ulong Synced => 0;
 
-    /// <summary>Why no change is to be taken in now, for people; null where there is room. What must be written all the same still fits.</summary>
+    /// <summary>The reason to reject new writes, or null if there is enough free space. A reserve remains for unavoidable writes.</summary>
     string? Shortage => null;
 
-    /// <summary>How the disk does; null where there is none.</summary>
+    /// <summary>Disk health statistics, or null if there is no real disk.</summary>
     StorageHealth? Health => null;
 
-    /// <summary>Returns the column family of that name; one that does not exist yet is created durably.</summary>
-    /// <param name="name">Lower-case letters, digits and dashes; constant for a capability, because it is part of the disk format.</param>
-    /// <exception cref="StorageFailedException">The storage has failed and accepts nothing more.</exception>
+    /// <summary>Opens a column family, durably creating it if necessary.</summary>
+    /// <param name="name">Lower-case letters, digits and dashes. It is part of the disk format, so it must not change.</param>
+    /// <exception cref="StorageFailedException">The storage has failed.</exception>
     IColumnFamily OpenColumnFamily(string name);
 
     /// <summary>
@@ -43,8 +42,8 @@ public interface INodeStorage
     bool TryCommit(StorageBatch batch, Action<StorageFailedException?> completed);
 
     /// <summary>
-    /// Writes a batch on the caller's thread and returns when it is on disk (synced). For a caller that gathers its own groups and has
-    /// nothing to do meanwhile; the storage shares the sync with others that write at the same time.
+    /// Writes a batch on the calling thread and returns once it is durable. Intended for callers that do their own batching and may block.
+    /// Concurrent writers share the sync.
     /// </summary>
     /// <param name="batch">The writes.</param>
     /// <exception cref="StorageFailedException">The storage has failed, now or before.</exception>

@@ -4,15 +4,12 @@ using System.Text;
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>
-/// A few lines that a node keeps for its next start and can do without: replaced as a whole and not synced, so what a power loss leaves of them is
-/// earlier or nothing.
+/// A small text file of non-essential state. It is replaced without an fsync, so after a power loss it may be stale or missing.
 /// </summary>
-/// <remarks>Format: a heading with the version, the lines, a checksum of all lines above.</remarks>
-/// <param name="path">The file.</param>
-/// <param name="heading">Its first line.</param>
+/// <remarks>It contains a heading with the version, the lines, and a checksum of everything above.</remarks>
 internal sealed class LinesFile(string path, string heading)
 {
-    /// <summary>The lines; none where the file is not there, not whole or of another version.</summary>
+    /// <summary>Returns the lines, or none if the file is missing, damaged or of another version.</summary>
     public IReadOnlyList<string> Load()
     {
         if (!File.Exists(path))

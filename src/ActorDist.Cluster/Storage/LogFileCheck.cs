@@ -4,28 +4,25 @@ using System.Numerics;
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>
-/// Reads RocksDB's log files (the write-ahead logs and the manifests, which list the table files) before RocksDB does, and tells a
-/// torn tail from damage. RocksDB finds a wrong checksum but names neither file nor place, and takes two kinds of damage for the end
-/// of a log without a word: a length that was raised until it passes the end of the file, and a stretch of zeros; acknowledged
-/// records behind them would be lost.
+/// Checks RocksDB's write-ahead logs and manifests before opening it, to distinguish a torn tail from corruption. RocksDB reports a bad
+/// checksum without the file or offset. It also silently treats a run of zeros, or a length beyond the end of the file, as the end of the
+/// log, which would lose later acknowledged records.
 /// </summary>
 /// <remarks>
-/// Format (RocksDB wiki, "Write Ahead Log File Format"): blocks of 32 KiB, in each whole records of crc (4 bytes, CRC-32C of type
-/// and payload, masked), length (2), type (1) and payload; less than a header at a block's end is padding. A process that is killed
-/// leaves a prefix of its last write, and a power loss may leave zeros; neither was acknowledged, so such a tail may go. Whether a tail that
-/// looks like one was acknowledged all the same, the <see cref="SyncedMark"/> tells.
+/// The format (RocksDB wiki, "Write Ahead Log File Format") has 32 KiB blocks. A record has a masked CRC-32C of its type and payload (4
+/// bytes), a length (2), a type (1) and the payload. A block remainder shorter than a header is padding. A killed process leaves a partial
+/// last write, and a power loss may leave zeros. Such a tail can be dropped, unless <see cref="SyncedMark"/> shows that it was
+/// acknowledged.
 /// </remarks>
 internal static class LogFileCheck
 {
     private const int BlockSize = 32 * 1024;
     private const int HeaderSize = 7;
 
-    /// <summary>Checks the log files in a storage's directory. Memory is one block, time one read of the files.</summary>
-    /// <returns>
-    /// Sequence number of the last change in the write-ahead logs, 0 when they hold none; and damage in the very last write, of which a power loss may leave any
-    /// blocks and not others.
-    /// </returns>
-    /// <exception cref="DataDirectoryException">A log is damaged before that; the message names the file and the byte.</exception>
+    /// <summary>Checks the log files in a storage directory, reading one block at a time.</summary>
+    /// <returns>The last sequence number in the write-ahead logs, or 0. Also any damage within the last write, of which a power loss may
+    /// keep any subset of blocks.</returns>
+    /// <exception cref="DataDirectoryException">A log is damaged before its last write.</exception>
     public static (ulong Last, LogDamage? InLastWrite) Verify(string directory)
     {
         foreach (var path in Directory.EnumerateFiles(directory, "MANIFEST-*"))
@@ -51,7 +48,7 @@ internal static class LogFileCheck
         return (last, damage);
     }
 
-    /// <summary>Whether a valid record behind a place begins a batch. It may start at any byte.</summary>
+    /// <summary>Whether a valid record that starts a batch exists after the offset, at any byte position.</summary>
     private static bool HasBatchAfter(FileStream log, long offset)
     {
         var buffer = new byte[BlockSize];
@@ -114,7 +111,7 @@ internal static class LogFileCheck
         return position;
     }
 
-    /// <summary>Whether the header promises no more than is there, so that not a missing end but its content is wrong.</summary>
+    /// <summary>Whether an invalid record has its full declared length, which means that it is corrupt and not truncated.</summary>
     private static bool IsWholeButWrong(ReadOnlySpan<byte> record) =>
         record.Length >= HeaderSize && record.Length >= HeaderSize + PayloadLength(record);
 
@@ -140,6 +137,6 @@ internal static class LogFileCheck
 
     private static int PayloadLength(ReadOnlySpan<byte> header) => BinaryPrimitives.ReadUInt16LittleEndian(header[4..]);
 
-    /// <summary>RocksDB rotates and shifts a stored crc, so that data which holds crcs does not give weak ones.</summary>
+    /// <summary>RocksDB masks stored CRCs, because a CRC over data with embedded CRCs is weak.</summary>
     private static uint MaskedCrc(ReadOnlySpan<byte> bytes) => BitOperations.RotateRight(Crc32C.Of(bytes), 15) + 0xa282ead8u;
 }

@@ -5,8 +5,7 @@ using System.Text;
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>
-/// The text of an identity file: a heading with the format's version, one <c>key = value</c> a line, and a digest of all lines above,
-/// so that a damaged file is never taken for another identity.
+/// The identity file's format: a heading with the version, one <c>key = value</c> per line, and a digest that detects corruption.
 /// </summary>
 internal static class NodeIdentityFormat
 {
@@ -25,8 +24,8 @@ internal static class NodeIdentityFormat
         return $"{lines}{DigestKey} = {Digest(lines)}\n";
     }
 
-    /// <summary>Reads what <see cref="Write"/> made.</summary>
-    /// <exception cref="FormatException">The text is no identity, or not whole; the message says what is wrong with it.</exception>
+    /// <summary>Parses the output of <see cref="Write"/>.</summary>
+    /// <exception cref="FormatException">The text is malformed or truncated.</exception>
     public static NodeIdentity Parse(string text)
     {
         if (!text.StartsWith(Heading + "\n", StringComparison.Ordinal))

@@ -5,12 +5,12 @@ using ActorDist.Cluster.Storage.Journaling;
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>
-/// <see cref="INodeStorage"/> on RocksDB: one database a node, every commit a synced write of its <see cref="Journal"/> or of RocksDB's log. A failed write,
-/// sync or read fails it for good (see <see cref="StorageFailedException"/>).
+/// Implements <see cref="INodeStorage"/> with one RocksDB database per node. Every commit is a synced write to the <see cref="Journal"/> or
+/// to RocksDB's log. Any failed write, sync or read disables the storage permanently (see <see cref="StorageFailedException"/>).
 /// </summary>
 public sealed partial class NodeStorage : INodeStorage, IDisposable
 {
-    /// <summary>The mark lies beside the directory, so that it does not go with a file that is deleted there.</summary>
+    /// <summary>The synced mark is stored outside the storage directory, so that deleting files there does not remove it.</summary>
     private const string MarkExtension = ".synced";
 
     private readonly ConcurrentDictionary<string, RocksDbColumnFamily> _families = new(StringComparer.Ordinal);
@@ -83,7 +83,7 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
         }
     }
 
-    /// <summary>Why a storage in a directory would take nothing in; null where there is room.</summary>
+    /// <summary>Returns the reason that a storage in this directory would reject writes, or null if there is enough free space.</summary>
     public static string? ShortageOf(string path, NodeStorageOptions options) => new DiskRoom(path, options.KeepFree).Shortage;
 
     /// <inheritdoc/>
@@ -119,8 +119,7 @@ public sealed partial class NodeStorage : INodeStorage, IDisposable
     }
 
     /// <summary>
-    /// Commits what waits, then closes the database; a scan that is under way keeps it open until it ends. Later calls get a
-    /// <see cref="StorageFailedException"/>.
+    /// Commits the queued batches and closes the database once active scans end. Later calls get a <see cref="StorageFailedException"/>.
     /// </summary>
     public void Dispose()
     {

@@ -8,11 +8,9 @@ namespace ActorDist.Cluster.Storage;
 public static class NodeStorageHosting
 {
     /// <summary>
-    /// Gives the actor system its storage. The storage was opened before, so that a damaged or taken data directory ends the process
-    /// before anything starts, and is closed by its owner after the system has ended.
+    /// Makes an open storage available to the actor system. Open it first, so that a damaged or locked directory fails before anything
+    /// starts. The caller closes it after the system terminates.
     /// </summary>
-    /// <param name="builder">The system's builder.</param>
-    /// <param name="storage">The opened storage.</param>
     public static AkkaConfigurationBuilder AddNodeStorage(this AkkaConfigurationBuilder builder, INodeStorage storage)
     {
         DurableEnvelopes.CheckAkka();

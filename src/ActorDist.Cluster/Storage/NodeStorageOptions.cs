@@ -21,35 +21,34 @@ public sealed record NodeStorageOptions
     /// <summary>Table files kept open at once. Default 256.</summary>
     public int MaxOpenFiles { get; init; } = 256;
 
-    /// <summary>What may wait for a sync before callers are refused, in bytes. Default 32 MiB. Also the limit of one batch.</summary>
+    /// <summary>The maximum number of bytes waiting for a sync, and the maximum size of one batch. Default 32 MiB.</summary>
     public long CommitQueueSize { get; init; } = 32 * MiB;
 
     /// <summary>
-    /// The checksums of all table files are read back at start while they are together no larger than this, in bytes. Default 2 GiB.
-    /// Above it a damaged block is found when it is first read.
+    /// At start-up, all table checksums are verified if the tables total at most this many bytes. Default 2 GiB. Above that, a damaged
+    /// block is detected when it is first read.
     /// </summary>
     public long VerifyChecksumsLimit { get; init; } = 2048 * MiB;
 
     /// <summary>
-    /// Room that is kept on the disk, in bytes: below it no change is taken in. Of a small disk a twentieth. Default 64 MiB; 0 for none.
+    /// Writes are rejected if fewer bytes than this are free. Capped at 5% of the disk. Default 64 MiB, and 0 disables the check.
     /// </summary>
     public long KeepFree { get; init; } = 64 * MiB;
 
     /// <summary>
-    /// Opens although changes are missing that were on disk. What is left is all that there is from then on, so only where no other replica
-    /// has them. Default false.
+    /// Opens the storage even if acknowledged writes are missing. The loss is permanent, so use it only if no other replica has the data.
+    /// Default false.
     /// </summary>
     public bool AcceptLoss { get; init; }
 
     /// <summary>
-    /// Whether small commits go through a journal of the node's own, which costs less than RocksDB's log. A version that knows of none opens the storage only
-    /// after it was closed in order. Default true.
+    /// Whether small commits use the node's own journal, which is cheaper than RocksDB's log. A release without the journal can then open
+    /// the storage only after a clean shutdown. Default true.
     /// </summary>
     public bool Journal { get; init; } = true;
 
-    /// <summary>Reads the section; what is absent keeps its default.</summary>
-    /// <param name="section">The section <c>actordist.storage</c>.</param>
-    /// <exception cref="ConfigurationException">A value is no number, or not positive.</exception>
+    /// <summary>Reads the <c>actordist.storage</c> section, using defaults for missing settings.</summary>
+    /// <exception cref="ConfigurationException">A value is invalid or out of range.</exception>
     public static NodeStorageOptions FromConfig(Config section)
     {
         var defaults = new NodeStorageOptions();

@@ -3,27 +3,21 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Cluster.Storage;
 
-/// <summary>
-/// The records that were written or read lately, as they are on disk, so that one in use is not read back at every step. What was used since it
-/// was last looked at is kept once more (the clock algorithm). For one thread.
-/// </summary>
-/// <param name="capacity">Bytes of records; 0 keeps none.</param>
-/// <typeparam name="TKey">The keys.</typeparam>
+/// <summary>Caches recently used records in their encoded form, with clock (second-chance) eviction. Not thread-safe.</summary>
+/// <param name="capacity">The cache size in bytes. 0 disables it.</param>
 internal sealed class RecentRecords<TKey>(long capacity)
     where TKey : notnull
 {
-    /// <summary>What an entry takes beside its record: its key, its place in the dictionary and in the order.</summary>
+    /// <summary>The estimated memory per entry for its key, dictionary slot and queue slot.</summary>
     private const int Overhead = 160;
 
     private readonly Dictionary<TKey, Entry> _entries = [];
     private readonly Queue<TKey> _order = new();
 
-    /// <summary>Bytes that are kept.</summary>
+    /// <summary>The current size in bytes.</summary>
     public long Bytes { get; private set; }
 
-    /// <summary>Whether it is known what is on disk under a key.</summary>
-    /// <param name="key">The key.</param>
-    /// <param name="encoded">The record; null where there is none.</param>
+    /// <summary>Returns true on a cache hit. The record is null if the key is known to be absent.</summary>
     public bool TryGet(TKey key, out byte[]? encoded)
     {
         ref var entry = ref CollectionsMarshal.GetValueRefOrNullRef(_entries, key);
@@ -38,9 +32,7 @@ internal sealed class RecentRecords<TKey>(long capacity)
         return true;
     }
 
-    /// <summary>Notes what is on disk under a key from now on.</summary>
-    /// <param name="key">The key.</param>
-    /// <param name="encoded">The record, which must not change afterwards; null for none.</param>
+    /// <summary>Caches a record, or null for an absent key. The caller must not modify the record afterwards.</summary>
     public void Keep(TKey key, byte[]? encoded)
     {
         ref var entry = ref CollectionsMarshal.GetValueRefOrAddDefault(_entries, key, out var isKnown);
@@ -54,7 +46,6 @@ internal sealed class RecentRecords<TKey>(long capacity)
             Drop(_order.Dequeue());
     }
 
-    /// <summary>Forgets everything.</summary>
     public void Clear()
     {
         _entries.Clear();

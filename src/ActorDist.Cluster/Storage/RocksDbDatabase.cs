@@ -4,8 +4,8 @@ using static ActorDist.Cluster.Storage.RocksDbNative;
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>
-/// An open RocksDB. The count of <see cref="SafeHandle"/> keeps it open while a call is in it: to close it under a reader would be a
-/// use after free in native code. The last user closes it; a call after that throws <see cref="ObjectDisposedException"/>.
+/// An open RocksDB database. The <see cref="SafeHandle"/> reference count keeps it open during calls, which prevents a native
+/// use-after-free. Calls after it closes throw <see cref="ObjectDisposedException"/>.
 /// </summary>
 internal sealed class RocksDbDatabase : SafeHandle
 {

@@ -3,7 +3,7 @@ using static ActorDist.Cluster.Storage.RocksDbNative;
 
 namespace ActorDist.Cluster.Storage;
 
-/// <summary>A column family as it was when this was made. It keeps its database open until it is disposed.</summary>
+/// <summary>Iterates over a snapshot of a column family. It keeps the database open until it is disposed.</summary>
 internal sealed class RocksDbIterator : IDisposable
 {
     private readonly RocksDbDatabase _db;
@@ -21,7 +21,7 @@ internal sealed class RocksDbIterator : IDisposable
     /// <summary>Goes to the first entry that is not below a key.</summary>
     public void Seek(ReadOnlySpan<byte> from) => rocksdb_iter_seek(_iterator, in MemoryMarshal.GetReference(from), (nuint)from.Length);
 
-    /// <summary>Shows the entries from here upwards, until the visitor has enough.</summary>
+    /// <summary>Visits entries from the current position until the visitor returns false.</summary>
     /// <exception cref="RocksDbException">They could not be read to their end.</exception>
     public void Show(ScanVisitor visitor)
     {
@@ -33,7 +33,7 @@ internal sealed class RocksDbIterator : IDisposable
             rocksdb_iter_next(_iterator);
         }
 
-        // An iterator that met damage is just not valid any more; only its status tells that from the end.
+        // An iterator becomes invalid both at the end and on corruption. Only its status distinguishes the two.
         nint error = 0;
         rocksdb_iter_get_error(_iterator, ref error);
         Check(error);

@@ -3,7 +3,7 @@ namespace ActorDist.Cluster.Storage;
 /// <summary>Writes that become durable together or not at all. Later writes of a key win over earlier ones.</summary>
 public sealed class StorageBatch
 {
-    /// <summary>What a write is charged beside its key and value, so that many empty ones are bounded too. In bytes.</summary>
+    /// <summary>The bytes counted per write in addition to its key and value, so that empty writes also count toward the limit.</summary>
     private const int OverheadPerWrite = 32;
 
     private readonly List<StorageWrite> _writes = [];
@@ -11,7 +11,7 @@ public sealed class StorageBatch
     /// <summary>The writes in the order in which they were added.</summary>
     public IReadOnlyList<StorageWrite> Writes => _writes;
 
-    /// <summary>Size of all keys and values with a fixed charge a write, in bytes; what counts against the commit queue.</summary>
+    /// <summary>The size counted against the commit queue limit: all keys and values plus a fixed overhead per write, in bytes.</summary>
     public long Size { get; private set; } = OverheadPerWrite;
 
     /// <summary>Sets a key. The memory is not copied: it must not change until the batch is completed.</summary>

@@ -3,21 +3,21 @@ using ActorDist.Cluster.Storage.Journaling;
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>
-/// Looks at a storage's files before RocksDB does, which would take what is missing for what never was, and remove the files that it then has no
-/// use for. So a storage that is refused is left as it was found.
+/// Checks a storage's files before RocksDB opens them. RocksDB would treat missing data as never written, and delete the files that it no
+/// longer needs. Checking first leaves a rejected storage untouched.
 /// </summary>
 internal static class StorageCheck
 {
     private const string Current = "CURRENT";
 
-    /// <summary>Refuses a storage that lacks something that was on disk.</summary>
-    /// <param name="path">Its directory.</param>
+    /// <summary>Rejects a storage that has lost synced writes.</summary>
+    /// <param name="path">The storage directory.</param>
     /// <param name="settings">RocksDB's option string.</param>
-    /// <param name="mark">How far it was synced.</param>
-    /// <param name="journal">What its journal holds.</param>
-    /// <param name="acceptsLoss">Whether what is left is all that there is from now on.</param>
-    /// <returns>The sequence number of the last change in the write-ahead logs, or 0 if they hold none.</returns>
-    /// <exception cref="DataDirectoryException">It is damaged, or something is missing; the message says what.</exception>
+    /// <param name="mark">The last synced sequence number.</param>
+    /// <param name="journal">The records left in the journal.</param>
+    /// <param name="acceptsLoss">Whether to continue with the remaining data instead.</param>
+    /// <returns>The last sequence number in the write-ahead logs, or 0 if they are empty.</returns>
+    /// <exception cref="DataDirectoryException">The storage is damaged or has lost writes.</exception>
     public static ulong Verify(string path, string settings, SyncedMark mark, JournalRemains journal, bool acceptsLoss)
     {
         var isMade = File.Exists(Path.Combine(path, Current));
@@ -28,12 +28,12 @@ internal static class StorageCheck
                 $"The storage {path} has lost its file {Current}, without which nothing in it can be read: {DiskAdvice.StartEmpty}.");
         }
 
-        // Usually the last change is still in the log. Where it is in a table file, RocksDB itself must say how far it comes.
+        // The last write is usually still in the log. If it was flushed to a table file, only RocksDB can report its sequence number.
         var (logged, damage) = LogFileCheck.Verify(path);
         var last = logged;
         if (damage is not null)
         {
-            // Where the journal goes on from what stands before it, that write was settling the journal, which still has all of it.
+            // If the journal continues from just before the damage, the torn write was a journal flush, and the journal still has its data.
             last = Math.Max(last, RocksDbDatabase.LastSequence(path, RocksDbSettings.UpToDamage(settings)));
             if (journal.Reach(last) == last || journal.Reach(last) < synced)
                 throw damage.Refusal();

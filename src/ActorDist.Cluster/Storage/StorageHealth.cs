@@ -1,5 +1,5 @@
 namespace ActorDist.Cluster.Storage;
 
-/// <summary>How a node's disk does.</summary>
-/// <param name="Slowest">The longest that a change took until it was on disk within the last seconds, one that is under way among them.</param>
+/// <summary>Disk health statistics.</summary>
+/// <param name="Slowest">The highest write latency in the last 10 to 20 s, including writes still in progress.</param>
 public readonly record struct StorageHealth(TimeSpan Slowest);

@@ -3,7 +3,7 @@ using System.Diagnostics.Metrics;
 
 namespace ActorDist.Cluster.Storage;
 
-/// <summary>How long a storage's writes take until they are synced, the one that is under way among them: a disk that hangs answers none.</summary>
+/// <summary>Tracks the latency of synced writes. It includes writes in progress, because a hung disk completes none.</summary>
 internal sealed class SyncTimes
 {
     private static readonly TimeSpan Window = TimeSpan.FromSeconds(10);
@@ -17,7 +17,7 @@ internal sealed class SyncTimes
     private (long Began, TimeSpan Slowest) _window = (Stopwatch.GetTimestamp(), default);
     private TimeSpan _before;
 
-    /// <summary>The slowest of the last ten to twenty seconds.</summary>
+    /// <summary>The highest latency in the last 10 to 20 s.</summary>
     public TimeSpan Slowest
     {
         get

@@ -4,13 +4,13 @@ using Microsoft.Win32.SafeHandles;
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>
-/// How far a storage was synced when it last said so: a file beside it, which tells a log that was deleted, cut short or put back from a
-/// copy from one that ends where it should. It is written after each sync and not synced itself, so it costs a copy into the page cache: a
-/// killed process leaves it exact, and what a power loss leaves of it is an earlier state, which is true too.
+/// A file next to the storage with the last synced sequence number. It reveals a log that was deleted, truncated or restored from an old
+/// copy. It is updated after each sync without an fsync of its own. It is exact after a process crash, and a safe lower bound after a power
+/// loss.
 /// </summary>
 /// <remarks>
-/// Format: a magic number, the version, the sequence number of the last synced change, a checksum of all that; little-endian. The version is 2 while changes
-/// may lie in a journal, so that a node which knows of none does not start without them.
+/// The format is little-endian: a magic number, the version, the sequence number and a checksum. The version is 2 while a journal may hold
+/// writes, so that a release without journal support refuses to start.
 /// </remarks>
 internal sealed class SyncedMark : IDisposable
 {
@@ -27,13 +27,13 @@ internal sealed class SyncedMark : IDisposable
 
     private SyncedMark(string path, SafeFileHandle file, ulong sequence) => (_path, _file, _sequence) = (path, file, sequence);
 
-    /// <summary>The last change that was on disk.</summary>
+    /// <summary>The sequence number of the last durable write.</summary>
     public ulong Sequence => Volatile.Read(ref _sequence);
 
     /// <summary>The file.</summary>
     public string Path => _path;
 
-    /// <summary>Opens the mark of a storage, or begins one at nothing; what is damaged says nothing and is begun anew.</summary>
+    /// <summary>Opens or creates the file. A missing or damaged one reads as 0.</summary>
     /// <exception cref="DataDirectoryException">It has a version that is not known.</exception>
     public static SyncedMark Open(string path)
     {
@@ -49,7 +49,7 @@ internal sealed class SyncedMark : IDisposable
         }
     }
 
-    /// <summary>Everything up to a change is on disk.</summary>
+    /// <summary>Records that all writes up to this sequence number are durable.</summary>
     public void Raise(ulong sequence)
     {
         lock (_gate)
@@ -59,14 +59,14 @@ internal sealed class SyncedMark : IDisposable
         }
     }
 
-    /// <summary>What is on disk is all that there is from now on, though there was more.</summary>
+    /// <summary>Lowers the sequence number after the operator has accepted data loss.</summary>
     public void Reset(ulong sequence)
     {
         lock (_gate)
             Write(sequence);
     }
 
-    /// <summary>Says whether there may be a journal from now on; on disk when it returns.</summary>
+    /// <summary>Durably records whether journal files may exist.</summary>
     public void SetJournaled(bool isJournaled)
     {
         lock (_gate)

@@ -2,19 +2,17 @@ using ActorDist.Core;
 
 namespace ActorDist.Cluster.Storage;
 
-/// <summary>Fills a page with the records of a disk, as they are with the changes that wait for their sync.</summary>
-/// <param name="page">What is filled.</param>
-/// <param name="unsynced">The changes within the range that is read, in any order; null removes.</param>
-/// <typeparam name="TKey">The keys.</typeparam>
-/// <typeparam name="TRecord">The records.</typeparam>
+/// <summary>Fills a page with stored records, overlaid with the changes that are not synced yet.</summary>
+/// <param name="page">The page to fill.</param>
+/// <param name="unsynced">The pending changes in the scanned range, in any order. A null record is a deletion.</param>
 internal sealed class UnsyncedOverlay<TKey, TRecord>(RecordPage<TKey, TRecord> page, IEnumerable<(TKey Key, TRecord? Record)> unsynced)
     where TKey : struct, IComparable<TKey>
     where TRecord : class
 {
     private readonly Queue<(TKey Key, TRecord? Record)> _changes = new(unsynced.OrderBy(change => change.Key));
 
-    /// <summary>Takes the disk's next record.</summary>
-    /// <returns>Whether the page has room for another.</returns>
+    /// <summary>Adds the next stored record.</summary>
+    /// <returns>Whether the page can take another.</returns>
     public bool Add(TKey key, TRecord stored)
     {
         var isChanged = false;
@@ -27,7 +25,7 @@ internal sealed class UnsyncedOverlay<TKey, TRecord>(RecordPage<TKey, TRecord> p
         return isChanged ? !page.IsFull : page.Add(key, stored);
     }
 
-    /// <summary>The disk has no more, or the page is full.</summary>
+    /// <summary>Adds the remaining unsynced changes after the scan ends.</summary>
     public void End()
     {
         while (_changes.Count > 0)

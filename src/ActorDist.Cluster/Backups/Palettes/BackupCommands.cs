@@ -4,7 +4,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Backups.Palettes;
 
-/// <summary>Serves <see cref="BackupPalette"/>.</summary>
+/// <summary>Handles the commands of <see cref="BackupPalette"/>.</summary>
 internal sealed class BackupCommands : CommandHandlerActor
 {
     public BackupCommands(IBackups backups, BackupFolder folder)

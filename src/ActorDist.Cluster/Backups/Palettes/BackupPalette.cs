@@ -3,9 +3,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Backups.Palettes;
 
-/// <summary>The palette <c>backup</c>: everything that the cluster keeps, in one file.</summary>
-/// <param name="backups">Makes and restores them.</param>
-/// <param name="folder">Where files are.</param>
+/// <summary>The <c>backup</c> palette, which saves all cluster data to one file and restores it.</summary>
 public sealed class BackupPalette(IBackups backups, BackupFolder folder) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>backup</c>.</summary>

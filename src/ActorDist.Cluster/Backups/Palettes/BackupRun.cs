@@ -4,7 +4,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Backups.Palettes;
 
-/// <summary>Runs one command and tells its client how far it is, a few times a second. Ends with its client.</summary>
+/// <summary>Runs one command and reports its progress twice a second. Cancels it if the client disconnects.</summary>
 internal sealed class BackupRun : ReceiveActor, IWithTimers
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);

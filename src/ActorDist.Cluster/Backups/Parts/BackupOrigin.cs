@@ -1,14 +1,14 @@
 namespace ActorDist.Cluster.Backups.Parts;
 
-/// <summary>What a backup is to the cluster that restores it.</summary>
+/// <summary>The source of a backup, relative to the cluster that restores it.</summary>
 internal enum BackupOrigin
 {
-    /// <summary>Its own: versions compare.</summary>
+    /// <summary>This cluster wrote the backup, so versions are comparable.</summary>
     ThisCluster,
 
-    /// <summary>Another cluster's.</summary>
+    /// <summary>Another cluster wrote the backup.</summary>
     OtherCluster,
 
-    /// <summary>Another cluster's, which was restored here to its end before.</summary>
+    /// <summary>Another cluster wrote the backup, and this cluster has already restored all of it.</summary>
     RestoredBefore,
 }

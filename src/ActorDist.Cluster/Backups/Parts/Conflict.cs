@@ -1,6 +1,6 @@
 namespace ActorDist.Cluster.Backups.Parts;
 
-/// <summary>The harm done if the cluster's own value stays in place of a backup entry, in rising order.</summary>
+/// <summary>The consequence of keeping the cluster's value instead of a backup entry, from least to most severe.</summary>
 internal enum Conflict
 {
     /// <summary>The entry can be restored, or has been.</summary>

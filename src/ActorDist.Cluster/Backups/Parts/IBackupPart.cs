@@ -1,16 +1,16 @@
 namespace ActorDist.Cluster.Backups.Parts;
 
-/// <summary>A store's part in backups.</summary>
+/// <summary>Verifies and restores the backup entries of one store.</summary>
 internal interface IBackupPart
 {
     /// <summary>How many entries may be restored at a time.</summary>
     int RestoresAtOnce { get; }
 
-    /// <summary>Whether an entry is one of its own.</summary>
+    /// <summary>Whether the entry belongs to this store.</summary>
     bool Has(Schema.Entry entry);
 
-    /// <summary>Looks whether an entry can be restored.</summary>
-    /// <exception cref="FormatException">It cannot.</exception>
+    /// <summary>Validates an entry.</summary>
+    /// <exception cref="FormatException">The entry cannot be restored.</exception>
     void Check(Schema.Entry entry);
 
     /// <summary>False for a tombstone.</summary>

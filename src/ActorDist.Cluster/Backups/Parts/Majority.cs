@@ -2,13 +2,13 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Backups.Parts;
 
-/// <summary>Asks the replicas for what may be done twice, and again where it is not known to be done, as when one of them ends just then.</summary>
+/// <summary>Retries an idempotent consensus operation that did not succeed, for example because a replica stopped.</summary>
 internal static class Majority
 {
     private const int Attempts = 5;
 
-    /// <param name="ask">One attempt.</param>
-    /// <param name="failure">What people are told when none is done, before the reason.</param>
+    /// <param name="ask">Makes one attempt.</param>
+    /// <param name="failure">The start of the error message if all attempts fail.</param>
     /// <exception cref="BackupException">No majority answers.</exception>
     public static async Task<Outcome> AskAsync(Func<Task<Outcome>> ask, string failure)
     {

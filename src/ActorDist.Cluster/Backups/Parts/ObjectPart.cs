@@ -12,25 +12,25 @@ using Google.Protobuf;
 
 namespace ActorDist.Cluster.Backups.Parts;
 
-/// <summary>The quorum store's objects: what all replicas that answer have of each, hints among it, merged.</summary>
+/// <summary>Backs up and restores the quorum store. Each object is merged from the copies and hints on all reachable replicas.</summary>
 internal sealed class ObjectPart(
     ActorSystem system, QuorumActors actors, ReplicaEngine registers, NodeDirectory directory, BucketSet buckets, TimeProvider clock)
     : IBackupPart
 {
-    /// <summary>Objects that this node may hold for those who are to have them, before it takes more.</summary>
+    /// <summary>A restore pauses if this node has more than this many objects waiting for delivery to their replicas.</summary>
     private const long MostWaiting = 5_000;
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan StallTimeout = TimeSpan.FromMinutes(1);
 
-    /// <summary>A timestamp this far past the end of its backup is taken for ordinary skew between nodes.</summary>
+    /// <summary>A timestamp up to this far past the end of its backup counts as normal clock skew.</summary>
     private static readonly TimeSpan OrdinarySkew = TimeSpan.FromSeconds(5);
 
     private readonly QuorumClient _client = new(actors);
     private readonly NodeSurvey _survey = new(system, QuorumReporter.Name);
     private readonly ReachableNodes _nodes = new(Akka.Cluster.Cluster.Get(system), directory);
 
-    /// <summary>Replicas that cannot be asked now.</summary>
+    /// <summary>The names of the unreachable replicas.</summary>
     public IReadOnlyList<string> Missing =>
         [.. registers.Replica!.Configuration.Members.ExceptBy(_nodes.ByDisk().Keys, member => member.Id).Select(member => member.Name)];
 

@@ -118,7 +118,7 @@ internal sealed class ObjectScan(NodeSurvey survey, ReplicaEngine registers, Rea
         return objects with { Page = [.. objects.Page, new(large.Key, VersionedObjectEncoding.DecodeInPlace(encoded))] };
     }
 
-    /// <summary>What a node keeps for itself or for another replica, page by page.</summary>
+    /// <summary>A paged cursor over a node's own objects, or over its hints for one replica.</summary>
     private sealed record Source(NodeDescription Node, ReplicaId? HintFor)
     {
         public Queue<QuorumProtocol.KeyedObject> Page { get; } = [];

@@ -7,17 +7,15 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Cluster.Backups.Parts;
 
 /// <summary>
-/// Replicated objects by operations, as what they show: the operations that led there are of replicas that a restored cluster does not have. Each is
-/// made anew where it is not there, or where a restore has left it half made.
+/// Backs up operation-based CRDTs by value, because their operations refer to replicas that a restored cluster does not have. A restore
+/// rebuilds each CRDT that is missing or that an interrupted restore left incomplete.
 /// </summary>
-/// <param name="crdts">The objects.</param>
-/// <param name="notes">Which objects a restore has begun and ended.</param>
 internal sealed class OperationPart(ICrdts crdts, RestoreNotes notes) : ICrdtPart
 {
-    /// <summary>Of a text that is put in at once, in UTF-16 units.</summary>
+    /// <summary>The maximum length of one text insertion, in UTF-16 code units.</summary>
     private const int Piece = 1000;
 
-    /// <summary>Of a set, whose elements have no order.</summary>
+    /// <summary>The number of concurrent additions to a set. Their order does not matter.</summary>
     private const int ElementsAtOnce = 64;
 
     /// <inheritdoc/>
@@ -98,7 +96,7 @@ internal sealed class OperationPart(ICrdts crdts, RestoreNotes notes) : ICrdtPar
         }
         catch (CrdtRefusedException e) when (e.Reason == CrdtRefusal.Conflict)
         {
-            // It was deleted, which is for good.
+            // The CRDT was deleted, and deletion is permanent.
             return RestoreAction.Keep;
         }
         catch (Exception e) when (e is CrdtRefusedException or CrdtUnansweredException)
@@ -107,7 +105,7 @@ internal sealed class OperationPart(ICrdts crdts, RestoreNotes notes) : ICrdtPar
         }
     }
 
-    /// <summary>What an object shows here; null where it is not there.</summary>
+    /// <summary>Returns the CRDT's local value, or null if it does not exist.</summary>
     private async Task<JsonNode?> ShownAsync(CrdtName name, CancellationToken cancellation)
     {
         try
@@ -141,21 +139,23 @@ internal sealed class OperationPart(ICrdts crdts, RestoreNotes notes) : ICrdtPar
         }
     }
 
-    /// <summary>What leads to a value, from nothing or from what a part of the same changes has led to.</summary>
+    /// <summary>Returns the changes that build the value, starting from empty or from a partly restored value.</summary>
     private static IEnumerable<CrdtChange> ChangesTo(string type, JsonNode? value, JsonNode? shown) => (type, value) switch
     {
         (_, null) => [],
         ("op-counter", _) => shown is not null ? [] : [new CrdtChange("inc") { By = value.GetValue<long>() }],
         ("op-set", JsonArray elements) => elements.Select(element => new CrdtChange("add") { Element = element!.GetValue<string>() }),
-        // Of values that were written at once, the last one stays.
+        // If the register had concurrent values, only the last one survives.
         ("op-register", JsonArray values) => values.Select(one => new CrdtChange("set") { Value = one!.GetValue<string>() }),
-        // From the end, so that each piece goes to the beginning.
+        // Insert the pieces in reverse order, so that each goes at index 0.
         ("op-text", _) => Pieces(Before(value.GetValue<string>(), shown?.GetValue<string>() ?? ""))
             .Reverse().Select(piece => new CrdtChange("edit") { Index = 0, Insert = piece }),
         _ => throw new FormatException($"a CRDT of type {type} cannot have a value of kind {value.GetValueKind()}"),
     };
 
-    /// <summary>A text without its end; nothing where it ends otherwise, since somebody has written since.</summary>
+    /// <summary>
+    /// Strips the already restored suffix. Returns an empty string if it does not match, which means that a client has edited the text.
+    /// </summary>
     private static string Before(string text, string end) => text.EndsWith(end, StringComparison.Ordinal) ? text[..^end.Length] : "";
 
     private static IEnumerable<string> Pieces(string text)
@@ -163,7 +163,7 @@ internal sealed class OperationPart(ICrdts crdts, RestoreNotes notes) : ICrdtPar
         for (var at = 0; at < text.Length;)
         {
             var end = Math.Min(at + Piece, text.Length);
-            // Not between the halves of a character.
+            // Do not split a surrogate pair.
             if (end < text.Length && char.IsLowSurrogate(text[end]))
                 end--;
             yield return text[at..end];

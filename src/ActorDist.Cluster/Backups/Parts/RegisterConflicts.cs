@@ -16,7 +16,9 @@ internal static class RegisterConflicts
     /// <summary>Whether registers of this kind can be undeleted and overwritten.</summary>
     public static bool IsReplaceable(IStateMachine machine) => machine is RegisterStateMachine or CounterMachine or QueueMachine or WorkQueueMachine;
 
-    /// <summary>Whether the content ends with its sessions. No session outlives a restore, so either side's content may stay.</summary>
+    /// <summary>
+    /// Whether the content lasts only as long as its sessions. No session outlives a restore, so such registers never conflict.
+    /// </summary>
     public static bool IsLeased(IStateMachine machine) =>
         machine is SessionMachine or RecipeMachine<GrantState> or RecipeMachine<RosterState> or RecipeMachine<PartitionState>;
 
@@ -39,7 +41,10 @@ internal static class RegisterConflicts
             : Conflict.Independent;
     }
 
-    /// <summary>A register that was restored from this state still remembers the state's last operation, unless it has changed often.</summary>
+    /// <summary>
+    /// Whether the current register descends from the backup's state. It then still has that state's last operation record, unless many
+    /// writes followed.
+    /// </summary>
     private static bool Continues(RegisterState current, RegisterState backup)
     {
         var known = current.Operations.ToArray().Select(operation => (operation.Id, operation.Version)).ToHashSet();
@@ -48,7 +53,7 @@ internal static class RegisterConflicts
         bool IsKnown(OperationRecord operation) => known.Contains((operation.Id, operation.Version));
     }
 
-    /// <summary>A register remembers a committed transaction as an operation without a reply.</summary>
+    /// <summary>Whether a transaction may have written the state. A committed one is recorded as an operation without a reply.</summary>
     private static bool MayBeInTransaction(RegisterState state) => state.Forgotten >= 0 || state.Locks is { IsInUse: true }
         || state.Operations.ToArray().Any(operation => operation is { Settled: 1, Reply.IsEmpty: true });
 }

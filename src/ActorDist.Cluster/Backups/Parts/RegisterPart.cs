@@ -14,12 +14,10 @@ using static ActorDist.Cluster.Backups.Parts.RegisterConflicts;
 
 namespace ActorDist.Cluster.Backups.Parts;
 
-/// <summary>Registers of every kind: those of people, locks and queues, scaling groups, what was done under a name. Each is read as one chosen state.</summary>
-/// <param name="consensus">Lists them, and waits for transactions.</param>
-/// <param name="engine">The node's engine.</param>
-/// <param name="options">Knows the kinds.</param>
-/// <param name="book">Knows how time goes for receipts, and counts them.</param>
-/// <param name="time">Says when something is restored.</param>
+/// <summary>
+/// Backs up and restores registers of every kind: user values, recipes, scaling groups and idempotency records. Each register is read as
+/// one state chosen by consensus.
+/// </summary>
 internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, EngineOptions options, ReceiptBook book, TimeProvider time) : IBackupPart
 {
     private const int Page = 1000;
@@ -46,7 +44,8 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     /// <summary>Reads key by key, which is not a snapshot. Used during a rolling upgrade, until a majority can take snapshots.</summary>
     public async IAsyncEnumerable<Schema.Entry> ReadAsync([EnumeratorCancellation] CancellationToken cancellation)
     {
-        // Receipts last: a register forgets a key once its receipt is written, so the one or the other has it.
+        // Read receipts last. A register drops an idempotency key only after its receipt is written, so the backup finds it in one of the
+        // two.
         var kinds = options.Machines.Kinds.OrderBy(kind => kind is ReceiptStateMachine.KindName).ThenBy(kind => kind, StringComparer.Ordinal);
         await foreach (var keys in KeysAsync(kinds, cancellation))
         {
@@ -82,7 +81,7 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
         if (IsOwnToCluster(key.Kind))
             return RestoreAction.Keep;
 
-        // After a complete restore, a register that was deleted here could not be told from one that was never restored.
+        // Do not adopt a backup twice: a register deleted since the first restore looks the same as one that was never restored.
         var mayAdopt = plan.Origin is not BackupOrigin.RestoredBefore;
         if (!plan.Options.Compares)
             return mayAdopt && await AdoptAsync(key, state, plan) ? RestoreAction.Create : RestoreAction.Keep;
@@ -115,7 +114,7 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
         return [.. effects.SelectMany(lines => lines)];
     }
 
-    /// <summary>Raises the registers that this cluster wrote before the restore. The version floor covers only new ones.</summary>
+    /// <summary>Raises the versions of registers written before the restore. The version floor applies only to new registers.</summary>
     public async Task RaiseVersionsAsync(long version, CancellationToken cancellation)
     {
         await foreach (var keys in KeysAsync(options.Machines.Kinds.Where(kind => !HasPeriod(kind)), cancellation))
@@ -138,7 +137,7 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
         }
     }
 
-    /// <summary>The keys of existing registers, without those that end with their sessions.</summary>
+    /// <summary>Lists the keys of existing registers, except those whose content is tied to sessions.</summary>
     public async IAsyncEnumerable<string> ExistingAsync(IEnumerable<string> exceptKinds, [EnumeratorCancellation] CancellationToken cancellation)
     {
         await foreach (var keys in KeysAsync(options.Machines.Kinds.Except(exceptKinds, StringComparer.Ordinal), cancellation))
@@ -155,7 +154,7 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     public IEnumerable<(RegisterKey, string)> LeasesIn(RegisterKey key, RegisterState state) =>
         SessionEnd.SessionsIn(MachineOf(key), state.Content).Select(session => (key, session));
 
-    /// <summary>Runs after all registers are restored.</summary>
+    /// <summary>Removes sessions that no longer exist from recipes. Call it after all registers are restored.</summary>
     public Task EvictOrphansAsync(IEnumerable<(RegisterKey Recipe, string Session)> leases, CancellationToken cancellation) =>
         Parallel.ForEachAsync(
             leases,
@@ -169,7 +168,7 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
 
     private static bool HasPeriod(ReadOnlySpan<char> kind) => kind is ReceiptStateMachine.KindName or TransactionResultStateMachine.KindName;
 
-    /// <summary>The set of replicas and the count of periods belong to the cluster and not to what it keeps.</summary>
+    /// <summary>The replica set and the idempotency period counter are cluster metadata, which backups omit.</summary>
     private static bool IsOwnToCluster(ReadOnlySpan<char> kind) => kind.SequenceEqual(ClusterKind) || kind is ReceiptLedgerStateMachine.KindName;
 
     private static (RegisterKey Key, RegisterState State) Decode(Schema.Entry entry) => RegisterKey.TryParse(entry.Register.Key, out var key, out var error)
@@ -179,7 +178,10 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     private IStateMachine MachineOf(RegisterKey key) =>
         options.Machines.TryGet(key.Kind, out var machine) ? machine : throw new FormatException($"registers of kind '{key.Kind}' are not known to this version");
 
-    /// <summary>Each cluster counts periods from its own beginning: by another's, a receipt could be taken for old and be removed at once.</summary>
+    /// <summary>
+    /// Adapts a state from another cluster. Each cluster numbers its own retention periods, so a receipt with a foreign period could expire
+    /// immediately.
+    /// </summary>
     private RegisterState InThisCluster(IStateMachine machine, RegisterState state, long period) => !state.Exists ? state : state.With(
         machine.Kind switch
         {
@@ -265,8 +267,8 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
     }
 
     /// <summary>
-    /// A transaction that is about to change a register may have been acknowledged, and a lock is not restored: the state is one after that transaction. The next one has
-    /// voted since the backup began.
+    /// Reads a register after its pending transaction, if any, has finished. That transaction may already be acknowledged, and locks are
+    /// not restored. A later transaction needs no wait, because it voted after the backup began.
     /// </summary>
     private async Task<RegisterState> ReadSettledAsync(RegisterKey key)
     {

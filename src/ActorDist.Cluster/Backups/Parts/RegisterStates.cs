@@ -4,7 +4,7 @@ using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Cluster.Backups.Parts;
 
-/// <summary>Reads whole states of registers, and brings them back; either is asked for again where it is not done.</summary>
+/// <summary>Reads and restores complete register states, with retries.</summary>
 /// <param name="engine">The node's engine.</param>
 /// <param name="timeout">How long one attempt may take.</param>
 internal sealed class RegisterStates(ReplicaEngine engine, TimeSpan timeout)

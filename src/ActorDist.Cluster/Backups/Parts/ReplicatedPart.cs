@@ -10,11 +10,9 @@ using Google.Protobuf;
 namespace ActorDist.Cluster.Backups.Parts;
 
 /// <summary>
-/// Replicated objects by states, merged from a majority. One that is there stays as it is: a counter of a backup may count what another node has
-/// taken over since, and merging it would count that twice.
+/// Backs up state-based CRDTs, merged from a majority. A restore leaves existing CRDTs unchanged: pruning may since have moved a counter's
+/// entries to another node, and merging the backup would count them twice.
 /// </summary>
-/// <param name="system">The node's actor system.</param>
-/// <param name="settings">How long a majority may take.</param>
 internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings) : ICrdtPart
 {
     private const int AtOnce = 16;
@@ -89,7 +87,7 @@ internal sealed class ReplicatedPart(ActorSystem system, CrdtSettings settings) 
         if (plan.Options.DryRun)
             return await GetAsync(key, cancellation) is NotFound ? RestoreAction.Create : RestoreAction.Keep;
 
-        // An interrupted restore with other members may have left its own transfer on any replica.
+        // Check all replicas: an interrupted restore with different members may have left its transfer of counter rights on any of them.
         if (plan.IsAwaited && restored is Replicated<BoundedCounter> counter && await GetAsync(key, CrdtLevel.All, cancellation) is NotFound)
             restored = CounterRights.WithoutOrphanedRights(counter, Akka.Cluster.Cluster.Get(system).State.Members);
         var isCreated = false;

@@ -17,14 +17,14 @@ internal static class RestoredLeases
     public static RegisterState WithoutLeases(IStateMachine machine, RegisterState state) => SessionEnd.SessionsIn(machine, state.Content).Aggregate(
         state, (left, session) => left.With(machine.Apply(new Snapshot(left.Version, left.Exists, left.Content), Evict(session)).Content));
 
-    /// <summary>Evicts a session from a recipe unless the session's own end will.</summary>
+    /// <summary>Evicts a session from a recipe, unless the session is live and will be evicted when it ends.</summary>
     /// <exception cref="BackupException">No majority answers.</exception>
     public static async Task EvictIfOrphanedAsync(IConsensus consensus, RegisterStates states, RegisterKey recipe, string session)
     {
         var id = SessionId.Parse(session);
         var group = await states.ReadAsync(new RegisterKey(SessionMachine.KindName, id.Group));
 
-        // A session of this cluster (Renewed > 0) may be attaching the recipe right now. A full list of keys is incomplete.
+        // A session of this cluster (Renewed > 0) may be attaching the recipe right now. A key list at its size limit may omit the recipe.
         if (RecipeMachine<SessionGroupState>.StateOf(group.Content).Find(id.Number) is { HasEnded: false } live
             && (live.Renewed > 0 || live.Keys.Count >= RecipeLimits.MaxAttachments
                 || live.Keys.Contains(recipe.Text, StringComparer.Ordinal)))

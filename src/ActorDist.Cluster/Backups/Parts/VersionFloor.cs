@@ -6,23 +6,23 @@ using ActorDist.Core.StateMachines.Receipts;
 namespace ActorDist.Cluster.Backups.Parts;
 
 /// <summary>
-/// What is left of deleted registers once their marks are collected: the version above which a register begins anew. A cluster without it would hand out their
-/// fencing tokens again, and would not look for the receipts of their idempotency keys.
+/// Reads and raises the version floor. New registers start above it, so versions keep rising after tombstones are collected. Without it, a
+/// restored cluster would reissue the fencing tokens of deleted registers and ignore their idempotency records.
 /// </summary>
 /// <param name="engine">The node's engine.</param>
-/// <param name="timeout">How long a collection may take.</param>
+/// <param name="timeout">The timeout of one tombstone collection.</param>
 internal sealed class VersionFloor(ReplicaEngine engine, TimeSpan timeout)
 {
     private const int Attempts = 3;
     private const long Gap = 1L << 40;
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(20);
 
-    // No idempotency key has such a hash.
+    // No idempotency key hashes to this ID, so the register's version equals the floor.
     private static readonly RegisterKey NeverWritten = ReceiptStateMachine.KeyOf(new OpId(0, 0));
     private static readonly RegisterKey Carrier = ReceiptStateMachine.KeyOf(new OpId(0, 1));
     private readonly RegisterStates _states = new(engine, timeout);
 
-    /// <summary>The floor as a majority has it.</summary>
+    /// <summary>Reads the floor from a majority.</summary>
     public async Task<long> ReadAsync() => (await _states.ReadAsync(NeverWritten)).Version;
 
     /// <summary>
@@ -32,7 +32,7 @@ internal sealed class VersionFloor(ReplicaEngine engine, TimeSpan timeout)
     public static long Above(long highestInBackup, DateTimeOffset now) =>
         now.ToUnixTimeMilliseconds() * 1000 is var clock && clock > Math.Max(highestInBackup, Gap) ? clock : highestInBackup + Gap;
 
-    /// <summary>Raises it to a version by collecting a tombstone of that version.</summary>
+    /// <summary>Raises the floor by writing a tombstone with the given version and collecting it.</summary>
     /// <exception cref="BackupException">A replica does not take part.</exception>
     public async Task RaiseAsync(long version, CancellationToken cancellation)
     {

@@ -5,22 +5,26 @@ using ActorDist.Core;
 namespace ActorDist.Cluster.Storage.Journaling;
 
 /// <summary>
-/// Makes small commits durable at less cost than the database does: each is one synced write to a file that does not grow, and is read from memory. Two files
-/// take turns. When one is full, the last write of each key in it goes to the database as one synced batch, beside the commits to the other: it is settled.
+/// Makes small commits durable more cheaply than RocksDB's log. Each commit is one synced write to a preallocated file, and reads are
+/// served from memory. Two files alternate. A full one is "settled" in the background: its latest write per key goes to the database in one
+/// synced batch.
 /// </summary>
 /// <remarks>
-/// A commit raises the sequence number by the keys that are new in its segment, and by one at least; settling raises the database's to exactly that. So
-/// the number tells at a start which commits the database has, and a copy of the storage never has a higher one than its original.
+/// A commit advances the sequence number by its number of keys that are new in the segment, and at least by one. Settling advances the
+/// database to exactly that number. Recovery can therefore tell which commits the database has, and a copy of the storage is never ahead of
+/// its original.
 /// </remarks>
 internal sealed class Journal
 {
-    /// <summary>Beside more bytes than these a sync costs little: they are written once, to the database.</summary>
+    /// <summary>
+    /// Larger commits go straight to the database. Their sync is a small part of their cost, so writing them twice would not pay off.
+    /// </summary>
     private const int LargestRecord = 256 * 1024;
 
     /// <summary>Held for a whole commit.</summary>
     private readonly Lock _commitGate = new();
 
-    /// <summary>Held while the segments are read or what they show changes; never while the disk is waited for.</summary>
+    /// <summary>Guards the segments' visible contents. Never held during disk I/O.</summary>
     private readonly Lock _readGate = new();
 
     private readonly ConcurrentQueue<IEnumerable<StorageWrite>> _waiting = new();
@@ -36,10 +40,11 @@ internal sealed class Journal
     private ExceptionDispatchInfo? _failure;
     private ulong _sequence;
 
-    /// <param name="directory">The storage's, with no journal in it.</param>
-    /// <param name="db">The database, which nobody else writes to.</param>
-    /// <param name="isOn">Else every commit goes to the database at once.</param>
-    /// <param name="onFailure">Is told when a segment could not be settled, beside the commits or at the end.</param>
+    /// <summary>Creates an empty journal.</summary>
+    /// <param name="directory">The storage directory, which must not contain journal files.</param>
+    /// <param name="db">The database, which must have no other writer.</param>
+    /// <param name="isOn">If false, every commit goes straight to the database.</param>
+    /// <param name="onFailure">Called if settling fails, in the background or on close.</param>
     public Journal(string directory, RocksDbDatabase db, bool isOn, Action<Exception> onFailure)
     {
         (_directory, _db, _isOn, _onFailure) = (directory, db, isOn, onFailure);
@@ -50,7 +55,7 @@ internal sealed class Journal
     /// <summary>The files of a storage's journal.</summary>
     public static string[] Paths(string directory) => [Path.Combine(directory, "0.journal"), Path.Combine(directory, "1.journal")];
 
-    /// <summary>Gives a database what it lacks of the journal that was left in its directory, as one write, and removes that journal.</summary>
+    /// <summary>Applies the journal records that the database is missing in one write, and then deletes the journal.</summary>
     /// <param name="directory">The storage's directory.</param>
     /// <param name="remains">The journal that was left there.</param>
     /// <param name="db">The recovered database.</param>
@@ -80,8 +85,11 @@ internal sealed class Journal
         Delete(directory);
     }
 
-    /// <summary>Returns when all writes are on disk, as one; those who wait for the same commit to end share the next. After one that fails, all do.</summary>
-    /// <returns>The sequence number that is on disk with them.</returns>
+    /// <summary>
+    /// Commits the writes atomically and durably. Callers that wait for the same commit share the next one. After one failure, all commits
+    /// fail.
+    /// </summary>
+    /// <returns>The durable sequence number.</returns>
     public ulong Commit(IEnumerable<StorageWrite> writes)
     {
         _waiting.Enqueue(writes);
@@ -147,7 +155,7 @@ internal sealed class Journal
         }
     }
 
-    /// <summary>Leaves everything to the database and no file behind, unless the disk fails: then they stay for the next start. No commit follows.</summary>
+    /// <summary>Settles all writes and deletes the files. If the disk fails, they stay for recovery. Later commits are rejected.</summary>
     /// <returns>Whether the files are gone.</returns>
     public bool Close()
     {
@@ -174,7 +182,10 @@ internal sealed class Journal
         }
     }
 
-    /// <summary>Each write takes a sequence number. Where they are too few, the first key is removed so often before it is written.</summary>
+    /// <summary>
+    /// Advances the database to exactly the given sequence number. Each write takes one number, so the batch is padded with deletions of
+    /// its first key.
+    /// </summary>
     private static void WriteUpTo(RocksDbDatabase db, IEnumerable<StorageWrite> writes, ulong sequence) =>
         db.WriteSynced(Enumerable.Repeat(writes.First() with { Value = null }, checked((int)(sequence - db.Sequence)) - writes.Count()).Concat(writes));
 

@@ -4,10 +4,9 @@ using Microsoft.Win32.SafeHandles;
 namespace ActorDist.Cluster.Storage.Journaling;
 
 /// <summary>
-/// A file of the journal, to write in. Its blocks are filled with zeros ahead of their use: a sync is then the block alone, where a file that grows has the
-/// file system's own records to sync too.
+/// Writes one journal file, which the first write creates. Blocks are preallocated with zeros, so that a sync does not also have to write
+/// file system metadata.
 /// </summary>
-/// <param name="path">Where it is made by the first write.</param>
 internal sealed class JournalFile(string path) : IDisposable
 {
     private const int Growth = 256 * 1024;
@@ -17,11 +16,11 @@ internal sealed class JournalFile(string path) : IDisposable
     private SafeFileHandle? _file;
     private int _length;
 
-    /// <summary>What its records carry.</summary>
+    /// <summary>The random value that identifies this file's records.</summary>
     public ulong Salt { get; } = BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong)));
 
-    /// <summary>Writes whole blocks and returns when they are on disk.</summary>
-    /// <exception cref="IOException">They may or may not be.</exception>
+    /// <summary>Durably writes whole blocks.</summary>
+    /// <exception cref="IOException">The blocks may or may not have been written.</exception>
     public void WriteSynced(ReadOnlySpan<byte> blocks, int offset)
     {
         _file ??= Create();

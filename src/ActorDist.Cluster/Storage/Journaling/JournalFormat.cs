@@ -4,17 +4,18 @@ using System.Text;
 namespace ActorDist.Cluster.Storage.Journaling;
 
 /// <summary>
-/// A journal file is blocks of 4 KiB, little-endian. The first is its head: checksum, version, salt. Every commit is a record that begins at a block, so that
-/// a torn write harms no earlier one: checksum, length, salt, the sequence number of the commit before, its own, and its writes. A write is the name of its
-/// column family behind a byte for its length, the lengths of key and value (-1 removes), and both.
+/// The journal's format: 4 KiB blocks, little-endian. The first block holds a checksum, the version and a salt. Each commit is a
+/// block-aligned record, so a torn write cannot damage an earlier one. A record holds a checksum, its length, the salt, the previous and
+/// its own sequence number, and its writes. A write holds a one-byte length and the column family name, the key and value lengths (-1 for a
+/// deletion), the key and the value.
 /// </summary>
-/// <remarks>A file is written over again and again. The salt is random: no stored value that an earlier lap has left can pass for a record.</remarks>
+/// <remarks>Files are reused. The random salt keeps leftover user data from being mistaken for a record.</remarks>
 internal static class JournalFormat
 {
     public const int BlockSize = 4096;
     public const uint Version = 1;
 
-    /// <summary>Where a record's writes begin.</summary>
+    /// <summary>The size of a record header.</summary>
     public const int RecordHead = 32;
 
     private const int FileHead = 16;
@@ -31,14 +32,14 @@ internal static class JournalFormat
         BinaryPrimitives.WriteUInt32LittleEndian(block, Crc32C.Of(block[4..FileHead]));
     }
 
-    /// <summary>The version of a file; null where its head is not whole.</summary>
+    /// <summary>Returns a file's format version, or null if its header is damaged.</summary>
     public static uint? VersionOf(ReadOnlySpan<byte> file) =>
         file.Length >= FileHead && IsWhole(file[..FileHead]) ? BinaryPrimitives.ReadUInt32LittleEndian(file[4..]) : null;
 
-    /// <summary>Of a file or a record.</summary>
+    /// <summary>Reads the salt from a file or record header.</summary>
     public static ulong SaltOf(ReadOnlySpan<byte> head) => BinaryPrimitives.ReadUInt64LittleEndian(head[8..]);
 
-    /// <summary>Makes a record of writes that have room for its head before them.</summary>
+    /// <summary>Fills in the header of a record whose writes are already encoded.</summary>
     public static void Seal(Span<byte> record, ulong salt, ulong before, ulong sequence)
     {
         BinaryPrimitives.WriteInt32LittleEndian(record[4..], record.Length);
@@ -48,7 +49,7 @@ internal static class JournalFormat
         BinaryPrimitives.WriteUInt32LittleEndian(record, Crc32C.Of(record[4..]));
     }
 
-    /// <summary>The record that some bytes begin with; null where it is not whole.</summary>
+    /// <summary>Parses the record at the start of the bytes. Returns null if it is truncated or damaged.</summary>
     public static JournalRecord? RecordOf(ReadOnlyMemory<byte> bytes)
     {
         var span = bytes.Span;
@@ -60,8 +61,8 @@ internal static class JournalFormat
 
     public static int SizeOf(in StorageWrite write) => 1 + write.Family.Name.Length + Lengths + write.Key.Length + (write.Value?.Length ?? 0);
 
-    /// <summary>Puts a write at a position.</summary>
-    /// <returns>Its place, where its lengths are.</returns>
+    /// <summary>Encodes a write at the given position.</summary>
+    /// <returns>The write's "place": the offset of its key and value lengths.</returns>
     public static int Write(Span<byte> bytes, int position, in StorageWrite write)
     {
         bytes[position] = (byte)write.Family.Name.Length;
@@ -73,10 +74,10 @@ internal static class JournalFormat
         return place;
     }
 
-    /// <summary>The key of the write at a place.</summary>
+    /// <summary>Returns the key of the write at the given offset.</summary>
     public static ReadOnlySpan<byte> KeyAt(ReadOnlySpan<byte> bytes, int place) => bytes.Slice(place + Lengths, BinaryPrimitives.ReadInt32LittleEndian(bytes[place..]));
 
-    /// <summary>The write at a place.</summary>
+    /// <summary>Decodes the write at the given offset.</summary>
     public static StorageWrite WriteAt(ReadOnlyMemory<byte> bytes, int place, IColumnFamily family)
     {
         var key = bytes.Slice(place + Lengths, BinaryPrimitives.ReadInt32LittleEndian(bytes.Span[place..]));

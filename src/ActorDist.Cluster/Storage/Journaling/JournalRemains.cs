@@ -1,12 +1,12 @@
 namespace ActorDist.Cluster.Storage.Journaling;
 
-/// <summary>What a node that did not stop in order has left in its journal.</summary>
+/// <summary>The journal records left by an unclean shutdown.</summary>
 internal sealed class JournalRemains
 {
     private readonly List<JournalRecord> _records = [];
 
-    /// <summary>Reads the journal in a storage's directory, and changes nothing there.</summary>
-    /// <exception cref="DataDirectoryException">A file has no whole head, or a version that is not known.</exception>
+    /// <summary>Reads the journal files without modifying them.</summary>
+    /// <exception cref="DataDirectoryException">A file has a damaged header or an unknown version.</exception>
     public JournalRemains(string directory)
     {
         foreach (var path in Journal.Paths(directory).Where(File.Exists))
@@ -14,10 +14,10 @@ internal sealed class JournalRemains
         _records.Sort((one, other) => one.Sequence.CompareTo(other.Sequence));
     }
 
-    /// <summary>Sequence number of the last commit that is whole, be there a gap before it; 0 for none.</summary>
+    /// <summary>The sequence number of the last valid record, even after a gap. 0 if there is none.</summary>
     public ulong Last => _records.Count > 0 ? _records[^1].Sequence : 0;
 
-    /// <summary>For people, where a record is not whole; null for nowhere. It is torn and was never acknowledged, unless something is missing.</summary>
+    /// <summary>Describes the first damaged record, or is null. Unless acknowledged writes are missing, it is only a torn write.</summary>
     public string? Broken { get; private set; }
 
     /// <summary>The commits that a database lacks, in order, up to the first gap.</summary>
@@ -34,7 +34,7 @@ internal sealed class JournalRemains
         }
     }
 
-    /// <summary>How far a database comes with them.</summary>
+    /// <summary>Returns the sequence number that the database would reach by replaying the journal.</summary>
     /// <param name="sequence">The database's sequence number.</param>
     public ulong Reach(ulong sequence) => After(sequence).LastOrDefault()?.Sequence ?? sequence;
 

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace ActorDist.Cluster.Storage.Journaling;
 
-/// <summary>The last write of each key of one column family in a segment, known by its place there. They are put in order only when somebody scans.</summary>
+/// <summary>Indexes the latest write per key for one column family of a segment, by offset. Keys are sorted lazily for scans.</summary>
 internal sealed class LatestWrites
 {
     private readonly ReadOnlyMemory<byte> _bytes;
@@ -12,8 +12,7 @@ internal sealed class LatestWrites
     private readonly ImmutableSortedSet<int> _none;
     private Lazy<ImmutableSortedSet<int>> _sorted;
 
-    /// <param name="bytes">The segment's.</param>
-    /// <param name="family">The column family.</param>
+    /// <summary>Creates an empty index over a segment's buffer.</summary>
     public LatestWrites(ReadOnlyMemory<byte> bytes, IColumnFamily family)
     {
         var byKey = new ByKey(bytes);
@@ -33,7 +32,9 @@ internal sealed class LatestWrites
     /// <summary>The last write of a key; null for none.</summary>
     public StorageWrite? Find(ReadOnlySpan<byte> key) => _places.GetAlternateLookup<ReadOnlySpan<byte>>().TryGetValue(key, out var place) ? At(place) : null;
 
-    /// <summary>The writes from a key upwards as they are now. They are sorted when they are read, which may be beside further <see cref="Add"/>s.</summary>
+    /// <summary>
+    /// Returns a snapshot of the writes from a key onward. It is sorted on enumeration, which may run concurrently with <see cref="Add"/>.
+    /// </summary>
     public IEnumerable<StorageWrite> From(ReadOnlySpan<byte> key)
     {
         if (_unsorted.Count > 0)
@@ -81,7 +82,7 @@ internal sealed class LatestWrites
 
     private StorageWrite At(int place) => JournalFormat.WriteAt(_bytes, place, _family);
 
-    /// <summary>Compares places by the keys that stand there.</summary>
+    /// <summary>Compares offsets by the keys stored at them.</summary>
     private sealed class ByKey(ReadOnlyMemory<byte> bytes) : IComparer<int>, IEqualityComparer<int>, IAlternateEqualityComparer<ReadOnlySpan<byte>, int>
     {
         public int Compare(int x, int y) => KeyAt(x).SequenceCompareTo(KeyAt(y));

@@ -3,9 +3,9 @@ namespace ActorDist.Cluster.Storage.Journaling;
 /// <summary>A scan of older entries with newer writes laid over them.</summary>
 internal static class OverlaidScan
 {
-    /// <param name="newer">Writes in the order of their keys.</param>
-    /// <param name="older">Shows the entries below them, in the same order.</param>
-    /// <param name="visitor">Sees what both come to.</param>
+    /// <summary>
+    /// Merges two sources that are sorted by key, and passes the result to the visitor. A newer write or deletion hides the older entry.
+    /// </summary>
     public static void Run(IEnumerable<StorageWrite> newer, Action<ScanVisitor> older, ScanVisitor visitor)
     {
         using var writes = newer.GetEnumerator();

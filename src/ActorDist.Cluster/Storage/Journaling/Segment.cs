@@ -1,6 +1,6 @@
 namespace ActorDist.Cluster.Storage.Journaling;
 
-/// <summary>One lap through a journal file, in memory: its bytes as they are there, and the last write of each key among them.</summary>
+/// <summary>The in-memory copy of a journal file's current contents, with an index of the latest write per key.</summary>
 internal sealed class Segment
 {
     /// <summary>Must exceed the largest record. Only the simulator changes it.</summary>
@@ -11,15 +11,15 @@ internal sealed class Segment
     private readonly List<(IColumnFamily Family, int Place)> _appended = [];
     private int _end = JournalFormat.BlockSize;
 
-    /// <summary>How many scans read its bytes, which must not be written over meanwhile.</summary>
+    /// <summary>The number of active scans. The buffer must not be reused while there are any.</summary>
     public int Scans { get; set; }
 
     public bool IsEmpty => !Writes.Any();
 
-    /// <summary>What it comes to: a write for each key.</summary>
+    /// <summary>The latest write of each key.</summary>
     public IEnumerable<StorageWrite> Writes => _families.Values.SelectMany(family => family.All);
 
-    /// <summary>How many of some writes are of keys that it has not got.</summary>
+    /// <summary>Counts the writes whose keys are not in the segment yet.</summary>
     public int CountNew(List<StorageWrite> writes) => writes.Count(write => Of(write.Family)?.Find(write.Key.Span) is null);
 
     public bool HasRoom(int size) => _end + size <= Size;
@@ -55,10 +55,10 @@ internal sealed class Segment
         _appended.Clear();
     }
 
-    /// <summary>What it has of a column family; null for nothing.</summary>
+    /// <summary>Returns the segment's writes to a column family, or null.</summary>
     public LatestWrites? Of(IColumnFamily family) => _families.GetValueOrDefault(family);
 
-    /// <summary>An empty one: this, unless a scan still reads it.</summary>
+    /// <summary>Clears and returns this segment, or returns a new one if a scan is still reading it.</summary>
     public Segment Emptied()
     {
         if (Scans > 0)
