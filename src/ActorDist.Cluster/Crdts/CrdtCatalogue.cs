@@ -9,13 +9,12 @@ using Akka.DistributedData;
 namespace ActorDist.Cluster.Crdts;
 
 /// <summary>
-/// The names of objects that this node has, with the type of each. A name gets two types only where two nodes make it at once;
-/// both objects stand then, and whoever asks has to say which.
+/// Maps the names of this node's CRDTs to their types. A name has two types only if two nodes created it concurrently. Both CRDTs then
+/// exist, and clients must specify the type.
 /// </summary>
-/// <param name="system">The actor system.</param>
 public sealed class CrdtCatalogue(ActorSystem system)
 {
-    /// <summary>A name that was not there may have come since, but who makes objects does not look for it more often than this.</summary>
+    /// <summary>When creating CRDTs, a cache miss refreshes the catalogue at most this often.</summary>
     private static readonly TimeSpan Freshness = TimeSpan.FromMilliseconds(500);
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
@@ -33,10 +32,10 @@ public sealed class CrdtCatalogue(ActorSystem system)
     /// <summary>The number of tombstones of all CRDTs. They are kept for ever, so that no replica can bring deleted data back.</summary>
     internal int Tombstones => _keys.Count - _keys.Live + OperationTombstones;
 
-    /// <summary>The types of a name.</summary>
+    /// <summary>Returns the types of the CRDTs with this name.</summary>
     /// <param name="name">The name.</param>
-    /// <param name="isMade">Whether the object will be made where it is not there: then a look of a moment ago will do.</param>
-    /// <param name="cancellation">Ends the wait.</param>
+    /// <param name="isMade">Whether the caller creates the CRDT if it is missing. A slightly stale answer is then acceptable.</param>
+    /// <param name="cancellation">Cancels the wait.</param>
     public async Task<IReadOnlyList<CrdtType>> TypesOfAsync(string name, bool isMade, CancellationToken cancellation)
     {
         if (_types.TryGetValue(name, out var known) && !known.IsEmpty)
@@ -48,13 +47,13 @@ public sealed class CrdtCatalogue(ActorSystem system)
         return _types.TryGetValue(name, out known) ? known : [];
     }
 
-    /// <summary>Every object, as the replicator has them now.</summary>
-    /// <exception cref="CrdtUnansweredException">The replicator did not say.</exception>
+    /// <summary>Refreshes the catalogue from the replicator and returns all CRDTs.</summary>
+    /// <exception cref="CrdtUnansweredException">The replicator did not answer.</exception>
     public async Task<IReadOnlyList<CrdtName>> LookAsync(CancellationToken cancellation)
     {
         Interlocked.Exchange(ref _lookedAt, Stopwatch.GetTimestamp());
 
-        // What is added while the replicator answers may be missing in its answer, and is not gone.
+        // Copy the names first. A name added during the request may be missing from the reply and must not be removed.
         var known = _types.Keys;
         var names = (await KeysAsync(cancellation)).Select(CrdtName.OfKey).OfType<CrdtName>().ToHashSet();
         names.UnionWith(_operations.Keys);
@@ -66,7 +65,7 @@ public sealed class CrdtCatalogue(ActorSystem system)
     }
 
     /// <summary>Rejects a new state-based CRDT if the live keys have reached the limit.</summary>
-    /// <exception cref="CrdtRefusedException">It is new, and there is no room.</exception>
+    /// <exception cref="CrdtRefusedException">The CRDT is new and the limit is reached.</exception>
     internal async ValueTask RequireRoomAsync(CrdtName name, int maxKeys, CancellationToken cancellation)
     {
         if (_keys.Live >= maxKeys && !(await TypesOfAsync(name.Name, isMade: false, cancellation)).Contains(name.Type))
@@ -78,7 +77,7 @@ public sealed class CrdtCatalogue(ActorSystem system)
         }
     }
 
-    /// <summary>Among many keys, a look at all of them would hold up the replicator.</summary>
+    /// <summary>Updates the catalogue incrementally. With many keys, a full listing would stall the replicator.</summary>
     private void TakeNews()
     {
         lock (_gate)
@@ -108,25 +107,25 @@ public sealed class CrdtCatalogue(ActorSystem system)
         }
     }
 
-    /// <summary>An object that has just been made here.</summary>
+    /// <summary>Records that a CRDT exists on this node.</summary>
     public void Add(CrdtName name) => _types.AddOrUpdate(
         name.Name, _ => [name.Type], (_, types) => types.Contains(name.Type) ? types : types.Add(name.Type));
 
-    /// <summary>An object by operations, which no replicator has.</summary>
+    /// <summary>Records an operation-based CRDT. The replicator does not list these.</summary>
     public void AddOperation(CrdtName name)
     {
         _operations.TryAdd(name, true);
         Add(name);
     }
 
-    /// <summary>An object by operations that was deleted.</summary>
+    /// <summary>Removes a deleted operation-based CRDT.</summary>
     public void RemoveOperation(CrdtName name)
     {
         if (_operations.TryRemove(name, out _))
             Remove(name);
     }
 
-    /// <summary>An object that has just been deleted here.</summary>
+    /// <summary>Removes a deleted CRDT.</summary>
     public void Remove(CrdtName name)
     {
         if (_types.TryGetValue(name.Name, out var types))

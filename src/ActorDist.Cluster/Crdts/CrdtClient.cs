@@ -17,13 +17,7 @@ using Akka.DistributedData;
 
 namespace ActorDist.Cluster.Crdts;
 
-/// <summary>The replicated objects: those by states through this node's replicator, those by operations through its broadcast.</summary>
-/// <param name="system">The actor system.</param>
-/// <param name="catalogue">The names.</param>
-/// <param name="clock">The node's clock, which last-write-wins goes by.</param>
-/// <param name="events">The node's events.</param>
-/// <param name="settings">Limits.</param>
-/// <param name="rights">Reclaims the rights of bounded counters after a restart.</param>
+/// <summary>The CRDT client. Routes state-based types to the local replicator and operation-based types to the causal broadcast.</summary>
 internal sealed class CrdtClient(
     ActorSystem system, CrdtCatalogue catalogue, NodeClock clock, NodeEventLog events, CrdtSettings settings, CounterRights rights)
     : ICrdts
@@ -40,7 +34,7 @@ internal sealed class CrdtClient(
 
     private static CrdtOutcome NotJoined => new(OutcomeKind.Failed, $"{KnownMembers.Unknown}; nothing was done");
 
-    /// <summary>The answer to changes while the disk is full; null where there is room.</summary>
+    /// <summary>The outcome that rejects updates while the disk is full, or null if there is enough free space.</summary>
     private CrdtOutcome? Refusal => system.NodeStorage().Shortage is { } shortage ? new CrdtOutcome(OutcomeKind.Failed, shortage) : null;
 
     /// <inheritdoc />
@@ -140,7 +134,7 @@ internal sealed class CrdtClient(
     private async IAsyncEnumerable<CrdtView> WatchAsync(
         CrdtName name, ReplicatedDataType type, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        // The latest is what one wants to see: one who reads slowly loses what was in between.
+        // Only the latest value matters, so a slow reader skips intermediate ones.
         var views = Channel.CreateBounded<CrdtView>(new BoundedChannelOptions(16) { FullMode = BoundedChannelFullMode.DropOldest });
         var subscriber = system.ActorOf(CrdtSubscriber.Props(_replicator, _cluster, name, type, views.Writer));
         try
@@ -242,6 +236,6 @@ internal sealed class CrdtClient(
             return _last = HybridTimestamp.Max(_last.Next(), new HybridTimestamp(clock.GetUtcNow().ToUnixTimeMilliseconds(), 0));
     }
 
-    /// <summary>The replicator said nothing.</summary>
+    /// <summary>Stands in for the replicator's reply after a timeout.</summary>
     private readonly record struct Unanswered;
 }

@@ -17,12 +17,10 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorDist.Cluster.Crdts;
 
-/// <summary>Adds the replicated objects to a node that has a storage.</summary>
+/// <summary>Adds CRDTs to a node. Requires node storage.</summary>
 public static class CrdtHosting
 {
-    /// <summary>Adds the typed client.</summary>
-    /// <param name="services">The node's services, which have its clock and its events.</param>
-    /// <param name="settings">Limits.</param>
+    /// <summary>Registers the CRDT client. Requires the node's clock and event log as services.</summary>
     public static IServiceCollection AddCrdts(this IServiceCollection services, CrdtSettings settings) => services
         .AddSingleton(settings)
         .AddSingleton<CrdtCatalogue>()
@@ -33,10 +31,8 @@ public static class CrdtHosting
         .AddSingleton<ICrdts, CrdtClient>();
 
     /// <summary>
-    /// Starts the replicator with the node, since a majority needs those of nodes that nobody has asked yet, and what compares its disk with
-    /// those of members that come.
+    /// Starts the replicator and the catch-up actor. They start eagerly, because quorums also need nodes that no client has used yet.
     /// </summary>
-    /// <param name="builder">The actor system's builder.</param>
     public static AkkaConfigurationBuilder AddCrdts(this AkkaConfigurationBuilder builder) => builder
         .CorrectAkkaTypes()
         .WithCustomSerializer("crdts", [typeof(IReplicatedState)], system => new CrdtSerializer(system))
@@ -46,7 +42,7 @@ public static class CrdtHosting
             CorrectingMailbox.WarnIfUnused(system);
             services.GetService<NodeEventLog>()!.Traces.Describers["crdt"] = (key, state) => ReplicatorTrace.Describe(Akka.Cluster.Cluster.Get(system), key, state);
 
-            // Before the replicator, which loads what is on disk when it starts.
+            // Subscribe before the replicator starts and loads the stored states.
             system.EventStream.Subscribe(system.ActorOf(CrdtMergeWatch.Props(services.GetService<NodeEventLog>()!), "crdt-merges"), typeof(DurableKeyChanged));
             var reclaimer = system.ActorOf(RightsReclaimer.Props(services.GetService<CounterRights>()!), "crdt-rights");
             system.EventStream.Subscribe(reclaimer, typeof(DurableKeyChanged));
@@ -67,10 +63,9 @@ public static class CrdtHosting
             system.ActorOf(CatchUpActor.Props(services.GetService<CrdtSettings>()!.Timeout), CatchUpActor.Name);
         });
 
-    /// <summary>Starts the causal broadcast of objects by operations. After the registers, whose replicas it is among.</summary>
-    /// <param name="builder">The actor system's builder.</param>
-    /// <param name="storage">The node's storage.</param>
-    /// <param name="identity">The node's disk.</param>
+    /// <summary>
+    /// Starts the causal broadcast for operation-based CRDTs. Call it after adding the registers, because it uses their replica set.
+    /// </summary>
     public static AkkaConfigurationBuilder AddCrdtOperations(this AkkaConfigurationBuilder builder, INodeStorage storage, NodeIdentity identity) => builder
         .WithCustomSerializer("crdt-operations", [typeof(OperationFrame)], system => new OperationSerializer(system))
         .WithActors((system, _, services) => system.ActorOf(

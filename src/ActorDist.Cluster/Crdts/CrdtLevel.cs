@@ -1,9 +1,9 @@
 namespace ActorDist.Cluster.Crdts;
 
-/// <summary>Who must have a change before it is answered, or is asked for a value.</summary>
+/// <summary>The consistency level: which nodes must confirm an update or answer a read.</summary>
 public enum CrdtLevel
 {
-    /// <summary>This node, where it is on disk.</summary>
+    /// <summary>Only this node. An update is on its disk before the reply.</summary>
     Local,
 
     /// <summary>This node and more than half of the replica set.</summary>
@@ -13,10 +13,10 @@ public enum CrdtLevel
     All,
 }
 
-/// <summary>Levels by their names.</summary>
+/// <summary>Parses consistency levels.</summary>
 public static class CrdtLevels
 {
-    /// <summary>The level of a name; local where there is none.</summary>
+    /// <summary>Parses a level. A null or empty name means local.</summary>
     /// <exception cref="CrdtRefusedException">There is no such level.</exception>
     public static CrdtLevel Parse(string? name) => name switch
     {

@@ -2,19 +2,19 @@ using ActorDist.Cluster.Crdts.Types;
 
 namespace ActorDist.Cluster.Crdts;
 
-/// <summary>What a replicated object is called: its type, and a name of letters, digits and <c>. _ - :</c>.</summary>
+/// <summary>Identifies a CRDT.</summary>
 /// <param name="Type">The type.</param>
-/// <param name="Name">The name, which no object of another type has.</param>
+/// <param name="Name">A name of letters, digits and <c>. _ - :</c>. All types share one namespace.</param>
 public sealed record CrdtName(CrdtType Type, string Name)
 {
-    /// <summary>Longest name.</summary>
+    /// <summary>The maximum length of a name.</summary>
     public const int MaxLength = 128;
 
-    /// <summary>What the replicator's keys of all of them begin with.</summary>
+    /// <summary>The prefix of all CRDT keys in the replicator.</summary>
     public const string Prefix = "crdt/";
 
-    /// <summary>Checks a name.</summary>
-    /// <exception cref="CrdtRefusedException">It is not one.</exception>
+    /// <summary>Validates and returns a name.</summary>
+    /// <exception cref="CrdtRefusedException">The name is invalid.</exception>
     public static string Checked(string name)
     {
         if (name.Length is 0 or > MaxLength)
@@ -28,7 +28,7 @@ public sealed record CrdtName(CrdtType Type, string Name)
         return name;
     }
 
-    /// <summary>The object that a replicator's key is of, or null.</summary>
+    /// <summary>Returns the CRDT that a replicator key belongs to, or null.</summary>
     public static CrdtName? OfKey(string key)
     {
         if (!key.StartsWith(Prefix, StringComparison.Ordinal) || key.Split('/') is not [_, var type, var name, ..] || CrdtTypes.Find(type) is not ReplicatedDataType found)

@@ -2,14 +2,12 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Crdts;
 
-/// <summary>How a change of a replicated object ended.</summary>
-/// <param name="Kind">
-/// Done at the level that was asked for; failed, when nothing was changed; unknown, when it stands at this node and spreads but was not
-/// confirmed. A change that is not idempotent, such as an increment, must not be presented again then.
-/// </param>
-/// <param name="Error">Why it is not done.</param>
+/// <summary>The outcome of a CRDT update.</summary>
+/// <param name="Kind">Done means confirmed at the requested level. Failed means that nothing changed. Unknown means that the update was not
+/// confirmed but may still replicate, so do not retry a non-idempotent update such as an increment.</param>
+/// <param name="Error">The reason, unless the update is done.</param>
 public sealed record CrdtOutcome(OutcomeKind Kind, string? Error)
 {
-    /// <summary>Done.</summary>
+    /// <summary>A successful outcome.</summary>
     public static CrdtOutcome Done { get; } = new(OutcomeKind.Done, Error: null);
 }

@@ -1,9 +1,9 @@
 namespace ActorDist.Cluster.Crdts;
 
-/// <summary>Why something about a replicated object was refused; nothing was changed.</summary>
+/// <summary>The reason that a CRDT request was rejected. Nothing was changed.</summary>
 public enum CrdtRefusal
 {
-    /// <summary>It makes no sense as it was asked: a missing or wrong argument, a position past the end.</summary>
+    /// <summary>The request is invalid: an argument is missing or wrong, or a position is out of range.</summary>
     Malformed,
 
     /// <summary>There is no such object or type.</summary>

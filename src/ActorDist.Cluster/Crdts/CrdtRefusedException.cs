@@ -1,14 +1,12 @@
 namespace ActorDist.Cluster.Crdts;
 
-/// <summary>Something about a replicated object was refused; the message says why, and nothing was changed.</summary>
-/// <param name="reason">The kind of reason.</param>
-/// <param name="message">What is wrong, with its limit.</param>
+/// <summary>A CRDT request was rejected, and nothing was changed.</summary>
 public sealed class CrdtRefusedException(CrdtRefusal reason, string message) : Exception(message)
 {
-    /// <summary>The kind of reason.</summary>
+    /// <summary>The category of the error.</summary>
     public CrdtRefusal Reason => reason;
 
-    /// <summary>Of whatever is asked of an object that was deleted.</summary>
+    /// <summary>Creates the error for any request to a deleted CRDT.</summary>
     internal static CrdtRefusedException Deleted(CrdtName name) =>
         new(CrdtRefusal.Conflict, $"{name} was deleted; a deleted name cannot be used for a {name.Type.Name} again");
 }

@@ -4,23 +4,25 @@ using Akka.Configuration;
 
 namespace ActorDist.Cluster.Crdts;
 
-/// <summary>The section <c>actordist.crdts</c> of the configuration, which says what each value means.</summary>
-/// <param name="Timeout">How long a majority or all may take to confirm.</param>
-/// <param name="MaxState">Most bytes of an object's state, or of one part of a set's.</param>
-/// <param name="DeliveryFault">The laboratory's fault of objects by operations; null for none.</param>
+/// <summary>The <c>actordist.crdts</c> settings.</summary>
+/// <param name="Timeout">The timeout at levels majority and all.</param>
+/// <param name="MaxState">The maximum size of a CRDT's state, or of one part of a set, in bytes.</param>
+/// <param name="DeliveryFault">The fault to inject into operation-based CRDTs, or null.</param>
 public sealed record CrdtSettings(TimeSpan Timeout, int MaxState, DeliveryFault? DeliveryFault = null)
 {
-    /// <summary>Who was away for longer takes the others' objects; null for as long as DistributedData remembers what it pruned.</summary>
+    /// <summary>
+    /// A node that was offline for longer replaces its CRDTs with its peers' copies. Null means DistributedData's pruning marker lifetime.
+    /// </summary>
     internal TimeSpan? MarksLast { get; init; }
 
     /// <summary>The limit of DistributedData keys for state-based CRDTs. Deleted ones do not count.</summary>
     public int MaxKeys { get; init; } = 100_000;
 
-    /// <summary>What the configuration has where nobody changed it.</summary>
+    /// <summary>The default settings.</summary>
     public static CrdtSettings Default { get; } = new(TimeSpan.FromSeconds(5), 128 * 1024);
 
     /// <summary>Reads the settings.</summary>
-    /// <exception cref="ConfigurationException">A value is not what its setting takes; the message names both.</exception>
+    /// <exception cref="ConfigurationException">A setting has an invalid value.</exception>
     public static CrdtSettings From(Config root)
     {
         const string MaxStateName = "actordist.crdts.max-state";
@@ -30,7 +32,7 @@ public sealed record CrdtSettings(TimeSpan Timeout, int MaxState, DeliveryFault?
         var keys = root.Whole("actordist.crdts.max-keys");
         if (keys is < 1 or > 1_000_000)
             throw new ConfigurationException($"actordist.crdts.max-keys must be from 1 to 1000000; it is {keys}.");
-        // A message of anti-entropy has so many keys, and none may cross the largest frame.
+        // A gossip message carries up to max-delta-elements states and must fit in one frame.
         var largest = root.GetByteSize("akka.remote.dot-netty.tcp.maximum-frame-size")
             / root.Whole("akka.cluster.distributed-data.max-delta-elements");
         return size >= 1024 && size <= largest

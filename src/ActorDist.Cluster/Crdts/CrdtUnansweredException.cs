@@ -1,4 +1,4 @@
 namespace ActorDist.Cluster.Crdts;
 
-/// <summary>A read did not get as many answers as its level wants.</summary>
+/// <summary>Too few replicas answered a read for its consistency level.</summary>
 public sealed class CrdtUnansweredException(string message) : Exception(message);

@@ -3,10 +3,13 @@ using Akka.Cluster;
 
 namespace ActorDist.Cluster.Crdts;
 
-/// <summary>What starts of nodes are called: <c>n1</c>, or <c>n1#uid</c> of an earlier start, or its address where no member has it.</summary>
+/// <summary>
+/// Display names for node incarnations: <c>n1</c> for the current one, <c>n1#uid</c> for an earlier one, or the address if no member has
+/// it.
+/// </summary>
 internal static class StartNames
 {
-    /// <summary>The name of a start, as this node's gossip has it.</summary>
+    /// <summary>Returns an incarnation's display name, based on the local view of the membership.</summary>
     public static string NameOf(this Akka.Cluster.Cluster cluster, UniqueAddress start)
     {
         foreach (var member in cluster.State.Members)
@@ -18,7 +21,7 @@ internal static class StartNames
         return $"{start.Address.HostPort()}#{start.Uid}";
     }
 
-    /// <summary>The start of the member of a name, or null.</summary>
+    /// <summary>Returns the unique address of the named member, or null.</summary>
     public static UniqueAddress? Find(this Akka.Cluster.Cluster cluster, string name) => cluster.State.Members
         .FirstOrDefault(member => string.Equals(NodeDirectory.NameOf(member), name, StringComparison.Ordinal))?.UniqueAddress;
 }

@@ -8,23 +8,25 @@ using static ActorDist.Cluster.Crdts.CatchUp.CatchUpProtocol;
 namespace ActorDist.Cluster.Crdts.CatchUp;
 
 /// <summary>
-/// Compares this node's disk with that of each member that comes or comes back, and reads what differs from that member, a few
-/// keys at a time. Such a read merges at the replicator here. DistributedData's anti-entropy would get there too, but a message of it has
-/// few keys, since each may be large: a node with an empty disk would wait minutes for ten thousand. Among many keys its rounds are rare too
-/// (<see cref="WalkPace"/>), so this one compares with a member from time to time.
+/// Speeds up anti-entropy. When a member joins or becomes reachable, this actor compares stored digests with it and fetches the differing
+/// keys into the local replicator, a few at a time.
 /// </summary>
+/// <remarks>
+/// DistributedData's gossip carries few keys per message, because each may be large. An empty node would wait minutes for 10,000 keys.
+/// Gossip also slows down as keys are added (<see cref="WalkPace"/>), so this actor then compares with a random member periodically.
+/// </remarks>
 internal sealed class CatchUpActor : ReceiveActor, IWithTimers
 {
-    /// <summary>The actor's name under /user, the same on every node: peers are found by it.</summary>
+    /// <summary>The actor's name under /user. Peers address it by this name.</summary>
     public const string Name = "crdt-catch-up";
 
-    /// <summary>Keys that are read at once: what bounds memory, and what heartbeats have to wait for.</summary>
+    /// <summary>The maximum number of concurrent fetches. It bounds memory use and the delay of heartbeats.</summary>
     private const int Window = 16;
 
-    /// <summary>After something was not read, until it is tried again.</summary>
+    /// <summary>The retry delay after a failed fetch.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
-    /// <summary>From one comparison to the next, for each key: what is compared in a second is the same at every size.</summary>
+    /// <summary>The interval between periodic comparisons grows by this much per key, which keeps the load constant.</summary>
     private static readonly TimeSpan PausePerKey = TimeSpan.FromMilliseconds(1);
 
     private readonly DurableKeys _keys = DurableKeys.Get(Context.System);
@@ -116,7 +118,9 @@ internal sealed class CatchUpActor : ReceiveActor, IWithTimers
         return new StoreReport(order.Epoch, order.Round, owed);
     }
 
-    /// <summary>A comparison that is under way may be past what has changed since.</summary>
+    /// <summary>
+    /// Queues a member even if it is being compared, because the running comparison may have passed keys that changed since.
+    /// </summary>
     private void AddAgain(Address member)
     {
         if (_members.Count > 0 && _members[0].Equals(member))
@@ -135,7 +139,7 @@ internal sealed class CatchUpActor : ReceiveActor, IWithTimers
         AskNow();
     }
 
-    /// <summary>Asks for the page that is due, if need be once more.</summary>
+    /// <summary>Requests the next page, or repeats the last request.</summary>
     private void AskNow()
     {
         _page = null;
@@ -186,7 +190,7 @@ internal sealed class CatchUpActor : ReceiveActor, IWithTimers
 
         if (_reading.Count > 0)
         {
-            // The replicator answers in time, unless it has ended.
+            // This timer fires only if the replicator has stopped. Otherwise it replies within its timeout.
             AskAfter(_timeout + Pause);
             return;
         }

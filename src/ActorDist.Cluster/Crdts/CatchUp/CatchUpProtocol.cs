@@ -4,27 +4,29 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.CatchUp;
 
-/// <summary>What members tell each other when they compare what is on their disks.</summary>
+/// <summary>The messages that members use to compare their stored CRDTs.</summary>
 internal static class CatchUpProtocol
 {
-    /// <summary>Crosses nodes; bound to <see cref="CatchUpSerializer"/>.</summary>
+    /// <summary>A remote message, serialized by <see cref="CatchUpSerializer"/>.</summary>
     public interface ICatchUpMessage;
 
-    /// <summary>Asks for the keys behind one; behind an empty one are all.</summary>
+    /// <summary>Requests the keys after the given one. An empty key starts at the beginning.</summary>
     public sealed record AskPage(string After) : ICatchUpMessage;
 
     /// <summary>
-    /// Within a node: compares with the old replicas, once a round; answered by a <see cref="Core.Consensus.StoreReport"/>.
+    /// A local request to compare with the old replicas once per round. The reply is a <see cref="Core.Consensus.StoreReport"/>.
     /// </summary>
     public sealed record HandOver(long Epoch, long Round, IReadOnlyList<Address> OldReplicas) : INoSerializationVerificationNeeded;
 
-    /// <summary>Within a node: compares with every member that can be reached once more; answered by <see cref="Akka.Done"/> when none is left.</summary>
+    /// <summary>
+    /// A local request to compare with every reachable member. The reply is <see cref="Akka.Done"/> after the last comparison.
+    /// </summary>
     public sealed record CompareWithAll : INoSerializationVerificationNeeded;
 
-    /// <summary>The answer: some keys in their order, and whether they are the last.</summary>
+    /// <summary>A page of keys and their digests, in key order.</summary>
     public sealed record Page(string After, ImmutableArray<StoredState> States, bool IsLast) : ICatchUpMessage;
 
-    /// <summary>Asks how long the objects were in use. Answered with <see cref="Use"/>.</summary>
+    /// <summary>Requests the cumulative uptime of the CRDT store. The reply is <see cref="Use"/>.</summary>
     public sealed record AskUse : ICatchUpMessage
     {
         private AskUse()
@@ -34,6 +36,6 @@ internal static class CatchUpProtocol
         public static AskUse Instance { get; } = new();
     }
 
-    /// <summary>How long the objects were in use, as far as a member knows.</summary>
+    /// <summary>The cumulative uptime of the CRDT store, as known to one member.</summary>
     public sealed record Use(ReplicaId Disk, long Milliseconds) : ICatchUpMessage;
 }

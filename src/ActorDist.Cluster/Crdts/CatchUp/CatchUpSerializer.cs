@@ -5,10 +5,10 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.CatchUp;
 
-/// <summary>The messages of <see cref="CatchUpProtocol"/>, as <c>catch_up.proto</c> describes them.</summary>
+/// <summary>Serializes the <see cref="CatchUpProtocol"/> messages defined in <c>catch_up.proto</c>.</summary>
 public sealed class CatchUpSerializer : ProtobufSerializer
 {
-    /// <summary>Made by Akka.</summary>
+    /// <summary>Created by Akka.</summary>
     public CatchUpSerializer(ExtendedActorSystem system)
         : base(system)
     {

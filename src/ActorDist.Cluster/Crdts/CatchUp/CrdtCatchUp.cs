@@ -6,10 +6,9 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.CatchUp;
 
-/// <summary>Has this node hold all replicated objects as far as the others have got. It lags by a moment at any time, and by much after it was away.</summary>
-/// <param name="system">The actor system.</param>
-/// <param name="directory">The other nodes.</param>
-/// <param name="settings">How long one of them may take to answer.</param>
+/// <summary>
+/// Brings this node's CRDTs up to date with the other nodes. A node always lags slightly, and may lag far behind after an outage.
+/// </summary>
 internal sealed class CrdtCatchUp(ActorSystem system, NodeDirectory directory, CrdtSettings settings)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
@@ -18,9 +17,9 @@ internal sealed class CrdtCatchUp(ActorSystem system, NodeDirectory directory, C
     /// <summary>How often replicas confirm their clocks to each other.</summary>
     private static readonly TimeSpan ClockRound = TimeSpan.FromSeconds(1);
 
-    /// <summary>Ends when this node has what each node that can be reached had at the call.</summary>
-    /// <returns>The names of those that did not say what they have.</returns>
-    /// <exception cref="CrdtUnansweredException">It does not get there.</exception>
+    /// <summary>Completes when this node has every update that the reachable nodes had at the time of the call.</summary>
+    /// <returns>The names of the nodes that did not answer.</returns>
+    /// <exception cref="CrdtUnansweredException">This node could not catch up.</exception>
     public async Task<IReadOnlyList<string>> WithAllAsync(CancellationToken cancellation)
     {
         try
@@ -62,7 +61,9 @@ internal sealed class CrdtCatchUp(ActorSystem system, NodeDirectory directory, C
         throw new CrdtUnansweredException($"this node did not catch up with the CRDTs of {node.Name} in time; use that node");
     }
 
-    /// <summary>Waits until the operations that a node has are delivered here; false where it can no longer be reached before that.</summary>
+    /// <summary>
+    /// Waits until another node's operations are delivered locally. Returns false if that node becomes unreachable first.
+    /// </summary>
     private async Task<bool> DeliveredAsync(OperationFrame has, NodeDescription node, ReachableNodes reachable, CancellationToken cancellation)
     {
         var (own, began) = (system.ActorSelection($"/user/{OperationActor.Name}"), Stopwatch.GetTimestamp());

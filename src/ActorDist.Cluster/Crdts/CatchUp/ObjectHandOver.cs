@@ -5,9 +5,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.CatchUp;
 
-/// <summary>This node's objects that Akka.DistributedData replicates, in a change of the replicas.</summary>
-/// <param name="system">The actor system.</param>
-/// <param name="directory">Tells where which disk is.</param>
+/// <summary>Transfers the state-based CRDTs during a replica set change.</summary>
 internal sealed class ObjectHandOver(ActorSystem system, NodeDirectory directory) : IReplicatedStore
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(1);

@@ -5,17 +5,16 @@ using ActorDist.Cluster.Storage;
 
 namespace ActorDist.Cluster.Crdts.CatchUp;
 
-/// <summary>The durable keys of this node's replicator, as they are on its disk.</summary>
-/// <param name="disk">Reads them.</param>
+/// <summary>Reads the digests of the replicator's durable keys from the local disk.</summary>
 internal sealed class StoredStates(DurableStates disk)
 {
-    /// <summary>Most keys of a page: with the longest names 200 KB.</summary>
+    /// <summary>The maximum number of keys per page: about 200 KB with the longest names.</summary>
     private const int MaxKeys = 1024;
 
-    /// <summary>Most bytes that are read for a page, but for its last state.</summary>
+    /// <summary>A page ends once this many bytes of state have been read.</summary>
     private const int MaxBytes = 4 * 1024 * 1024;
 
-    /// <summary>The next keys behind one.</summary>
+    /// <summary>Returns the page of keys after the given key.</summary>
     public CatchUpProtocol.Page PageAfter(string after)
     {
         var states = ImmutableArray.CreateBuilder<StoredState>();

@@ -15,21 +15,21 @@ using AkkaCluster = Akka.Cluster.Cluster;
 namespace ActorDist.Cluster.Crdts.Documents;
 
 /// <summary>
-/// A document that somebody has open at this node. It makes one edit after the other at this node's replicator, tells its readers what
-/// becomes of the text, and tells the other nodes who has it open here.
+/// Serves one open document. Applies edits to the local replicator one at a time, streams changes to readers, and tells the other nodes
+/// which sessions have the document open here.
 /// </summary>
 internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
 {
-    /// <summary>Most edits that wait for the one under way.</summary>
+    /// <summary>The maximum number of queued edits.</summary>
     private const int MaxWaiting = DocumentPresence.MaxWriters;
 
-    /// <summary>The replicator answers at once, but for its disk.</summary>
+    /// <summary>The timeout for the local replicator, which waits only for the disk.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
-    /// <summary>How often the other nodes hear who is here, and those are forgotten of whom nothing was heard.</summary>
+    /// <summary>The interval for broadcasting presence and expiring the presence of silent nodes.</summary>
     private static readonly TimeSpan Beat = TimeSpan.FromSeconds(2);
 
-    /// <summary>Cursors that move within this time are told of together.</summary>
+    /// <summary>Cursor moves within this interval are announced together.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     private static readonly TimeSpan Linger = TimeSpan.FromMinutes(1);
@@ -235,7 +235,9 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
         GoOn();
     }
 
-    /// <summary>What came in the meantime comes after the edit, so that its writer is not told of it as somebody else's.</summary>
+    /// <summary>
+    /// Resumes after an edit. Changes that arrived during it were deferred, so that its writer does not see it as a remote edit.
+    /// </summary>
     private void GoOn()
     {
         Timers.Cancel(nameof(Signal.TimeOut));
@@ -333,7 +335,7 @@ internal sealed class DocumentActor : ReceiveActor, IWithTimers, IWithStash
     private static DocumentProtocol.Refused Unknown(string session) =>
         DocumentProtocol.Refused.For(CrdtRefusal.NotFound, $"session '{session}' does not have the document open on this node; open its event stream first");
 
-    /// <summary>What its timers say.</summary>
+    /// <summary>Timer messages.</summary>
     private enum Signal
     {
         Beat,

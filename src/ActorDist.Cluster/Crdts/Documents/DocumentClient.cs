@@ -5,17 +5,13 @@ using Akka.Hosting;
 
 namespace ActorDist.Cluster.Crdts.Documents;
 
-/// <summary>Documents through the actors of this node.</summary>
-/// <param name="crdts">Knows the names of objects.</param>
-/// <param name="directory">Has the open documents.</param>
-/// <param name="catalogue">Knows whether there is room for a new one.</param>
-/// <param name="settings">Limits.</param>
+/// <summary>The document client, which calls this node's document actors.</summary>
 internal sealed class DocumentClient(ICrdts crdts, IRequiredActor<DocumentDirectory> directory, CrdtCatalogue catalogue, CrdtSettings settings) : IDocuments
 {
     private const string Type = "text";
     private const int MaxLength = 64;
 
-    /// <summary>An actor gives up before.</summary>
+    /// <summary>Longer than the document actor's own timeout.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
 
     /// <inheritdoc />

@@ -2,13 +2,13 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.Documents;
 
-/// <summary>The documents that somebody has open at this node: an actor each, while they are open and a little longer.</summary>
+/// <summary>Keeps one child actor per document that is open on this node, and stops idle ones.</summary>
 internal sealed class DocumentDirectory : ReceiveActor
 {
-    /// <summary>The actor's name under /user, the same on every node: other nodes tell it who has a document open there.</summary>
+    /// <summary>The actor's name under /user. Other nodes send presence updates to it.</summary>
     public const string Name = "documents";
 
-    /// <summary>Most documents open at a node.</summary>
+    /// <summary>The maximum number of open documents per node.</summary>
     public const int MaxOpen = 256;
 
     private readonly Dictionary<string, IActorRef> _open = new(StringComparer.Ordinal);
@@ -56,7 +56,7 @@ internal sealed class DocumentDirectory : ReceiveActor
 
     private void Remove(string document, IActorRef actor)
     {
-        // What was forwarded before comes before its end.
+        // PoisonPill lets the actor first process the messages already forwarded to it.
         if (_open.TryGetValue(document, out var open) && open.Equals(actor) && _open.Remove(document))
             actor.Tell(PoisonPill.Instance);
     }

@@ -2,21 +2,17 @@ using ActorDist.Core.Crdts.Documents;
 
 namespace ActorDist.Cluster.Crdts.Documents;
 
-/// <summary>What somebody who has a document open is told.</summary>
+/// <summary>An event for a client that has a document open.</summary>
 public abstract record DocumentEvent;
 
-/// <summary>The whole text: to one who has just come or has missed too much.</summary>
-/// <param name="Revision">The revision of the text.</param>
-/// <param name="Text">The text.</param>
+/// <summary>The full text, sent to a reader that is new or has missed too many changes.</summary>
 public sealed record DocumentOpened(DocumentRevision Revision, string Text) : DocumentEvent;
 
-/// <summary>The text has changed; own changes are told too.</summary>
-/// <param name="Change">How.</param>
+/// <summary>The text changed. A reader also receives its own edits.</summary>
 public sealed record DocumentChanged(DocumentChange Change) : DocumentEvent;
 
-/// <summary>Who has the document open now.</summary>
-/// <param name="Writers">All, the reader too.</param>
+/// <summary>The sessions that have the document open, including the reader's own.</summary>
 public sealed record DocumentPresent(IReadOnlyList<DocumentWriter> Writers) : DocumentEvent;
 
-/// <summary>The document was deleted; nothing comes after it.</summary>
+/// <summary>The document was deleted. This is the last event.</summary>
 public sealed record DocumentDeleted : DocumentEvent;

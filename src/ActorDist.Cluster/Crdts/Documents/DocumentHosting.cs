@@ -6,15 +6,14 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorDist.Cluster.Crdts.Documents;
 
-/// <summary>Adds shared documents to a node that has replicated objects.</summary>
+/// <summary>Adds shared documents to a node that has CRDTs.</summary>
 public static class DocumentHosting
 {
-    /// <summary>Adds the typed client.</summary>
+    /// <summary>Registers the client.</summary>
     /// <param name="services">The node's services.</param>
     public static IServiceCollection AddDocuments(this IServiceCollection services) => services.AddSingleton<IDocuments, DocumentClient>();
 
-    /// <summary>Starts what has the open documents.</summary>
-    /// <param name="builder">The actor system's builder.</param>
+    /// <summary>Starts the actor that manages open documents.</summary>
     public static AkkaConfigurationBuilder AddDocuments(this AkkaConfigurationBuilder builder) => builder
         .WithCustomSerializer("documents", [typeof(DocumentProtocol.IDocumentMessage)], system => new DocumentSerializer(system))
         .WithActors((system, registry, services) =>

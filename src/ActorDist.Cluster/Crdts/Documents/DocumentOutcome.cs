@@ -2,21 +2,21 @@ using ActorDist.Core.Crdts.Documents;
 
 namespace ActorDist.Cluster.Crdts.Documents;
 
-/// <summary>How an edit ended that was not refused.</summary>
-/// <param name="Kind">How.</param>
-/// <param name="Revision">The revision of the document at this node then.</param>
-/// <param name="Error">Why it is not accepted.</param>
+/// <summary>The outcome of a valid edit.</summary>
+/// <param name="Kind">Whether the edit was applied.</param>
+/// <param name="Revision">The document's revision on this node afterwards.</param>
+/// <param name="Error">The reason, unless the edit was accepted.</param>
 public sealed record DocumentOutcome(DocumentOutcomeKind Kind, DocumentRevision Revision, string? Error);
 
 /// <summary>How an edit ended.</summary>
 public enum DocumentOutcomeKind
 {
-    /// <summary>It is part of the text, and on this node's disk.</summary>
+    /// <summary>The edit was applied and is on this node's disk.</summary>
     Accepted,
 
-    /// <summary>The writer had not seen the last text, so nothing was changed.</summary>
+    /// <summary>The edit was based on an old revision, so nothing was changed.</summary>
     Stale,
 
-    /// <summary>It may or may not become part of the text, and may get lost if the node ends.</summary>
+    /// <summary>The edit may have been applied, and may be lost if the node stops.</summary>
     Unknown,
 }

@@ -3,10 +3,10 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.Documents;
 
-/// <summary>Somebody who has a document open, until it is disposed.</summary>
+/// <summary>A subscription to an open document. Dispose it to close the document.</summary>
 public sealed class DocumentReader : IDisposable
 {
-    /// <summary>Most events that wait for a reader; one that has more is let go.</summary>
+    /// <summary>The maximum number of unread events. A reader that exceeds it is disconnected.</summary>
     internal const int MaxWaiting = 1024;
 
     private readonly Guid _id = Guid.NewGuid();
@@ -16,7 +16,10 @@ public sealed class DocumentReader : IDisposable
 
     internal DocumentReader(string document, IActorRef directory) => (_document, _directory) = (document, directory);
 
-    /// <summary>What happens; first the text, or the changes since the revision that was seen. It ends where the reader was too slow: open again then.</summary>
+    /// <summary>
+    /// The events, starting with the full text or the changes since the last seen revision. If the reader falls behind, the channel
+    /// completes and the document must be reopened.
+    /// </summary>
     public ChannelReader<DocumentEvent> Events => _events.Reader;
 
     /// <inheritdoc />

@@ -4,10 +4,10 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.Documents;
 
-/// <summary>What nodes tell each other about who has a document open, as <c>documents.proto</c> describes it.</summary>
+/// <summary>Serializes the presence messages defined in <c>documents.proto</c>.</summary>
 public sealed class DocumentSerializer : ProtobufSerializer
 {
-    /// <summary>Made by Akka.</summary>
+    /// <summary>Created by Akka.</summary>
     public DocumentSerializer(ExtendedActorSystem system)
         : base(system)
     {

@@ -32,7 +32,7 @@ internal static class ObservedRemove
         _ => ((IRemovedNodePruning)state).Prune(removed, heir),
     };
 
-    /// <summary>Changes a counter. The key keeps one dot per node, which dates that node's count.</summary>
+    /// <summary>Changes a counter. The key keeps one dot per node, which acts as the version of that node's count.</summary>
     public static CounterMap Count(CounterMap map, UniqueAddress node, string key, Func<PNCounter, PNCounter> change) =>
         new(Put(map.Map(), node, key, change(map.Map().Entries.GetValueOrDefault(key, PNCounter.Empty)).ResetDelta()));
 
@@ -158,7 +158,7 @@ internal static class ObservedRemove
         public bool HasNewsOf(UniqueAddress node) => Dots.VersionAt(node) > other.Context().VersionAt(node);
 
         /// <summary>
-        /// Whether the other replica has seen this whole entry. This dates the values of 0.1.868 and earlier, which have no dot of their own.
+        /// Whether the other replica has seen this whole entry. Needed for values from 0.1.868 and earlier, which have no dot of their own.
         /// </summary>
         public bool IsKnownToOther(UniqueAddress node) => Alive.IsEmpty && other.Context().VersionAt(node) >= Context.VersionAt(node);
     }

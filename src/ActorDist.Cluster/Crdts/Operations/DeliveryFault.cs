@@ -1,15 +1,15 @@
 namespace ActorDist.Cluster.Crdts.Operations;
 
-/// <summary>The laboratory's switch above the deduplication: how often one of so many operations of others is delivered.</summary>
-/// <param name="Times">0 or 2.</param>
-/// <param name="Every">One of so many.</param>
+/// <summary>A test fault that drops or duplicates remote operations after deduplication.</summary>
+/// <param name="Times">How many times an affected operation is delivered: 0 or 2.</param>
+/// <param name="Every">One operation in this many is affected.</param>
 public sealed record DeliveryFault(int Times, int Every)
 {
-    /// <summary>One of so many suffers where nothing else is said.</summary>
+    /// <summary>By default, one operation in this many is affected.</summary>
     private const int UsualEvery = 5;
 
-    /// <summary>The fault of a setting: <c>off</c>, <c>twice</c> or <c>never</c>.</summary>
-    /// <exception cref="FormatException">It is none of these.</exception>
+    /// <summary>Parses <c>off</c>, <c>twice</c> or <c>never</c>.</summary>
+    /// <exception cref="FormatException">The text has another value.</exception>
     public static DeliveryFault? Parse(string text) => text switch
     {
         "off" => null,

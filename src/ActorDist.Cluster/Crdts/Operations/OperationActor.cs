@@ -15,12 +15,11 @@ using static ActorDist.Cluster.Crdts.Operations.OperationProtocol;
 namespace ActorDist.Cluster.Crdts.Operations;
 
 /// <summary>
-/// The objects by operations of this node: it runs a causal broadcast for each among the registers' replicas, whose set changes by
-/// consensus only.
+/// Owns this node's operation-based CRDTs. Each has a causal broadcast over the registers' replica set, which changes only by consensus.
 /// </summary>
 internal sealed class OperationActor : ReceiveActor, IWithTimers
 {
-    /// <summary>The actor's name under /user, the same on every node: peers are found by it.</summary>
+    /// <summary>The actor's name under /user. Peers address it by this name.</summary>
     public const string Name = "crdt-operations";
 
     /// <summary>Clients cannot create objects beyond this number. Objects that other replicas have accepted are always stored.</summary>
@@ -29,7 +28,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
     /// <summary>Tombstones take turns in the periodic exchange of clocks, so its traffic does not grow with their number.</summary>
     private const int TombstonesPerRound = 2048;
 
-    /// <summary>How often the configuration is looked at; every fifth time all is told what this replica has.</summary>
+    /// <summary>The interval for checking the replica set. Every fifth tick also sends this replica's clocks to its peers.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
 
     private const int TellEvery = 5;
@@ -84,7 +83,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         Receive<Tick>(_ => OnTick());
     }
 
-    /// <summary>What it works with.</summary>
+    /// <summary>The actor's dependencies.</summary>
     public sealed record Parts(
         ReplicaId Disk,
         INodeStorage Storage,
@@ -112,7 +111,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
 
     private long Now => _parts.Time.GetTimestamp() / (_parts.Time.TimestampFrequency / 1000);
 
-    /// <summary>When what is asked now is answered anyway.</summary>
+    /// <summary>The deadline for a request that starts now.</summary>
     private long Until => Now + (long)_parts.Settings.Timeout.TotalMilliseconds;
 
     private void Make(CrdtName name, string act, CrdtLevel level, Action<OperationObject> make)
@@ -133,7 +132,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
             {
                 var crdt = Get(new CrdtName(CrdtTypes.Named(item.Type), CrdtName.Checked(item.Name)));
                 crdt.Broadcast.Receive(frame.From, item.Message);
-                // Whoever waits for a majority hears at once that this replica has it, as soon as it is on its disk.
+                // Acknowledge as soon as the operations are durable, because the sender may be waiting for a majority.
                 if (item.Message is BroadcastMessage.Operations)
                     crdt.Broadcast.Tell(frame.From);
                 Done(crdt);
@@ -147,7 +146,9 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         Flush();
     }
 
-    /// <summary>What every replica had when the round began must be at all others that can be reached: those that leave bring theirs, too.</summary>
+    /// <summary>
+    /// Reports whether all reachable replicas have the operations that this one had when the round began. Leaving replicas take part too.
+    /// </summary>
     private StoreReport OnHandOver(HandOver order)
     {
         if (_view.Epoch != order.Epoch)
@@ -171,7 +172,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         return new StoreReport(_view.Epoch, order.Round, Owed: null);
     }
 
-    /// <summary>The clocks of the objects that a node may lack operations of.</summary>
+    /// <summary>Returns the clocks of the CRDTs on which the given node may be behind.</summary>
     private OperationFrame Unconfirmed(ReplicaId by) => new(
         _parts.Disk,
         [
@@ -241,7 +242,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
         Flush();
     }
 
-    /// <summary>After anything happened to an object.</summary>
+    /// <summary>Answers waiting clients and notifies watchers. Call it after any event that affects a CRDT.</summary>
     private void Done(OperationObject crdt)
     {
         crdt.Settle(Now);

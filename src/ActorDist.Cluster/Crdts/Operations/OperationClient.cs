@@ -8,36 +8,32 @@ using static ActorDist.Cluster.Crdts.Operations.OperationProtocol;
 
 namespace ActorDist.Cluster.Crdts.Operations;
 
-/// <summary>Objects by operations through this node's <see cref="OperationActor"/>.</summary>
-/// <param name="system">The actor system.</param>
-/// <param name="settings">Limits.</param>
+/// <summary>The client for operation-based CRDTs, which calls the local <see cref="OperationActor"/>.</summary>
 internal sealed class OperationClient(ActorSystem system, CrdtSettings settings)
 {
-    /// <summary>The actor keeps its own time; what is asked of it is given up a little later.</summary>
+    /// <summary>Added to the Ask timeout, so that the actor's own timeout fires first.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
 
     private readonly ActorSelection _actor = system.ActorSelection($"/user/{OperationActor.Name}");
 
-    /// <summary>Makes an object.</summary>
     public Task<CrdtOutcome> CreateAsync(CrdtName name, CancellationToken cancellation) => DoAsync(new Create(name), cancellation);
 
-    /// <summary>Makes an operation.</summary>
     public Task<CrdtOutcome> ChangeAsync(CrdtName name, CrdtChange change, CrdtLevel level, CancellationToken cancellation) =>
         DoAsync(new Change(name, change, level), cancellation);
 
-    /// <summary>Deletes an object for good.</summary>
+    /// <summary>Deletes a CRDT permanently.</summary>
     public Task<CrdtOutcome> DeleteAsync(CrdtName name, CrdtLevel level, CancellationToken cancellation) => DoAsync(new Delete(name, level), cancellation);
 
-    /// <summary>What an object shows here.</summary>
+    /// <summary>Reads the local value.</summary>
     public async Task<CrdtView> GetAsync(CrdtName name, CrdtLevel level, CancellationToken cancellation) => level == CrdtLevel.Local
         ? new CrdtView(name, (await ShowAsync(name, cancellation)).Value, [])
         : throw new CrdtRefusedException(CrdtRefusal.Malformed, $"type {name.Type.Name} supports only the read level 'local'");
 
-    /// <summary>What this node holds of an object.</summary>
+    /// <summary>Returns the CRDT's internal state on this node.</summary>
     public async Task<JsonArray> GetRawAsync(CrdtName name, CancellationToken cancellation) =>
         [(await ShowAsync(name, cancellation)).Raw];
 
-    /// <summary>What an object shows, now and after each change.</summary>
+    /// <summary>Streams the current value and each new one.</summary>
     public async IAsyncEnumerable<CrdtView> WatchAsync(CrdtName name, [EnumeratorCancellation] CancellationToken cancellation)
     {
         var views = Channel.CreateBounded<CrdtView>(new BoundedChannelOptions(16) { FullMode = BoundedChannelFullMode.DropOldest });

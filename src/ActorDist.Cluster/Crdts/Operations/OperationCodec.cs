@@ -8,10 +8,9 @@ using Google.Protobuf.Collections;
 
 namespace ActorDist.Cluster.Crdts.Operations;
 
-/// <summary>Operations, checkpoints and frames as their schemas.</summary>
+/// <summary>Converts operations, checkpoints and frames to and from Protobuf messages.</summary>
 internal static class OperationCodec
 {
-    /// <summary>A frame as its schema.</summary>
     public static Schema.Frame Encode(OperationFrame frame)
     {
         var schema = new Schema.Frame { DiskHigh = frame.From.High, DiskLow = frame.From.Low, Lamport = frame.Lamport };
@@ -19,7 +18,7 @@ internal static class OperationCodec
         return schema;
     }
 
-    /// <summary>A frame of its schema.</summary>
+    /// <summary>Decodes a frame.</summary>
     /// <exception cref="SerializationException">It is malformed.</exception>
     public static OperationFrame Decode(Schema.Frame schema)
     {
@@ -33,7 +32,6 @@ internal static class OperationCodec
         }
     }
 
-    /// <summary>An operation as its schema.</summary>
     public static Schema.Operation Encode(Operation operation)
     {
         var schema = new Schema.Operation { Dot = Encode(operation.Dot), Payload = ByteString.CopyFrom(operation.Payload.Span) };
@@ -41,12 +39,11 @@ internal static class OperationCodec
         return schema;
     }
 
-    /// <summary>An operation of its schema.</summary>
+    /// <summary>Decodes an operation.</summary>
     /// <exception cref="FormatException">It is malformed.</exception>
     public static Operation Decode(Schema.Operation schema) => new(
         Decode(schema.Dot ?? throw new FormatException("operation: without a dot")), ClockOf(schema.Before), schema.Payload.Memory);
 
-    /// <summary>A checkpoint as its schema.</summary>
     public static Schema.Checkpoint Encode(BroadcastCheckpoint checkpoint)
     {
         var schema = new Schema.Checkpoint();
@@ -57,7 +54,7 @@ internal static class OperationCodec
         return schema;
     }
 
-    /// <summary>A checkpoint of its schema.</summary>
+    /// <summary>Decodes a checkpoint.</summary>
     /// <exception cref="FormatException">It is malformed.</exception>
     public static BroadcastCheckpoint Decode(Schema.Checkpoint schema) =>
         new(ClockOf(schema.Delivered), ClockOf(schema.Floor), schema.HasState ? schema.State.Memory : null);

@@ -4,9 +4,9 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Crdts.Operations;
 
-/// <summary>What one replica tells another about its objects by operations. Crosses nodes; bound to <see cref="OperationSerializer"/>.</summary>
-/// <param name="From">The sender's disk.</param>
-/// <param name="Items">About each object, in order.</param>
+/// <summary>A batch of broadcast messages between two replicas, serialized by <see cref="OperationSerializer"/>.</summary>
+/// <param name="From">The sender's replica ID.</param>
+/// <param name="Items">The messages, in order.</param>
 internal sealed record OperationFrame(ReplicaId From, ImmutableArray<OperationFrame.Item> Items)
 {
     /// <summary>An answer to <see cref="Question"/> with this many items may be incomplete.</summary>
@@ -17,9 +17,6 @@ internal sealed record OperationFrame(ReplicaId From, ImmutableArray<OperationFr
     /// <summary>An empty frame asks for the clocks of the objects that its sender may be behind on. Old versions ignore it.</summary>
     public static OperationFrame Question(ReplicaId from) => new(from, []);
 
-    /// <summary>About one object.</summary>
-    /// <param name="Type">The type's name.</param>
-    /// <param name="Name">The object's name.</param>
-    /// <param name="Message">What is told.</param>
+    /// <summary>A broadcast message for one CRDT.</summary>
     internal sealed record Item(string Type, string Name, BroadcastMessage Message);
 }

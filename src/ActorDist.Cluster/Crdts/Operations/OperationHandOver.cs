@@ -4,8 +4,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.Operations;
 
-/// <summary>This node's objects by operations in a change of the replicas.</summary>
-/// <param name="system">The actor system.</param>
+/// <summary>Transfers the operation-based CRDTs during a replica set change.</summary>
 internal sealed class OperationHandOver(ActorSystem system) : IReplicatedStore
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(1);

@@ -10,10 +10,12 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.Operations;
 
-/// <summary>One object by operations at this node: its state, its broadcast, who waits for it and who follows it.</summary>
+/// <summary>The local replica of one operation-based CRDT: its state, causal broadcast, waiting clients and watchers.</summary>
 internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
 {
-    /// <summary>The size of a state is looked at once in so many bytes of operations, of which each counts so many more than it has.</summary>
+    /// <summary>
+    /// The state size is checked after every SizedEvery bytes of operations. Each operation counts as its payload plus PerOperation bytes.
+    /// </summary>
     private const int SizedEvery = 8 * 1024, PerOperation = 128;
 
     private readonly OperationType _type;
@@ -27,12 +29,12 @@ internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
     private long _commit;
     private long _unsized = SizedEvery;
 
-    /// <summary>Goes on where the disk stopped.</summary>
-    /// <param name="name">The object.</param>
-    /// <param name="all">What it shares with the node's other objects.</param>
-    /// <param name="checkpoint">Its checkpoint on the disk.</param>
-    /// <param name="log">Its log on the disk.</param>
-    /// <param name="place">The next place in the log.</param>
+    /// <summary>Recovers a CRDT from its stored checkpoint and log.</summary>
+    /// <param name="name">The CRDT.</param>
+    /// <param name="all">The resources shared with the node's other CRDTs.</param>
+    /// <param name="checkpoint">The stored checkpoint.</param>
+    /// <param name="log">The stored log.</param>
+    /// <param name="place">The next log index.</param>
     /// <exception cref="FormatException">The checkpoint or the log is damaged.</exception>
     public OperationObject(CrdtName name, OperationObjects all, BroadcastCheckpoint checkpoint, ImmutableArray<Operation> log, long place)
     {
@@ -43,23 +45,20 @@ internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
         _shown = Broadcast.Delivered;
     }
 
-    /// <summary>The object.</summary>
     public CrdtName Name { get; }
 
-    /// <summary>Its broadcast.</summary>
     public CausalBroadcast Broadcast { get; }
 
     /// <inheritdoc/>
     public long DurableCommit { get; private set; }
 
-    /// <summary>Whether it was deleted.</summary>
     public bool IsDeleted => _state.IsDeleted;
 
-    /// <summary>What it shows.</summary>
+    /// <summary>The CRDT's current value.</summary>
     /// <exception cref="CrdtRefusedException">It was deleted.</exception>
     public JsonNode Value => _type.Value(Living);
 
-    /// <summary>What it holds.</summary>
+    /// <summary>Returns the CRDT's internal state as JSON.</summary>
     /// <exception cref="CrdtRefusedException">It was deleted.</exception>
     public JsonObject Raw()
     {
@@ -74,18 +73,18 @@ internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
         return raw;
     }
 
-    /// <summary>Changes it.</summary>
-    /// <param name="change">How.</param>
-    /// <param name="level">Who must have the operation before the answer.</param>
-    /// <param name="client">Gets the answer.</param>
-    /// <param name="until">When it is answered anyway, in milliseconds of the node's clock.</param>
-    /// <exception cref="CrdtRefusedException">The change makes no sense, or the object was deleted or is as large as it may be.</exception>
+    /// <summary>Applies and broadcasts an update.</summary>
+    /// <param name="change">The update.</param>
+    /// <param name="level">The replicas that must confirm it.</param>
+    /// <param name="client">Receives the outcome.</param>
+    /// <param name="until">The deadline, in milliseconds on the node's clock.</param>
+    /// <exception cref="CrdtRefusedException">The update is invalid, or the CRDT was deleted or has reached its size limit.</exception>
     public void Change(CrdtChange change, CrdtLevel level, IActorRef client, long until)
     {
         _type.Require(change);
         var living = Living;
 
-        // What removes or replaces is taken by an object that is full, too.
+        // A full CRDT still accepts removals and replacements.
         if (change is { IsRestored: false } and ({ Act: "add" } or { Insert.Length: > 0 }))
             RequireSize();
         Make(Prepare, level, client, until);
@@ -98,11 +97,11 @@ internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
         }
     }
 
-    /// <summary>Deletes it for good.</summary>
-    /// <param name="level">Who must have that before the answer.</param>
-    /// <param name="client">Gets the answer.</param>
-    /// <param name="until">When it is answered anyway, in milliseconds of the node's clock.</param>
-    /// <exception cref="CrdtRefusedException">It was deleted already.</exception>
+    /// <summary>Deletes the CRDT permanently.</summary>
+    /// <param name="level">The replicas that must confirm the deletion.</param>
+    /// <param name="client">Receives the outcome.</param>
+    /// <param name="until">The deadline, in milliseconds on the node's clock.</param>
+    /// <exception cref="CrdtRefusedException">The CRDT was already deleted.</exception>
     public void Delete(CrdtLevel level, IActorRef client, long until)
     {
         _ = Living;
@@ -128,14 +127,14 @@ internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
         }
     }
 
-    /// <summary>Writes up to a commit are on the disk.</summary>
+    /// <summary>Records that all writes up to the given commit are durable.</summary>
     public void Durable(long commit)
     {
         DurableCommit = commit;
         Broadcast.Durable(commit);
     }
 
-    /// <summary>Answers who has waited long enough or has what it waits for.</summary>
+    /// <summary>Replies to the clients whose operations are confirmed or have timed out.</summary>
     /// <param name="now">Milliseconds of the node's clock.</param>
     public void Settle(long now)
     {
@@ -154,9 +153,7 @@ internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
         }
     }
 
-    /// <summary>A member that is known to lack one of some operations; null when none is.</summary>
-    /// <param name="operations">The operations.</param>
-    /// <param name="members">Who is asked about.</param>
+    /// <summary>Returns the first of the given members that has not confirmed all the operations, or null.</summary>
     public ReplicaId? FindLacking(VectorClock operations, IEnumerable<ReplicaId> members)
     {
         foreach (var member in members)
@@ -168,7 +165,9 @@ internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
         return null;
     }
 
-    /// <summary>How many replicas have an operation and how many must, in the set that lacks most where there are two.</summary>
+    /// <summary>
+    /// Counts an operation's received and required confirmations. In a joint configuration, uses the set with the larger shortfall.
+    /// </summary>
     private (int Held, int Wanted) Confirmed(Dot dot, CrdtLevel level) => level switch
     {
         CrdtLevel.Local => (Broadcast.HeldBy(dot), 1),
@@ -178,7 +177,7 @@ internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
         _ => (Broadcast.HeldBy(dot), Broadcast.View.Members.Count),
     };
 
-    /// <summary>Tells followers what has come, if anything has; the replicas whose operations did.</summary>
+    /// <summary>Notifies watchers of newly delivered operations. Returns the replicas that issued them.</summary>
     public IReadOnlyList<ReplicaId> ShowNews()
     {
         if (_shown == Broadcast.Delivered)
@@ -198,7 +197,7 @@ internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
         return by;
     }
 
-    /// <summary>Tells somebody now, and after each change until it is deleted.</summary>
+    /// <summary>Subscribes a watcher to the current value and each change, until the CRDT is deleted.</summary>
     public void Follow(ChannelWriter<CrdtView> views)
     {
         if (IsDeleted)
@@ -211,7 +210,6 @@ internal sealed class OperationObject : IBroadcastPort, IBroadcastStore
         Tell([views], []);
     }
 
-    /// <summary>Tells somebody no more.</summary>
     public void Unfollow(ChannelWriter<CrdtView> views) => _followers.Remove(views);
 
     /// <summary>Fails every watch, because no further update will arrive on this node.</summary>

@@ -6,47 +6,48 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.Operations;
 
-/// <summary>What the objects by operations of a node share: the disk, the wire and the limits. For the thread of <see cref="OperationActor"/>.</summary>
-/// <param name="origin">Who makes operations here: the disk.</param>
+/// <summary>
+/// The storage, network buffers and limits shared by a node's operation-based CRDTs. Only <see cref="OperationActor"/> may call it.
+/// </summary>
+/// <param name="origin">This replica's identity in the operations that it issues.</param>
 /// <param name="settings">Limits and faults.</param>
-/// <param name="store">The disk.</param>
-/// <param name="nameOf">The node that has a disk.</param>
-/// <param name="committed">Gets every commit that is durable, or the failure.</param>
+/// <param name="store">Stores logs and checkpoints.</param>
+/// <param name="nameOf">Maps a replica ID to a node name.</param>
+/// <param name="committed">Called when a commit is durable or has failed.</param>
 internal sealed class OperationObjects(
     Origin origin, CrdtSettings settings, OperationStore store, Func<ReplicaId, string> nameOf, Action<OperationObject, long, StorageFailedException?> committed)
 {
-    /// <summary>A frame takes no further item past so many bytes of payload.</summary>
+    /// <summary>A frame is closed once its payload reaches this size.</summary>
     private const int FrameBytes = 512 * 1024;
 
     private readonly Queue<(OperationObject Object, long Commit, StorageBatch Batch)> _commits = new();
     private readonly Dictionary<ReplicaId, List<OperationFrame.Item>> _outgoing = [];
 
-    /// <summary>Who makes operations here.</summary>
+    /// <summary>This replica's identity in the operations that it issues.</summary>
     public Origin Origin => origin;
 
-    /// <summary>Bounds of each broadcast. A message of the largest batch, the largest operation in it, crosses a frame.</summary>
+    /// <summary>The broadcast limits, chosen so that a full batch with the largest operation fits in one network frame.</summary>
     public BroadcastOptions Options { get; } = new(MaxPayload: 192 * 1024, MaxBatchBytes: 256 * 1024, CompactEvery: 64);
 
-    /// <summary>The laboratory's switch.</summary>
+    /// <summary>The injected test fault, if any.</summary>
     public DeliveryFault? Faults => settings.DeliveryFault;
 
-    /// <summary>Most bytes of a state.</summary>
+    /// <summary>The maximum state size in bytes.</summary>
     public int MaxState => settings.MaxState;
 
-    /// <summary>The disk.</summary>
     public OperationStore Store => store;
 
-    /// <summary>The node that has a disk.</summary>
+    /// <summary>Returns the name of a replica's node.</summary>
     public string NameOf(ReplicaId replica) => nameOf(replica);
 
-    /// <summary>Writes a batch after those before it.</summary>
+    /// <summary>Queues a batch. Batches are committed in order.</summary>
     public void Commit(OperationObject crdt, long commit, StorageBatch batch)
     {
         _commits.Enqueue((crdt, commit, batch));
         Commit();
     }
 
-    /// <summary>Writes what waits for room in the storage's queue.</summary>
+    /// <summary>Submits queued batches until the storage queue is full.</summary>
     public void Commit()
     {
         while (_commits.TryPeek(out var next) && store.TryCommit(next.Batch, failure => committed(next.Object, next.Commit, failure)))
@@ -61,8 +62,8 @@ internal sealed class OperationObjects(
         items.Add(item);
     }
 
-    /// <summary>Sends what has gathered. What goes to a replica that is not known yet is dropped; it will ask.</summary>
-    /// <param name="peerOf">The actor of a replica, or null.</param>
+    /// <summary>Sends the buffered items. Items for an unknown replica are dropped, and it requests them later.</summary>
+    /// <param name="peerOf">Returns a replica's actor, or null.</param>
     /// <param name="events">Stamps and traces the frames.</param>
     public void Flush(Func<ReplicaId, IActorRef?> peerOf, OperationEvents events)
     {

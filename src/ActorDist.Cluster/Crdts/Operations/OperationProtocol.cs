@@ -5,41 +5,42 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.Operations;
 
-/// <summary>What is asked of <see cref="OperationActor"/>, within a node.</summary>
+/// <summary>The local messages of <see cref="OperationActor"/>.</summary>
 internal static class OperationProtocol
 {
     public const string NotAReplica = "operation-based CRDTs require a replica that is not joining or leaving. Use a node from 'pbm replicas show'";
 
-    /// <summary>Makes the object where it is not there; answered by <see cref="CrdtOutcome"/>.</summary>
+    /// <summary>Creates the CRDT if it does not exist. The reply is <see cref="CrdtOutcome"/>.</summary>
     internal sealed record Create(CrdtName Name) : INoSerializationVerificationNeeded;
 
-    /// <summary>Makes an operation; answered by <see cref="CrdtOutcome"/>.</summary>
+    /// <summary>Updates a CRDT. The reply is <see cref="CrdtOutcome"/>.</summary>
     internal sealed record Change(CrdtName Name, CrdtChange What, CrdtLevel Level) : INoSerializationVerificationNeeded;
 
-    /// <summary>Deletes an object for good; answered by <see cref="CrdtOutcome"/>.</summary>
+    /// <summary>Deletes a CRDT permanently. The reply is <see cref="CrdtOutcome"/>.</summary>
     internal sealed record Delete(CrdtName Name, CrdtLevel Level) : INoSerializationVerificationNeeded;
 
-    /// <summary>Asks what an object shows, and what is held of it; answered by <see cref="Shown"/>.</summary>
+    /// <summary>Reads a CRDT. The reply is <see cref="Shown"/>.</summary>
     internal sealed record Show(CrdtName Name) : INoSerializationVerificationNeeded;
 
-    /// <summary>The answer.</summary>
+    /// <summary>A CRDT's value and internal state.</summary>
     internal sealed record Shown(JsonNode Value, JsonObject Raw) : INoSerializationVerificationNeeded;
 
-    /// <summary>Hands on what an object shows, now and after each change, until <see cref="Unfollow"/>.</summary>
+    /// <summary>Subscribes to a CRDT's current and future values until <see cref="Unfollow"/>.</summary>
     internal sealed record Follow(CrdtName Name, ChannelWriter<CrdtView> Views) : INoSerializationVerificationNeeded;
 
     /// <summary>
-    /// Begins a round of handing over in a change of the replicas, unless it was begun; answered by a
-    /// <see cref="Core.Consensus.StoreReport"/>.
+    /// Starts or polls a handover round during a replica set change. The reply is a <see cref="Core.Consensus.StoreReport"/>.
     /// </summary>
     internal sealed record HandOver(long Epoch, long Round) : INoSerializationVerificationNeeded;
 
     /// <summary>Compares with another node's answer to <see cref="OperationFrame.Question"/>; answered by <see cref="Lack"/>.</summary>
     internal sealed record FindLack(OperationFrame Has) : INoSerializationVerificationNeeded;
 
-    /// <summary>An object of which this node lacks operations, null for none; and whether they will come, which they do to replicas alone.</summary>
+    /// <summary>
+    /// Names a CRDT with operations missing on this node, or null if there is none. They will arrive only if this node is a replica.
+    /// </summary>
     internal sealed record Lack(string? Object, bool IsReplica) : INoSerializationVerificationNeeded;
 
-    /// <summary>Hands on no more.</summary>
+    /// <summary>Cancels a subscription.</summary>
     internal sealed record Unfollow(CrdtName Name, ChannelWriter<CrdtView> Views) : INoSerializationVerificationNeeded;
 }

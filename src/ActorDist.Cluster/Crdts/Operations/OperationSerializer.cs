@@ -3,10 +3,10 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.Operations;
 
-/// <summary>The frames of objects by operations, as <c>operations.proto</c> describes them.</summary>
+/// <summary>Serializes the frames of operation-based CRDTs, defined in <c>operations.proto</c>.</summary>
 public sealed class OperationSerializer : ProtobufSerializer
 {
-    /// <summary>Made by Akka.</summary>
+    /// <summary>Created by Akka.</summary>
     public OperationSerializer(ExtendedActorSystem system)
         : base(system) => Bind("f", Schema.Frame.Parser, (OperationFrame frame) => OperationCodec.Encode(frame), OperationCodec.Decode);
 

@@ -8,10 +8,9 @@ using Google.Protobuf;
 namespace ActorDist.Cluster.Crdts.Operations;
 
 /// <summary>
-/// The logs and checkpoints of all objects by operations, in a column family of the node's storage. A key is the object, a zero byte, and
-/// then <c>C</c> for the checkpoint or <c>L</c> with the place in the log.
+/// Stores the logs and checkpoints of operation-based CRDTs in one column family. A key is the CRDT's name, a zero byte, and then <c>C</c>
+/// for the checkpoint or <c>L</c> and the log index.
 /// </summary>
-/// <param name="storage">The node's storage.</param>
 internal sealed class OperationStore(INodeStorage storage)
 {
     /// <summary>The column family.</summary>
@@ -20,15 +19,15 @@ internal sealed class OperationStore(INodeStorage storage)
     private const byte Log = (byte)'L';
     private readonly IColumnFamily _family = storage.OpenColumnFamily(ColumnFamily);
 
-    /// <summary>What the disk holds.</summary>
-    /// <param name="Object">The object, <c>type/name</c>.</param>
-    /// <param name="Checkpoint">Its last checkpoint.</param>
+    /// <summary>One stored CRDT.</summary>
+    /// <param name="Object">Its <c>type/name</c>.</param>
+    /// <param name="Checkpoint">Its latest checkpoint.</param>
     /// <param name="Operations">Its log, in order.</param>
-    /// <param name="Next">The next place in the log.</param>
+    /// <param name="Next">The next log index.</param>
     public sealed record Stored(string Object, BroadcastCheckpoint Checkpoint, ImmutableArray<Operation> Operations, long Next);
 
-    /// <summary>Every object.</summary>
-    /// <exception cref="FormatException">Something on the disk is damaged.</exception>
+    /// <summary>Loads all CRDTs.</summary>
+    /// <exception cref="FormatException">The stored data is damaged.</exception>
     public IReadOnlyList<Stored> Load()
     {
         List<Stored> all = [];
@@ -56,11 +55,11 @@ internal sealed class OperationStore(INodeStorage storage)
     public StorageBatch Append(string name, long place, Operation operation) =>
         new StorageBatch().Put(_family, Key(name, place), OperationCodec.Encode(operation).ToByteArray());
 
-    /// <summary>In one change: a checkpoint, and of the log only what is listed.</summary>
-    /// <param name="name">The object.</param>
-    /// <param name="place">The next place in the log: what is kept goes there, what was before it goes.</param>
+    /// <summary>Builds a batch that atomically writes a checkpoint and replaces the log.</summary>
+    /// <param name="name">The CRDT.</param>
+    /// <param name="place">The next log index. Earlier entries are deleted, and the retained ones are rewritten from here.</param>
     /// <param name="checkpoint">The checkpoint.</param>
-    /// <param name="log">What is kept.</param>
+    /// <param name="log">The operations to retain.</param>
     public StorageBatch Replace(string name, long place, BroadcastCheckpoint checkpoint, ImmutableArray<Operation> log)
     {
         var batch = new StorageBatch()

@@ -5,10 +5,10 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.Palettes;
 
-/// <summary>Serves <see cref="CrdtPalette"/>.</summary>
+/// <summary>Handles the commands of <see cref="CrdtPalette"/>.</summary>
 internal sealed class CrdtCommands : CommandHandlerActor
 {
-    /// <summary>The acts whose names are commands.</summary>
+    /// <summary>The CRDT operations that have a command of the same name.</summary>
     private static readonly string[] Acts = ["inc", "dec", "reset", "add", "remove", "set", "enable", "disable", "edge", "edit"];
 
     private readonly ICrdts _crdts;

@@ -4,8 +4,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.Palettes;
 
-/// <summary>The palette <c>crdt</c>: replicated objects that need no agreement, from the command line.</summary>
-/// <param name="crdts">The objects.</param>
+/// <summary>The <c>crdt</c> palette, which reads and updates CRDTs from the command line.</summary>
 public sealed class CrdtPalette(ICrdts crdts) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>crdt</c>.</summary>

@@ -6,13 +6,12 @@ using ActorDist.Cluster.Crdts.Types;
 
 namespace ActorDist.Cluster.Crdts.Palettes;
 
-/// <summary>Writes replicated objects as rows.</summary>
+/// <summary>Formats the responses of the <c>crdt</c> commands.</summary>
 internal static class CrdtRows
 {
     private static readonly JsonSerializerOptions Readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
     private static readonly JsonSerializerOptions Indented = new(Readable) { WriteIndented = true };
 
-    /// <summary>The types.</summary>
     public static CommandResponse Types() => new CommandResponse(
         string.Join('\n', CrdtTypes.All.Select(type => $"{type.Name} | {string.Join(' ', type.Acts)} | {type.Description}{Origin(type.Family)}")),
         data: CrdtTypes.All.Select(type =>
@@ -20,29 +19,28 @@ internal static class CrdtRows
         .OnTerminal(() => TextTable.Of(CrdtTypes.All, ["TYPE", "OPERATIONS", "DESCRIPTION"], type =>
             [type.Name, string.Join(' ', type.Acts), type.Description + Origin(type.Family)]));
 
-    /// <summary>The objects.</summary>
     public static CommandResponse Names(IReadOnlyList<CrdtName> names) => new CommandResponse(
         names.Count == 0 ? "no CRDTs yet; 'crdt types' lists the types that you can create" : string.Join('\n', names.Select(name => RowText.Of($"{name.Name} | {name.Type.Name}"))),
         data: names.Select(name => new { Key = name.Name, Type = name.Type.Name }).ToArray())
         .OnTerminal(() => TextTable.Of(names, ["KEY", "TYPE"], name => [name.Name, name.Type.Name]));
 
-    /// <summary>What an object shows, after something was done to it or not.</summary>
+    /// <summary>Formats a CRDT's value, with the name of the completed operation if there was one.</summary>
     public static CommandResponse Shown(CrdtView view, string? done) => new(
         RowText.Of($"{view.Name.Name} | {view.Name.Type.Name}{(done is null ? "" : $" | {done}")} | {Text(view.Value)}"),
         data: new { Key = view.Name.Name, Type = view.Name.Type.Name, view.Value });
 
-    /// <summary>A change that was seen.</summary>
+    /// <summary>Formats one event of a watch.</summary>
     public static CommandResponse Seen(CrdtView view) => new(
         RowText.Of($"{view.Name.Name} | {Text(view.Value)}{(view.By.Count == 0 ? "" : $" | by {string.Join(", ", view.By)}")}"),
         final: false,
         data: new { Key = view.Name.Name, Type = view.Name.Type.Name, view.Value, view.By });
 
-    /// <summary>What this node holds.</summary>
+    /// <summary>Formats a CRDT's internal state.</summary>
     public static CommandResponse Raw(CrdtName name, JsonArray parts) => new(
         $"{RowText.Of($"{name.Name} | {name.Type.Name}")}\n{string.Join('\n', parts.Select(part => part!.ToJsonString(Indented)))}",
         data: new { Key = name.Name, Type = name.Type.Name, Parts = parts });
 
-    /// <summary>What was not done, or may not have been.</summary>
+    /// <summary>Formats a failed or unknown outcome.</summary>
     public static CommandResponse NotDone(CrdtName name, CrdtOutcome outcome)
     {
         var kind = outcome.Kind.ToString().ToLowerInvariant();

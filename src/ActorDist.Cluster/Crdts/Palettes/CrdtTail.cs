@@ -3,7 +3,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Crdts.Palettes;
 
-/// <summary>Shows an object after each of its changes until its client goes away, or the object is deleted.</summary>
+/// <summary>Streams a CRDT's values until the client disconnects or the CRDT is deleted.</summary>
 internal sealed class CrdtTail : ReceiveActor
 {
     private readonly CancellationTokenSource _gone = new();

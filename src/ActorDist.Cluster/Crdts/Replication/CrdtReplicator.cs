@@ -109,7 +109,7 @@ internal sealed class CrdtReplicator(ActorSystem system, TimeSpan timeout)
                     pending.Add(ConfirmAsync(peer));
             }
 
-            // The four rounds take one, two, three and four tenths.
+            // The four rounds wait 10%, 20%, 30% and 40% of the timeout.
             var retry = Task.Delay(timeout * round / 10, timers.Token);
             while (!IsReached(level, confirmed) && await Task.WhenAny([.. pending, retry]) is Task<UniqueAddress?> reply)
             {

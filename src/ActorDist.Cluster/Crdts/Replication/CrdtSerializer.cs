@@ -16,12 +16,12 @@ using Google.Protobuf;
 namespace ActorDist.Cluster.Crdts.Replication;
 
 /// <summary>
-/// Every <see cref="Replicated{T}"/>, on the wire and on the disk, as <c>crdts.proto</c> describes it. Equal data gives equal bytes, which
-/// DistributedData compares by their digest.
+/// Serializes <see cref="Replicated{T}"/> for the network and the disk, as defined in <c>crdts.proto</c>. Equal states must produce equal
+/// bytes, because DistributedData compares their digests.
 /// </summary>
 public sealed class CrdtSerializer : ProtobufSerializer
 {
-    /// <summary>Made by Akka.</summary>
+    /// <summary>Created by Akka.</summary>
     public CrdtSerializer(ExtendedActorSystem system)
         : base(system)
     {

@@ -3,12 +3,14 @@ using Akka.DistributedData;
 
 namespace ActorDist.Cluster.Crdts.Replication;
 
-/// <summary>A state-based type of <see cref="Core.Crdts"/> as Akka.DistributedData replicates it. Bound to <see cref="CrdtSerializer"/>.</summary>
+/// <summary>
+/// A state-based CRDT from <see cref="Core.Crdts"/>, wrapped for Akka.DistributedData and serialized by <see cref="CrdtSerializer"/>.
+/// </summary>
 public interface IReplicatedState : IReplicatedData
 {
-    /// <summary>The starts of nodes that have changed it and are not pruned.</summary>
+    /// <summary>The node incarnations that have changed the state and have not been pruned.</summary>
     IReadOnlyCollection<UniqueAddress> ChangedBy { get; }
 
-    /// <summary>Bytes of its encoded state.</summary>
+    /// <summary>The size of the encoded state in bytes.</summary>
     int EncodedLength { get; }
 }

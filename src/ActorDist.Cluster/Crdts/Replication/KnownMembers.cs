@@ -5,13 +5,12 @@ using Akka.DistributedData;
 namespace ActorDist.Cluster.Crdts.Replication;
 
 /// <summary>
-/// Whether this node's replicator knows the members. While a node joins it knows none of them, or few, and counts majorities among those: it would be
-/// one by itself.
+/// Waits for the local replicator to learn the membership. While the node joins, the replicator knows few members or none, and could count
+/// itself alone as a majority.
 /// </summary>
-/// <param name="system">The actor system.</param>
 internal sealed class KnownMembers(ActorSystem system)
 {
-    /// <summary>Why nothing was asked of the members.</summary>
+    /// <summary>The error message if the wait times out.</summary>
     public const string Unknown = "this node has not joined the cluster yet";
 
     private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(20);
@@ -19,9 +18,10 @@ internal sealed class KnownMembers(ActorSystem system)
     private readonly IActorRef _replicator = DistributedData.Get(system).Replicator;
     private bool _isJoined;
 
-    /// <summary>Waits until it does; false where that takes too long. Once it does, it is told of every change in the order in which they come.</summary>
-    /// <param name="patience">How long that may take.</param>
-    /// <param name="cancellation">Ends the wait.</param>
+    /// <summary>
+    /// Waits until the replicator knows the members, or returns false on timeout. Success is cached, because the replicator then receives
+    /// every membership change in order.
+    /// </summary>
     public async Task<bool> AreThereAsync(TimeSpan patience, CancellationToken cancellation)
     {
         var deadline = Environment.TickCount64 + (long)patience.TotalMilliseconds;
@@ -46,7 +46,7 @@ internal sealed class KnownMembers(ActorSystem system)
         return true;
     }
 
-    /// <summary>Whether this node is up and all that can be reached have heard of it: until then they do not listen to its replicator.</summary>
+    /// <summary>Whether this node is Up and all reachable members have seen that. Until then, they ignore its replicator.</summary>
     private bool IsSeenByAll()
     {
         var state = _cluster.State;
@@ -54,7 +54,7 @@ internal sealed class KnownMembers(ActorSystem system)
             && state.Members.Where(IsReplica).Except(state.Unreachable).All(member => state.SeenBy.Contains(member.Address));
     }
 
-    /// <summary>How many the replicator knows, itself among them; none where it has ended.</summary>
+    /// <summary>Returns the number of nodes that the replicator knows, including this one, or 0 if it does not answer.</summary>
     private async Task<int> CountAsync(TimeSpan patience, CancellationToken cancellation)
     {
         try

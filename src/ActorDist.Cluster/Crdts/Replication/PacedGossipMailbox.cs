@@ -8,8 +8,8 @@ using Akka.DistributedData;
 namespace ActorDist.Cluster.Crdts.Replication;
 
 /// <summary>
-/// The replicator's mailbox, which leaves out what <see cref="GossipPace"/> and <see cref="WalkPace"/> do not want. A longer <c>gossip-interval</c> would
-/// hold back few and small objects too. Named by <c>akka.cluster.distributed-data.paced-dispatcher</c>.
+/// A replicator mailbox that drops gossip work as directed by <see cref="GossipPace"/> and <see cref="WalkPace"/>. A longer
+/// <c>gossip-interval</c> would also slow down small data sets. Configured in <c>akka.cluster.distributed-data.paced-dispatcher</c>.
 /// </summary>
 internal sealed class PacedGossipMailbox(Settings settings, Config config) : MailboxType(settings, config), IProducesMessageQueue<PacedGossipMailbox.PacedQueue>
 {
@@ -17,7 +17,7 @@ internal sealed class PacedGossipMailbox(Settings settings, Config config) : Mai
     public override IMessageQueue Create(IActorRef owner, ActorSystem system) =>
         new PacedQueue(GossipPace.Get(system), DurableKeys.Get(system), new ReplicatorTrace(owner, system));
 
-    /// <summary>Akka keeps the types to itself, and its scheduler wraps what it sends.</summary>
+    /// <summary>Matches by name, because Akka's message types are internal. Scheduled messages must be unwrapped first.</summary>
     internal static Walk? WalkOf(object message) => WrappedMessage.Unwrap(message).GetType().Name switch
     {
         "GossipTick" => Walk.Gossip,

@@ -8,22 +8,23 @@ using Akka.DistributedData;
 namespace ActorDist.Cluster.Crdts.Replication;
 
 /// <summary>
-/// A state-based type of <see cref="Core.Crdts"/> as data of Akka.DistributedData: with deltas, and with pruning of nodes that are no
-/// longer members. Deltas may come in any order and more than once. Immutable but for what it remembers of its own encoding.
+/// Adapts a state-based CRDT from <see cref="Core.Crdts"/> to Akka.DistributedData, with deltas and pruning of removed nodes. Deltas may be
+/// reordered or duplicated. Immutable except for internal caches.
 /// </summary>
-/// <typeparam name="T">The type.</typeparam>
 /// <remarks>
-/// Usable wherever DistributedData is: <c>Dsl.Update(key, Replicated&lt;AddWinsSet&gt;.Empty, level, set => set.Change(self, (state, origin)
-/// => state.Add(origin, "milk")))</c>, with <see cref="CrdtSerializer"/> bound to <see cref="IReplicatedState"/>.
+/// To use it with any replicator, bind <see cref="CrdtSerializer"/> to <see cref="IReplicatedState"/> and call <c>Dsl.Update(key,
+/// Replicated&lt;AddWinsSet&gt;.Empty, level, set => set.Change(self, (state, origin) => state.Add(origin, "milk")))</c>.
 /// </remarks>
 public sealed class Replicated<T> : IReplicatedState, IDeltaReplicatedData<Replicated<T>, Replicated<T>>, IReplicatedDelta,
     IRemovedNodePruning<Replicated<T>>, IEquatable<Replicated<T>>, IGrowingData
     where T : class, ICrdt<T>
 {
-    /// <summary>What is larger is not kept beside what it was merged into.</summary>
+    /// <summary>The largest delta, in bytes, that a merged state retains for incremental storage.</summary>
     private const int MaxGrowth = 16 * 1024;
 
-    /// <summary>By how much the encoding of two states together may be longer than both: a part of one may divide a part of the other.</summary>
+    /// <summary>
+    /// A merged encoding can exceed the sum of its inputs by this many bytes, because a run in one state may split a run in the other.
+    /// </summary>
     private const int MergeOverhead = 64;
 
     private readonly ImmutableHashSet<UniqueAddress> _changedBy;
@@ -32,32 +33,32 @@ public sealed class Replicated<T> : IReplicatedState, IDeltaReplicatedData<Repli
     private byte[]? _encoded;
     private long? _maxLength;
 
-    /// <summary>A state and those who have changed it.</summary>
+    /// <summary>Wraps a state and the nodes that have changed it.</summary>
     public Replicated(T state, ImmutableHashSet<UniqueAddress> changedBy)
         : this(state, changedBy, delta: null, madeFrom: null)
     {
     }
 
-    /// <summary>A state of which it is known how long its encoding is.</summary>
+    /// <summary>Wraps a state whose encoded length is already known.</summary>
     internal Replicated(T state, ImmutableHashSet<UniqueAddress> changedBy, int encodedLength)
         : this(state, changedBy) => _maxLength = encodedLength;
 
     private Replicated(T state, ImmutableHashSet<UniqueAddress> changedBy, Replicated<T>? delta, Replicated<T>? madeFrom) =>
         (State, _changedBy, Delta, _madeFrom) = (state, changedBy, delta, madeFrom);
 
-    /// <summary>The state before every change.</summary>
+    /// <summary>The initial state.</summary>
     public static Replicated<T> Empty { get; } = new(T.Empty, []);
 
     /// <summary>The state.</summary>
     public T State { get; }
 
-    /// <summary>The binary form of the state. Nobody changes it.</summary>
+    /// <summary>The cached encoding of the state. Callers must not modify it.</summary>
     public byte[] Encoded => _encoded ??= CrdtEncoding.Encode(State);
 
     /// <inheritdoc/>
     public int EncodedLength => Encoded.Length;
 
-    /// <summary>What <see cref="EncodedLength"/> is at most. To know that of a state that was merged nothing is encoded.</summary>
+    /// <summary>An upper bound on <see cref="EncodedLength"/> that does not require encoding a merged state.</summary>
     internal long MaxEncodedLength => _encoded?.Length ?? _maxLength ?? Encoded.Length;
 
     long IGrowingData.Number { get; } = Growth.NextNumber();
@@ -65,10 +66,10 @@ public sealed class Replicated<T> : IReplicatedState, IDeltaReplicatedData<Repli
     /// <inheritdoc/>
     public IReadOnlyCollection<UniqueAddress> ChangedBy => _changedBy;
 
-    /// <summary>What was changed since the replicator last took it; null where nothing was.</summary>
+    /// <summary>The changes since the replicator last collected the delta, or null if there are none.</summary>
     public Replicated<T>? Delta { get; }
 
-    // Akka declares neither as it is: without a change there is none.
+    // Akka declares both Delta properties as non-nullable, but expects null if nothing has changed.
     Replicated<T> IDeltaReplicatedData<Replicated<T>, Replicated<T>>.Delta => Delta!;
 
     IReplicatedDelta IDeltaReplicatedData.Delta => Delta!;
@@ -77,9 +78,9 @@ public sealed class Replicated<T> : IReplicatedState, IDeltaReplicatedData<Repli
 
     ImmutableHashSet<UniqueAddress> IRemovedNodePruning.ModifiedByNodes => _changedBy;
 
-    /// <summary>Changes it.</summary>
-    /// <param name="node">Who does.</param>
-    /// <param name="change">Gives the delta for a state and the origin that changes it.</param>
+    /// <summary>Returns an updated copy.</summary>
+    /// <param name="node">The node that makes the update.</param>
+    /// <param name="change">Computes the delta from the current state and the node's origin.</param>
     public Replicated<T> Change(UniqueAddress node, Func<T, Origin, T> change)
     {
         ArgumentNullException.ThrowIfNull(change);
@@ -94,16 +95,18 @@ public sealed class Replicated<T> : IReplicatedState, IDeltaReplicatedData<Repli
         ArgumentNullException.ThrowIfNull(other);
         if (ReferenceEquals(other._madeFrom, this))
         {
-            // The replicator merges what a change made of this with this. What came before is let go.
+            // The replicator merges an update's result with its input. The result already includes the input, so just release that
+            // reference.
             other._madeFrom = null;
             return other;
         }
 
-        // The first change of all, or the first that is heard of.
+        // This is the first state that the node has seen for the key.
         if (ReferenceEquals(this, Empty))
             return other.ResetDelta();
 
-        // Gossip and deltas bring the same news twice. What stays the very same is neither encoded nor written again.
+        // Gossip and deltas deliver the same updates. Keep the same instance if nothing changed, so that it is not encoded and stored
+        // again.
         var merged = State.Merge(other.State);
         return ReferenceEquals(merged, State) && _changedBy.IsSupersetOf(other._changedBy)
             ? ResetDelta()
@@ -168,6 +171,6 @@ public sealed class Replicated<T> : IReplicatedState, IDeltaReplicatedData<Repli
             _maxLength = MaxEncodedLength + by.MaxEncodedLength + MergeOverhead,
         };
 
-    /// <summary>Which type, and how large.</summary>
+    /// <summary>Returns the type and the encoded size.</summary>
     public override string ToString() => $"{T.Kind}, {EncodedLength} bytes";
 }

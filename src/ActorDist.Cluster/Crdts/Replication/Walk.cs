@@ -1,14 +1,14 @@
 namespace ActorDist.Cluster.Crdts.Replication;
 
-/// <summary>What has DistributedData's replicator walk over all its keys.</summary>
+/// <summary>The messages that make DistributedData's replicator iterate over all its keys.</summary>
 internal enum Walk
 {
-    /// <summary>It is time to send digests: ten walks.</summary>
+    /// <summary>A gossip tick, which takes ten passes to send the digests.</summary>
     Gossip,
 
-    /// <summary>It is time to send deltas: a walk for each peer, though nothing has changed.</summary>
+    /// <summary>A delta tick, which takes one pass per peer even if nothing has changed.</summary>
     Deltas,
 
-    /// <summary>Digests of a peer.</summary>
+    /// <summary>A peer's digests have arrived.</summary>
     Status,
 }

@@ -3,15 +3,15 @@ using ActorDist.Cluster.Storage;
 namespace ActorDist.Cluster.Crdts.Replication;
 
 /// <summary>
-/// Which walks the replicator takes. They are as much rarer as there are more keys, and none piles up behind its like: they would come faster than they
-/// end, and no change would be answered any more.
+/// Throttles the replicator's passes over all keys. Their rate falls as the key count grows, and duplicate ticks are dropped. Otherwise
+/// ticks would arrive faster than they are processed and starve updates.
 /// </summary>
 internal sealed class WalkPace
 {
-    /// <summary>Ticks in which a delta has gone to all of a hundred peers, and is forgotten.</summary>
+    /// <summary>The number of ticks needed to send a delta to 100 peers and then discard it.</summary>
     private const int TicksOfDelta = 15;
 
-    /// <summary>Two peers' rounds.</summary>
+    /// <summary>The limit on queued status messages: enough for gossip rounds from two peers.</summary>
     private const int MostStatuses = 20;
 
     private readonly Lock _gate = new();
@@ -19,14 +19,14 @@ internal sealed class WalkPace
     private readonly long[] _leftOut = new long[3];
     private int _owed;
 
-    /// <summary>A key is changed at this node.</summary>
+    /// <summary>Records a local update, whose delta needs ticks to propagate.</summary>
     public void Updated()
     {
         lock (_gate)
             _owed = TicksOfDelta;
     }
 
-    /// <summary>Whether a walk is to wait for its turn, among so many keys; else it is left out.</summary>
+    /// <summary>Returns true to enqueue the message, or false to drop it.</summary>
     public bool Admits(Walk walk, int keys)
     {
         lock (_gate)
@@ -47,7 +47,7 @@ internal sealed class WalkPace
         }
     }
 
-    /// <summary>Its turn has come; one that the replicator has put back comes twice.</summary>
+    /// <summary>Records a dequeued message. A stashed message is dequeued twice, so the count is clamped at 0.</summary>
     public void Taken(Walk walk)
     {
         lock (_gate)

@@ -10,8 +10,8 @@ using Akka.DistributedData;
 namespace ActorDist.Cluster.Crdts.Returning;
 
 /// <summary>
-/// Transfers the rights of a bounded counter from this node's earlier starts to the current one. A start has one heir: the member at its
-/// address or, if there is none, the node on its disk.
+/// Transfers a bounded counter's rights from this node's earlier incarnations to the current one. Only one node inherits from an
+/// incarnation: the member at the same address or, failing that, the node that uses its data directory.
 /// </summary>
 internal sealed class CounterRights(ActorSystem system, CrdtSettings settings)
 {
@@ -86,8 +86,8 @@ internal sealed class CounterRights(ActorSystem system, CrdtSettings settings)
     }
 
     /// <summary>
-    /// For a restore. Rights at addresses that no member has go to a made-up earlier start of the first member, which then reclaims them.
-    /// Every node computes the same state, so two restores at once cannot hand the rights out twice.
+    /// Used by restores. Moves rights held at addresses without a member to a fictitious earlier incarnation of the first member, which
+    /// then reclaims them. The result is deterministic, so concurrent restores cannot grant the rights twice.
     /// </summary>
     public static IReplicatedData WithoutOrphanedRights(Replicated<BoundedCounter> counter, IReadOnlyCollection<Member> members)
     {

@@ -6,13 +6,13 @@ using Stored = ActorDist.Cluster.Crdts.Replication.Schema;
 
 namespace ActorDist.Cluster.Crdts.Returning;
 
-/// <summary>The addresses and UIDs under which this disk has recently run.</summary>
+/// <summary>The Akka addresses and UIDs of the recent incarnations that used this data directory.</summary>
 internal static class DiskStarts
 {
     private const int MaxStarts = 256;
     private static readonly byte[] Key = "crdt-starts"u8.ToArray();
 
-    /// <summary>Durably adds this start, and returns the earlier ones.</summary>
+    /// <summary>Durably records this incarnation and returns the earlier ones.</summary>
     public static UniqueAddress[] Record(INodeStorage storage, UniqueAddress self)
     {
         var family = storage.OpenColumnFamily("node");

@@ -12,12 +12,12 @@ using static ActorDist.Cluster.Crdts.CatchUp.CatchUpProtocol;
 namespace ActorDist.Cluster.Crdts.Returning;
 
 /// <summary>
-/// Runs <see cref="ObjectReturn"/> on a node that was away for long, before its replicator loads what is on disk; and keeps count of how long the
-/// objects are in use. What Akka says of <c>durable.pruning-marker-time-to-live</c>: a node that was stopped for longer must not come back with its data.
+/// Tracks CRDT uptime, and runs <see cref="ObjectReturn"/> after a long outage before the replicator loads its data. Akka forbids rejoining
+/// with data that is older than <c>durable.pruning-marker-time-to-live</c>.
 /// </summary>
 internal sealed class ObjectUseActor : ReceiveActor, IWithTimers
 {
-    /// <summary>The actor's name under /user, the same on every node: peers are found by it.</summary>
+    /// <summary>The actor's name under /user. Peers address it by this name.</summary>
     public const string Name = "crdt-use";
 
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
@@ -32,7 +32,7 @@ internal sealed class ObjectUseActor : ReceiveActor, IWithTimers
     private readonly ObjectReturn? _return;
     private readonly HashSet<Address> _heard = [];
 
-    /// <summary>Members whose keys are not wanted from this disk. The first is being asked.</summary>
+    /// <summary>The members whose copies replace the local ones. The first is being queried.</summary>
     private readonly Queue<Address> _ahead = [];
 
     private string _after = "";
@@ -42,11 +42,11 @@ internal sealed class ObjectUseActor : ReceiveActor, IWithTimers
     private long _outsideSince = Environment.TickCount64;
     private bool _isLoaded;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public ObjectUseActor(Parts parts)
     {
         _parts = parts;
-        // A tenth is the error of what is counted; another one is for what happens while a node leaves.
+        // Use 80% of the marker lifetime: 10% allows for measurement error, and 10% for changes while a node leaves.
         (_pause, _marksLast) = (parts.MarksLast / 10 < LongestPause ? parts.MarksLast / 10 : LongestPause, parts.MarksLast * 0.8);
         var known = ObjectUse.Load(_storage);
         var away = known is { } last && DateTimeOffset.UtcNow > last.SeenAt ? DateTimeOffset.UtcNow - last.SeenAt : TimeSpan.Zero;
@@ -62,12 +62,12 @@ internal sealed class ObjectUseActor : ReceiveActor, IWithTimers
         Receive<Page>(Drop);
     }
 
-    /// <summary>What it works with.</summary>
-    /// <param name="MayLoad">Told how long the node was away, once the replicator may load what is on disk.</param>
-    /// <param name="MarksLast">How long it is remembered what was pruned.</param>
-    /// <param name="Self">The node's disk.</param>
-    /// <param name="Engine">Knows the replicas; null where there are none.</param>
-    /// <param name="OnFatal">Lets the node start again.</param>
+    /// <summary>The actor's dependencies.</summary>
+    /// <param name="MayLoad">Completed with the node's downtime once the replicator may load its data.</param>
+    /// <param name="MarksLast">The lifetime of pruning markers.</param>
+    /// <param name="Self">This node's replica ID.</param>
+    /// <param name="Engine">Provides the replica set. Null in a cluster without registers.</param>
+    /// <param name="OnFatal">Restarts the node.</param>
     public sealed record Parts(
         TaskCompletionSource<TimeSpan> MayLoad, TimeSpan MarksLast, ReplicaId Self, ReplicaEngine? Engine, Action<Exception> OnFatal);
 
@@ -158,7 +158,10 @@ internal sealed class ObjectUseActor : ReceiveActor, IWithTimers
     private void Ask(Address member) =>
         Context.ActorSelection(new RootActorPath(member) / "user" / CatchUpActor.Name).Tell(new AskPage(_after));
 
-    /// <summary>What others have is read from them. What only this disk has stays, since nobody can count it twice.</summary>
+    /// <summary>
+    /// Deletes the local copies of a peer's keys, to be fetched again. Keys that exist only here stay, because they cannot be counted
+    /// twice.
+    /// </summary>
     private void Drop(Page page)
     {
         if (!_ahead.TryPeek(out var member) || !Sender.Path.Address.Equals(member) || !string.Equals(page.After, _after, StringComparison.Ordinal))

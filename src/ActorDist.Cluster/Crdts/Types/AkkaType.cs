@@ -6,18 +6,17 @@ using Akka.DistributedData;
 
 namespace ActorDist.Cluster.Crdts.Types;
 
-/// <summary>A type of Akka.DistributedData.</summary>
-/// <param name="name">Its name.</param>
-/// <param name="description">What it is.</param>
-/// <param name="acts">What can be done to it.</param>
-/// <param name="empty">The state before every change.</param>
-/// <param name="change">Changes it.</param>
-/// <param name="value">What states show together.</param>
-/// <param name="raw">What a state holds beside the nodes that changed it.</param>
-/// <param name="progress">How far each node has counted.</param>
-/// <param name="size">About how many bytes a state has, where it grows.</param>
-/// <param name="parts">How many keys an object lies on.</param>
-/// <typeparam name="T">The type.</typeparam>
+/// <summary>Describes one of Akka.DistributedData's built-in types.</summary>
+/// <param name="name">The type name.</param>
+/// <param name="description">A short description.</param>
+/// <param name="acts">The supported operations.</param>
+/// <param name="empty">Creates the initial state.</param>
+/// <param name="change">Applies an update.</param>
+/// <param name="value">Computes the value from all parts.</param>
+/// <param name="raw">Renders the internal state as JSON.</param>
+/// <param name="progress">Returns the state's per-node counters.</param>
+/// <param name="size">Estimates the size in bytes, for types that grow.</param>
+/// <param name="parts">The number of replicator keys per CRDT.</param>
 internal sealed class AkkaType<T>(
     string name,
     string description,

@@ -10,7 +10,6 @@ namespace ActorDist.Cluster.Crdts.Types;
 /// <summary>The types that Akka.DistributedData has.</summary>
 internal static class AkkaTypes
 {
-    /// <summary>All of them.</summary>
     public static IEnumerable<CrdtType> All =>
     [
         new AkkaType<GCounter>(
@@ -104,7 +103,7 @@ internal static class AkkaTypes
             size: state => state.Entries.Sum(pair => Size(pair.Key) + pair.Value.Sum(Size))),
     ];
 
-    /// <summary>A text in UTF-8 at its longest, and what is kept about it.</summary>
+    /// <summary>Estimates a string's stored size: its worst-case UTF-8 length plus metadata.</summary>
     private static long Size(string text) => (3L * text.Length) + 32;
 
     private static string Element(CrdtChange change) => change.Need(change.Element, "element");
@@ -119,7 +118,7 @@ internal static class AkkaTypes
     private static JsonObject Totals(GCounter counter, Func<UniqueAddress, string> nameOf) =>
         StateJson.Object(counter.State, pair => nameOf(pair.Key), pair => JsonValue.Create(pair.Value));
 
-    /// <summary>By the node's clock, which may be wrong, but later than what is there.</summary>
+    /// <summary>Takes timestamps from the node's possibly skewed clock, but always above the current value's timestamp.</summary>
     private static Clock<T> Later<T>(ChangeContext on)
     {
         var now = on.Clock().Milliseconds;

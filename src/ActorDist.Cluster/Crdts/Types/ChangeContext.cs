@@ -3,9 +3,9 @@ using Akka.Cluster;
 
 namespace ActorDist.Cluster.Crdts.Types;
 
-/// <summary>Where a change is made.</summary>
-/// <param name="Node">This start of this node.</param>
-/// <param name="Clock">Times of changes that go by them, each later than the one before.</param>
-/// <param name="Find">The start of the member of a name, or null.</param>
-/// <param name="MaxBytes">Most bytes of a state.</param>
+/// <summary>The node-specific inputs of a CRDT update.</summary>
+/// <param name="Node">This node's current incarnation.</param>
+/// <param name="Clock">Returns strictly increasing timestamps for last-write-wins types.</param>
+/// <param name="Find">Returns the unique address of a named member, or null.</param>
+/// <param name="MaxBytes">The maximum state size in bytes.</param>
 public sealed record ChangeContext(UniqueAddress Node, Func<HybridTimestamp> Clock, Func<string, UniqueAddress?> Find, int MaxBytes);

@@ -3,13 +3,13 @@ using ActorDist.Core.Crdts;
 
 namespace ActorDist.Cluster.Crdts.Types;
 
-/// <summary>A change of a replicated object, as the doors take it. Which of the values an act needs is the type's.</summary>
+/// <summary>A CRDT update from a client. The required properties depend on the type and the operation.</summary>
 /// <param name="Act">One of <see cref="CrdtType.Acts"/>.</param>
 public sealed record CrdtChange(string Act)
 {
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
-    /// <summary>How much; 1 where it is not said.</summary>
+    /// <summary>The amount. The default is 1.</summary>
     public long? By { get; init; }
 
     /// <summary>An element of a set or a map, or a vertex.</summary>
@@ -18,38 +18,38 @@ public sealed record CrdtChange(string Act)
     /// <summary>A value of a register.</summary>
     public string? Value { get; init; }
 
-    /// <summary>Where an edge begins.</summary>
+    /// <summary>The source vertex of an edge.</summary>
     public string? From { get; init; }
 
-    /// <summary>Where an edge ends; of rights, the node that they go to.</summary>
+    /// <summary>The target vertex of an edge, or the node that receives a bounded counter's rights.</summary>
     public string? To { get; init; }
 
-    /// <summary>UTF-16 units before an edit.</summary>
+    /// <summary>The position of a text edit, in UTF-16 code units.</summary>
     public int? Index { get; init; }
 
-    /// <summary>UTF-16 units that an edit takes out.</summary>
+    /// <summary>The number of UTF-16 code units to delete.</summary>
     public int? Delete { get; init; }
 
-    /// <summary>What an edit puts in.</summary>
+    /// <summary>The text to insert.</summary>
     public string? Insert { get; init; }
 
-    /// <summary>The names of the maps and the field in a map, with slashes between; the key in one of Akka's maps.</summary>
+    /// <summary>The slash-separated path of a field in a nested map, or the key in one of Akka's maps.</summary>
     public string? Path { get; init; }
 
     /// <summary>The type of a field of a map that is removed: set, register, flag, counter or map.</summary>
     public string? Field { get; init; }
 
-    /// <summary>Whether it brings back what a backup holds: that was acknowledged once, and is taken whatever the object's size.</summary>
+    /// <summary>Whether the update comes from a backup. It was acknowledged once, so the size limit does not apply.</summary>
     internal bool IsRestored { get; init; }
 
-    /// <summary>How much, where it must not be negative.</summary>
+    /// <summary>The amount, for operations that reject a negative one.</summary>
     internal ulong Amount => By is null ? 1 : By >= 0 ? (ulong)By : throw Refused($"'by' must not be negative; it is {By}. Use inc to add and dec to subtract.");
 
-    /// <summary>How much.</summary>
+    /// <summary>The amount, which may be negative.</summary>
     internal long Signed => By ?? 1;
 
-    /// <summary>Fails where a text cannot be written as UTF-8 or is longer than the limit. An edit's own limit is the text's.</summary>
-    /// <exception cref="CrdtRefusedException">Names the text and the limit.</exception>
+    /// <summary>Validates the string arguments. Inserted text is checked separately by the text type.</summary>
+    /// <exception cref="CrdtRefusedException">An argument is too long or cannot be encoded as UTF-8.</exception>
     internal void Check()
     {
         Check(Element, "element");
@@ -75,12 +75,12 @@ public sealed record CrdtChange(string Act)
         }
     }
 
-    /// <summary>A value that the act needs.</summary>
+    /// <summary>Returns a required argument, or throws if it is missing.</summary>
     internal string Need(string? value, string name) => value ?? throw Refused($"{Act} needs '{name}'");
 
-    /// <summary>The parts of the path, which the act needs.</summary>
+    /// <summary>The segments of the path. Throws if the path is missing.</summary>
     internal string[] Names => Need(Path, "path").Split('/');
 
-    /// <summary>A refusal of a change that makes no sense.</summary>
+    /// <summary>Creates the error for an invalid update.</summary>
     internal static CrdtRefusedException Refused(string message) => new(CrdtRefusal.Malformed, message);
 }

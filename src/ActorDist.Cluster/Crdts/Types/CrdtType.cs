@@ -1,25 +1,25 @@
 namespace ActorDist.Cluster.Crdts.Types;
 
-/// <summary>A replicated type as the doors know it: its name, what it is, and what can be done to it.</summary>
-/// <param name="name">Its name, such as <c>aw-set</c>.</param>
-/// <param name="description">What it is and who wins, in a few words.</param>
-/// <param name="acts">What can be done to it.</param>
+/// <summary>Describes a CRDT type to clients.</summary>
+/// <param name="name">The type name, such as <c>aw-set</c>.</param>
+/// <param name="description">A short description, including how conflicts are resolved.</param>
+/// <param name="acts">The supported operations.</param>
 public abstract class CrdtType(string name, string description, IReadOnlyList<string> acts)
 {
-    /// <summary>Its name.</summary>
+    /// <summary>The type name.</summary>
     public string Name => name;
 
-    /// <summary>What it is.</summary>
+    /// <summary>A short description.</summary>
     public string Description => description;
 
-    /// <summary>What can be done to it; see <see cref="CrdtChange"/>.</summary>
+    /// <summary>The supported operations. See <see cref="CrdtChange"/>.</summary>
     public IReadOnlyList<string> Acts => acts;
 
-    /// <summary>Where it comes from.</summary>
+    /// <summary>How the type is replicated.</summary>
     public abstract CrdtFamily Family { get; }
 
-    /// <summary>Fails unless the type has the act, and the act a use for all that is given: what is left out of a change would be lost silently.</summary>
-    /// <exception cref="CrdtRefusedException">It has not.</exception>
+    /// <summary>Validates an update. An unused argument is an error, because ignoring it would silently drop data.</summary>
+    /// <exception cref="CrdtRefusedException">The operation is unsupported or has an argument that it does not use.</exception>
     internal void Require(CrdtChange change)
     {
         if (!acts.Contains(change.Act, StringComparer.Ordinal))

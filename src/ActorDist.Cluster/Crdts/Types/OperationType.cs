@@ -4,39 +4,28 @@ using ActorDist.Core.Clocks;
 
 namespace ActorDist.Cluster.Crdts.Types;
 
-/// <summary>A type by operations, which a causal broadcast replicates.</summary>
-/// <param name="name">Its name.</param>
-/// <param name="description">What it is.</param>
-/// <param name="acts">What can be done to it.</param>
+/// <summary>An operation-based CRDT type, replicated by causal broadcast.</summary>
 public abstract class OperationType(string name, string description, IReadOnlyList<string> acts) : CrdtType(name, description, acts)
 {
     /// <inheritdoc />
     public override CrdtFamily Family => CrdtFamily.Operation;
 
-    /// <summary>An object before every operation.</summary>
-    /// <param name="origin">Who makes operations on this copy.</param>
+    /// <summary>Creates an empty replica.</summary>
+    /// <param name="origin">The origin of the operations that this replica issues.</param>
     public abstract IDelivery Create(Origin origin);
 
-    /// <summary>The operation of a change, in the state that an object is in.</summary>
-    /// <exception cref="CrdtRefusedException">The change makes no sense.</exception>
+    /// <summary>Encodes an update as an operation, based on the current state.</summary>
+    /// <exception cref="CrdtRefusedException">The update is invalid.</exception>
     public abstract byte[] Prepare(IDelivery state, CrdtChange change);
 
-    /// <summary>What an object shows.</summary>
+    /// <summary>Returns the CRDT's value.</summary>
     public abstract JsonNode Value(IDelivery state);
 
-    /// <summary>What an object holds.</summary>
+    /// <summary>Returns the CRDT's internal state as JSON.</summary>
     internal abstract JsonObject Raw(IDelivery state, StateJson json);
 }
 
-/// <summary>A type by operations.</summary>
-/// <param name="name">Its name.</param>
-/// <param name="description">What it is.</param>
-/// <param name="acts">What can be done to it.</param>
-/// <param name="create">An object before every operation.</param>
-/// <param name="prepare">The operation of a change.</param>
-/// <param name="value">What an object shows.</param>
-/// <param name="raw">What an object holds beside that.</param>
-/// <typeparam name="T">The state machine.</typeparam>
+/// <summary>An operation-based CRDT type defined by delegates.</summary>
 internal sealed class OperationType<T>(
     string name,
     string description,

@@ -3,10 +3,9 @@ using ActorDist.Core.Crdts.Operations;
 
 namespace ActorDist.Cluster.Crdts.Types;
 
-/// <summary>The types by operations, each the twin of one by states.</summary>
+/// <summary>The operation-based types. Each has a state-based counterpart.</summary>
 internal static class OperationTypes
 {
-    /// <summary>All of them.</summary>
     public static IEnumerable<CrdtType> All =>
     [
         new OperationType<OperationCounter>(

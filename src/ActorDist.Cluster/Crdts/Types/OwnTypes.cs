@@ -15,10 +15,9 @@ namespace ActorDist.Cluster.Crdts.Types;
 /// <summary>The types that Akka.DistributedData lacks.</summary>
 internal static class OwnTypes
 {
-    /// <summary>How many keys a set lies on: a hundred thousand short elements are 65 KB each.</summary>
+    /// <summary>The number of replicator keys per set. With 100,000 short elements, each holds about 65 KB.</summary>
     public const int SetParts = 64;
 
-    /// <summary>All of them.</summary>
     public static IEnumerable<CrdtType> All => [.. Registers, .. Flags, .. Sets, .. Counters, .. Graphs, Map, Text];
 
     private static IEnumerable<CrdtType> Registers =>

@@ -4,40 +4,40 @@ using Akka.DistributedData;
 
 namespace ActorDist.Cluster.Crdts.Types;
 
-/// <summary>A state-based type, which Akka.DistributedData replicates.</summary>
-/// <param name="name">Its name, such as <c>aw-set</c>.</param>
-/// <param name="description">What it is and who wins, in a few words.</param>
-/// <param name="acts">What can be done to it.</param>
-/// <param name="parts">
-/// How many keys of the replicator an object lies on. A set lies on many, each with the elements of some hashes, so that a large one crosses
-/// the network and goes to the disk in small pieces.
-/// </param>
+/// <summary>A state-based type, replicated by Akka.DistributedData.</summary>
+/// <param name="name">The type name, such as <c>aw-set</c>.</param>
+/// <param name="description">A short description, including how conflicts are resolved.</param>
+/// <param name="acts">The supported operations.</param>
+/// <param name="parts">The number of replicator keys per CRDT. Sets are split by element hash, so that a large set is sent and stored in
+/// small pieces.</param>
 public abstract class ReplicatedDataType(string name, string description, IReadOnlyList<string> acts, int parts = 1) : CrdtType(name, description, acts)
 {
-    /// <summary>How many keys an object lies on.</summary>
+    /// <summary>The number of replicator keys per CRDT.</summary>
     public int Parts => parts;
 
-    /// <summary>The replicator's key of a part of an object.</summary>
-    /// <param name="name">The object's name.</param>
-    /// <param name="part">From 0 to before <see cref="Parts"/>.</param>
+    /// <summary>Returns the replicator key of one part of a CRDT.</summary>
+    /// <param name="name">The CRDT's name.</param>
+    /// <param name="part">The zero-based index, less than <see cref="Parts"/>.</param>
     public string KeyOf(string name, int part) => parts == 1 ? $"{CrdtName.Prefix}{Name}/{name}" : $"{CrdtName.Prefix}{Name}/{name}/{part}";
 
-    /// <summary>The state before every change.</summary>
+    /// <summary>Returns the initial state.</summary>
     public abstract IReplicatedData Empty(UniqueAddress node);
 
-    /// <summary>The part that a change belongs to.</summary>
-    /// <exception cref="CrdtRefusedException">The type has no such act, or the change no element.</exception>
+    /// <summary>Returns the index of the part that an update affects.</summary>
+    /// <exception cref="CrdtRefusedException">The operation is unsupported, or the element is missing.</exception>
     public int PartOf(CrdtChange change)
     {
         Require(change);
         return parts == 1 ? 0 : (int)(ElementHash.Of(change.Need(change.Element, "element")) % (uint)parts);
     }
 
-    /// <summary>Changes a part.</summary>
-    /// <exception cref="CrdtRefusedException">The change makes no sense, or the state does not allow it.</exception>
+    /// <summary>Applies an update to a part.</summary>
+    /// <exception cref="CrdtRefusedException">The update is invalid, or the state does not allow it.</exception>
     public abstract IReplicatedData Change(IReplicatedData part, CrdtChange change, ChangeContext context);
 
-    /// <summary>Fails where a part would be larger than the limit and than it was: one that merges have made too large can be made smaller.</summary>
+    /// <summary>
+    /// Throws if an update grows a part beyond the limit. A part that merges have pushed over the limit may still shrink.
+    /// </summary>
     private protected void RequireSize(long bytes, int limit, Func<long> before)
     {
         if (bytes > limit && bytes > before())
@@ -48,15 +48,18 @@ public abstract class ReplicatedDataType(string name, string description, IReadO
     /// <summary>The approximate bytes of a part, for types that estimate them. Otherwise 0.</summary>
     internal virtual long SizeOf(IReplicatedData part) => 0;
 
-    /// <summary>What the parts show together.</summary>
+    /// <summary>Computes the CRDT's value from its parts.</summary>
     public abstract JsonNode Value(IReadOnlyList<IReplicatedData> parts);
 
-    /// <summary>What a part holds, so that one sees why it merges as it does.</summary>
+    /// <summary>Returns a part's internal state, which explains its merge results.</summary>
     /// <param name="part">The part.</param>
-    /// <param name="members">The starts of nodes that are members, which may be named without having changed it.</param>
-    /// <param name="nameOf">What a start of a node is called.</param>
+    /// <param name="members">The current members. The state may mention one that has never changed it.</param>
+    /// <param name="nameOf">Returns the display name of a node incarnation.</param>
     public abstract JsonObject Raw(IReplicatedData part, IEnumerable<UniqueAddress> members, Func<UniqueAddress, string> nameOf);
 
-    /// <summary>How far each start of a node has counted in a part: who is ahead of before has changed it. Empty where the type does not keep it.</summary>
+    /// <summary>
+    /// Returns a part's counter for each node incarnation. A counter rises when that node changes the part. Empty if the type has no such
+    /// counters.
+    /// </summary>
     public abstract IReadOnlyDictionary<UniqueAddress, ulong> Progress(IReplicatedData part);
 }

@@ -9,16 +9,15 @@ using VectorClock = ActorDist.Core.Clocks.VectorClock;
 
 namespace ActorDist.Cluster.Crdts.Types;
 
-/// <summary>A type of <see cref="Core.Crdts"/>.</summary>
-/// <param name="name">Its name.</param>
-/// <param name="description">What it is.</param>
-/// <param name="acts">What can be done to it.</param>
-/// <param name="change">The delta of a change; null where the state does not allow it.</param>
-/// <param name="value">What states show together.</param>
-/// <param name="raw">What a state holds.</param>
-/// <param name="progress">How far each origin has counted.</param>
-/// <param name="parts">How many keys an object lies on.</param>
-/// <typeparam name="T">The type.</typeparam>
+/// <summary>Describes a state-based type from <see cref="Core.Crdts"/>.</summary>
+/// <param name="name">The type name.</param>
+/// <param name="description">A short description.</param>
+/// <param name="acts">The supported operations.</param>
+/// <param name="change">Returns an update's delta, or null if the state does not allow it.</param>
+/// <param name="value">Computes the value from all parts.</param>
+/// <param name="raw">Renders the internal state as JSON.</param>
+/// <param name="progress">Returns the state's per-origin counters.</param>
+/// <param name="parts">The number of replicator keys per CRDT.</param>
 internal sealed class StateType<T>(
     string name,
     string description,
@@ -48,7 +47,7 @@ internal sealed class StateType<T>(
         }
         catch (ArgumentException e)
         {
-            // Without what .NET adds about the argument, which is not called so at the doors.
+            // Strip the parameter name that .NET appends, because clients know the argument by another name.
             throw CrdtChange.Refused(e.Message.Split(" (Parameter", 2)[0]);
         }
         catch (Exception e) when (e is OverflowException or InvalidOperationException)

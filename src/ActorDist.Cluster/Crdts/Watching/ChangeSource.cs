@@ -4,11 +4,10 @@ using Akka.DistributedData;
 
 namespace ActorDist.Cluster.Crdts.Watching;
 
-/// <summary>Tells from two states of an object who has changed it in between.</summary>
-/// <param name="type">Its type.</param>
+/// <summary>Compares two states of a CRDT to find the nodes that changed it.</summary>
 internal sealed class ChangeSource(ReplicatedDataType type)
 {
-    /// <summary>The starts of nodes that have counted on; none where the type does not keep that.</summary>
+    /// <summary>Returns the node incarnations whose counters advanced. Empty if the type has no per-node counters.</summary>
     public IEnumerable<UniqueAddress> Of(IReplicatedData? before, IReplicatedData after)
     {
         var counted = before is null ? null : type.Progress(before);

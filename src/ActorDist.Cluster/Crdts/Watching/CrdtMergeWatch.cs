@@ -10,12 +10,12 @@ using Akka.DistributedData;
 namespace ActorDist.Cluster.Crdts.Watching;
 
 /// <summary>
-/// Records what this node's copies of objects take from those of others. It learns of states as they are stored: for a subscriber the replicator would
-/// encode the whole of a state ten times a second, to see whether it has changed.
+/// Records an event when a local CRDT merges remote updates. It listens to the durable store, because a replicator subscription would
+/// serialize the whole state ten times a second to detect changes.
 /// </summary>
 internal sealed class CrdtMergeWatch : ReceiveActor, IWithTimers
 {
-    /// <summary>Changes within this time are one.</summary>
+    /// <summary>Changes within this interval are recorded as one event.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
     private static readonly TimeSpan ClockTimeout = TimeSpan.FromSeconds(3);

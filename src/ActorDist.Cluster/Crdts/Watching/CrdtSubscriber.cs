@@ -7,7 +7,7 @@ using Akka.DistributedData;
 
 namespace ActorDist.Cluster.Crdts.Watching;
 
-/// <summary>Follows one object at this node's replicator and hands on what it shows, with those who changed it.</summary>
+/// <summary>Subscribes to one CRDT at the local replicator, and publishes each new value with the nodes that changed it.</summary>
 internal sealed class CrdtSubscriber : ReceiveActor
 {
     private readonly IReplicatedData?[] _parts;
