@@ -3,20 +3,25 @@ using System.Runtime.ExceptionServices;
 namespace ActorDist.Cluster.Engines;
 
 /// <summary>
-/// Runs a protocol on one thread at a time, in turns: takes what has arrived, lets requests to other nodes leave, makes all changes
-/// durable as one synced batch, then lets the answers leave that waited for it. While it syncs the next turn gathers, so under load many
-/// operations share a sync and a frame. Whoever brings something takes the turn himself, if nobody has it: waking a thread takes longer than a turn.
+/// Runs a protocol in turns, on one thread at a time. A turn handles the queued inputs, sends requests to peers, syncs all changes as one
+/// batch, and then sends the replies that required durability.
 /// </summary>
-/// <typeparam name="TSelf">The engine itself, for its inputs.</typeparam>
+/// <remarks>
+/// Inputs queue up during the sync, so under load many operations share one fsync and one frame. If the engine is idle, the calling thread
+/// runs the turn itself, because waking another thread takes longer than a turn.
+/// </remarks>
 internal abstract class Engine<TSelf> : IDisposable
     where TSelf : Engine<TSelf>
 {
-    /// <summary>How long closing may take: a turn and a sync are far shorter.</summary>
+    /// <summary>The shutdown timeout, far longer than a turn and its sync.</summary>
     private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(5);
 
     private readonly Lock _gate = new();
 
-    /// <summary>Rung outside the gate, or the thread that it wakes would wait again at once. Never closed: anybody may be about to ring.</summary>
+    /// <summary>
+    /// Wakes the engine thread. Set it outside the lock, or that thread would block again at once. Never disposed, because any thread may
+    /// still set it.
+    /// </summary>
     private readonly AutoResetEvent _bell = new(initialState: false);
 
     private readonly string _name;
@@ -29,38 +34,38 @@ internal abstract class Engine<TSelf> : IDisposable
     private ExceptionDispatchInfo? _fault;
     private bool _isClosing;
 
-    /// <summary>Somebody has the turn; at first the thread that has not begun.</summary>
+    /// <summary>Whether a thread is running a turn. Initially true, which reserves the first turn for the engine thread.</summary>
     private bool _isTaken = true;
 
-    /// <summary>A turn waits among the work of the thread pool.</summary>
+    /// <summary>Whether a turn is queued on the thread pool.</summary>
     private bool _isQueued;
 
-    /// <summary>Until when the engine's thread sleeps if nobody wakes it; null while it does not.</summary>
+    /// <summary>The engine thread's planned wake-up time, or null while it is awake.</summary>
     private long? _sleepsUntil;
 
-    /// <summary>Does nothing until it is started.</summary>
+    /// <summary>Creates the engine without starting it.</summary>
     /// <param name="name">The thread's name.</param>
-    /// <param name="onFatal">Ends the node; called at most once, on the engine's thread.</param>
+    /// <param name="onFatal">Stops the node. Called at most once, on the engine thread.</param>
     protected Engine(string name, Action<Exception> onFatal)
     {
         (_name, _onFatal) = (name, onFatal);
         _thread = new Thread(Run) { IsBackground = true, Name = name };
     }
 
-    /// <summary>A moment of the engine's clock, in milliseconds.</summary>
+    /// <summary>The current time on the engine's clock, in milliseconds.</summary>
     protected abstract long Now { get; }
 
-    /// <summary>When a turn is due though nothing arrives, by that clock; <see cref="long.MaxValue"/> for never.</summary>
+    /// <summary>The time at which a turn is due even without input, or <see cref="long.MaxValue"/> for never.</summary>
     protected abstract long NextWake { get; }
 
-    /// <summary>Whether work waits for a thread of the pool, such as requests that were read together. It is asked on any thread.</summary>
+    /// <summary>Whether the thread pool has pending work, such as requests that arrived together. Called from any thread.</summary>
     protected virtual bool IsMoreComing => ThreadPool.PendingWorkItemCount > 0;
 
     private bool IsEnding => _isClosing || _fault is not null;
 
     public void Start() => _thread.Start();
 
-    /// <summary>Hands something to the engine's thread.</summary>
+    /// <summary>Queues an input for the engine thread.</summary>
     /// <returns>False when the engine is closing; the input will not be handled.</returns>
     public bool Post(IEngineInput<TSelf> input)
     {
@@ -70,13 +75,11 @@ internal abstract class Engine<TSelf> : IDisposable
         return true;
     }
 
-    /// <summary>Has something handled on this very thread, or in the turn after one that is under way.</summary>
-    /// <param name="input">What has arrived.</param>
-    /// <param name="maySync">
-    /// Whether the thread may wait for the disk. If not it is the pool's: the engine's thread syncs, and the turn queues behind what waits in the pool, which
-    /// thereby shares it.
-    /// </param>
-    /// <returns>False when the engine is closing; the input will not be handled.</returns>
+    /// <summary>Handles an input on the calling thread if the engine is idle, otherwise in the next turn.</summary>
+    /// <param name="input">The input.</param>
+    /// <param name="maySync">Whether the caller may block on the disk. Pool threads pass false: the engine thread then syncs, and the turn
+    /// queues behind pending pool work so that more inputs can join it.</param>
+    /// <returns>False if the engine is closing and will not handle the input.</returns>
     public bool Run(IEngineInput<TSelf> input, bool maySync)
     {
         if (!Add(input))
@@ -88,7 +91,7 @@ internal abstract class Engine<TSelf> : IDisposable
         return true;
     }
 
-    /// <summary>Runs something within a turn; its result comes when everything it changed is durable.</summary>
+    /// <summary>Runs a function within a turn. The task completes once its changes are durable.</summary>
     /// <exception cref="OperationCanceledException">The engine is closing.</exception>
     public Task<T> CallAsync<T>(Func<TSelf, long, T> call)
     {
@@ -105,7 +108,7 @@ internal abstract class Engine<TSelf> : IDisposable
         return true;
     });
 
-    /// <summary>Finishes what is under way as unknown and ends the thread.</summary>
+    /// <summary>Completes pending operations with an unknown outcome and stops the thread.</summary>
     public void Dispose()
     {
         lock (_gate)
@@ -115,10 +118,10 @@ internal abstract class Engine<TSelf> : IDisposable
             throw new InvalidOperationException($"The thread '{_name}' did not end within {CloseTimeout.TotalSeconds:0} s.");
     }
 
-    /// <summary>Has something done when all that was changed so far is durable. Within a turn.</summary>
+    /// <summary>Runs the action once all changes so far are durable. Call it only within a turn.</summary>
     internal void AfterSync(Action action) => _afterSync.Add(action);
 
-    /// <summary>Whether the next turn has something to do already. Within a turn.</summary>
+    /// <summary>Whether inputs are queued for the next turn. Call it only within a turn.</summary>
     protected bool HasArrived()
     {
         lock (_gate)
@@ -126,11 +129,11 @@ internal abstract class Engine<TSelf> : IDisposable
     }
 
     /// <summary>
-    /// Before a sync: under load, lets the threads run first that are about to bring more, so that it shares the sync. Where cores are free, that takes no
-    /// time. Within a turn.
+    /// Under load, yields before a sync so that other threads can add inputs that share it. With idle cores the yield returns at once. Call
+    /// it only within a turn.
     /// </summary>
-    /// <param name="unsynced">How many changes wait.</param>
-    /// <returns>Whether more has come, and the sync is left to the next turn.</returns>
+    /// <param name="unsynced">The number of unsynced changes.</param>
+    /// <returns>True if more inputs arrived and the sync should wait for the next turn.</returns>
     protected bool PutsOffSync(int unsynced)
     {
         if (_sharing.MayWait(unsynced))
@@ -144,19 +147,20 @@ internal abstract class Engine<TSelf> : IDisposable
         return false;
     }
 
-    /// <summary>The thread has begun.</summary>
+    /// <summary>Called on the engine thread before the first turn.</summary>
     protected virtual void Begin(long now)
     {
     }
 
-    /// <summary>Ends a turn whose inputs are handled: lets messages leave and makes changes durable.</summary>
-    /// <param name="now">The time.</param>
-    /// <param name="maySync">Whether it may wait for the disk; else changes stay for the next turn, which <see cref="NextWake"/> says is due.</param>
-    /// <returns>Whether everything is durable.</returns>
+    /// <summary>Ends a turn by sending messages and making changes durable.</summary>
+    /// <param name="now">The current time.</param>
+    /// <param name="maySync">Whether it may block on the disk. If not, changes wait for the next turn, which <see cref="NextWake"/> must
+    /// report as due.</param>
+    /// <returns>Whether all changes are durable.</returns>
     protected abstract bool Step(long now, bool maySync);
 
-    /// <summary>Answers what is under way; nothing runs any more.</summary>
-    /// <param name="left">What was never handled.</param>
+    /// <summary>Completes pending operations after the last turn.</summary>
+    /// <param name="left">The inputs that were never handled.</param>
     protected abstract void Close(IReadOnlyList<IEngineInput<TSelf>> left);
 
     private void Run()
@@ -169,7 +173,7 @@ internal abstract class Engine<TSelf> : IDisposable
         }
         catch (Exception e)
         {
-            // Nothing may be promised or accepted after a failed turn: the node stops. What is on disk is whole.
+            // Stop the node, because it must not promise or accept anything after a failed turn. The data on disk is still consistent.
             _onFatal(e);
         }
         finally
@@ -194,7 +198,9 @@ internal abstract class Engine<TSelf> : IDisposable
         TryTurn(maySync: false);
     }
 
-    /// <summary>Takes a turn on a thread that is not the engine's. Whoever has it already looks at what has arrived when he is done.</summary>
+    /// <summary>
+    /// Runs a turn on the calling thread, unless one is running. In that case, its thread checks for new inputs when it finishes.
+    /// </summary>
     private void TryTurn(bool maySync)
     {
         lock (_gate)
@@ -218,7 +224,7 @@ internal abstract class Engine<TSelf> : IDisposable
         WakeIfDue();
     }
 
-    /// <summary>Wakes the engine's thread where it would sleep past something that nobody else looks after.</summary>
+    /// <summary>Wakes the engine thread if work is due before its planned wake-up and no other thread is running a turn.</summary>
     private void WakeIfDue()
     {
         lock (_gate)
@@ -231,7 +237,7 @@ internal abstract class Engine<TSelf> : IDisposable
         _bell.Set();
     }
 
-    /// <summary>Gives up the turn, and waits until something has arrived or is due and nobody else has it.</summary>
+    /// <summary>Releases the turn, and takes it again once there is work and no other thread holds it.</summary>
     private bool NextTurn()
     {
         lock (_gate)
@@ -242,7 +248,7 @@ internal abstract class Engine<TSelf> : IDisposable
         return !Volatile.Read(ref _isClosing);
     }
 
-    /// <returns>How long the engine's thread sleeps; null where it has the turn.</returns>
+    /// <summary>Returns how many milliseconds the engine thread should sleep, or null if it has taken the turn.</summary>
     private int? TakeTurnOrSleep()
     {
         lock (_gate)

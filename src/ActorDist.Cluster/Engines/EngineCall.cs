@@ -1,6 +1,6 @@
 namespace ActorDist.Cluster.Engines;
 
-/// <summary>A question about what an engine runs, or an order to it, from another thread.</summary>
+/// <summary>A function that another thread submits to run within an engine turn.</summary>
 internal sealed class EngineCall<TEngine, T>(Func<TEngine, long, T> call)
     : TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously), IEngineInput<TEngine>
     where TEngine : Engine<TEngine>

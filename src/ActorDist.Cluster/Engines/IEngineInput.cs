@@ -1,9 +1,8 @@
 namespace ActorDist.Cluster.Engines;
 
-/// <summary>Something that waits for an engine's turn.</summary>
-/// <typeparam name="TEngine">The engine.</typeparam>
+/// <summary>An input queued for an engine turn.</summary>
 internal interface IEngineInput<in TEngine>
 {
-    /// <summary>Handles it, within that turn.</summary>
+    /// <summary>Processes the input within the turn.</summary>
     void Handle(TEngine engine, long now);
 }

@@ -8,7 +8,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Registers;
 
-/// <summary>Puts operations before this node's engine.</summary>
+/// <summary>Submits operations to this node's replica engine.</summary>
 internal sealed class ConsensusClient(
     ReplicaEngine engine, ReplicaAdministration replicas, RegisterSettings settings, EngineOptions node, ActorSystem system) : IConsensus
 {
@@ -34,7 +34,9 @@ internal sealed class ConsensusClient(
     public Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options) =>
         PresentAsync(key, body, options, named: null, settings.OperationTimeout);
 
-    /// <summary>Presents an operation once. One that a client named may be answered that its receipt must be looked for.</summary>
+    /// <summary>
+    /// Makes one attempt. For an operation with an idempotency key, the reply may tell the caller to look up its receipt.
+    /// </summary>
     public Task<ConsensusAnswer> PresentAsync(
         RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options, NamedOperation? named, TimeSpan timeout)
     {
@@ -46,13 +48,11 @@ internal sealed class ConsensusClient(
         return operation.Task;
     }
 
-    /// <summary>Executes a command on each of several registers. They begin together, and are no transaction.</summary>
+    /// <summary>Executes commands on several registers concurrently, but not atomically.</summary>
     public Task<ConsensusAnswer[]> ExecuteAllAsync(IReadOnlyList<(RegisterKey Key, ReadOnlyMemory<byte> Body)> commands) =>
         Present(commands, read: null).Task;
 
-    /// <summary>
-    /// Reads several registers, each at a moment of its own, and tells what this node knew of them before it asked for the first.
-    /// </summary>
+    /// <summary>Reads several registers independently. Also returns this node's local state of each from before the first read.</summary>
     public async Task<KnownAnswer[]> ReadAllAsync(IReadOnlyList<(RegisterKey Key, ReadOnlyMemory<byte> Body)> commands)
     {
         var group = Present(commands, ReadMode.Linearizable);
@@ -60,7 +60,7 @@ internal sealed class ConsensusClient(
         return [.. group.Operations.Zip(answers, static (operation, answer) => new KnownAnswer(answer.Outcome, operation.KnownBefore))];
     }
 
-    /// <summary>What this node knows of several registers without asking anybody; null where it stops.</summary>
+    /// <summary>Returns the locally known states of several registers, or null if the node is stopping.</summary>
     public async Task<ReadOnlyMemory<byte>[]?> KnownAsync(IReadOnlyCollection<RegisterKey> keys)
     {
         var known = new KnownRegisters(keys);
@@ -95,11 +95,11 @@ internal sealed class ConsensusClient(
         if (AwaitsRestore)
             throw new QuorumUnavailableException(AwaitingRestore);
 
-        // A name that is none would be found out by the replicas only, who would say nothing.
+        // Validate the name here, because the replicas would reject it without replying.
         if (after.Length > 0)
             _ = new RegisterKey(kind, after);
 
-        // With a small frame size, one page takes several requests. Callers take a short page for the last one.
+        // With a small frame size, filling a page takes several requests. Callers treat a short page as the last one.
         List<RegisterKey> page = [];
         while (await ListMoreAsync(kind, after, limit, page) && page.Count < Math.Min(limit, ReplicaReporter.MaxKeys))
             after = page[^1].Text[(kind.Length + 1)..];
@@ -119,7 +119,7 @@ internal sealed class ConsensusClient(
                 + $"{(configuration.IsJoint ? " of both the old and the new replica set" : "")}; try again.");
         }
 
-        // Past the last name of a disk that had more, nothing is known of that disk.
+        // Stop at the lowest last key of any truncated reply, because that replica may have unlisted keys after it.
         var names = answers.SelectMany(keys => keys.Names).Select(name => new RegisterKey(kind, name));
         var ends = answers.Where(keys => !keys.IsLast).Select(keys => new RegisterKey(kind, keys.Names[^1])).ToList();
         page.AddRange(names.Where(name => ends.TrueForAll(end => name <= end)).Distinct().Order().Take(limit - page.Count));

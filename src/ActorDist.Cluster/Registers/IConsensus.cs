@@ -3,25 +3,25 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Cluster.Registers;
 
 /// <summary>
-/// The replicated state machines behind every kind of key; <see cref="IRegisters"/> and other capabilities are typed clients of it.
+/// The untyped interface to the replicated state machines. <see cref="IRegisters"/> and the other typed clients are built on it.
 /// </summary>
 public interface IConsensus
 {
-    /// <summary>Executes a command of the key's kind.</summary>
+    /// <summary>Executes a command on a register.</summary>
     /// <param name="key">The register.</param>
-    /// <param name="body">The command in the kind's encoding; it must not change afterwards.</param>
-    /// <param name="options">What is known of the command.</param>
+    /// <param name="body">The command, encoded for the key's kind. Do not modify it afterwards.</param>
+    /// <param name="options">The read mode, idempotency key and routing.</param>
     /// <returns>Done, failed or unknown, within the operation timeout.</returns>
     Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options);
 
     /// <summary>
-    /// Lists keys of a kind: every key whose last change was answered before the call is among them, read from the disks of a majority.
-    /// A key listed may have been deleted since, or hold a change that was never answered: read it to know.
+    /// Lists the keys of one kind from a majority. It includes every key whose last write was acknowledged before the call. It may also
+    /// include deleted keys and unacknowledged writes, so read a key to be sure.
     /// </summary>
     /// <param name="kind">The kind.</param>
-    /// <param name="after">Only names after this one, in byte order; empty for the start.</param>
-    /// <param name="limit">At most so many.</param>
-    /// <exception cref="FormatException">The kind or the name is not allowed.</exception>
+    /// <param name="after">The name to continue after, in byte order. Empty for the first page.</param>
+    /// <param name="limit">The maximum number of keys.</param>
+    /// <exception cref="FormatException">The kind or name is invalid.</exception>
     /// <exception cref="QuorumUnavailableException">No majority answered within the operation timeout.</exception>
     Task<IReadOnlyList<RegisterKey>> ListAsync(string kind, string after, int limit);
 
@@ -36,20 +36,16 @@ public interface IConsensus
         Task.FromResult<byte[]?>(null);
 }
 
-/// <summary>What a caller knows of a command.</summary>
-/// <param name="Read">Set for a command that never changes the register: how current its answer must be.</param>
-/// <param name="IdempotencyKey">
-/// Names the operation across retries at any node: it is done once and answered the same, refusals too, for as long as
-/// <c>actordist.idempotency.remember</c> says. Null leaves the naming to this node.
-/// </param>
-/// <param name="ProposeHere">
-/// Hand-off to the preferred proposer does not pay: the key is used once, or this node is its only user.
-/// </param>
+/// <summary>The options of a command.</summary>
+/// <param name="Read">The required consistency. Set it only for read-only commands.</param>
+/// <param name="IdempotencyKey">Retries with this key, on any node, are applied once and get the same reply, even a rejection. The key is
+/// kept for <c>actordist.idempotency.remember</c>. If null, the node assigns an internal ID.</param>
+/// <param name="ProposeHere">Skips forwarding to the preferred proposer. Useful if the key is used only once or only by this node.</param>
 public readonly record struct OperationOptions(ReadMode? Read = null, string? IdempotencyKey = null, bool ProposeHere = false)
 {
     /// <summary>
-    /// What the idempotency key stands for, where the command also holds what differs from one try to the next, such as its time; null: the
-    /// command. Another request under the same key is refused (<see cref="Core.Consensus.NameVerdict.Reused"/>).
+    /// The bytes that identify the request, or null to use the command itself. Set it if the command varies between retries, for example by
+    /// a timestamp. A different request with the same key gets <see cref="Core.Consensus.NameVerdict.Reused"/>.
     /// </summary>
     public ReadOnlyMemory<byte>? Request { get; init; }
 

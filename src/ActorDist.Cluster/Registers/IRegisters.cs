@@ -1,13 +1,12 @@
 namespace ActorDist.Cluster.Registers;
 
 /// <summary>
-/// Linearizable registers of kind <c>register</c>, for actors and hosted services of this process. Any node serves any name. Every
-/// operation ends done, failed (it certainly had and will have no effect) or unknown, within the configured operation timeout; it never
-/// throws for what a cluster may do, only for arguments that are wrong.
+/// The in-process client for linearizable registers of kind <c>register</c>. Any node serves any name. Within the operation timeout, every
+/// call ends as done, failed (no effect, now or later) or unknown. Only invalid arguments throw.
 /// </summary>
 public interface IRegisters
 {
-    /// <summary>Reads.</summary>
+    /// <summary>Reads a register's value and version.</summary>
     /// <param name="name">The register's name: the key is <c>register/name</c>.</param>
     /// <param name="mode">Whether a quorum is asked.</param>
     /// <exception cref="FormatException">The name is not allowed; the message says why.</exception>
@@ -15,13 +14,12 @@ public interface IRegisters
 
     /// <summary>Replaces the value.</summary>
     /// <param name="name">The register's name.</param>
-    /// <param name="value">At most 64 KiB; more is answered as failed.</param>
-    /// <param name="ifVersion">Only at this version; 0 means only if the register does not exist.</param>
-    /// <param name="idempotencyKey">
-    /// Names the operation: presented again, at any node, it is applied once and answered the same, a refusal too, for as long as
-    /// <c>actordist.idempotency.remember</c> says, at least 24 hours unless it is set otherwise. Another request under the same key is refused.
-    /// </param>
-    /// <exception cref="FormatException">The name is not allowed.</exception>
+    /// <param name="value">At most 64 KiB. A larger value fails.</param>
+    /// <param name="ifVersion">The required current version. 0 requires that the register does not exist.</param>
+    /// <param name="idempotencyKey">Retries with this key, on any node, are applied once and get the same reply, even a rejection. The key
+    /// is kept for <c>actordist.idempotency.remember</c>, by default at least 24 hours. A different request with the same key is
+    /// rejected.</param>
+    /// <exception cref="FormatException">The name is invalid.</exception>
     Task<RegisterResult> PutAsync(string name, ReadOnlyMemory<byte> value, long? ifVersion = null, string? idempotencyKey = null);
 
     /// <summary>Replaces the value if it is the expected one.</summary>
@@ -37,7 +35,7 @@ public interface IRegisters
     /// <inheritdoc cref="PutAsync"/>
     Task<RegisterResult> AppendAsync(string name, ReadOnlyMemory<byte> value, string? idempotencyKey = null);
 
-    /// <summary>Removes the register; a later one of the same name goes on with higher versions.</summary>
+    /// <summary>Deletes the register. If it is created again, its versions keep increasing.</summary>
     /// <inheritdoc cref="PutAsync"/>
     Task<RegisterResult> DeleteAsync(string name, long? ifVersion = null, string? idempotencyKey = null);
 }

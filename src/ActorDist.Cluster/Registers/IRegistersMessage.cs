@@ -1,4 +1,4 @@
 namespace ActorDist.Cluster.Registers;
 
-/// <summary>Crosses nodes; bound to <see cref="RegistersSerializer"/>.</summary>
+/// <summary>A remote message, serialized by <see cref="RegistersSerializer"/>.</summary>
 internal interface IRegistersMessage;

@@ -1,8 +1,8 @@
 namespace ActorDist.Cluster.Registers;
 
-/// <summary>Counts the replicas that this node can reach. Asks nobody, so it may be looked at often.</summary>
+/// <summary>Counts the replicas that this node can reach. It sends no messages, so it is cheap to poll.</summary>
 public interface IReplicaCensus
 {
-    /// <summary>A count a store.</summary>
+    /// <summary>Returns one count per store.</summary>
     IReadOnlyList<ReplicaCount> Count();
 }

@@ -6,6 +6,9 @@ public enum ReadMode
     /// <summary>Sees every operation that was answered before it began. Needs a quorum.</summary>
     Linearizable,
 
-    /// <summary>What this node knows to have been chosen, without waiting for anybody; the result says how old it may be. One that is no replica asks them.</summary>
+    /// <summary>
+    /// Returns the latest chosen value that this node knows, with its maximum age, without a quorum. A node outside the replica set asks
+    /// the replicas.
+    /// </summary>
     Stale,
 }

@@ -4,7 +4,7 @@ using ActorDist.Core.StateMachines.Registers;
 
 namespace ActorDist.Cluster.Registers;
 
-/// <summary>Kind <c>register</c> over the replicated state machines.</summary>
+/// <summary>The typed client for keys of kind <c>register</c>.</summary>
 internal sealed class RegisterClient(IConsensus consensus) : IRegisters
 {
     private static readonly byte[] Get = RegisterCommand.Get();

@@ -31,14 +31,15 @@ namespace ActorDist.Cluster.Registers;
 /// <summary>Adds the registers to a node.</summary>
 public static class RegisterHosting
 {
-    /// <summary>Adds the typed clients and the engine behind them.</summary>
-    /// <param name="services">The node's services, which have an <see cref="ActorSystem"/>, a <see cref="NodeDirectory"/> and an <see cref="NodeEventLog"/>.</param>
+    /// <summary>Registers the replica engine and its clients.</summary>
+    /// <param name="services">Must contain an <see cref="ActorSystem"/>, a <see cref="NodeDirectory"/> and a
+    /// <see cref="NodeEventLog"/>.</param>
     /// <param name="storage">The node's storage.</param>
     /// <param name="directory">The node's data directory.</param>
     /// <param name="settings">Limits and timeouts.</param>
-    /// <param name="machines">The state machines of all kinds but the configuration's own, the same on every node.</param>
-    /// <param name="onFatal">Ends the node when the registers cannot go on; called at most once.</param>
-    /// <exception cref="DataDirectoryException">What the storage holds of the replica cannot be read, or was lost.</exception>
+    /// <param name="machines">The state machines, the same on every node. Internal ones are added automatically.</param>
+    /// <param name="onFatal">Stops the node after an unrecoverable error. Called at most once.</param>
+    /// <exception cref="DataDirectoryException">The replica's stored state is unreadable or missing.</exception>
     public static IServiceCollection AddRegisters(
         this IServiceCollection services,
         INodeStorage storage,
@@ -100,12 +101,10 @@ public static class RegisterHosting
     /// <summary>The port for replica streams with TLS, or 0 if the node accepts none.</summary>
     public static int ReplicaTlsStreamPort(this IServiceProvider services) => services.GetService<StreamListeners>()?.Tls?.EndPoint.Port ?? 0;
 
-    /// <summary>Whether the node's disk belongs to a cluster whose replicas it knows. Such a node founds no other one.</summary>
+    /// <summary>Whether the node has a stored replica set. Such a node never bootstraps a new cluster.</summary>
     public static bool BelongsToCluster(this IServiceProvider services) => services.GetRequiredService<AcceptorStore>().Meta.Configuration.Epoch > 0;
 
-    /// <summary>Where the other nodes of its cluster were last.</summary>
-    /// <param name="services">The node's services.</param>
-    /// <param name="self">What peers know this node by.</param>
+    /// <summary>Returns the last known addresses of the cluster's other nodes, excluding the given own address.</summary>
     public static IEnumerable<Address> RememberedPeers(this IServiceProvider services, Address self) => services.GetRequiredService<PeerBook>().Of(self);
 
     /// <summary>Adds the registers' actors, without a list of seeds.</summary>
@@ -114,10 +113,10 @@ public static class RegisterHosting
     public static AkkaConfigurationBuilder AddRegisters(this AkkaConfigurationBuilder builder, bool isFirstSeed) =>
         builder.AddRegisters(isFirstSeed, seeds: []);
 
-    /// <summary>Starts the engine and the actors that connect it with those of other nodes.</summary>
+    /// <summary>Starts the engine and the actors that connect it to other nodes.</summary>
     /// <param name="builder">The actor system's builder.</param>
-    /// <param name="isFirstSeed">Whether this node founds the registers of a new cluster; null where there is no list of seeds, and the oldest member does.</param>
-    /// <param name="seeds">The members that it joins through.</param>
+    /// <param name="isFirstSeed">Whether this node bootstraps a new cluster. If null, the oldest member does.</param>
+    /// <param name="seeds">The seed nodes.</param>
     public static AkkaConfigurationBuilder AddRegisters(this AkkaConfigurationBuilder builder, bool? isFirstSeed, params IReadOnlyList<Address> seeds) => builder
         .WithCustomSerializer("registers", [typeof(IRegistersMessage)], system => new RegistersSerializer(system))
         .WithActors((system, _, services) =>
@@ -161,7 +160,7 @@ public static class RegisterHosting
             Task EndAsync(TransactionLock abandoned) => services.GetService<AbandonedLockHandler>()?.Invoke(abandoned) ?? Task.CompletedTask;
         });
 
-    /// <summary>Takes in the streams of all capabilities: those of others travel in frames of the registers, with nothing else in them.</summary>
+    /// <summary>Accepts replica streams. Other stores share them by wrapping their frames in otherwise empty register frames.</summary>
     private static StreamListeners Listen(EngineOptions options, IServiceProvider services)
     {
         var (engine, passenger) = (services.GetRequiredService<ReplicaEngine>(), services.GetService<IStreamPassenger>());

@@ -1,15 +1,15 @@
 namespace ActorDist.Cluster.Registers;
 
-/// <summary>What one replica holds of a register.</summary>
+/// <summary>A register's consensus state on one replica.</summary>
 /// <param name="Node">The node's name.</param>
 /// <param name="Promised">The highest ballot promised.</param>
-/// <param name="Accepted">Ballot of the state accepted last; "none" when it holds none.</param>
-/// <param name="Version">Version of that state; 0 when it holds none.</param>
-/// <param name="Exists">Whether that state has a value; false for a tombstone.</param>
-/// <param name="Bytes">Size of the value.</param>
-/// <param name="Operations">Operations it remembers.</param>
-/// <param name="Chosen">Highest ballot that this replica knows to be chosen.</param>
-/// <param name="Round">Where this node's proposer stands with the register; null when it is idle.</param>
+/// <param name="Accepted">The ballot of the last accepted state, or "none".</param>
+/// <param name="Version">That state's version, or 0.</param>
+/// <param name="Exists">Whether that state has a value. False for a tombstone.</param>
+/// <param name="Bytes">The size of the value.</param>
+/// <param name="Operations">The number of operation records kept for deduplication.</param>
+/// <param name="Chosen">The highest ballot known to be chosen.</param>
+/// <param name="Round">The status of this node's current proposal, or null if it is idle.</param>
 public sealed record RegisterInspection(
     string Node,
     string Promised,

@@ -3,15 +3,14 @@ using ActorDist.Core.StateMachines.Registers;
 
 namespace ActorDist.Cluster.Registers;
 
-/// <summary>How an operation on a register ended.</summary>
-/// <param name="Outcome">What is known about its effect.</param>
-/// <param name="Status">Done: applied, or the condition that it did not meet.</param>
-/// <param name="Version">
-/// Done: version of the register right after it, or the one that stood against its condition; null when no replica holds the register.
-/// </param>
+/// <summary>The result of a register operation.</summary>
+/// <param name="Outcome">Whether the operation was executed.</param>
+/// <param name="Status">If done, whether it was applied or which condition failed.</param>
+/// <param name="Version">If done, the version after the operation, or the one that failed its condition. Null if no replica has the
+/// register.</param>
 /// <param name="Value">The value, for a read that found one.</param>
 /// <param name="Number">The sum after an increment, or the length in bytes after an append.</param>
-/// <param name="Error">Failed or unknown: why, for people.</param>
+/// <param name="Error">If failed or unknown, a readable reason.</param>
 public sealed record RegisterResult(
     OutcomeKind Outcome, RegisterStatus Status, long? Version, ReadOnlyMemory<byte> Value, long Number, string? Error)
 {

@@ -6,14 +6,14 @@ using Akka.Configuration;
 
 namespace ActorDist.Cluster.Registers;
 
-/// <summary>The section <c>actordist.registers</c> of the configuration, which says what each value means.</summary>
-/// <param name="FoundingReplicas">How many replicas the registers are founded with.</param>
-/// <param name="OperationTimeout">When an operation is answered anyway.</param>
-/// <param name="HedgeAfter">How long a silent preferred proposer is waited for before this node proposes itself.</param>
-/// <param name="MaxUnderWay">Operations under way at this node before more are refused.</param>
-/// <param name="MaxWaiting">Operations that wait for one register's round before more are refused.</param>
-/// <param name="PreparedBytes">Bytes of state kept for registers whose next ballot is already promised.</param>
-/// <param name="CollectAfter">How long a deleted register's tombstone stays at least; zero keeps it for ever.</param>
+/// <summary>The <c>actordist.registers</c> settings.</summary>
+/// <param name="FoundingReplicas">The size of the initial replica set.</param>
+/// <param name="OperationTimeout">The timeout of one operation.</param>
+/// <param name="HedgeAfter">How long to wait for a silent preferred proposer before proposing locally.</param>
+/// <param name="MaxUnderWay">The maximum number of concurrent operations per node.</param>
+/// <param name="MaxWaiting">The maximum number of queued operations per register.</param>
+/// <param name="PreparedBytes">The cache size for registers whose next ballot is already promised.</param>
+/// <param name="CollectAfter">The minimum lifetime of a tombstone. Zero disables collection.</param>
 /// <param name="StreamEndPoint">The loopback address for replica streams without TLS, or null for none.</param>
 public sealed record RegisterSettings(
     int FoundingReplicas,
@@ -25,16 +25,16 @@ public sealed record RegisterSettings(
     TimeSpan CollectAfter,
     IPEndPoint? StreamEndPoint = null)
 {
-    /// <summary>Whether the disk is taken as it is, though others remember more of it (<c>actordist.storage.accept-loss</c>).</summary>
+    /// <summary>Whether to start even if peers report that this disk has lost writes (<c>actordist.storage.accept-loss</c>).</summary>
     public bool AcceptLoss { get; init; }
 
-    /// <summary>How long a change of the replicas may stand still before another node goes on with it.</summary>
+    /// <summary>How long a replica set change may stall before another node resumes it.</summary>
     public TimeSpan ResumeChangeAfter { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>Bytes of records that are kept in memory as they are on disk.</summary>
+    /// <summary>The size of the in-memory cache of stored records, in bytes.</summary>
     public long RecentBytes { get; init; }
 
-    /// <summary>Whether each replica is the preferred proposer of some plain registers; else one is that of all.</summary>
+    /// <summary>Whether plain registers are spread over all replicas as preferred proposers, instead of sharing one.</summary>
     public bool SpreadsProposers { get; init; }
 
     /// <summary>Whether the node serves no data until a backup has been restored into its cluster.</summary>
@@ -49,14 +49,14 @@ public sealed record RegisterSettings(
     /// <summary>The address for replica streams with TLS, or null for none.</summary>
     internal IPEndPoint? TlsStreamEndPoint { get; init; }
 
-    /// <summary>No operation lives longer, so a tombstone may go after twice this.</summary>
+    /// <summary>The upper limit of the operation timeout. Tombstones must be kept for twice the timeout.</summary>
     private static readonly TimeSpan LongestTimeout = TimeSpan.FromMinutes(1);
 
-    /// <summary>How operations that clients name are remembered.</summary>
+    /// <summary>The retention and limit of idempotency keys.</summary>
     public ReceiptSettings Idempotency { get; init; } = ReceiptSettings.Usual;
 
-    /// <summary>The values of actordist.conf, over Akka.Remote.</summary>
-    /// <param name="replicas">How many replicas the registers are founded with.</param>
+    /// <summary>Returns the defaults from actordist.conf, using Akka.Remote.</summary>
+    /// <param name="replicas">The size of the initial replica set.</param>
     public static RegisterSettings Usual(int replicas) => new(
         replicas,
         OperationTimeout: TimeSpan.FromSeconds(5),
@@ -67,7 +67,7 @@ public sealed record RegisterSettings(
         CollectAfter: TimeSpan.FromSeconds(60));
 
     /// <summary>Reads the settings.</summary>
-    /// <exception cref="ConfigurationException">A value is not what its setting takes; the message names both.</exception>
+    /// <exception cref="ConfigurationException">A setting has an invalid value.</exception>
     public static RegisterSettings From(Config root)
     {
         var (plain, tls) = StreamsFrom(root);

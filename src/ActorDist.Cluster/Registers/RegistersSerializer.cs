@@ -17,7 +17,7 @@ namespace ActorDist.Cluster.Registers;
 /// <summary>The registers' messages, as <c>replicas.proto</c> and <c>reports.proto</c> describe them.</summary>
 public sealed class RegistersSerializer : ProtobufSerializer
 {
-    /// <summary>Made by Akka.</summary>
+    /// <summary>Created by Akka.</summary>
     public RegistersSerializer(ExtendedActorSystem system)
         : base(system)
     {

@@ -1,11 +1,11 @@
 namespace ActorDist.Cluster.Registers;
 
-/// <summary>How many replicas a store should have, and who of them does not answer this node.</summary>
-/// <param name="Store">registers, or quorum store.</param>
-/// <param name="Replicas">How many there should be; 0 until they are founded.</param>
-/// <param name="Missing">Those that do not answer, each with why, for people.</param>
+/// <summary>The availability of a store's replicas, as seen from this node.</summary>
+/// <param name="Store">"registers" or "quorum store".</param>
+/// <param name="Replicas">The size of the replica set, or 0 before bootstrap.</param>
+/// <param name="Missing">A readable explanation for each unreachable replica.</param>
 public sealed record ReplicaCount(string Store, int Replicas, IReadOnlyList<string> Missing)
 {
-    /// <summary>How many answer.</summary>
+    /// <summary>The number of reachable replicas.</summary>
     public int Answering => Replicas - Missing.Count;
 }

@@ -1,16 +1,17 @@
 namespace ActorDist.Cluster.Registers;
 
-/// <summary>A node's answer about its replica.</summary>
+/// <summary>The status of a node's replica.</summary>
 /// <param name="Node">The node's name.</param>
-/// <param name="Replica">Identity of its disk: 32 hexadecimal digits.</param>
-/// <param name="Cluster">The cluster it belongs to; empty for none.</param>
-/// <param name="Epoch">Epoch of the configuration it has learned; 0 for none.</param>
-/// <param name="Configuration">That configuration, for people.</param>
-/// <param name="IsMember">Whether it is a member of it.</param>
-/// <param name="Copied">Registers copied, while a joint configuration asks it to copy; else null.</param>
+/// <param name="Replica">Its replica ID, as 32 hexadecimal digits.</param>
+/// <param name="Cluster">Its cluster ID, or empty.</param>
+/// <param name="Epoch">The epoch of its latest known configuration, or 0.</param>
+/// <param name="Configuration">That configuration, formatted for display.</param>
+/// <param name="IsMember">Whether the node is in that configuration.</param>
+/// <param name="Copied">The number of registers copied during a replica set change, otherwise null.</param>
 /// <param name="CopyDone">Whether that copy is complete.</param>
-/// <param name="BusyRegisters">Registers with a round under way at its proposer.</param>
-/// <param name="LastQuorumContact">How long ago a quorum answered it, or one that proposed for it; null if none has since the start.</param>
+/// <param name="BusyRegisters">The number of registers for which it is running a round.</param>
+/// <param name="LastQuorumContact">The time since it last reached a quorum, directly or through another proposer. Null if it has not since
+/// it started.</param>
 public sealed record ReplicaReport(
     string Node,
     string Replica,

@@ -2,11 +2,11 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Registers;
 
-/// <summary>What a node knows of the replicas.</summary>
-/// <param name="Cluster">Identity of the cluster; empty while the registers are not founded.</param>
-/// <param name="Configuration">The newest configuration that this node has learned.</param>
-/// <param name="Reconfiguration">The change that this node drives, or drove last.</param>
-/// <param name="WaitingFor">Why the registers are not founded yet; null once they are.</param>
+/// <summary>A node's view of the replica set.</summary>
+/// <param name="Cluster">The cluster ID. Empty before bootstrap.</param>
+/// <param name="Configuration">The newest configuration that this node knows.</param>
+/// <param name="Reconfiguration">The current or last change that this node drove.</param>
+/// <param name="WaitingFor">The reason that the node cannot serve registers yet, or null.</param>
 public sealed record ReplicasView(
     string Cluster, Configuration Configuration, ReconfigurationStatus Reconfiguration, string? WaitingFor)
 {

@@ -6,18 +6,20 @@ using Google.Protobuf;
 namespace ActorDist.Cluster.Replicas;
 
 /// <summary>
-/// Cuts frames that hold a large object into parts well under Akka's frame limit, and puts them together again. Akka.Remote delivers from
-/// one node to another in order and may lose; a frame with a part missing is dropped, as a lost frame is. For one thread.
+/// Splits large frames into pieces below Akka's frame limit, and reassembles them. Akka.Remote preserves order but may drop messages, so a
+/// frame with a missing piece is treated as lost. Not thread-safe.
 /// </summary>
 internal sealed class FramePieces
 {
-    /// <summary>Largest part, in bytes: a quarter of Akka's frame limit, so that heartbeats do not wait long behind one.</summary>
+    /// <summary>
+    /// The maximum piece size in bytes. It is well below Akka's frame limit, so that heartbeats are not delayed for long.
+    /// </summary>
     public const int PieceBytes = 256 * 1024;
 
-    /// <summary>Largest frame, in bytes: an object at its limit on every replica, merged, and more.</summary>
+    /// <summary>The maximum frame size in bytes. It exceeds the merge of maximum-size objects from all replicas.</summary>
     public const int MaxFrameBytes = 4096 * PieceBytes;
 
-    /// <summary>Senders whose frames are put together at once: the most replicas of a cluster, twice.</summary>
+    /// <summary>The maximum number of frames being reassembled, one per sender. It leaves headroom over the largest replica set.</summary>
     private const int MaxSenders = 128;
 
     /// <summary>Reserved for Akka's envelope, which holds two actor paths.</summary>
@@ -51,8 +53,8 @@ internal sealed class FramePieces
         }
     }
 
-    /// <summary>Takes the next part of a sender's frame; the frame when it was the last one.</summary>
-    /// <exception cref="FormatException">The part cannot be one.</exception>
+    /// <summary>Adds a piece. Returns the frame once it is complete, otherwise null.</summary>
+    /// <exception cref="FormatException">The piece or the frame is malformed.</exception>
     public T? Take<T>(Schema.Piece piece, MessageParser<T> parser)
         where T : class, IMessage<T>
     {

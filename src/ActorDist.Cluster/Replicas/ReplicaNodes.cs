@@ -4,15 +4,15 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Replicas;
 
-/// <summary>The members' disks as replicas.</summary>
+/// <summary>Maps members to replica IDs.</summary>
 internal static class ReplicaNodes
 {
-    /// <summary>Identity of a node's disk; none when the node did not tell it in a form that this node knows.</summary>
+    /// <summary>Returns a node's replica ID, or the default value if its disk ID cannot be parsed.</summary>
     public static ReplicaId IdOf(NodeDescription node) =>
         DiskId.TryParse(node.DiskId, out var disk) ? ReplicaId.From(disk.Value) : default;
 
     /// <summary>
-    /// Where each disk is. A node that came back at another address may still be known at the old one too: its last start counts.
+    /// Indexes nodes by replica ID. If a node is listed under both an old and a new address, the latest incarnation wins.
     /// </summary>
     public static Dictionary<ReplicaId, NodeDescription> ByDisk(IEnumerable<NodeDescription> members)
     {

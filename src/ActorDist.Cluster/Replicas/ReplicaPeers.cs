@@ -5,10 +5,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Replicas;
 
-/// <summary>Where the actors of one name are that take in what other replicas send. For one thread.</summary>
-/// <param name="system">The node's actor system.</param>
-/// <param name="directory">Tells which address has which disk.</param>
-/// <param name="actor">The actor's name under /user, the same on every node.</param>
+/// <summary>Resolves a well-known actor under /user on each replica. Not thread-safe.</summary>
 internal sealed class ReplicaPeers(ActorSystem system, NodeDirectory directory, string actor)
 {
     private readonly Dictionary<ReplicaId, IActorRef> _peers = [];

@@ -3,7 +3,7 @@ using Google.Protobuf;
 
 namespace ActorDist.Cluster.Replicas;
 
-/// <summary>What the schemas of all replicas' messages share.</summary>
+/// <summary>Protobuf conversions shared by the replica protocols.</summary>
 internal static class ReplicaWire
 {
     public static Schema.ReplicaId Encode(ReplicaId id) => new() { High = id.High, Low = id.Low };

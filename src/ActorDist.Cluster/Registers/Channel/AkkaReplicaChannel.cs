@@ -6,9 +6,7 @@ using Google.Protobuf;
 
 namespace ActorDist.Cluster.Registers.Channel;
 
-/// <summary>Frames as messages of Akka.Remote, so that whatever cuts or slows links between nodes does so for the replicas too.</summary>
-/// <param name="system">The node's actor system.</param>
-/// <param name="directory">Tells which address has which disk.</param>
+/// <summary>Sends frames over Akka.Remote, so that link faults in that transport also affect the replicas.</summary>
 internal sealed class AkkaReplicaChannel(ActorSystem system, NodeDirectory directory) : IReplicaChannel
 {
     private readonly ReplicaPeers _peers = new(system, directory, ReplicaChannelActor.Name);
@@ -21,7 +19,7 @@ internal sealed class AkkaReplicaChannel(ActorSystem system, NodeDirectory direc
         if (!_peers.TryGet(to, out var peer))
             return;
 
-        // Earlier releases do not know parts, so a frame is cut only if it could not be sent whole.
+        // Earlier releases cannot reassemble pieces, so split a frame only if it exceeds the message limit.
         if (frame.CalculateSize() <= _limit)
         {
             peer.Tell(new ReplicaFrame(frame), ActorRefs.NoSender);

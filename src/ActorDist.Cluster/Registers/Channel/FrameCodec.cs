@@ -5,7 +5,7 @@ using static ActorDist.Core.Consensus.RegisterProtocol;
 
 namespace ActorDist.Cluster.Registers.Channel;
 
-/// <summary>The replicas' messages as <c>replicas.proto</c> describes them. Blocks of bytes are shared, not copied.</summary>
+/// <summary>Converts replica messages to and from <c>replicas.proto</c>. Byte buffers are shared, not copied.</summary>
 internal static class FrameCodec
 {
     public static Schema.Message Encode(Message message) => message switch

@@ -5,13 +5,13 @@ using Akka.Event;
 
 namespace ActorDist.Cluster.Registers.Channel;
 
-/// <summary>Takes frames of other replicas in.</summary>
+/// <summary>Receives frames from other replicas.</summary>
 internal sealed class ReplicaChannelActor : ReceiveActor
 {
-    /// <summary>The actor's name under /user, the same on every node: peers are found by it.</summary>
+    /// <summary>The actor's name under /user. Peers address it by this name.</summary>
     public const string Name = "replica-channel";
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public ReplicaChannelActor(ReplicaEngine engine)
     {
         var log = Context.GetLogger();

@@ -28,7 +28,7 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
     private readonly Func<TransactionLock, Task> _endTransaction;
     private TombstoneWatch? _watch;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public TombstoneCollector(
         ReplicaEngine engine, AcceptorStore store, NodeDirectory directory, EngineOptions options, ReceiptOffers receipts,
         Func<TransactionLock, Task> endTransaction)
@@ -50,7 +50,7 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
     /// <inheritdoc />
     protected override void PreStart() => Timers.StartSingleTimer(nameof(Tick), Tick.Instance, Idle);
 
-    /// <returns>The pause before the next look.</returns>
+    /// <summary>Runs one scan step, and returns the delay until the next.</summary>
     private async Task<TimeSpan> LookAsync()
     {
         var configuration = _engine.Replica?.Configuration ?? Configuration.None;
@@ -70,7 +70,7 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
         var barePromises = 0L;
         await _engine.CallAsync((_, _) => { barePromises = _store.BarePromises.Check(); });
 
-        // The next collection would call off the one that is under way.
+        // Starting another collection would abort the running one.
         if (_engine.Replica!.CollectionStatus.Phase is not (CollectionPhase.Confirming or CollectionPhase.RaisingFloor))
             await CollectAsync(_watch.Step(Environment.TickCount64, _store.Deletions + barePromises));
 
@@ -97,7 +97,7 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
                 if (seen.Tombstone is not { } tombstone || tombstone != Tombstone.OfUnused(seen.Key, state))
                     continue;
 
-                // With the tombstone goes what it remembers: named operations have their receipts first, and it is looked at anew.
+                // Collection discards the tombstone's idempotency records, so move them to receipts first. A later scan finds it again.
                 if (seen.Keyed.Count > 0)
                     _receipts.Offer(seen.Key, seen.Keyed);
                 else

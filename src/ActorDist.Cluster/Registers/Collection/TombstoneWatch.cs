@@ -4,20 +4,20 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Cluster.Registers.Collection;
 
 /// <summary>
-/// Walks over a disk's keys a page at a time, and lets the tombstones among them ripen: a deletion is at least as old as the first sight of it. It hurries
-/// only where there are many, so that they do not come faster than they go. Times are milliseconds of any clock that does not go backwards.
+/// Scans the stored keys page by page, and reports tombstones once they are old enough. Age is measured from the first sighting, which is a
+/// lower bound. The scan speeds up if there are many, to keep pace with deletions. Times are monotonic milliseconds.
 /// </summary>
-/// <param name="list">At most so many keys after one, or from the first, and where to go on.</param>
-/// <param name="age">How long a tombstone must have been seen.</param>
+/// <param name="list">Returns a page of keys after a cursor, and the next cursor.</param>
+/// <param name="age">The minimum time since the first sighting.</param>
 internal sealed class TombstoneWatch(Func<RegisterKey?, int, (IReadOnlyList<StoredKey> Page, RegisterKey? Through)> list, long age)
 {
     private const int Page = 1000;
     private const int Batch = 256;
 
-    /// <summary>So many tombstones in a page are a reason to hurry.</summary>
+    /// <summary>This many tombstones in one page select the fast scan rate.</summary>
     private const int Many = Page / 10;
 
-    /// <summary>What hurrying collects in a minute; more wait until these are gone.</summary>
+    /// <summary>The maximum number tracked: about one minute of collection at the fast rate. Scanning pauses at this limit.</summary>
     private const int MaxWatched = 150_000;
 
     private const long Walk = 1000;
@@ -27,19 +27,19 @@ internal sealed class TombstoneWatch(Func<RegisterKey?, int, (IReadOnlyList<Stor
     private readonly Queue<(StoredKey Tombstone, long Since)> _ripening = new();
     private RegisterKey? _cursor;
 
-    /// <summary>The deletions when the last walk began; null where it met a tombstone.</summary>
+    /// <summary>The deletion count at the start of the last scan, or null if that scan found a tombstone.</summary>
     private long? _cleanSince;
 
-    /// <summary>How long the next step can wait.</summary>
+    /// <summary>The delay before the next step.</summary>
     public long Pause { get; private set; } = Walk;
 
     /// <summary>Whether the current walk has further pages.</summary>
     public bool HasMorePages => _cursor is not null;
 
-    /// <summary>Looks at the next page, unless a whole walk has met no tombstone and none has come since it began.</summary>
-    /// <param name="now">The time.</param>
-    /// <param name="deletions">A number that rises after each tombstone that is written.</param>
-    /// <returns>Tombstones that are ripe, as they were seen. Those that stay are seen again.</returns>
+    /// <summary>Scans the next page, unless the last full scan found no tombstone and none has been written since it began.</summary>
+    /// <param name="now">The current time.</param>
+    /// <param name="deletions">A counter that rises with each tombstone written.</param>
+    /// <returns>The tombstones that are old enough, as first seen. Uncollected ones are found again by a later scan.</returns>
     public IReadOnlyList<StoredKey> Step(long now, long deletions)
     {
         var seen = _watched.Count < MaxWatched ? Look(now, deletions) : 0;
@@ -50,7 +50,7 @@ internal sealed class TombstoneWatch(Func<RegisterKey?, int, (IReadOnlyList<Stor
             _watched.Remove(oldest.Tombstone.Key);
         }
 
-        // Receipts cost more than a collection, and nobody waits for their end.
+        // Stay at the slow rate if many tombstones need receipts. Those writes cost more than a collection and are not awaited.
         Pause = (seen >= Many || ripe.Count == Batch) && ripe.Count(one => one.Keyed.Count > 0) < Batch * Hurry / Walk ? Hurry : Walk;
         return ripe;
     }

@@ -10,7 +10,10 @@ using Member = ActorDist.Core.Consensus.Member;
 
 namespace ActorDist.Cluster.Registers.Founding;
 
-/// <summary>Runs <see cref="Core.Consensus.Founding"/> on a node until it knows a configuration; tells others what it knows ever after.</summary>
+/// <summary>
+/// Runs the bootstrap protocol (<see cref="Core.Consensus.Founding"/>) until this node knows the replica set. It keeps answering other
+/// nodes afterwards.
+/// </summary>
 internal sealed class FoundingActor : ReceiveActor, IWithTimers
 {
     /// <summary>The actor's name under /user, the same on every node.</summary>
@@ -34,7 +37,7 @@ internal sealed class FoundingActor : ReceiveActor, IWithTimers
     private readonly HashSet<string> _plain = new(StringComparer.Ordinal);
     private string? _said;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public FoundingActor(
         ReplicaEngine engine, NodeDirectory directory, Member self, bool? isFounder, RegisterSettings settings, IReadOnlyList<Address> seeds)
     {
@@ -57,13 +60,13 @@ internal sealed class FoundingActor : ReceiveActor, IWithTimers
     private Standing Standing =>
         new(_self, _engine.Cluster, _engine.Replica?.Configuration ?? Configuration.None) { IsFirstSeed = _isFounder == true };
 
-    /// <summary>The actor's props.</summary>
+    /// <summary>Creates the actor's props.</summary>
     /// <param name="engine">The node's engine.</param>
-    /// <param name="directory">The members' names and disks.</param>
-    /// <param name="self">This node's name and disk.</param>
-    /// <param name="isFounder">Whether this node is the first seed; null where there is no list of seeds, and the oldest member founds.</param>
+    /// <param name="directory">The members' names and replica IDs.</param>
+    /// <param name="self">This node's name and replica ID.</param>
+    /// <param name="isFounder">Whether this node is the first seed. If null, the oldest member bootstraps the cluster.</param>
     /// <param name="settings">The size of the initial replica set, and whether this node may bootstrap it.</param>
-    /// <param name="seeds">The members to join through.</param>
+    /// <param name="seeds">The seed nodes.</param>
     public static Props Props(
         ReplicaEngine engine, NodeDirectory directory, Member self, bool? isFounder, RegisterSettings settings, IReadOnlyList<Address> seeds) =>
         Akka.Actor.Props.Create(() => new FoundingActor(engine, directory, self, isFounder, settings, seeds));

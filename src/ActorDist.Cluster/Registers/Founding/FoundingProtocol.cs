@@ -2,10 +2,10 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Registers.Founding;
 
-/// <summary>What nodes say to each other until all know the cluster's configuration.</summary>
+/// <summary>The messages of the bootstrap protocol.</summary>
 internal static class FoundingProtocol
 {
-    /// <summary>Who are you, and what do you know?</summary>
+    /// <summary>Requests a node's identity, cluster ID and replica set.</summary>
     public sealed record Ask : IRegistersMessage
     {
         private Ask()
@@ -15,10 +15,11 @@ internal static class FoundingProtocol
         public static Ask Instance { get; } = new();
     }
 
-    /// <summary>Answer to <see cref="Ask"/> and to <see cref="Join"/>; durable before it is sent.</summary>
-    /// <param name="Standing">What the sender knows.</param>
+    /// <summary>
+    /// The sender's bootstrap state, in reply to <see cref="Ask"/> or <see cref="Join"/>. The state is durable before it is sent.
+    /// </summary>
     public sealed record Told(Standing Standing) : IRegistersMessage;
 
-    /// <summary>Bind your disk to this cluster for good, unless it belongs to another one.</summary>
+    /// <summary>Permanently binds the receiver's data directory to this cluster, unless it belongs to another one.</summary>
     public sealed record Join(string Cluster) : IRegistersMessage;
 }

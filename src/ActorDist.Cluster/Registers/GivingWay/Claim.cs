@@ -2,11 +2,11 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Registers.GivingWay;
 
-/// <summary>An operation that keeps losing asks that no new change of some registers begins.</summary>
-/// <param name="Id">The same for all claims of one operation.</param>
-/// <param name="Keys">The registers, beside those that it has claimed before; none where it is over.</param>
+/// <summary>A starving operation's request to delay new writes to some registers.</summary>
+/// <param name="Id">Identifies the operation.</param>
+/// <param name="Keys">Registers to add to the claim. An empty list ends the claim.</param>
 internal sealed record Claim(long Id, IReadOnlyCollection<RegisterKey> Keys) : IRegistersMessage
 {
-    /// <summary>It lapses unless it is made again within this time: its node may be dead.</summary>
+    /// <summary>A claim expires unless it is renewed within this time, because its node may have crashed.</summary>
     public static readonly TimeSpan Life = TimeSpan.FromSeconds(1);
 }

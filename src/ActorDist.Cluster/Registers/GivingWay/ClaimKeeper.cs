@@ -4,7 +4,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Registers.GivingWay;
 
-/// <summary>Tells all nodes of this one's claims, and keeps those of all until they are over or lapse.</summary>
+/// <summary>Broadcasts this node's claims, and tracks all nodes' claims until they end or expire.</summary>
 internal sealed class ClaimKeeper : ReceiveActor, IWithTimers
 {
     /// <summary>The actor's name under /user, the same on every node.</summary>
@@ -13,7 +13,7 @@ internal sealed class ClaimKeeper : ReceiveActor, IWithTimers
     private readonly Dictionary<long, (TaskCompletionSource Ended, HashSet<RegisterKey> Keys)> _claims = [];
     private readonly RightOfWay _way;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public ClaimKeeper(RightOfWay way, NodeDirectory directory)
     {
         _way = way;
@@ -58,6 +58,6 @@ internal sealed class ClaimKeeper : ReceiveActor, IWithTimers
         kept.Ended.SetResult();
     }
 
-    /// <summary>A claim of this node.</summary>
+    /// <summary>Asks the keeper to broadcast a local claim.</summary>
     internal sealed record Announce(Claim Claim) : INoSerializationVerificationNeeded;
 }

@@ -2,13 +2,12 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Registers.GivingWay;
 
-/// <summary>An operation that tries until its time is over, and claims its registers where it keeps losing to others. For one task at a time.</summary>
-/// <param name="way">Takes its claims.</param>
-/// <param name="keys">Its registers.</param>
-/// <param name="timeout">How long it tries.</param>
+/// <summary>Tracks an operation's retry deadline, and claims its registers if it keeps losing conflicts. Not thread-safe.</summary>
 internal sealed class Contender(RightOfWay way, IReadOnlyCollection<RegisterKey> keys, TimeSpan timeout) : IDisposable
 {
-    /// <summary>Milliseconds from the first loss to the claim. Most get through in a few rounds, without holding up anybody.</summary>
+    /// <summary>
+    /// Milliseconds from the first conflict to the claim. Most operations succeed within a few rounds without delaying others.
+    /// </summary>
     private const long Patience = 50;
 
     private static readonly long Renewal = (long)Claim.Life.TotalMilliseconds / 4;
@@ -19,13 +18,13 @@ internal sealed class Contender(RightOfWay way, IReadOnlyCollection<RegisterKey>
     /// <summary>Whether it is time to give up.</summary>
     public bool IsLate => Environment.TickCount64 >= _deadline;
 
-    /// <summary>Whether another has been in its way.</summary>
+    /// <summary>Whether the operation has lost a conflict.</summary>
     public bool HasLost => _claimAt is not null;
 
-    /// <summary>Another was first, or holds one of its registers.</summary>
+    /// <summary>Records a lost conflict: another operation wrote first or holds a lock.</summary>
     public void Lost() => Lost(keys);
 
-    /// <summary>The same for one that finds out as it goes which registers it wants.</summary>
+    /// <summary>Records a lost conflict for an operation that discovers its registers as it runs.</summary>
     public void Lost(IReadOnlyCollection<RegisterKey> wanted)
     {
         var now = Environment.TickCount64;
@@ -37,7 +36,7 @@ internal sealed class Contender(RightOfWay way, IReadOnlyCollection<RegisterKey>
         }
     }
 
-    /// <summary>Waits for what others do: it claims nothing meanwhile, and the time does not count.</summary>
+    /// <summary>Drops the claim and waits for the task. The wait does not count toward the timeout.</summary>
     public async Task StandAsideAsync(Task until)
     {
         Dispose();

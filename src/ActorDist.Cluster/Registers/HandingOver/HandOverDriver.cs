@@ -9,15 +9,15 @@ using static ActorDist.Cluster.Registers.HandingOver.HandOverProtocol;
 namespace ActorDist.Cluster.Registers.HandingOver;
 
 /// <summary>
-/// Runs <see cref="StoreHandOver"/> while this node drives a change of the replicas. Beside that the first replica sees to it that nodes which have
-/// nothing to say to a replica learn of a change at all, and that a change outlives the node that drove it.
+/// Runs <see cref="StoreHandOver"/> while this node drives a replica set change. On the first reachable replica, it also sends the current
+/// set to non-replica nodes, and resumes a change whose driver has died.
 /// </summary>
 internal sealed class HandOverDriver : ReceiveActor, IWithTimers
 {
     private const int TellEvery = 20;
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>How long a replica that stays and cannot be reached is waited for: a restart takes less.</summary>
+    /// <summary>How long to wait for an unreachable replica that stays in the set. This is longer than a restart.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
@@ -31,7 +31,7 @@ internal sealed class HandOverDriver : ReceiveActor, IWithTimers
     private string? _said;
     private int _ticks;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public HandOverDriver(ReplicaEngine engine, ReplicaId self, NodeDirectory directory, HandOverBoard board, TimeSpan resumeAfter)
     {
         (_engine, _self, _board, _resumeAfter) = (engine, self, board, resumeAfter);
@@ -47,12 +47,12 @@ internal sealed class HandOverDriver : ReceiveActor, IWithTimers
     /// <inheritdoc />
     public ITimerScheduler Timers { get; set; } = null!;
 
-    /// <summary>The actor's props.</summary>
+    /// <summary>Creates the actor's props.</summary>
     /// <param name="engine">The node's engine.</param>
-    /// <param name="self">The node's disk.</param>
-    /// <param name="directory">The members' names and disks.</param>
-    /// <param name="board">Where people read how it stands.</param>
-    /// <param name="resumeAfter">How long a change may stand still.</param>
+    /// <param name="self">This node's replica ID.</param>
+    /// <param name="directory">The members' names and replica IDs.</param>
+    /// <param name="board">Receives progress updates.</param>
+    /// <param name="resumeAfter">How long a change may stall before it is resumed.</param>
     public static Props Props(ReplicaEngine engine, ReplicaId self, NodeDirectory directory, HandOverBoard board, TimeSpan resumeAfter) =>
         Akka.Actor.Props.Create(() => new HandOverDriver(engine, self, directory, board, resumeAfter));
 
@@ -88,7 +88,7 @@ internal sealed class HandOverDriver : ReceiveActor, IWithTimers
             Context.ActorSelection($"{node.Address}/user/{StoreReporter.Name}").Tell(new HandOver(configuration.Epoch, step.Round));
     }
 
-    /// <summary>The first replica does it, or the first that can be reached.</summary>
+    /// <summary>Periodic maintenance, run only by the first reachable replica.</summary>
     private void LookAfter(Configuration configuration, ReconfigurationStatus status)
     {
         var nodes = _nodes.ByDisk();
@@ -101,8 +101,7 @@ internal sealed class HandOverDriver : ReceiveActor, IWithTimers
     }
 
     /// <summary>
-    /// Begins a change once more that has stood for long: every step may be done twice, and whoever drove it may be dead. One that this node is calling
-    /// off is left alone.
+    /// Restarts a stalled change, whose driver may have died. All steps are idempotent. Skips a change that this node is cancelling.
     /// </summary>
     private void Resume(Configuration configuration, ReconfigurationStatus status)
     {

@@ -6,16 +6,16 @@ using static ActorDist.Cluster.Registers.HandingOver.HandOverProtocol;
 
 namespace ActorDist.Cluster.Registers.HandingOver;
 
-/// <summary>Has this node's stores hand over when another node asks for it, and tells how they stand.</summary>
+/// <summary>Runs the handover of this node's stores on request, and reports its progress.</summary>
 internal sealed class StoreReporter : ReceiveActor
 {
-    /// <summary>The actor's name under /user, the same on every node: peers are found by it.</summary>
+    /// <summary>The actor's name under /user. Peers address it by this name.</summary>
     public const string Name = "replica-stores";
 
     private readonly ReplicaEngine _engine;
     private readonly IReadOnlyList<IReplicatedStore> _stores;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public StoreReporter(ReplicaEngine engine, ReplicaId self, IReadOnlyList<IReplicatedStore> stores)
     {
         (_engine, _stores) = (engine, stores);

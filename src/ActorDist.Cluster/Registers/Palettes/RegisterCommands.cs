@@ -7,7 +7,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Registers.Palettes;
 
-/// <summary>Serves <see cref="RegisterPalette"/>.</summary>
+/// <summary>Handles the commands of <see cref="RegisterPalette"/>.</summary>
 internal sealed class RegisterCommands : CommandHandlerActor
 {
     public RegisterCommands(IRegisters registers, IReplicas replicas, RegisterQueries? queries)
@@ -67,7 +67,7 @@ internal sealed class RegisterCommands : CommandHandlerActor
         _ = operation(name).PipeTo(Sender, Self, result => RegisterRows.Result(name, result, said), Failure);
     }
 
-    /// <summary>The value itself says why it is no number.</summary>
+    /// <summary>If the register is not a number, reads its value to explain why.</summary>
     private static async Task<RegisterResult> NamedAsync(IRegisters registers, string name, Task<RegisterResult> increment)
     {
         var result = await increment;

@@ -5,9 +5,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Registers.Palettes;
 
-/// <summary>The palette <c>register</c>: linearizable registers from the command line.</summary>
-/// <param name="registers">The registers.</param>
-/// <param name="replicas">For what each replica holds.</param>
+/// <summary>The <c>register</c> palette, which accesses linearizable registers from the command line.</summary>
 public sealed class RegisterPalette(IRegisters registers, IReplicas replicas) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>register</c>.</summary>

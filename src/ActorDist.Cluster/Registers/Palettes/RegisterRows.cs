@@ -7,13 +7,13 @@ using ActorDist.Core.StateMachines.Registers;
 
 namespace ActorDist.Cluster.Registers.Palettes;
 
-/// <summary>Writes results of operations on registers, and what replicas hold, as rows.</summary>
+/// <summary>Formats the responses of the <c>register</c> commands.</summary>
 internal static class RegisterRows
 {
-    /// <summary>Name, version and what the operation says of itself; or name, outcome and why.</summary>
+    /// <summary>Prints the name with the version and result, or with the outcome and reason.</summary>
     /// <param name="name">The register's name.</param>
-    /// <param name="result">How the operation ended.</param>
-    /// <param name="said">What an applied change says of itself; null for a read, which shows the value.</param>
+    /// <param name="result">The operation's result.</param>
+    /// <param name="said">Describes a successful write. Null for a read, which prints the value.</param>
     public static CommandResponse Result(string name, RegisterResult result, Func<RegisterResult, string>? said)
     {
         var outcome = Outcome(result);
@@ -55,7 +55,7 @@ internal static class RegisterRows
                 entry.Exists ? [entry.Key, entry.Version, ValueText.Of(entry.Value.Span)] : [entry.Key, "absent"]));
     }
 
-    /// <summary>A row a replica of the configuration; those that did not answer say so.</summary>
+    /// <summary>Prints one row per replica, including those that did not answer.</summary>
     public static CommandResponse Inspection(RegisterKey key, IReadOnlyList<RegisterInspection> inspections, ReplicasView view)
     {
         var silent = view.Configuration.Members.Select(member => member.Name)

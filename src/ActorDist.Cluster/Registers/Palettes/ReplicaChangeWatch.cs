@@ -4,10 +4,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Registers.Palettes;
 
-/// <summary>
-/// Has the set of replicas changed and tells the client every step, and how far the copies are at an interval. When the client goes away
-/// the watching ends; the change goes on.
-/// </summary>
+/// <summary>Starts a replica set change and streams its phases and copy progress. The change continues if the client disconnects.</summary>
 internal sealed class ReplicaChangeWatch : ReceiveActor, IWithTimers
 {
     private const string Note = "The change continues if you press Ctrl+C. Check on it with: replicas progress";
@@ -25,7 +22,7 @@ internal sealed class ReplicaChangeWatch : ReceiveActor, IWithTimers
         (_client, _replicas, _change) = (client, replicas, change);
         Receive<ReconfigurationStatus>(status =>
         {
-            // A cancelled command is over for its client at once, so this can only be said before; but not of a change that is refused.
+            // Print the note up front, because a client that cancels gets no more output. A rejected change reports no status and skips it.
             if (_latest is null)
                 _client.Tell(new CommandResponse(Note, final: false, data: new { Note }));
             var isStep = status.Phase != _latest?.Phase;
@@ -62,7 +59,7 @@ internal sealed class ReplicaChangeWatch : ReceiveActor, IWithTimers
 
     private void Show()
     {
-        // The last word on a change is its result.
+        // The final response reports completion or failure.
         if (_latest is null or { Phase: ReconfigurationPhase.Done or ReconfigurationPhase.Failed })
             return;
         var row = ReplicaRows.Status(_latest);
@@ -78,7 +75,7 @@ internal sealed class ReplicaChangeWatch : ReceiveActor, IWithTimers
         Context.Stop(Self);
     }
 
-    /// <summary>In the caller's thread and order, which <see cref="Progress{T}"/> does not keep.</summary>
+    /// <summary>Reports synchronously, because <see cref="Progress{T}"/> does not preserve order.</summary>
     private sealed class Forward(IActorRef watch) : IProgress<ReconfigurationStatus>
     {
         public void Report(ReconfigurationStatus value) => watch.Tell(value);

@@ -4,10 +4,10 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Registers.Palettes;
 
-/// <summary>Writes how replicas and changes of their set stand, as rows.</summary>
+/// <summary>Formats the responses of the <c>replicas</c> commands.</summary>
 internal static class ReplicaRows
 {
-    /// <summary>The configuration, then a row a node, then a row a replica that did not answer.</summary>
+    /// <summary>Prints the configuration, one row per node, and the replicas that did not answer.</summary>
     public static CommandResponse Show(ReplicasView view, IReadOnlyList<ReplicaReport> reports)
     {
         var silent = Silent(view, reports);
@@ -26,7 +26,7 @@ internal static class ReplicaRows
         }).OnTerminal(() => TextTable.Lines(Heading(view), Table(view, reports), TextTable.NoAnswerFrom(silent)));
     }
 
-    /// <summary>Where a change stands: the driver's phase where this node drives it, and every copy under way.</summary>
+    /// <summary>Prints the progress of each copy, and the phase if this node drives the change.</summary>
     public static CommandResponse Progress(ReplicasView view, IReadOnlyList<ReplicaReport> reports)
     {
         var change = view.Reconfiguration;
@@ -52,14 +52,14 @@ internal static class ReplicaRows
         });
     }
 
-    /// <summary>A step of a change: its phase and how far each copy is.</summary>
+    /// <summary>Prints a change's phase and the progress of each copy.</summary>
     public static CommandResponse Status(ReconfigurationStatus status)
     {
         var copies = status.Copies
             .Select(copy => new { Node = NameOf(status, copy.Key), copy.Value.Copied, copy.Value.Done })
             .OrderBy(copy => copy.Node, StringComparer.Ordinal)
             .ToArray();
-        // What was copied before is no news while the other stores follow.
+        // Omit the finished register copies during the handover of the other stores.
         var parts = status.Phase == ReconfigurationPhase.HandingOver
             ? []
             : copies.Select(copy => $"{copy.Node} {Copied(copy.Copied, copy.Done)}");
@@ -71,7 +71,7 @@ internal static class ReplicaRows
             data: new { Phase = Name(status.Phase), Copies = copies, status.WaitsFor });
     }
 
-    /// <summary>A change that is through, and what is to be known of it.</summary>
+    /// <summary>Prints the result of a completed change, with a warning about skipped replicas.</summary>
     public static CommandResponse Done(ReplicasView view)
     {
         var row = $"done | {view.Configuration}";
@@ -112,7 +112,7 @@ internal static class ReplicaRows
         var isMember = report.Epoch > view.Configuration.Epoch
             ? report.IsMember
             : view.Configuration.Members.Any(member => string.Equals(member.Id.ToString(), report.Replica, StringComparison.Ordinal));
-        // A wiped disk comes back as another replica: its node's name is in the configuration, the replica is not.
+        // A wiped node has a new replica ID, so only its name is still in the configuration.
         var isNewDisk = !isMember
             && view.Configuration.Members.Any(member => string.Equals(member.Name, report.Node, StringComparison.Ordinal));
         return isMember ? "replica" : isNewDisk ? $"another disk: replicas replace -o {report.Node}" : "no replica";

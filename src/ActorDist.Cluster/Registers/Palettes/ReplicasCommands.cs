@@ -3,7 +3,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Registers.Palettes;
 
-/// <summary>Serves <see cref="ReplicasPalette"/>.</summary>
+/// <summary>Handles the commands of <see cref="ReplicasPalette"/>.</summary>
 internal sealed class ReplicasCommands : CommandHandlerActor
 {
     private readonly IReplicas _replicas;

@@ -3,8 +3,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Registers.Palettes;
 
-/// <summary>The palette <c>replicas</c>: the replicas of the registers, and changes of their set.</summary>
-/// <param name="replicas">The replicas.</param>
+/// <summary>The <c>replicas</c> palette, which shows and changes the replica set.</summary>
 public sealed class ReplicasPalette(IReplicas replicas) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>replicas</c>.</summary>

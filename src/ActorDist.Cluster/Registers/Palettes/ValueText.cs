@@ -7,7 +7,7 @@ namespace ActorDist.Cluster.Registers.Palettes;
 /// <summary>Prints a value in one line of a terminal, whatever its bytes are.</summary>
 internal static class ValueText
 {
-    /// <summary>Bytes printed of a value that is no text; --json has all of them.</summary>
+    /// <summary>The number of bytes printed for a binary value. --json prints all of them.</summary>
     private const int MaxHexBytes = 64;
 
     /// <summary>Text with its control characters escaped, or the first bytes in hexadecimal.</summary>

@@ -4,37 +4,37 @@ using ActorDist.Core.StateMachines.Receipts;
 
 namespace ActorDist.Cluster.Registers.Receipts;
 
-/// <summary>How a claim on a name stands.</summary>
-/// <param name="Standing">What to do.</param>
+/// <summary>The result of claiming an idempotency key.</summary>
+/// <param name="Standing">Tells the caller how to proceed.</param>
 public sealed record EffectClaim(ClaimStanding Standing)
 {
-    /// <summary>What was answered the first time.</summary>
+    /// <summary>The stored reply of the original request.</summary>
     public ReadOnlyMemory<byte> Answer { get; init; }
 
-    /// <summary>Why nothing can be done under a name.</summary>
+    /// <summary>The reason that the claim was refused.</summary>
     public string Reason { get; init; } = "";
 
-    /// <summary>What to tell the client of a refused claim: unknown if an earlier attempt with the key may have succeeded.</summary>
+    /// <summary>The outcome to report for a refused claim. It is unknown if an earlier attempt with the key may have succeeded.</summary>
     public OutcomeKind RefusedAs { get; init; } = OutcomeKind.Failed;
 
     internal (OpId Id, Receipt Begun)? Claimed { get; init; }
 }
 
-/// <summary>What to do about a name that was claimed.</summary>
+/// <summary>The status of a claimed idempotency key.</summary>
 public enum ClaimStanding
 {
-    /// <summary>It is this caller's: do it, then say how it ended.</summary>
+    /// <summary>The caller owns the key. It must perform the operation and then record the result.</summary>
     Mine,
 
-    /// <summary>It was done: answer the same.</summary>
+    /// <summary>The operation has completed. Return the stored reply.</summary>
     Answered,
 
-    /// <summary>It was begun and has not ended, or whoever began it is gone: it may have been done.</summary>
+    /// <summary>Another attempt is still running or was abandoned, so the outcome is unknown.</summary>
     Begun,
 
-    /// <summary>The name was given to another request.</summary>
+    /// <summary>The key was used for a different request.</summary>
     Reused,
 
-    /// <summary>It could not be claimed, so this attempt did nothing.</summary>
+    /// <summary>The key could not be claimed, so this attempt did nothing.</summary>
     Refused,
 }

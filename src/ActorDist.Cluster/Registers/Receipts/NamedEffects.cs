@@ -5,12 +5,13 @@ using ActorDist.Core.StateMachines.Receipts;
 namespace ActorDist.Cluster.Registers.Receipts;
 
 /// <summary>
-/// The rule for names (<see cref="NamedOperations"/>) for what no register decides: a claim on the name is made by consensus before it is begun,
-/// and what it was answered is kept after it. Who dies in between leaves a claim whose end nobody knows, and it is not begun again: at most once.
+/// Provides idempotency keys (<see cref="NamedOperations"/>) for operations outside the registers. The key is claimed by consensus before
+/// the operation starts, and the reply is stored afterwards. After a crash in between, the outcome stays unknown and the operation is not
+/// repeated, so it runs at most once.
 /// </summary>
 public sealed class NamedEffects
 {
-    /// <summary>Longest answer that is kept, in bytes.</summary>
+    /// <summary>The maximum size of a stored reply, in bytes.</summary>
     public const int MaxAnswer = RegisterState.MaxReplyBytes - 1;
 
     private const byte Begun = 0;
@@ -23,30 +24,33 @@ public sealed class NamedEffects
     /// <summary>The epoch to send to the client that generated this key, for its next keys. Null if there is none to send.</summary>
     public long? EpochFor(string key) => GeneratedKey.Is(key) ? _book.Epoch : null;
 
-    /// <summary>Claims a name.</summary>
-    /// <param name="scope">What the name is one of, such as the object that is changed.</param>
-    /// <param name="name">The name.</param>
-    /// <param name="request">What is asked for.</param>
-    /// <exception cref="FormatException">The name is empty or too long.</exception>
+    /// <summary>Claims an idempotency key.</summary>
+    /// <param name="scope">The key's namespace, such as the object being changed.</param>
+    /// <param name="name">The idempotency key.</param>
+    /// <param name="request">The request, which a retry must match.</param>
+    /// <exception cref="FormatException">The key is empty or too long.</exception>
     public Task<EffectClaim> ClaimAsync(string scope, string name, ReadOnlyMemory<byte> request) =>
         BeginAsync(new Attempt(scope, name, request.Span));
 
-    /// <summary>Claims a name for a request that has several spellings.</summary>
-    /// <param name="scope">What the name is one of, such as the object that is changed.</param>
-    /// <param name="name">The name.</param>
-    /// <param name="request">The request as it was sent. Nodes and records of older versions compare this.</param>
-    /// <param name="canonical">The request in a form that is the same for all spellings.</param>
-    /// <exception cref="FormatException">The name is empty or too long.</exception>
+    /// <summary>Claims an idempotency key for a request that has several equivalent encodings.</summary>
+    /// <param name="scope">The key's namespace, such as the object being changed.</param>
+    /// <param name="name">The idempotency key.</param>
+    /// <param name="request">The request as sent. Older nodes and records compare this.</param>
+    /// <param name="canonical">The request in canonical form.</param>
+    /// <exception cref="FormatException">The key is empty or too long.</exception>
     public Task<EffectClaim> ClaimAsync(string scope, string name, ReadOnlyMemory<byte> request, ReadOnlyMemory<byte> canonical) =>
         BeginAsync(new Attempt(scope, name, request.Span) { Canonical = (long)(KeyedRequest.Of(canonical.Span) >> 1) });
 
-    /// <summary>Has a choice made once under a name: the first one stands, and is the <see cref="EffectClaim.Answer"/> of all who come with that name.</summary>
-    /// <param name="scope">What the name is one of.</param>
-    /// <param name="name">The name.</param>
-    /// <param name="request">What is asked for.</param>
-    /// <param name="choose">Chooses, up to <see cref="MaxAnswer"/> bytes; an empty choice is not kept. Several who come at once may each be asked.</param>
-    /// <returns>Answered, reused or refused.</returns>
-    /// <exception cref="FormatException">The name is empty or too long.</exception>
+    /// <summary>
+    /// Stores one value per idempotency key. The first one wins, and every caller gets it as <see cref="EffectClaim.Answer"/>.
+    /// </summary>
+    /// <param name="scope">The key's namespace.</param>
+    /// <param name="name">The idempotency key.</param>
+    /// <param name="request">The request, which a retry must match.</param>
+    /// <param name="choose">Produces the value, up to <see cref="MaxAnswer"/> bytes. An empty one is not stored. Concurrent callers may
+    /// each run it.</param>
+    /// <returns>A claim with the status Answered, Reused or Refused.</returns>
+    /// <exception cref="FormatException">The key is empty or too long.</exception>
     public async Task<EffectClaim> ChooseAsync(string scope, string name, ReadOnlyMemory<byte> request, Func<Task<byte[]>> choose)
     {
         var attempt = new Attempt(scope, name, request.Span);
@@ -55,8 +59,8 @@ public sealed class NamedEffects
         return await choose() is { Length: > 0 } choice ? await WriteAsync(attempt, [Ended, .. choice]) : new EffectClaim(ClaimStanding.Answered);
     }
 
-    /// <summary>Keeps what was answered.</summary>
-    /// <returns>Whether it is kept; else the next try is told that it was begun.</returns>
+    /// <summary>Stores the reply of a completed operation.</summary>
+    /// <returns>Whether the write was confirmed. If it was lost, retries get the status Begun.</returns>
     public async Task<bool> EndAsync(EffectClaim claim, ReadOnlyMemory<byte> answer)
     {
         var (id, begun) = claim.Claimed!.Value;
@@ -64,7 +68,7 @@ public sealed class NamedEffects
         return (await ExecuteAsync(id, ReceiptStateMachine.Replace(begun, ended))).Kind == OutcomeKind.Done;
     }
 
-    /// <summary>Gives the name free again: nothing was done under it.</summary>
+    /// <summary>Releases the key of an operation that had no effect.</summary>
     public async Task WithdrawAsync(EffectClaim claim)
     {
         if (claim.Claimed is ({ } id, { } begun))
@@ -84,7 +88,7 @@ public sealed class NamedEffects
         : standing.Reply.Span[0] == Ended ? new EffectClaim(ClaimStanding.Answered) { Answer = standing.Reply[1..] }
         : new EffectClaim(ClaimStanding.Begun);
 
-    /// <summary>How a name stands; null where it is new and there is room for it.</summary>
+    /// <summary>Looks up a key. Returns null if it is new and may be admitted.</summary>
     private async Task<EffectClaim?> FindAsync(Attempt attempt) => await _book.FindAsync(attempt.Id) switch
     {
         ({ } standing, _) => Of(standing, attempt),
@@ -96,7 +100,7 @@ public sealed class NamedEffects
 
     private async Task<EffectClaim> WriteAsync(Attempt attempt, byte[] reply)
     {
-        // Only a new name needs room.
+        // At the key limit, retries of existing keys must still be answered.
         if (_book.NoRoomFor(attempt.Request) is not null && await FindAsync(attempt) is { } known)
             return known;
         var period = await _book.PeriodAsync();
@@ -105,7 +109,7 @@ public sealed class NamedEffects
         var claim = new Receipt(attempt.Request, attempt.Canonical, reply, period);
         var outcome = await ExecuteAsync(attempt.Id, ReceiptStateMachine.Claim(claim));
 
-        // A claim that stands unseen would have the next try told that it was begun.
+        // Return a claim that may have been written, so that the caller can withdraw it. Otherwise a retry would see it as begun.
         if (outcome.Kind != OutcomeKind.Done)
             return NotLookedUp(attempt, outcome.Reason) with { Claimed = outcome.Kind == OutcomeKind.Unknown ? (attempt.Id, claim) : null };
         var standing = Receipt.Decode(outcome.Reply);

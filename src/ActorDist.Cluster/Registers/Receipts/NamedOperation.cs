@@ -4,9 +4,9 @@ using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Cluster.Registers.Receipts;
 
-/// <summary>What makes an operation that a client named the same at every node.</summary>
-/// <param name="Id">Made of the register and the name.</param>
-/// <param name="Request">What it asks for (<see cref="KeyedRequest"/>).</param>
+/// <summary>Identifies an operation with an idempotency key, identically on every node.</summary>
+/// <param name="Id">A hash of the register and the key.</param>
+/// <param name="Request">The request's fingerprint (<see cref="KeyedRequest"/>).</param>
 /// <param name="Releases">See <see cref="Command.Releases"/>.</param>
 [StructLayout(LayoutKind.Auto)]
 internal readonly record struct NamedOperation(OpId Id, ulong Request, long? Releases)
@@ -14,7 +14,7 @@ internal readonly record struct NamedOperation(OpId Id, ulong Request, long? Rel
     /// <summary>The register's version when <see cref="Releases"/> was read.</summary>
     public long? MinVersion { get; init; }
 
-    /// <summary>The next attempt, after the register asked for a look at the receipts and none was found.</summary>
+    /// <summary>Builds the next attempt after the register required a receipt lookup that found nothing.</summary>
     public NamedOperation WithoutReceipt(in Outcome lookAgain) =>
         this with { Releases = lookAgain.Releases, MinVersion = lookAgain.RetryFrom ?? 0 };
 }

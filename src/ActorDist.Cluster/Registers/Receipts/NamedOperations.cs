@@ -9,16 +9,18 @@ using ActorDist.Core.StateMachines.Receipts;
 namespace ActorDist.Cluster.Registers.Receipts;
 
 /// <summary>
-/// The one rule for operations that clients name: the same name is answered the same and changes nothing, at any node, however much else has
-/// happened, for as long as <see cref="ReceiptSettings.Remember"/> says. A register remembers what it did itself; before it needs the room, that is
-/// moved into receipts, and whoever finds that it may have been looks there.
+/// Implements idempotency keys for register commands. For at least <see cref="ReceiptSettings.Remember"/>, a retry on any node gets the
+/// original reply and changes nothing, regardless of other writes.
 /// </summary>
-/// <param name="registers">Carries the operations out.</param>
-/// <param name="book">The receipts.</param>
-/// <param name="settings">How long an operation may take.</param>
+/// <remarks>
+/// A register stores its recent idempotency records inline. Before it runs out of space, they move to separate registers called receipts. A
+/// retry checks the receipts if its record may have moved.
+/// </remarks>
 internal sealed class NamedOperations(ConsensusClient registers, ReceiptBook book, RegisterSettings settings) : IConsensus
 {
-    /// <summary>Longest name, in characters: twice what a door takes, for what a capability adds to it.</summary>
+    /// <summary>
+    /// The maximum key length in characters. It is twice the limit for clients, because features add their own prefixes and suffixes.
+    /// </summary>
     private const int MaxName = 512;
 
     private const int ShortestPause = 2;
@@ -135,7 +137,10 @@ internal sealed class NamedOperations(ConsensusClient registers, ReceiptBook boo
         Age: null,
         LastQuorumContact: null);
 
-    /// <summary>The same for the same scope, such as a register, and name at every node; 128 bits of a cryptographic hash do not meet by chance.</summary>
+    /// <summary>
+    /// Derives an operation ID from a scope, such as a register, and an idempotency key. With 128 bits of SHA-256, accidental collisions
+    /// are negligible.
+    /// </summary>
     internal static OpId Identity(string scope, string name)
     {
         if (name.Length is 0 or > MaxName)

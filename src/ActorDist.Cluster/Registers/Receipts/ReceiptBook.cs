@@ -8,10 +8,10 @@ namespace ActorDist.Cluster.Registers.Receipts;
 /// <summary>Reads and writes idempotency records, and decides for every kind of keyed request whether a new key is admitted.</summary>
 internal sealed class ReceiptBook(ConsensusClient registers, RegisterSettings settings, NodeDirectory directory)
 {
-    /// <summary>Ages and counts the keys that users chose.</summary>
+    /// <summary>Tracks the age and count of user-supplied keys.</summary>
     public LedgerClient Keys { get; } = new(registers, ReceiptLedgerStateMachine.Key, settings.Idempotency.Period);
 
-    /// <summary>Ages and counts short-lived keys. Its period is their epoch.</summary>
+    /// <summary>Tracks the age and count of short-lived keys. Its period is their epoch.</summary>
     public LedgerClient ShortLivedKeys { get; } =
         new(registers, new RegisterKey(ReceiptLedgerStateMachine.KindName, "short-lived"), settings.Idempotency.Epoch);
 
@@ -45,7 +45,7 @@ internal sealed class ReceiptBook(ConsensusClient registers, RegisterSettings se
     /// <summary>Why a request whose record was not found cannot write one now, or null if it can.</summary>
     public async ValueTask<string?> RefusalAsync(ulong request) => NoRoomFor(request) ?? await ExpiredAsync(request);
 
-    /// <summary>Looks for a receipt: one that was written before the call is found.</summary>
+    /// <summary>Looks up a receipt with a linearizable read.</summary>
     public async Task<(Receipt? Receipt, Outcome Outcome)> FindAsync(OpId operation)
     {
         var outcome = (await registers.ExecuteAsync(
@@ -83,6 +83,6 @@ internal sealed class ReceiptBook(ConsensusClient registers, RegisterSettings se
     /// <inheritdoc cref="LedgerClient.AdvanceAsync"/>
     public Task AdvanceAsync(long from, long count) => Keys.AdvanceAsync(from, count);
 
-    /// <summary>Removes a receipt, or what else is kept as long, by its own command.</summary>
+    /// <summary>Removes a receipt or a stored transaction result, using the given command.</summary>
     public Task RemoveAsync(RegisterKey receipt, byte[] remove) => registers.ExecuteAsync(receipt, remove, new OperationOptions(ProposeHere: true));
 }

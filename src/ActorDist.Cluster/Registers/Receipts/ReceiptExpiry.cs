@@ -31,7 +31,7 @@ internal sealed class ReceiptExpiry : ReceiveActor, IWithTimers
     private readonly TimeSpan _interval;
     private Sweep? _sweep;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public ReceiptExpiry(ReceiptBook book, ReplicaEngine engine, AcceptorStore store, EngineOptions options)
     {
         (_book, _engine, _store, _options) = (book, engine, store, options);
@@ -84,7 +84,7 @@ internal sealed class ReceiptExpiry : ReceiveActor, IWithTimers
 
         await AdvanceAsync(keys, swept.Keys, swept.KeysLeft);
 
-        // Without short-lived records the epoch stands still, and the disk is not scanned for them.
+        // Without short-lived records, the epoch does not advance, which avoids scanning the disk for them.
         if (shortLived.Count + swept.ShortLivedLeft > 0)
             await AdvanceAsync(shortLived, swept.ShortLived, swept.ShortLivedLeft);
         return true;

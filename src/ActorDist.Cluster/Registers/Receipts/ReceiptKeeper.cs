@@ -6,9 +6,7 @@ using Akka.Event;
 
 namespace ActorDist.Cluster.Registers.Receipts;
 
-/// <summary>
-/// Moves what registers remember of named operations into receipts, before they need the room.
-/// </summary>
+/// <summary>Moves idempotency records out of their registers into receipts, before the registers run out of space.</summary>
 internal sealed class ReceiptKeeper : ReceiveActor
 {
     public const string Name = "receipts";
@@ -19,7 +17,7 @@ internal sealed class ReceiptKeeper : ReceiveActor
     private readonly ReplicaEngine _engine;
     private readonly EngineOptions _options;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public ReceiptKeeper(ReceiptBook book, ReplicaEngine engine, EngineOptions options)
     {
         (_book, _engine, _options) = (book, engine, options);
@@ -55,7 +53,7 @@ internal sealed class ReceiptKeeper : ReceiveActor
             engine.Outbox));
     }
 
-    /// <summary>A register whose named operations are to have receipts.</summary>
+    /// <summary>Requests receipts for a register's idempotency records.</summary>
     internal sealed record Offer(RegisterKey Key, IReadOnlyList<OperationRecord> Operations) : INoSerializationVerificationNeeded;
 
     private sealed record Moved(RegisterKey Key, Exception? Failure = null) : INoSerializationVerificationNeeded;

@@ -4,25 +4,25 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Registers.Receipts;
 
-/// <summary>From the engine to the keeper of the receipts: registers that hold many operations that clients named.</summary>
+/// <summary>Lets the engine notify the receipt keeper of registers that hold many idempotency records.</summary>
 internal sealed class ReceiptOffers
 {
-    /// <summary>Half of what a register holds: the other half takes in new ones while receipts are written.</summary>
+    /// <summary>Half of a register's capacity. The other half accepts new records while the receipts are written.</summary>
     private const int Many = RegisterState.MaxKeyedOperations / 2;
 
     private IActorRef _keeper = ActorRefs.Nobody;
 
-    /// <summary>Says who writes the receipts.</summary>
+    /// <summary>Sets the actor that writes the receipts.</summary>
     public void DeliverTo(IActorRef keeper) => Volatile.Write(ref _keeper, keeper);
 
-    /// <summary>A register was changed under a client's name for the change.</summary>
+    /// <summary>Called after a command with an idempotency key has completed on a register.</summary>
     public void Chosen(RegisterKey key, RegisterState state)
     {
         if (state.Keyed.Count() >= Many)
             Offer(key, [.. state.Keyed]);
     }
 
-    /// <summary>Has receipts written, and the register let go of the operations.</summary>
+    /// <summary>Asks the keeper to write receipts and then remove the records from the register.</summary>
     public void Offer(RegisterKey key, IReadOnlyList<OperationRecord> operations) =>
         Volatile.Read(ref _keeper).Tell(new ReceiptKeeper.Offer(key, operations));
 }

@@ -3,22 +3,22 @@ using Akka.Configuration;
 
 namespace ActorDist.Cluster.Registers.Receipts;
 
-/// <summary>The section <c>actordist.idempotency</c> of the configuration, which says what each value means.</summary>
-/// <param name="Remember">How long at least an operation that a client named is answered the same.</param>
-/// <param name="MaxReceipts">How many receipts there may be before a new name is refused.</param>
+/// <summary>The <c>actordist.idempotency</c> settings.</summary>
+/// <param name="Remember">The minimum retention of an idempotency key.</param>
+/// <param name="MaxReceipts">The number of stored records at which new keys are rejected.</param>
 public sealed record ReceiptSettings(TimeSpan Remember, long MaxReceipts)
 {
-    /// <summary>What help and descriptions of routes say of a name.</summary>
+    /// <summary>The description of idempotency keys in command help and API documentation.</summary>
     public const string Promise =
         "a retry with the same key on any node returns the original result and changes nothing, for at least 24 hours "
         + "(actordist.idempotency.remember)";
 
-    /// <summary>The time to remember is counted in so many periods.</summary>
+    /// <summary>The retention time is divided into this many periods.</summary>
     internal const int Periods = 24;
 
     private static readonly TimeSpan Shortest = TimeSpan.FromSeconds(Periods);
 
-    /// <summary>A day and five million: about a gigabyte on every replica's disk.</summary>
+    /// <summary>The defaults: one day and five million records, which take about 1 GB on each replica.</summary>
     public static ReceiptSettings Usual { get; } = new(TimeSpan.FromDays(1), MaxReceipts: 5_000_000);
 
     /// <summary>The minimum length of a period, the unit in which the cluster counts the age of records.</summary>
@@ -28,7 +28,7 @@ public sealed record ReceiptSettings(TimeSpan Remember, long MaxReceipts)
     internal TimeSpan Epoch { get; init; } = TimeSpan.FromMinutes(2);
 
     /// <summary>Reads the settings.</summary>
-    /// <exception cref="ConfigurationException">A value is not what its setting takes; the message names both.</exception>
+    /// <exception cref="ConfigurationException">A setting has an invalid value.</exception>
     public static ReceiptSettings From(Config root)
     {
         if (!root.HasPath("actordist.idempotency"))

@@ -37,7 +37,7 @@ internal sealed class JoinGate(Akka.Cluster.Cluster cluster, NodeDirectory direc
             _answered[sender] = now;
     }
 
-    /// <summary>What this node must wait for before it joins through a member, or null.</summary>
+    /// <summary>Describes the connections that are still missing before this node may join through the member, or returns null.</summary>
     public string? Waits(Address through, long now) => _required.GetValueOrDefault(through, [])
         .Where(member => !member.Equals(cluster.SelfAddress))
         .Where(member => !_answered.TryGetValue(member, out var at) || now - at > Core.Consensus.Rejoining.Fresh)

@@ -6,20 +6,19 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Registers.Rejoining;
 
 /// <summary>
-/// The file <c>peers</c> in the data directory: where the other nodes of the cluster were last, so that one that comes back finds them whatever its
-/// seeds are.
+/// The <c>peers</c> file in the data directory. It stores the other nodes' last addresses, so that a restarted node finds them regardless
+/// of its seeds.
 /// </summary>
-/// <remarks>Format: a line a node (disk, host, port).</remarks>
-/// <param name="directory">The data directory.</param>
+/// <remarks>Each line has a node's replica ID, host and port.</remarks>
 internal sealed class PeerBook(string directory)
 {
     private readonly LinesFile _file = new(Path.Combine(directory, "peers"), "actordist peers 1");
     private SortedDictionary<ReplicaId, (string Host, int Port)> _peers = [];
 
-    /// <summary>The disks whose nodes are known.</summary>
+    /// <summary>The replica IDs that have a known address.</summary>
     public IReadOnlyCollection<ReplicaId> Disks => _peers.Keys;
 
-    /// <summary>Reads what was written last.</summary>
+    /// <summary>Reads the file.</summary>
     public static PeerBook Load(string directory)
     {
         var book = new PeerBook(directory);
@@ -32,12 +31,11 @@ internal sealed class PeerBook(string directory)
         return book;
     }
 
-    /// <summary>Where they are, as this node's peers.</summary>
-    /// <param name="self">This node, whose protocol they have.</param>
+    /// <summary>Returns the peers' addresses, using this node's protocol and actor system name.</summary>
     public IEnumerable<Address> Of(Address self) =>
         _peers.Values.Distinct().Select(peer => new Address(self.Protocol, self.System, peer.Host, peer.Port)).Where(peer => !peer.Equals(self));
 
-    /// <summary>Notes where nodes are, and forgets those of disks that are of no interest; writes the file where that is news.</summary>
+    /// <summary>Updates the addresses, drops the entries that the predicate rejects, and saves the file if it changed.</summary>
     /// <exception cref="IOException">The file cannot be written.</exception>
     public void Note(IEnumerable<KeyValuePair<ReplicaId, Address>> nodes, Func<ReplicaId, bool> isOfInterest)
     {

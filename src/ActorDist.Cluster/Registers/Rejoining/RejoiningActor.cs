@@ -10,22 +10,24 @@ using static ActorDist.Cluster.Registers.Rejoining.RejoiningProtocol;
 
 namespace ActorDist.Cluster.Registers.Rejoining;
 
-/// <summary>Runs <see cref="Core.Consensus.Rejoining"/> on a node, and keeps in mind where the others are.</summary>
+/// <summary>Runs the <see cref="Core.Consensus.Rejoining"/> protocol, and persists the peers' addresses.</summary>
 internal sealed class RejoiningActor : ReceiveActor, IWithTimers
 {
-    /// <summary>The actor's name under /user, the same on every node: peers are found by it.</summary>
+    /// <summary>The actor's name under /user. Peers address it by this name.</summary>
     public const string Name = "replica-rejoining";
 
     private static readonly TimeSpan Moment = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan ShortestPause = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>A member looks that often whether replicas are missing.</summary>
+    /// <summary>The interval at which a member checks for missing replicas.</summary>
     private static readonly TimeSpan SettledPause = TimeSpan.FromSeconds(5);
 
-    /// <summary>It asks for them, which takes days where a machine is being mended.</summary>
+    /// <summary>The maximum backoff for contacting missing replicas, whose repair may take days.</summary>
     private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
 
-    /// <summary>How long an attempt to join may take; and how long a node of an earlier version, which does not answer here, is left time.</summary>
+    /// <summary>
+    /// The timeout of a join attempt, in milliseconds. Also the delay before trying peers whose older release lacks this protocol.
+    /// </summary>
     private const long Patience = 5_000;
 
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
@@ -44,7 +46,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     private string? _said;
     private bool _hasBegun;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public RejoiningActor(Parts parts)
     {
         _parts = parts;
@@ -55,14 +57,14 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         Receive<Tick>(_ => Ask());
     }
 
-    /// <summary>What it works with.</summary>
+    /// <summary>The actor's dependencies.</summary>
     /// <param name="Engine">The node's engine.</param>
-    /// <param name="Directory">The members' names and disks.</param>
-    /// <param name="Book">Where the others were.</param>
-    /// <param name="Plain">The members without ActorDist.</param>
-    /// <param name="Self">The node's disk and name.</param>
-    /// <param name="Seeds">The members to join through.</param>
-    /// <param name="OnFatal">Ends the node, or lets it start again.</param>
+    /// <param name="Directory">The members' names and replica IDs.</param>
+    /// <param name="Book">The peers' last known addresses.</param>
+    /// <param name="Plain">The members that do not run ActorDist.</param>
+    /// <param name="Self">This node's name and replica ID.</param>
+    /// <param name="Seeds">The seed nodes.</param>
+    /// <param name="OnFatal">Stops or restarts the node.</param>
     public sealed record Parts(
         ReplicaEngine Engine, NodeDirectory Directory, PeerBook Book, PlainMembers Plain, Core.Consensus.Member Self,
         IReadOnlyList<Address> Seeds, Action<Exception> OnFatal);
@@ -70,7 +72,9 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     /// <inheritdoc />
     public ITimerScheduler Timers { get; set; } = null!;
 
-    /// <summary>Whoever has begun is one: it sees itself as that a while later, and must not follow another until then.</summary>
+    /// <summary>
+    /// True as soon as this node starts forming a cluster. Akka reports that later, and the node must not join another one meanwhile.
+    /// </summary>
     private bool IsMember => _hasBegun || _cluster.SelfMember.Status is not (MemberStatus.Removed or MemberStatus.Down);
 
     /// <summary>The actor's props.</summary>
@@ -91,8 +95,8 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         new Standing(_parts.Self, _parts.Engine.Cluster, _parts.Engine.Replica?.Configuration ?? Configuration.None), IsMember, together, Environment.TickCount64);
 
     /// <summary>
-    /// The disks that are in this node's membership, by what they told the directory or said here. Others may take it for a member of theirs, and tell it
-    /// too.
+    /// The replica IDs of the nodes in this node's Akka cluster. The directory alone is not enough, because nodes in another cluster may
+    /// still count this one as a member and announce themselves.
     /// </summary>
     private HashSet<ReplicaId> Together()
     {
@@ -107,7 +111,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
     {
         if (_parts.Engine is { Replica: null, Cluster: not null })
         {
-            // The engine is still reading what its disk knows.
+            // The engine is still loading its stored state.
             Timers.StartSingleTimer(nameof(Tick), Tick.Instance, Moment);
             return;
         }
@@ -116,7 +120,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         var step = Look(together);
         if (step.Begin)
         {
-            // The others hear that it has begun, not that it would.
+            // Form the cluster first, so that the announcement below reports this node as a member.
             Do(step);
             step = Look(together);
         }
@@ -129,7 +133,8 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         var missing = Known(isSettled && !mayBeSecond).Where(peer => !members.Contains(peer)).ToHashSet();
         var isKnown = missing.SetEquals(_missing);
         var here = _gate.WithMembers(new Here(step.Says, WantsAnswer: true));
-        // One that has just left may be ending. A connection that it takes and never answers would keep this node from its next start for 15 s.
+        // Skip a peer that has only just left. If it accepts a connection while stopping and never answers, this node cannot reach its next
+        // incarnation for 15 s.
         foreach (var peer in missing.Where(peer => !isSettled || _missing.Contains(peer)))
         {
             // A plain seed could not deserialize the message.
@@ -141,7 +146,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         Report(step.Says.Standing, together, Environment.TickCount64);
         Do(step);
 
-        // A node may be killed as soon as the registers are founded, and must find the others then.
+        // Poll quickly during bootstrap, so that the peers' addresses are saved even if the node is killed right afterwards.
         var isFounding = IsMember && step.Says.Standing.Configuration.Epoch == 0;
         var (shortest, longest, again) = isSettled
             ? (SettledPause, LongestPause, missing.Count == 0 || !isKnown)
@@ -150,7 +155,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         Timers.StartSingleTimer(nameof(Tick), Tick.Instance, _pause);
     }
 
-    /// <summary>Where others may be; one that has its place asks only for replicas.</summary>
+    /// <summary>The peer addresses to contact. A member with a majority uses only the saved addresses, not the seeds.</summary>
     private IEnumerable<Address> Known(bool isSettled) =>
         _parts.Book.Of(_cluster.SelfAddress).Union(isSettled ? [] : _parts.Seeds.Concat(_board.Seeds).Concat(_gate.Peers))
             .Where(peer => !peer.Equals(_cluster.SelfAddress));
@@ -228,7 +233,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         }
     }
 
-    /// <summary>A node of an earlier version does not answer here, but lets others join it.</summary>
+    /// <summary>Falls back to Akka's seed joining, because older releases do not answer this protocol.</summary>
     private void AskAsBefore(long now)
     {
         var silent = Known(isSettled: false).Where(peer => !_heard.ContainsValue(peer)).ToList();
@@ -284,7 +289,7 @@ internal sealed class RejoiningActor : ReceiveActor, IWithTimers
         }
         catch (IOException e)
         {
-            // The seeds are known all the same; a full disk says so elsewhere.
+            // The seeds remain as a fallback, and a full disk is reported elsewhere.
             _log.Debug("Could not save the peer addresses: {Error}", e.Message);
         }
     }

@@ -5,7 +5,7 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Cluster.Registers.Replication;
 
-/// <summary>The binary forms in which a replica keeps its registers, and what is beside them, on disk.</summary>
+/// <summary>The on-disk encoding of a replica's register records and metadata.</summary>
 internal static class AcceptorEncoding
 {
     private const byte Format = 1;

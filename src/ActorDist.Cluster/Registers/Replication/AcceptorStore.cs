@@ -7,8 +7,8 @@ using ActorDist.Core.StateMachines;
 namespace ActorDist.Cluster.Registers.Replication;
 
 /// <summary>
-/// A replica's part of the node's storage. Changes gather in memory until <see cref="Sync"/> writes all of them as one synced batch. For
-/// one thread, except <see cref="ListKeys"/> and <see cref="List"/>.
+/// A replica's durable consensus state. Changes are buffered until <see cref="Sync"/> writes them as one batch. Only <see cref="ListKeys"/>
+/// and <see cref="List"/> may be called from other threads.
 /// </summary>
 internal sealed class AcceptorStore : IAcceptorStore
 {
@@ -31,10 +31,11 @@ internal sealed class AcceptorStore : IAcceptorStore
     private bool _isCleared;
     private bool _isMetaUnsynced;
 
+    /// <summary>Opens the store.</summary>
     /// <param name="storage">The node's storage.</param>
-    /// <param name="directory">The data directory, which remembers the cluster too.</param>
-    /// <param name="recentBytes">Bytes of records that are kept in memory too.</param>
-    /// <exception cref="DataDirectoryException">What the storage holds of the replica cannot be read, or was lost.</exception>
+    /// <param name="directory">The data directory, which also records the cluster ID.</param>
+    /// <param name="recentBytes">The size of the record cache.</param>
+    /// <exception cref="DataDirectoryException">The replica's stored state is unreadable or missing.</exception>
     public AcceptorStore(INodeStorage storage, DataDirectory directory, long recentBytes)
     {
         _recent = new RecentRecords<RegisterKey>(recentBytes);
@@ -62,7 +63,7 @@ internal sealed class AcceptorStore : IAcceptorStore
         }
     }
 
-    /// <summary>The cluster that this disk belongs to, for good; null for none yet.</summary>
+    /// <summary>The ID of the cluster that this disk is permanently bound to, or null.</summary>
     public string? Cluster { get; private set; }
 
     /// <inheritdoc/>
@@ -71,7 +72,7 @@ internal sealed class AcceptorStore : IAcceptorStore
     /// <inheritdoc/>
     public ReplicaMeta Meta { get; private set; }
 
-    /// <summary>Why no change is to be taken in now; null where there is room.</summary>
+    /// <summary>The reason to reject writes, or null if there is enough free space.</summary>
     public string? Shortage => _storage.Shortage;
 
     /// <inheritdoc/>
@@ -82,7 +83,7 @@ internal sealed class AcceptorStore : IAcceptorStore
 
     public IEnumerable<RegisterKey> UnsyncedKeys => _unsynced.Keys;
 
-    /// <summary>Rises once a tombstone may have come onto the disk. May be read on any thread.</summary>
+    /// <summary>Increases whenever a sync may have written a tombstone. Safe to read from any thread.</summary>
     public long Deletions => Volatile.Read(ref _deletions);
 
     /// <summary>Notices promises that no write followed.</summary>
@@ -100,8 +101,8 @@ internal sealed class AcceptorStore : IAcceptorStore
         Cluster = cluster;
     }
 
-    /// <summary>Makes every change so far durable.</summary>
-    /// <exception cref="StorageFailedException">Nothing is known about the disk any more; the node must stop.</exception>
+    /// <summary>Makes all buffered changes durable.</summary>
+    /// <exception cref="StorageFailedException">The disk's state is unknown, and the node must stop.</exception>
     public void Sync()
     {
         var (batch, deletions) = (new StorageBatch(), _deletions);
@@ -111,7 +112,7 @@ internal sealed class AcceptorStore : IAcceptorStore
             _recent.Clear();
         }
 
-        // Where the commit fails the node ends: what is kept then is never read.
+        // Caching before the commit is safe, because a failed commit stops the node.
         foreach (var (key, record) in _unsynced)
         {
             var encoded = record is null ? null : AcceptorEncoding.Encode(record);
@@ -197,10 +198,10 @@ internal sealed class AcceptorStore : IAcceptorStore
         return Unsynced > 0 ? OpenCommit : 0;
     }
 
-    /// <summary>Durable keys, in order. May be called on any thread.</summary>
-    /// <param name="prefix">What the keys start with.</param>
-    /// <param name="after">Only keys after this one; null for the start.</param>
-    /// <param name="limit">At most so many.</param>
+    /// <summary>Lists durable keys in order. Thread-safe.</summary>
+    /// <param name="prefix">The key prefix.</param>
+    /// <param name="after">The key to continue after, or null for the first page.</param>
+    /// <param name="limit">The maximum number of keys.</param>
     public IReadOnlyList<RegisterKey> ListKeys(string prefix, RegisterKey? after, int limit)
     {
         List<RegisterKey> keys = [];
@@ -212,12 +213,12 @@ internal sealed class AcceptorStore : IAcceptorStore
         return keys;
     }
 
-    /// <summary>Something of each durable register of a page, in order of their keys. May be called on any thread.</summary>
-    /// <param name="prefix">What the keys start with.</param>
-    /// <param name="after">Only keys after this one; null for the start.</param>
-    /// <param name="limit">At most so many are looked at; fewer where they are large.</param>
-    /// <param name="select">What is wanted of a register.</param>
-    /// <returns>That, and the key after which the next page begins; null after the last.</returns>
+    /// <summary>Reads a page of durable registers in key order. Thread-safe.</summary>
+    /// <param name="prefix">The key prefix.</param>
+    /// <param name="after">The key to continue after, or null for the first page.</param>
+    /// <param name="limit">The maximum number of registers. Large ones end the page early.</param>
+    /// <param name="select">Projects each register.</param>
+    /// <returns>The page and the next cursor, which is null after the last page.</returns>
     public (IReadOnlyList<T> Page, RegisterKey? Through) List<T>(string prefix, RegisterKey? after, int limit, Func<RegisterKey, RegisterState, T> select)
     {
         var page = new RecordPage<RegisterKey, byte[]>(limit, ListBytes, encoded => encoded.Length);

@@ -5,32 +5,32 @@ using Akka.Util;
 namespace ActorDist.Cluster.Registers.Replication;
 
 /// <summary>
-/// Which replica should propose for a register, so that its next ballot stays promised to one proposer: rendezvous hashing (Thaler and
-/// Ravishankar, "A Name-Based Mapping Scheme for Rendezvous", 1996) over the replicas that are not suspected. Only speed hangs on it.
+/// Chooses a register's preferred proposer, so that one replica keeps its prepared ballot. Uses rendezvous hashing (Thaler and Ravishankar,
+/// "A Name-Based Mapping Scheme for Rendezvous", 1996) over the unsuspected replicas. The choice affects only performance.
 /// </summary>
-/// <param name="isByKey">
-/// Whether plain registers are spread over the replicas. Else one proposes for all of them, whose changes then share frames and syncs. Other kinds always are: the large
-/// states of groups and recipes would fill one node's links.
-/// </param>
+/// <param name="isByKey">Whether to spread plain registers over the replicas. If not, they share one proposer, and therefore frames and
+/// fsyncs. Other kinds are always spread, because the large states of groups and recipes would saturate one node's links.</param>
 internal sealed class Affinity(bool isByKey)
 {
-    /// <summary>Milliseconds for which one that gets nothing done is passed over.</summary>
+    /// <summary>How long a proposer that makes no progress is bypassed, in milliseconds.</summary>
     private const long PassedOverFor = 10_000;
 
-    /// <summary>Those that are suspected, and from when on it is enough to hear of them.</summary>
+    /// <summary>The suspected replicas, each with the earliest time at which a message from it clears the suspicion.</summary>
     private readonly Dictionary<ReplicaId, long> _suspected = [];
 
     private Configuration _configuration = Configuration.None;
     private ReplicaId[] _candidates = [];
 
-    /// <summary>A replica is silent: it is not preferred until it is heard.</summary>
+    /// <summary>Bypasses a silent replica until it sends a message.</summary>
     public void Suspect(ReplicaId replica)
     {
         if (_suspected.TryAdd(replica, long.MinValue))
             Select();
     }
 
-    /// <summary>A replica is heard and gets nothing done: it does not hear this one, or reaches no majority.</summary>
+    /// <summary>
+    /// Temporarily bypasses a replica that sends messages but makes no progress. It may not receive from this node, or may lack a majority.
+    /// </summary>
     public void PassOver(ReplicaId replica, long now)
     {
         Suspect(replica);
@@ -43,7 +43,7 @@ internal sealed class Affinity(bool isByKey)
             Select();
     }
 
-    /// <summary>The preferred proposer, or <paramref name="self"/> where nobody else is in question.</summary>
+    /// <summary>Returns the preferred proposer, or <paramref name="self"/> if there is no candidate.</summary>
     public ReplicaId Preferred(RegisterKey key, Configuration configuration, ReplicaId self)
     {
         if (!ReferenceEquals(configuration, _configuration))

@@ -3,8 +3,8 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Cluster.Registers.Replication;
 
 /// <summary>
-/// Notices records that hold only a promise, as a rejected change to a missing register leaves them. Every new register is one for
-/// a moment, which must not start a scan of the disk. Used within the engine's turns.
+/// Detects records that hold only a promise, which a rejected write to a missing register leaves behind. Every new register is briefly in
+/// that state, and must not trigger a disk scan. Use it only within engine turns.
 /// </summary>
 internal sealed class BarePromises
 {

@@ -4,48 +4,54 @@ using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Cluster.Registers.Replication;
 
-/// <summary>What an engine is made of and its bounds.</summary>
-/// <param name="Node">The node's name and its disk.</param>
-/// <param name="Incarnation">Count of starts on it, raised on disk before the engine is made.</param>
+/// <summary>The identity and limits of a replica engine.</summary>
+/// <param name="Node">The node's name and replica ID.</param>
+/// <param name="Incarnation">The node's start count, durably incremented before the engine is created.</param>
 /// <param name="Machines">State machines by kind.</param>
 /// <param name="Settings">The configured limits.</param>
-/// <param name="OnFatal">Ends the node; called at most once.</param>
+/// <param name="OnFatal">Stops the node. Called at most once.</param>
 internal sealed record EngineOptions(
     Member Node, long Incarnation, StateMachineSet Machines, RegisterSettings Settings, Action<Exception> OnFatal)
 {
-    /// <summary>Bounds of the wait after a conflict, in milliseconds: a round trip with a sync, and what a person does not notice.</summary>
+    /// <summary>
+    /// The backoff range after a conflict, in milliseconds: from one round trip with an fsync, up to a delay that users do not notice.
+    /// </summary>
     private const long ShortestBackoff = 4;
 
     private const long LongestBackoff = 200;
 
-    /// <summary>Few: the promises of the others are found in their records, which costs less than to carry them through garbage collections.</summary>
+    /// <summary>Kept small, because reloading a promise from its stored record is cheaper than the GC cost of caching it.</summary>
     private const int PreparedRegisters = 1024;
 
-    /// <summary>A few hundred bytes each.</summary>
+    /// <summary>The number of registers whose freshness is tracked for stale reads. Each entry takes a few hundred bytes.</summary>
     private const int ChosenMarks = 32 * 1024;
 
-    /// <summary>Milliseconds: few registers that are in use rest so long, and each that does is written once more.</summary>
+    /// <summary>
+    /// Idle milliseconds before a register's chosen ballot is saved. That costs an extra write, which active registers rarely incur.
+    /// </summary>
     private const long SaveChosenAfter = 10_000;
 
-    /// <summary>Milliseconds: a page that looks at the same registers every second makes a quorum read them so seldom.</summary>
+    /// <summary>
+    /// Milliseconds between quorum reads triggered by stale reads. It limits the load from a dashboard that polls every second.
+    /// </summary>
     private const long RepairAfter = 30_000;
 
-    /// <summary>Milliseconds in which a client nearby has its answer and asks again.</summary>
+    /// <summary>The batching delay in milliseconds: enough for a nearby client to get its reply and send its next request.</summary>
     private const long GatherFor = 2;
 
     /// <summary>Milliseconds between two comparisons with each other replica.</summary>
     private const long CompareEvery = 1000;
 
-    /// <summary>Identity of the disk.</summary>
+    /// <summary>This node's replica ID.</summary>
     public ReplicaId Self => Node.Id;
 
-    /// <summary>Session of the operation IDs of this start.</summary>
+    /// <summary>The session part of this incarnation's operation IDs.</summary>
     public ulong Session { get; } = NewSession();
 
-    /// <summary>What a quorum is.</summary>
+    /// <summary>The rule that defines a quorum.</summary>
     public IQuorumRule Quorums { get; init; } = new MajorityQuorum();
 
-    /// <summary>A session that nothing else uses.</summary>
+    /// <summary>Returns a random session number.</summary>
     public static ulong NewSession() => BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong)));
 
     /// <summary>Changes limits that have no setting. The simulator shrinks them.</summary>

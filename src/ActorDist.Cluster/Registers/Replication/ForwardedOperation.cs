@@ -2,7 +2,7 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Registers.Replication;
 
-/// <summary>Tag of a request that another node has handed to this one.</summary>
-/// <param name="From">That node's replica.</param>
-/// <param name="Number">Its number for it.</param>
+/// <summary>Tags a request that another node forwarded to this one.</summary>
+/// <param name="From">The sender's replica ID.</param>
+/// <param name="Number">The sender's request number.</param>
 internal sealed record ForwardedOperation(ReplicaId From, long Number);

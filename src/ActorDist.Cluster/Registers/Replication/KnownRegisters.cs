@@ -4,8 +4,8 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Cluster.Registers.Replication;
 
 /// <summary>
-/// What this node knows of some registers without asking anybody, encoded; empty for one of which it knows nothing certain. It waits for no disk: whoever
-/// acts on it has the registers compare.
+/// Reads the locally known encoded states of some registers, which are empty if unknown. It does not wait for a sync, so the caller must
+/// validate them against the registers.
 /// </summary>
 internal sealed class KnownRegisters(IReadOnlyCollection<RegisterKey> keys)
     : TaskCompletionSource<ReadOnlyMemory<byte>[]>(TaskCreationOptions.RunContinuationsAsynchronously), IEngineInput<ReplicaEngine>

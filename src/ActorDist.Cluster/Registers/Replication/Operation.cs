@@ -6,13 +6,13 @@ using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Cluster.Registers.Replication;
 
-/// <summary>An operation that this node has taken in and not answered yet.</summary>
+/// <summary>A pending operation on this node.</summary>
 /// <param name="key">The register.</param>
-/// <param name="body">The command in the kind's encoding.</param>
-/// <param name="named">What makes it the same at every node, where a client named it; else the engine numbers it.</param>
-/// <param name="read">Set for a command that changes nothing.</param>
-/// <param name="stays">Whether it is proposed here whoever is preferred.</param>
-/// <param name="timeout">Milliseconds until it is answered anyway.</param>
+/// <param name="body">The encoded command.</param>
+/// <param name="named">Its identity if it has an idempotency key. Otherwise the engine assigns an ID.</param>
+/// <param name="read">The read mode of a read-only command.</param>
+/// <param name="stays">Whether to propose it locally instead of at the preferred proposer.</param>
+/// <param name="timeout">The timeout in milliseconds.</param>
 internal sealed class Operation(RegisterKey key, ReadOnlyMemory<byte> body, NamedOperation? named, ReadMode? read, bool stays, long timeout)
     : TaskCompletionSource<ConsensusAnswer>(TaskCreationOptions.RunContinuationsAsynchronously), IEngineInput<ReplicaEngine>
 {
@@ -28,12 +28,12 @@ internal sealed class Operation(RegisterKey key, ReadOnlyMemory<byte> body, Name
 
     public OpId Id { get; set; } = named?.Id ?? OpId.None;
 
-    /// <summary>When it came in, as <see cref="Stopwatch.GetTimestamp"/> has it.</summary>
+    /// <summary>The arrival time, from <see cref="Stopwatch.GetTimestamp"/>.</summary>
     public long TakenAt { get; } = Stopwatch.GetTimestamp();
 
     public long Deadline { get; private set; }
 
-    /// <summary>Number under which it was handed to another node; 0 when it was not.</summary>
+    /// <summary>The request number of the forwarded copy, or 0 if it was not forwarded.</summary>
     public long ForwardNumber { get; set; }
 
     public ReplicaId ForwardedTo { get; set; }
@@ -49,22 +49,23 @@ internal sealed class Operation(RegisterKey key, ReadOnlyMemory<byte> body, Name
     /// <summary>For a read in a group: the encoded register as this node knew it before the group began.</summary>
     public ReadOnlyMemory<byte> KnownBefore { get; set; }
 
-    /// <summary>What the other node answered, where that did not settle it.</summary>
+    /// <summary>The other node's reply, if it arrived after the operation was hedged.</summary>
     public Outcome? Forwarded { get; set; }
 
-    /// <summary>Whether this node proposes it too, while the other one may.</summary>
+    /// <summary>Whether this node also proposes the operation while the forwarded copy is outstanding.</summary>
     public bool IsHedged { get; set; }
 
-    /// <summary>When it was hedged though the replica that it was handed to is heard; null where it was not.</summary>
+    /// <summary>The time at which it was hedged because its proposer was reachable but slow. Otherwise null.</summary>
     public long? OverdueAt { get; set; }
 
-    /// <summary>The group that waits for it with others, and its place there; null where its own <see cref="TaskCompletionSource{T}.Task"/> is waited for.</summary>
+    /// <summary>
+    /// Its group and index in that group, or null if the caller awaits its own <see cref="TaskCompletionSource{T}.Task"/>.
+    /// </summary>
     public (OperationGroup Group, int Place)? Member { get; init; }
 
-    /// <summary>Whether it has its answer.</summary>
     public bool IsAnswered { get; private set; }
 
-    /// <summary>Gives it its answer; later ones are passed over.</summary>
+    /// <summary>Completes the operation. Later calls are ignored.</summary>
     public void Answer(ConsensusAnswer answer)
     {
         if (IsAnswered)
@@ -79,10 +80,10 @@ internal sealed class Operation(RegisterKey key, ReadOnlyMemory<byte> body, Name
     /// <inheritdoc/>
     public void Handle(ReplicaEngine engine, long now) => engine.Take(this, now);
 
-    /// <summary>The time to answer it runs from here.</summary>
+    /// <summary>Starts the timeout.</summary>
     public void Begin(long now) => Deadline = now + timeout;
 
-    /// <summary>As a request to this node's own replica.</summary>
+    /// <summary>Converts the operation to a request for the local replica.</summary>
     public RegisterRequest AsRequest(ulong settled) => new(
         key,
         read == ReadMode.Stale ? RequestPurpose.StaleRead : RequestPurpose.Command,

@@ -10,16 +10,19 @@ using ActorDist.Core.Transactions;
 namespace ActorDist.Cluster.Registers.Replication;
 
 /// <summary>
-/// Where a node's operations begin and end: numbers them, proposes them here or hands them to the replica preferred for their register,
-/// and proposes them here too when that one stays silent (a hedge under the same operation ID, which the register applies once).
+/// Tracks a node's operations from submission to reply. It assigns IDs, and proposes each locally or forwards it to the register's
+/// preferred proposer. If that replica does not answer, it also proposes locally. This hedge has the same ID, so the register applies the
+/// operation once.
 /// </summary>
 internal sealed class OperationDesk(
     EngineOptions options, OutgoingFrames frames, NodeEventLog events, ChosenFeed feed, ReceiptOffers receipts)
 {
-    /// <summary>A preferred proposer that lives but does not answer one operation is waited for this many times longer.</summary>
+    /// <summary>The maximum wait for a reachable proposer that has not answered an operation, as a multiple of hedge-after.</summary>
     private const int PatienceWithLiving = 10;
 
-    /// <summary>One that was heard since may then be silent this many times longer: on a busy machine the living stand still too.</summary>
+    /// <summary>
+    /// Multiplies the silence allowed to a proposer that has sent something since the forward, because busy machines stall briefly.
+    /// </summary>
     private const int PatienceWithHeard = 3;
 
     /// <summary>After this many forwards with a version that did not fit, the operation is proposed here.</summary>
@@ -39,7 +42,7 @@ internal sealed class OperationDesk(
 
     private long _forwards;
 
-    /// <summary>When <see cref="Tick"/> is due; <see cref="long.MaxValue"/> when nothing waits for time to pass.</summary>
+    /// <summary>The time at which <see cref="Tick"/> is due, or <see cref="long.MaxValue"/> if no hedge is scheduled.</summary>
     public long NextWake => _hedges.TryPeek(out _, out var due) ? due : long.MaxValue;
 
     public void Take(Operation operation, Replica replica, long now, Outbox outbox)
@@ -68,7 +71,7 @@ internal sealed class OperationDesk(
             }
         }
 
-        // A node that is no replica has no copy to read, or one that nobody keeps current.
+        // A node outside the replica set has no current local copy, so its stale reads go to a quorum.
         var request = operation.AsRequest(SettledOf(operation));
         var hasNoCopy = operation.Read == ReadMode.Stale && !replica.Configuration.IsInOld(options.Self);
         replica.Submit(now, hasNoCopy ? request with { Purpose = RequestPurpose.Command } : request, outbox);
@@ -80,7 +83,7 @@ internal sealed class OperationDesk(
         _affinity.Heard(replica, now);
     }
 
-    /// <summary>Another node hands an operation over.</summary>
+    /// <summary>Proposes an operation that another node forwarded.</summary>
     public void TakeForward(ReplicaId from, Schema.Forward forward, Replica replica, long now, Outbox outbox)
     {
         var tag = new ForwardedOperation(from, forward.Number);
@@ -111,10 +114,10 @@ internal sealed class OperationDesk(
         replica.Submit(now, new RegisterRequest(key, RequestPurpose.Command, command, now + budget, tag) { HandedOverBy = from }, outbox);
     }
 
-    /// <summary>Another node hands an operation over that this one certainly does nothing about.</summary>
+    /// <summary>Rejects a forwarded operation as definitely not applied.</summary>
     public void Refuse(ReplicaId from, Schema.Forward forward, string reason) => Answer(new ForwardedOperation(from, forward.Number), Failed(reason));
 
-    /// <summary>The answer to an operation that this node handed over.</summary>
+    /// <summary>Handles the reply to an operation that this node forwarded.</summary>
     public void TakeReply(Schema.ForwardReply reply, Replica replica, long now, Outbox outbox)
     {
         if (!_forwarded.Remove(reply.Number, out var operation))
@@ -135,12 +138,12 @@ internal sealed class OperationDesk(
 
         if (operation.IsHedged)
         {
-            // The hedge may still change the register, so only its own answer, which the register remembers, can be believed.
+            // The hedge may still change the register, so wait for its result, which reflects the register's record of the operation.
             operation.Forwarded = outcome;
         }
         else if (outcome is { Kind: OutcomeKind.Failed, Name: NameVerdict.None } && operation.Deadline > now)
         {
-            // It certainly never took effect there and never will, so this is no second copy.
+            // The forwarded copy definitely failed, so a retry cannot apply the operation twice.
             if (outcome.RetryFrom is { } version && operation.Forwards < MaxForwards)
             {
                 operation.MinVersion = version;
@@ -173,7 +176,7 @@ internal sealed class OperationDesk(
                 when completion.Outcome is { Kind: OutcomeKind.Failed, Name: NameVerdict.None, RetryFrom: not null } && rejected.Deadline > now:
                 WithdrawHedge(rejected, replica, now, outbox);
                 break;
-            // One that a transaction stands in the way of here may get past it where it was handed to.
+            // A hedge that a transaction's lock rejected is not final, because the forwarded copy may still succeed.
             case Operation { IsHedged: true } hedged
                 when completion.Outcome is { Kind: not OutcomeKind.Done, Name: NameVerdict.None or NameVerdict.Locked }:
                 Finish(hedged, WithoutHedge(hedged, completion.Outcome), replica, now);
@@ -189,7 +192,7 @@ internal sealed class OperationDesk(
         }
     }
 
-    /// <summary>Proposes here what silent replicas were asked to propose.</summary>
+    /// <summary>Hedges the forwarded operations whose replies are overdue.</summary>
     public void Tick(Replica replica, long now, Outbox outbox)
     {
         while (_hedges.TryPeek(out var operation, out var due) && due <= now)
@@ -197,7 +200,7 @@ internal sealed class OperationDesk(
             _hedges.Dequeue();
             if (operation.IsHedged || !_forwarded.ContainsKey(operation.ForwardNumber))
                 continue;
-            // The last frames of one that dies arrive after what it was handed last has left.
+            // A message after the forward does not prove liveness for long, because a crashed node's last frames can arrive late.
             var isSilent = _heard.GetValueOrDefault(operation.ForwardedTo, long.MinValue)
                 < Math.Max(operation.ForwardedAt, now - (PatienceWithHeard * _times.PatienceWith(operation.ForwardedTo)));
             var longest = Math.Min(operation.Deadline, operation.ForwardedAt + PatienceWithLiving * _hedgeAfter);
@@ -219,7 +222,7 @@ internal sealed class OperationDesk(
         }
     }
 
-    /// <summary>Ends everything: what was handed to a replica may have taken effect, what still waits outside has not.</summary>
+    /// <summary>Completes all operations at shutdown. Submitted ones end as unknown, and queued ones as failed.</summary>
     public void Close(IEnumerable<Operation> neverTaken)
     {
         foreach (var operation in _underWay)
@@ -242,8 +245,8 @@ internal sealed class OperationDesk(
     private static Outcome Failed(string reason) => new(OutcomeKind.Failed, null, default, reason);
 
     /// <summary>
-    /// What is known when this node could not finish an operation that it had handed over first. If it certainly did nothing here, the
-    /// other node's answer stands. Else it may change the register yet, even one that the other node was refused by.
+    /// Determines the outcome if the hedge did not succeed. If it definitely failed, the forwarded copy's reply is final. Otherwise the
+    /// hedge may still take effect, even if the register rejected the forwarded copy.
     /// </summary>
     private static Outcome WithoutHedge(Operation operation, Outcome here) => (here.Kind, operation.Forwarded) switch
     {
@@ -255,14 +258,15 @@ internal sealed class OperationDesk(
     };
 
     /// <summary>
-    /// Whether it was done here quickly, after its proposer had been heard and done nothing for long. Where everybody is slow, a second proposer only adds to the work.
+    /// Whether the hedge finished quickly while the reachable proposer completed nothing. If all nodes are slow, switching proposers would
+    /// only add load.
     /// </summary>
     private bool IsProposerStuck(Operation done, long now) =>
         now - done.OverdueAt < _hedgeAfter && _lastDone.GetValueOrDefault(done.ForwardedTo, long.MinValue) < done.ForwardedAt;
 
     /// <summary>
-    /// Hedges all that a silent replica was handed. One that waited on while later ones are done would keep those in their register's memory, until that has
-    /// overflowed and cannot tell any more whether it was applied.
+    /// Hedges every operation forwarded to a silent replica. One left pending would keep later operations' deduplication records from being
+    /// discarded. Once those overflowed, the register could no longer tell whether it was applied.
     /// </summary>
     private void GiveUp(ReplicaId silent, Replica replica, long now, Outbox outbox)
     {

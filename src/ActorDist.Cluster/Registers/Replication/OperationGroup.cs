@@ -3,16 +3,15 @@ using ActorDist.Cluster.Engines;
 namespace ActorDist.Cluster.Registers.Replication;
 
 /// <summary>
-/// Operations on several registers that begin in one turn and are waited for together: one hand-over to the engine and one back, however many
-/// they are.
+/// Operations on several registers that start in one engine turn and are awaited together. This takes one thread handoff each way,
+/// regardless of their number.
 /// </summary>
 internal sealed class OperationGroup : TaskCompletionSource<ConsensusAnswer[]>, IEngineInput<ReplicaEngine>
 {
     private readonly ConsensusAnswer[] _answers;
     private int _left;
 
-    /// <param name="count">How many.</param>
-    /// <param name="create">Makes each, from this group and its place.</param>
+    /// <summary>Creates the operations by calling the factory with this group and each index.</summary>
     public OperationGroup(int count, Func<OperationGroup, int, Operation> create)
         : base(TaskCreationOptions.RunContinuationsAsynchronously)
     {
@@ -28,7 +27,7 @@ internal sealed class OperationGroup : TaskCompletionSource<ConsensusAnswer[]>, 
     /// <inheritdoc/>
     public void Handle(ReplicaEngine engine, long now)
     {
-        // What all of them are known to be now, before the first is asked for: a register that is answered the same has not changed in between.
+        // Capture all local states before the first read. If a read returns the same state, the register has not changed in between.
         foreach (var operation in Operations)
         {
             if (operation.Read is not null && engine.Replica is { } replica)
@@ -39,7 +38,7 @@ internal sealed class OperationGroup : TaskCompletionSource<ConsensusAnswer[]>, 
             engine.Take(operation, now);
     }
 
-    /// <summary>One of them is answered.</summary>
+    /// <summary>Records the reply of one operation.</summary>
     public void Answer(int place, ConsensusAnswer answer)
     {
         _answers[place] = answer;

@@ -6,23 +6,21 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Registers.Replication;
 
-/// <summary>Gathers what this node has for each other replica, so that all of one turn travels as one frame.</summary>
-/// <param name="self">This node's replica.</param>
-/// <param name="channel">Where frames leave.</param>
+/// <summary>Batches the outgoing messages of an engine turn into one frame per peer.</summary>
 internal sealed class OutgoingFrames(ReplicaId self, IReplicaChannel channel)
 {
-    /// <summary>A frame leaves once its blocks pass this many bytes.</summary>
+    /// <summary>A frame is sent once it reaches this estimated size.</summary>
     private const int FrameBytes = 256 * 1024;
 
-    /// <summary>What a message takes beside its blocks, roughly.</summary>
+    /// <summary>The estimated overhead of a message, excluding its payload.</summary>
     private const int MessageBytes = 128;
 
-    /// <summary>Milliseconds for which what may wait does, where nothing else goes to its replica.</summary>
+    /// <summary>The longest time that a non-urgent message waits for other traffic to its peer, in milliseconds.</summary>
     private const long LongestWait = 5;
 
     private readonly Dictionary<ReplicaId, Gathering> _frames = [];
 
-    /// <summary>Frames carry its Lamport time.</summary>
+    /// <summary>The source of the frames' Lamport time.</summary>
     public NodeEventLog? Events { get; init; }
 
     public RegisterTrace? Trace { get; init; }
@@ -30,7 +28,9 @@ internal sealed class OutgoingFrames(ReplicaId self, IReplicaChannel channel)
     /// <summary>The cluster named in every frame.</summary>
     public string Cluster { get; set; } = "";
 
-    /// <summary>When <see cref="Flush"/> is due for what it has left to wait; <see cref="long.MaxValue"/> when it has left nothing.</summary>
+    /// <summary>
+    /// The time at which <see cref="Flush"/> must send deferred frames, or <see cref="long.MaxValue"/> if there are none.
+    /// </summary>
     public long NextWake { get; private set; } = long.MaxValue;
 
     public void Add(in Envelope envelope)
@@ -74,7 +74,7 @@ internal sealed class OutgoingFrames(ReplicaId self, IReplicaChannel channel)
         Grow(to, ref gathering, changed.Content.Length);
     }
 
-    /// <summary>Sends everything gathered, but for frames in which everything may wait and has not for long.</summary>
+    /// <summary>Sends the buffered frames. A frame with only non-urgent messages is deferred until its deadline.</summary>
     public void Flush(long now)
     {
         var isDue = now >= NextWake;

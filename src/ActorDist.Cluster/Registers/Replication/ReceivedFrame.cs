@@ -6,13 +6,13 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Registers.Replication;
 
-/// <summary>A frame of another replica, taken apart.</summary>
+/// <summary>A decoded frame from another replica.</summary>
 /// <param name="From">The sender.</param>
-/// <param name="Cluster">The sender's cluster.</param>
-/// <param name="To">The replica meant.</param>
-/// <param name="Messages">What the sender's replica says to this one.</param>
-/// <param name="Forwards">Operations handed to this node.</param>
-/// <param name="Replies">Answers to operations that this node handed over.</param>
+/// <param name="Cluster">The sender's cluster ID.</param>
+/// <param name="To">The intended recipient.</param>
+/// <param name="Messages">Consensus and repair messages.</param>
+/// <param name="Forwards">Operations forwarded to this node.</param>
+/// <param name="Replies">Replies to operations that this node forwarded.</param>
 /// <param name="Changes">Chosen states of registers that this node watches.</param>
 internal sealed record ReceivedFrame(
     ReplicaId From,
@@ -25,7 +25,7 @@ internal sealed record ReceivedFrame(
 {
     public ulong Lamport { get; init; }
 
-    /// <summary>Takes a frame apart.</summary>
+    /// <summary>Decodes a frame.</summary>
     /// <exception cref="FormatException">A part of it is malformed.</exception>
     public static ReceivedFrame Decode(Schema.Frame frame)
     {

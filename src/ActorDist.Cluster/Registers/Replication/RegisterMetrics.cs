@@ -4,7 +4,7 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Registers.Replication;
 
-/// <summary>How long operations on registers take, by what is known of them afterwards. Costs a comparison when nobody listens.</summary>
+/// <summary>Records register latency by outcome. Without a listener, it costs one comparison.</summary>
 internal static class RegisterMetrics
 {
     private const string OutcomeTag = "actordist.register.outcome";
@@ -19,19 +19,15 @@ internal static class RegisterMetrics
         .SelectMany(kind => (bool[])[false, true], (kind, isRead) => (kind, isRead))
         .ToDictionary(key => key, key => new TagList { { OutcomeTag, key.kind.ToString().ToLowerInvariant() }, { ReadTag, key.isRead } });
 
-    /// <summary>An answer that only asks for another try is no end of the operation.</summary>
+    /// <summary>Records a final reply. Replies that only ask for a retry are not counted.</summary>
     public static void Answered(Operation operation, in Outcome outcome)
     {
-        // A fingerprint mismatch is no failure of the cluster: nodes provoke it to learn which release stored a record.
+        // A fingerprint mismatch is not a cluster failure: nodes cause it deliberately to detect which release stored a record.
         if (outcome.Name is not (NameVerdict.LookAgain or NameVerdict.NoRoom or NameVerdict.Locked or NameVerdict.Reused))
             Record(operation.TakenAt, outcome.Kind, operation.Read is not null);
     }
 
-    /// <summary>Counts an operation that is tried no more.</summary>
-    /// <param name="began">Timestamp of its beginning.</param>
-    /// <param name="answer">What it comes to.</param>
-    /// <param name="isRead">Whether it changes nothing.</param>
-    /// <returns>The answer.</returns>
+    /// <summary>Records an operation whose retries have been abandoned, and returns its answer unchanged.</summary>
     public static ConsensusAnswer GivenUp(long began, ConsensusAnswer answer, bool isRead)
     {
         Record(began, answer.Outcome.Kind, isRead);

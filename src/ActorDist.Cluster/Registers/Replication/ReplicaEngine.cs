@@ -8,9 +8,9 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Cluster.Registers.Replication;
 
 /// <summary>
-/// Runs this node's <see cref="Replica"/> in turns: takes what has arrived, lets requests to other replicas leave, makes
-/// all changes durable as one synced batch, then lets the answers leave that waited for it. While it syncs the next turn gathers, so
-/// under load many operations share a sync and a frame.
+/// Runs this node's <see cref="Replica"/> in turns. A turn handles the queued inputs, sends requests to peers, syncs all changes as one
+/// batch, and then sends the replies that required durability. Inputs queue up during the sync, so under load many operations share one
+/// fsync and one frame.
 /// </summary>
 internal sealed class ReplicaEngine : Engine<ReplicaEngine>
 {
@@ -45,18 +45,20 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
     /// <summary>This node's replica; null until the disk belongs to a cluster.</summary>
     public Replica? Replica { get; private set; }
 
-    /// <summary>The replica once its disk is known to be the one that it was; null before. Other stores on the same disk take part with it.</summary>
+    /// <summary>
+    /// The replica, or null until peers confirm that its disk is not an old copy. The other stores on the disk wait for this too.
+    /// </summary>
     public Replica? Trusted => Replica is { IsTrusted: true } replica ? replica : null;
 
     /// <summary>The cluster that the disk belongs to; null for none yet.</summary>
     public string? Cluster => _store.Cluster;
 
-    /// <summary>Why no operation can be done; null once the registers are founded.</summary>
+    /// <summary>The reason that operations cannot be served yet, or null.</summary>
     public string? WaitingFor => !(Replica?.Configuration.Epoch > 0) ? Volatile.Read(ref _waitingFor)
         : Replica.IsTrusted ? null
         : "waiting for a majority of the replicas to confirm that this node's disk is not an old copy";
 
-    /// <summary>What the step under way wants done; for calls that step the replica.</summary>
+    /// <summary>Collects the replica's outputs during the current turn.</summary>
     public Outbox Outbox => _outbox;
 
     /// <inheritdoc/>
@@ -68,7 +70,8 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
         Math.Min(Replica?.NextWake ?? long.MaxValue, Math.Min(_desk.NextWake, _frames.NextWake)));
 
     /// <summary>
-    /// Delays syncs for at most <see cref="MaxHoldMs"/>, or ends that delay. To the protocol this is a slow disk. Within a turn.
+    /// Delays syncs for at most <see cref="MaxHoldMs"/>, or ends that delay. To the protocol this looks like a slow disk. Call it only
+    /// within a turn.
     /// </summary>
     /// <returns>The number of the last durable commit.</returns>
     public long HoldSyncs(bool isHeld, long now)
@@ -81,10 +84,10 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
         return _store.DurableCommit;
     }
 
-    /// <summary>Says why the registers are not founded yet. May be called on any thread.</summary>
+    /// <summary>Sets the reason that bootstrap has not finished. Thread-safe.</summary>
     public void WaitFor(string reason) => Volatile.Write(ref _waitingFor, reason);
 
-    /// <summary>Binds the disk to a cluster for good. Within a turn.</summary>
+    /// <summary>Permanently binds the disk to a cluster. Call it only within a turn.</summary>
     public void JoinCluster(string cluster, long now)
     {
         if (Replica is not null)
@@ -93,7 +96,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
         StartReplica(cluster, now);
     }
 
-    /// <summary>An operation of this node.</summary>
+    /// <summary>Handles a local operation.</summary>
     internal void Take(Operation operation, long now)
     {
         if ((WaitingFor ?? (operation.Read is null ? _store.Shortage : null)) is { } reason)
@@ -102,7 +105,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
             _desk.Take(operation, Replica!, now, _outbox);
     }
 
-    /// <summary>A register's state as a whole.</summary>
+    /// <summary>Handles a request to read or restore a complete register state.</summary>
     internal void Take(StateRequest request, long now)
     {
         if ((WaitingFor ?? (request.IsRead ? null : _store.Shortage)) is { } reason)
@@ -111,7 +114,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
             Replica!.Submit(now, request.AsRequest(now), _outbox);
     }
 
-    /// <summary>What another replica sent.</summary>
+    /// <summary>Handles a frame from another replica.</summary>
     internal void Take(ReceivedFrame frame, long now)
     {
         if (Replica is null || frame.To != _options.Self || !string.Equals(frame.Cluster, _store.Cluster, StringComparison.Ordinal))
@@ -123,7 +126,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
         var shortage = _store.Shortage;
         foreach (ref readonly var envelope in frame.Messages.AsSpan())
         {
-            // On a full disk a replica is silent to whoever changes something; the others go on without it.
+            // With a full disk, ignore messages that require a write. The other replicas continue without this one.
             if (shortage is null || envelope.Message is not (RegisterProtocol.Prepare or RegisterProtocol.Accept or RegisterProtocol.Page))
                 Replica.Receive(now, envelope, _outbox);
         }
@@ -187,7 +190,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
         return true;
     }
 
-    /// <summary>Carries out what the replica wants done; an answer may make it want more.</summary>
+    /// <summary>Dispatches the replica's outputs. Handling a completion may append more.</summary>
     private void Drain(long now)
     {
         var (messages, completions) = (_outbox.Messages, _outbox.Completions);

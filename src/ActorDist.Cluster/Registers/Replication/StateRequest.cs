@@ -4,11 +4,11 @@ using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Cluster.Registers.Replication;
 
-/// <summary>Reads the state of a register as a whole, or has it taken over from a backup where the register does not know better.</summary>
+/// <summary>Reads a register's complete state, or restores one from a backup unless the register is newer.</summary>
 /// <param name="key">The register.</param>
-/// <param name="restored">The state of the backup; null to read.</param>
-/// <param name="isOfThisCluster">Whether the backup is one of this very cluster.</param>
-/// <param name="timeout">How long it may take.</param>
+/// <param name="restored">The state to restore, or null to read.</param>
+/// <param name="isOfThisCluster">Whether this cluster wrote the backup.</param>
+/// <param name="timeout">The operation timeout.</param>
 internal sealed class StateRequest(RegisterKey key, RegisterState? restored, bool isOfThisCluster, TimeSpan timeout)
     : TaskCompletionSource<Outcome>(TaskCreationOptions.RunContinuationsAsynchronously), IEngineInput<ReplicaEngine>
 {
@@ -21,7 +21,7 @@ internal sealed class StateRequest(RegisterKey key, RegisterState? restored, boo
     /// <inheritdoc/>
     public void Handle(ReplicaEngine engine, long now) => engine.Take(this, now);
 
-    /// <summary>As a request to this node's own replica.</summary>
+    /// <summary>Converts this to a request for the local replica.</summary>
     public RegisterRequest AsRequest(long now) => new(
         key, IsRead ? RequestPurpose.Inspect : RequestPurpose.Restore, Command: null, now + (long)timeout.TotalMilliseconds, this)
     {

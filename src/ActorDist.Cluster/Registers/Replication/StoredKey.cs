@@ -4,10 +4,10 @@ using ActorDist.Core.Transactions;
 
 namespace ActorDist.Cluster.Registers.Replication;
 
-/// <summary>A register on this node's disk, without its content.</summary>
-/// <param name="Key">Which register.</param>
-/// <param name="Tombstone">Where the state accepted last is the mark of a deleted register.</param>
-/// <param name="Keyed">Of a tombstone: the operations that clients named and that have no receipt yet.</param>
+/// <summary>A stored register without its content.</summary>
+/// <param name="Key">The register.</param>
+/// <param name="Tombstone">Set if the last accepted state is a tombstone.</param>
+/// <param name="Keyed">A tombstone's idempotency records that have no receipt yet.</param>
 internal readonly record struct StoredKey(RegisterKey Key, Tombstone? Tombstone, IReadOnlyList<OperationRecord> Keyed)
 {
     /// <summary>Transactions whose locks or markers keep a register without content from being collected.</summary>

@@ -9,12 +9,7 @@ using Member = ActorDist.Core.Consensus.Member;
 
 namespace ActorDist.Cluster.Registers.Reports;
 
-/// <summary>The replicas, seen and changed from this node.</summary>
-/// <param name="system">The node's actor system.</param>
-/// <param name="engine">The node's engine.</param>
-/// <param name="directory">The members' names and disks.</param>
-/// <param name="board">What a change waits for.</param>
-/// <param name="stores">The other stores on the replicas.</param>
+/// <summary>Implements inspection and changes of the replica set from this node.</summary>
 internal sealed class ReplicaAdministration(
     ActorSystem system, ReplicaEngine engine, NodeDirectory directory, HandOverBoard board, IEnumerable<IReplicatedStore> stores)
     : IReplicas
@@ -44,8 +39,8 @@ internal sealed class ReplicaAdministration(
         return [.. inspections.Select(inspection => inspection.Content).OrderBy(inspection => inspection.Node, StringComparer.Ordinal)];
     }
 
-    /// <summary>Asks every replica of the configuration for keys on its disk, until a majority has answered.</summary>
-    /// <returns>The answers; fewer than a majority when no more came within the bound.</returns>
+    /// <summary>Requests stored keys from every replica, and returns once a majority has answered.</summary>
+    /// <returns>The replies, which may be fewer than a majority after a timeout.</returns>
     public async Task<IReadOnlyList<Keys>> ListAsync(string kind, string after, int limit)
     {
         var configuration = View.Configuration;
@@ -132,7 +127,7 @@ internal sealed class ReplicaAdministration(
 
         foreach (var name in change.Add)
         {
-            // A node that came back with another disk and address may still be known by the old ones too.
+            // A node that restarted with a new disk and address may still have its old directory entry too.
             var named = directory.Nodes.Where(node => string.Equals(node.Name, name, StringComparison.Ordinal)).ToList();
             if (named.Count == 0)
             {

@@ -6,16 +6,16 @@ using static ActorDist.Cluster.Registers.Reports.ReplicaProtocol;
 
 namespace ActorDist.Cluster.Registers.Reports;
 
-/// <summary>Answers what any node may ask about this node's replica.</summary>
+/// <summary>Answers status, inspection and listing requests for this node's replica.</summary>
 internal sealed class ReplicaReporter : ReceiveActor
 {
-    /// <summary>The actor's name under /user, the same on every node: peers are found by it.</summary>
+    /// <summary>The actor's name under /user. Peers address it by this name.</summary>
     public const string Name = "replica-reporter";
 
-    /// <summary>Most keys in one answer: well under the frame limit at the longest keys.</summary>
+    /// <summary>The maximum number of keys per reply, which fits in a frame even with the longest keys.</summary>
     public const int MaxKeys = 1000;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public ReplicaReporter(ReplicaEngine engine, AcceptorStore store, Core.Consensus.Member self)
     {
         Receive<AskReport>(_ => AnswerReport(engine, self));
@@ -26,7 +26,7 @@ internal sealed class ReplicaReporter : ReceiveActor
     /// <summary>The actor's props.</summary>
     /// <param name="engine">The node's engine.</param>
     /// <param name="store">The replica's storage.</param>
-    /// <param name="self">The node's name and disk.</param>
+    /// <param name="self">The node's name and replica ID.</param>
     public static Props Props(ReplicaEngine engine, AcceptorStore store, Core.Consensus.Member self) =>
         Akka.Actor.Props.Create(() => new ReplicaReporter(engine, store, self));
 

@@ -4,14 +4,13 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Registers.Returning;
 
-/// <summary>The file <c>disks</c> in the data directory: what the node remembers of all disks, across its own restarts. Every node remembers the same.</summary>
-/// <remarks>Format: a line a disk (identity, incarnation, start, synced).</remarks>
-/// <param name="directory">The data directory.</param>
+/// <summary>The <c>disks</c> file in the data directory. Every node stores the last known write position of all disks in it.</summary>
+/// <remarks>Each line has a disk's ID, incarnation, random start ID and synced position.</remarks>
 internal sealed class DiskMemoryFile(string directory)
 {
     private readonly LinesFile _file = new(Path.Combine(directory, "disks"), "actordist disks 1");
 
-    /// <summary>Reads what is remembered.</summary>
+    /// <summary>Reads the file.</summary>
     public DiskMemory Load()
     {
         var memory = new DiskMemory();

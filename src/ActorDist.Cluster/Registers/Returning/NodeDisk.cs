@@ -2,7 +2,5 @@ using ActorDist.Cluster.Storage;
 
 namespace ActorDist.Cluster.Registers.Returning;
 
-/// <summary>What a node keeps everything on.</summary>
-/// <param name="Directory">Its data directory.</param>
-/// <param name="Storage">The storage in there.</param>
+/// <summary>A node's data directory and the storage inside it.</summary>
 internal sealed record NodeDisk(DataDirectory Directory, INodeStorage Storage);

@@ -10,12 +10,12 @@ using static ActorDist.Cluster.Registers.Returning.ReturnProtocol;
 namespace ActorDist.Cluster.Registers.Returning;
 
 /// <summary>
-/// Lets this node's replica take part once the others have found that its disk is the one that it left (<see cref="DiskReturn"/>), and
-/// remembers how far the disks of all others are. A disk that was put back from a copy ends the node.
+/// Enables this node's replica once its peers confirm that the disk has not been rolled back (<see cref="DiskReturn"/>), and stops the node
+/// if it has. Also tracks the write positions of the other disks.
 /// </summary>
 internal sealed class ReturningActor : ReceiveActor, IWithTimers
 {
-    /// <summary>The actor's name under /user, the same on every node: peers are found by it.</summary>
+    /// <summary>The actor's name under /user. Peers address it by this name.</summary>
     public const string Name = "replica-returning";
 
     private const int SaveEvery = 10;
@@ -32,7 +32,7 @@ internal sealed class ReturningActor : ReceiveActor, IWithTimers
     private long _saved;
     private int _ticks;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public ReturningActor(Parts parts)
     {
         _parts = parts;
@@ -48,16 +48,16 @@ internal sealed class ReturningActor : ReceiveActor, IWithTimers
         Receive<Compared>(Hear);
     }
 
-    /// <summary>What it works with.</summary>
+    /// <summary>The actor's dependencies.</summary>
     /// <param name="Engine">The node's engine.</param>
-    /// <param name="Storage">Tells how far the disk is.</param>
+    /// <param name="Storage">Provides the synced write position.</param>
     /// <param name="Directory">The data directory.</param>
-    /// <param name="Self">The node's disk and name.</param>
-    /// <param name="Incarnation">How often the node was started on it.</param>
-    /// <param name="Start">A random number of this start.</param>
-    /// <param name="AcceptsLoss">Whether the disk is taken as it is, whatever others remember.</param>
-    /// <param name="Nodes">The versions of the others.</param>
-    /// <param name="OnFatal">Ends the node.</param>
+    /// <param name="Self">This node's name and replica ID.</param>
+    /// <param name="Incarnation">The node's start count.</param>
+    /// <param name="Start">A random ID for this run.</param>
+    /// <param name="AcceptsLoss">Whether to skip the rollback check.</param>
+    /// <param name="Nodes">Provides the peers' versions.</param>
+    /// <param name="OnFatal">Stops the node.</param>
     public sealed record Parts(
         ReplicaEngine Engine,
         INodeStorage Storage,
@@ -105,7 +105,7 @@ internal sealed class ReturningActor : ReceiveActor, IWithTimers
 
         foreach (var peer in Peers())
             peer.Tell(new Compare(_parts.Self.Id, _began));
-        // The first version remembers no disks and does not know the question; while a cluster is upgraded it must not be waited for.
+        // The first release does not support this check, so count its nodes as confirming during a rolling upgrade.
         foreach (var (disk, node) in ReplicaNodes.ByDisk(_parts.Nodes.Nodes).Where(node => node.Value.RegisterFormat == 0 && node.Key != _parts.Self.Id))
             _return.Hear(disk, node.Name, lacks: null);
     }
@@ -148,7 +148,7 @@ internal sealed class ReturningActor : ReceiveActor, IWithTimers
         }
         catch (IOException e)
         {
-            // Every other node remembers the same; a full disk says so elsewhere.
+            // The other nodes store the same positions, and a full disk is reported elsewhere.
             _log.Debug("Could not save the synced positions of the other nodes: {Error}", e.Message);
         }
     }

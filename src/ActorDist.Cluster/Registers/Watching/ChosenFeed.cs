@@ -6,24 +6,23 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Registers.Watching;
 
 /// <summary>
-/// From the engine to the keeper of the watches and to other nodes: what this node's proposer had chosen, of registers that somebody watches. Costs
-/// one look-up an operation where nobody does.
+/// Publishes the states that this node's proposer gets chosen to local and remote watchers. For an unwatched register, it costs one lookup
+/// per operation.
 /// </summary>
 internal sealed class ChosenFeed
 {
     private readonly ConcurrentDictionary<RegisterKey, Watchers> _watched = new();
     private IActorRef _keeper = ActorRefs.Nobody;
 
-    /// <summary>Says who gets what is chosen.</summary>
+    /// <summary>Sets the local actor that receives chosen states.</summary>
     public void DeliverTo(IActorRef keeper) => Volatile.Write(ref _keeper, keeper);
 
-    /// <summary>Somebody watches the register; these replicas are told in their frames.</summary>
+    /// <summary>Marks a register as watched. The given replicas get its changes in their frames.</summary>
     public void Watch(RegisterKey key, ReplicaId[] replicas) => _watched[key] = new Watchers(replicas);
 
-    /// <summary>Nobody watches it any more.</summary>
     public void Unwatch(RegisterKey key) => _watched.TryRemove(key, out _);
 
-    /// <summary>A state is known to be chosen. Within a turn.</summary>
+    /// <summary>Publishes a chosen state. Call it only within an engine turn.</summary>
     /// <param name="key">The register.</param>
     /// <param name="state">The state.</param>
     /// <param name="send">Adds to the next frame for a replica.</param>
@@ -38,12 +37,12 @@ internal sealed class ChosenFeed
             send(replica, WatchWire.Encode(changed));
     }
 
-    /// <summary>Tells the keeper alone.</summary>
+    /// <summary>Notifies only the local watch keeper.</summary>
     public void Deliver(WatchProtocol.Changed changed) => Volatile.Read(ref _keeper).Tell(changed, ActorRefs.NoSender);
 
     private sealed record Watchers(ReplicaId[] Replicas)
     {
-        /// <summary>The last version that they were told: all operations of a round end with the same, and so do reads.</summary>
+        /// <summary>The last published version. It suppresses duplicates from reads and from operations in the same round.</summary>
         public long? Told { get; set; }
     }
 }

@@ -4,7 +4,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Registers.Watching;
 
-/// <summary>Waits at this node's <see cref="WatchKeeper"/>, and reads for those who do not wait.</summary>
+/// <summary>Implements watches through the local <see cref="WatchKeeper"/>. Calls that need no wait read the register directly.</summary>
 internal sealed class RegisterWatch(IConsensus consensus, ActorSystem system) : IRegisterWatch
 {
     private readonly ActorSelection _keeper = system.ActorSelection($"/user/{WatchKeeper.Name}");

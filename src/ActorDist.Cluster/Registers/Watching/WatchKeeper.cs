@@ -8,33 +8,35 @@ using static ActorDist.Cluster.Registers.Watching.WatchProtocol;
 namespace ActorDist.Cluster.Registers.Watching;
 
 /// <summary>
-/// Tells those who wait for changes of registers, here and on other nodes. A register is proposed for by one node at a time, as a rule;
-/// that one sends each chosen state to the nodes that have subscribed. What gets lost on the way is made up for by a read now and then, one
-/// for all who wait here: many reads of a register that changes all the time would hold up its proposer.
+/// Notifies local and remote watchers of register changes. A register's proposer sends each chosen state to the subscribed nodes, and
+/// periodic reads cover lost notifications. All local watchers share one read, because many reads of a busy register would slow its
+/// proposer.
 /// </summary>
 internal sealed class WatchKeeper : ReceiveActor, IWithTimers
 {
-    /// <summary>The actor's name under /user, the same on every node: peers are found by it.</summary>
+    /// <summary>The actor's name under /user. Peers address it by this name.</summary>
     public const string Name = "register-watch";
 
     /// <summary>Keys in one message: well under the frame limit at the longest keys.</summary>
     private const int KeysPerMessage = 128;
 
-    /// <summary>Registers watched for other nodes; a subscription beyond them is dropped and its waiters read instead.</summary>
+    /// <summary>
+    /// The maximum number of registers watched for other nodes. Further subscriptions are dropped, and their watchers rely on polling.
+    /// </summary>
     private const int MaxSubscribed = 10_000;
 
     /// <summary>How long a subscription of another node lasts.</summary>
     public static readonly TimeSpan SubscriptionLife = TimeSpan.FromSeconds(5);
 
-    /// <summary>A register is watched for a while after the last one who waited: the next one then misses nothing.</summary>
+    /// <summary>A watch stays active for this long after its last use, so that the next wait misses no change.</summary>
     private static readonly TimeSpan Linger = TimeSpan.FromSeconds(4);
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
 
-    /// <summary>Longer than it takes to tell the other nodes that this one watches.</summary>
+    /// <summary>The delay before the first poll, which lets the subscription reach the other nodes.</summary>
     private static readonly TimeSpan FirstRead = TimeSpan.FromMilliseconds(30);
 
-    /// <summary>After so long without a word a register is read.</summary>
+    /// <summary>A register is polled if no notification has arrived for this long.</summary>
     private static readonly TimeSpan ReadInterval = TimeSpan.FromSeconds(1);
 
     private readonly Dictionary<RegisterKey, Watched> _watched = [];
@@ -48,7 +50,7 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
     private List<ActorSelection> _peers = [];
     private long _directoryVersion = -1;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public WatchKeeper(ReplicaId self, ChosenFeed feed, NodeDirectory directory, IConsensus consensus)
     {
         (_self, _feed, _directory, _consensus) = (self, feed, directory, consensus);
@@ -86,7 +88,7 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
         }
         catch (Exception fault)
         {
-            // The fault of one who waits must not end the waits of the others.
+            // One waiter's failing predicate must not affect the other waiters.
             return wait.Waiter.TrySetException(fault);
         }
     }
@@ -121,7 +123,7 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
             watched.Waits.RemoveAll(wait => TryEnd(wait, changed.State));
         }
 
-        // What came from another node it has sent to all that want it.
+        // Do not relay a remote notification. Its sender has already notified all subscribers.
         if (Sender.Path.Address.HasGlobalScope || !_subscribed.TryGetValue(changed.Key, out var subscribers))
             return;
         foreach (var (subscriber, (_, replica)) in subscribers)
@@ -217,12 +219,12 @@ internal sealed class WatchKeeper : ReceiveActor, IWithTimers
             peer.Tell(message);
     }
 
-    /// <summary>A register that somebody of this node waits for, or did just now.</summary>
+    /// <summary>A register with current or recent local waiters.</summary>
     private sealed class Watched(ReadOnlyMemory<byte> read)
     {
         public ReadOnlyMemory<byte> Read => read;
 
-        /// <summary>When a change was last heard of; the past for never.</summary>
+        /// <summary>The time of the last notification. Initially far in the past.</summary>
         public long HeardAt { get; set; } = long.MinValue / 2;
 
         public List<Wait> Waits { get; } = [];

@@ -4,10 +4,7 @@ using Google.Protobuf;
 
 namespace ActorDist.Cluster.Replicas.Streams;
 
-/// <summary>The replicas' streams under the node's table of faults; there only where faults are enabled.</summary>
-/// <param name="streams">Carries what passes.</param>
-/// <param name="faults">The table.</param>
-/// <param name="flows">The table's part for each replica.</param>
+/// <summary>Applies injected link faults to the replica streams. Used only if faults are enabled.</summary>
 internal sealed class FaultyStreams(IReplicaStreams streams, NodeFaults faults, StreamFlows flows) : IReplicaStreams
 {
     private readonly Dictionary<ReplicaId, LinkSender<IMessage>> _senders = [];
@@ -49,7 +46,7 @@ internal sealed class FaultyStreams(IReplicaStreams streams, NodeFaults faults, 
         return sender;
     }
 
-    /// <summary>Frames that waited are written by another thread than the engine's, so both take turns.</summary>
+    /// <summary>Delayed frames are written from a different thread than the engine's, so writes need a lock.</summary>
     private bool Write(ReplicaId to, IMessage frame)
     {
         lock (_writing)

@@ -2,13 +2,15 @@ using System.Buffers.Binary;
 
 namespace ActorDist.Cluster.Replicas.Streams;
 
-/// <summary>What precedes a frame on a stream: its length in bytes.</summary>
+/// <summary>The length prefix of a frame on a stream.</summary>
 internal static class FrameLength
 {
     /// <summary>Bytes of the length itself.</summary>
     public const int Size = sizeof(int);
 
-    /// <summary>Longest frame: four times what the sender gathers, so that one large message fits on top.</summary>
+    /// <summary>
+    /// The maximum frame size: four times the sender's batching threshold, which leaves space for one more large message.
+    /// </summary>
     public const int Max = 1024 * 1024;
 
     public static void Write(Span<byte> to, int length) => BinaryPrimitives.WriteInt32LittleEndian(to, length);

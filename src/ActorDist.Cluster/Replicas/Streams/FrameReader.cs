@@ -1,6 +1,6 @@
 namespace ActorDist.Cluster.Replicas.Streams;
 
-/// <summary>Reads a stream's frames, all that have arrived at once: those that came during one sync share the next.</summary>
+/// <summary>Reads all available frames at once, so that those that arrived during one fsync share the next.</summary>
 /// <param name="stream">Frames, each after its <see cref="FrameLength"/>.</param>
 internal sealed class FrameReader(Stream stream)
 {
@@ -9,10 +9,13 @@ internal sealed class FrameReader(Stream stream)
     private int _start;
     private int _end;
 
-    /// <summary>How many bytes the next frame takes with its length, as far as that is known.</summary>
+    /// <summary>The size of the next frame including its prefix, or just the prefix size until that has arrived.</summary>
     private int Wanted => FrameLength.Size + (_end - _start < FrameLength.Size ? 0 : FrameLength.Read(_buffer.AsSpan(_start, FrameLength.Size)));
 
-    /// <summary>Waits for a whole frame. What it returns is valid until the next call; nothing where the stream has ended.</summary>
+    /// <summary>
+    /// Blocks until at least one frame is complete. The frames are valid until the next call. Returns an empty list at the end of the
+    /// stream.
+    /// </summary>
     /// <exception cref="FormatException">A length is over the limit.</exception>
     public IReadOnlyList<ReadOnlyMemory<byte>> Read()
     {

@@ -2,10 +2,10 @@ using Google.Protobuf;
 
 namespace ActorDist.Cluster.Replicas.Streams;
 
-/// <summary>Another capability whose frames travel over the replicas' streams.</summary>
+/// <summary>Another store that sends its frames over the replica streams.</summary>
 internal interface IStreamPassenger
 {
-    /// <summary>Takes frames in, on the thread of their connection; may wait for this node's disk, but for nothing else.</summary>
+    /// <summary>Handles frames on the connection's thread. It may block only on the local disk.</summary>
     /// <exception cref="FormatException">A frame is malformed; its stream is closed.</exception>
     void Take(IReadOnlyList<ByteString> frames);
 }

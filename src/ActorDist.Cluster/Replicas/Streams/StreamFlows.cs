@@ -4,21 +4,19 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Replicas.Streams;
 
-/// <summary>What the node's table of faults makes of the streams with each other replica. For any thread.</summary>
-/// <param name="faults">The table.</param>
-/// <param name="directory">Tells which node has which disk.</param>
+/// <summary>Looks up the injected link faults for each replica's streams. Thread-safe.</summary>
 internal sealed class StreamFlows(NodeFaults faults, NodeDirectory directory)
 {
     private Dictionary<ReplicaId, LinkFlow> _flows = [];
     private long _version = -1;
 
-    /// <summary>The streams with a replica; null while nobody has told whose it is.</summary>
+    /// <summary>Returns the link to a replica, or null until its node name is known.</summary>
     public LinkFlow? With(ReplicaId replica)
     {
         var version = directory.Version;
         if (Volatile.Read(ref _version) != version)
         {
-            // A disk stays with its name, and one that is not in the directory now may still send.
+            // Keep the old entries: a replica never changes its name, and may still send after it leaves the directory.
             var flows = new Dictionary<ReplicaId, LinkFlow>(Volatile.Read(ref _flows));
             foreach (var (id, node) in ReplicaNodes.ByDisk(directory.Nodes))
                 flows[id] = faults.Flow(node.Name, NodeFaults.StreamChannel);
@@ -29,6 +27,6 @@ internal sealed class StreamFlows(NodeFaults faults, NodeDirectory directory)
         return Volatile.Read(ref _flows).GetValueOrDefault(replica);
     }
 
-    /// <summary>Whether a frame that came out of a stream arrives. Called by the thread of its connection.</summary>
+    /// <summary>Whether to deliver a received frame. Called on the connection's thread.</summary>
     public bool Arrives(ReplicaId from, int bytes) => With(from) is not { } flow || flow.Arrives(bytes);
 }

@@ -45,7 +45,7 @@ internal sealed class StreamListener : IDisposable
         new Thread(Accept) { IsBackground = true, Name = "replica-accept" }.Start();
     }
 
-    /// <summary>Where it listens.</summary>
+    /// <summary>The bound address.</summary>
     public IPEndPoint EndPoint { get; }
 
     /// <summary>How long an unauthenticated client may hold a thread.</summary>
