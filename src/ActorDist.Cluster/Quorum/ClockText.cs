@@ -5,22 +5,17 @@ using ActorDist.Core.Quorum;
 namespace ActorDist.Cluster.Quorum;
 
 /// <summary>
-/// Clocks and dots as people write them, <c>{n1:3, n2:1}</c> and <c>n1:3</c>. A disk that is no replica any more is named by the first of
-/// its digits; where one disk has counted in several epochs, the epoch is written too: <c>n1/17:2</c>.
+/// Formats vector clocks and dots, like <c>{n1:3, n2:1}</c> and <c>n1:3</c>. A former replica appears as a prefix of its ID. If a replica
+/// has entries in several epochs, the epoch is included: <c>n1/17:2</c>.
 /// </summary>
 public static class ClockText
 {
     private const int DiskDigits = 8;
 
-    /// <summary>A clock.</summary>
-    /// <param name="clock">The clock.</param>
-    /// <param name="ring">Knows the replicas' names.</param>
+    /// <summary>Formats a vector clock, using the ring's replica names.</summary>
     public static string Of(VectorClock clock, ReplicaRing ring) => clock.ToString(origin => NameOf(origin, clock, ring));
 
-    /// <summary>A dot.</summary>
-    /// <param name="dot">The dot.</param>
-    /// <param name="clock">The clock that it belongs to, which decides whether the epoch is needed.</param>
-    /// <param name="ring">Knows the replicas' names.</param>
+    /// <summary>Formats a dot. The clock that contains it determines whether the epoch is shown.</summary>
     public static string Of(Dot dot, VectorClock clock, ReplicaRing ring) =>
         string.Create(CultureInfo.InvariantCulture, $"{NameOf(dot.Origin, clock, ring)}:{dot.Counter}");
 

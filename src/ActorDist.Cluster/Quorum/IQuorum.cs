@@ -3,27 +3,24 @@ using ActorDist.Core.Quorum;
 namespace ActorDist.Cluster.Quorum;
 
 /// <summary>
-/// The quorum store, for actors and hosted services of this process. Any node serves any key. Every request ends done, failed (certainly
-/// nothing was written) or unknown (the write is on fewer replicas than asked, perhaps on none, and may spread); nothing is thrown for
-/// what a cluster may do.
+/// The in-process client of the quorum store. Any node serves any key. Cluster failures are returned as outcomes, not thrown. Failed means
+/// that nothing was written. Unknown means that too few replicas confirmed a write, which may still replicate.
 /// </summary>
 public interface IQuorum
 {
-    /// <summary>The values of an object and the context that replaces them.</summary>
-    /// <param name="key">Which object.</param>
-    /// <param name="options">The request's own numbers.</param>
+    /// <summary>Reads an object's values, and the context that a later write needs to replace them.</summary>
     Task<QuorumOutcome> GetAsync(QuorumKey key, QuorumOptions? options = null);
 
-    /// <summary>Puts a value in place of what the context saw; without a context it is added beside the others and replaces none.</summary>
-    /// <param name="key">Which object.</param>
-    /// <param name="value">The value; it must not change afterwards.</param>
-    /// <param name="context">What a get gave with the values that this replaces.</param>
-    /// <param name="options">The request's own numbers.</param>
+    /// <summary>Writes a value that replaces the values covered by the context. Without a context, it is added as a sibling.</summary>
+    /// <param name="key">The object's key.</param>
+    /// <param name="value">The value. Do not modify it afterwards.</param>
+    /// <param name="context">The context from an earlier get.</param>
+    /// <param name="options">Overrides of the bucket's defaults.</param>
     Task<QuorumOutcome> PutAsync(QuorumKey key, ReadOnlyMemory<byte> value, ContextToken? context = null, QuorumOptions? options = null);
 
-    /// <summary>Deletes what the context saw; values that it did not see stay.</summary>
-    /// <param name="key">Which object.</param>
-    /// <param name="context">What a get gave; without one the request fails.</param>
-    /// <param name="options">The request's own numbers.</param>
+    /// <summary>Deletes the values covered by the context. Concurrent values remain.</summary>
+    /// <param name="key">The object's key.</param>
+    /// <param name="context">The context from an earlier get. The request fails without one.</param>
+    /// <param name="options">Overrides of the bucket's defaults.</param>
     Task<QuorumOutcome> DeleteAsync(QuorumKey key, ContextToken? context, QuorumOptions? options = null);
 }

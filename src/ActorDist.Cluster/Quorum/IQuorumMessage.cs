@@ -1,4 +1,4 @@
 namespace ActorDist.Cluster.Quorum;
 
-/// <summary>Crosses nodes; bound to <see cref="QuorumSerializer"/>.</summary>
+/// <summary>A remote message, serialized by <see cref="QuorumSerializer"/>.</summary>
 internal interface IQuorumMessage;

@@ -2,27 +2,25 @@ using ActorDist.Core.Quorum;
 
 namespace ActorDist.Cluster.Quorum;
 
-/// <summary>The replicas of the quorum store: where keys are placed, what each replica holds and does, and repair on demand.</summary>
+/// <summary>Administers the quorum store: key placement, replica status and manual repair.</summary>
 public interface IQuorumReplicas
 {
-    /// <summary>The replicas that keys are placed on; empty until they are founded.</summary>
+    /// <summary>The ring that places keys on replicas. Empty until the cluster is bootstrapped.</summary>
     ReplicaRing Ring { get; }
 
-    /// <summary>Why no request can be done; null once the replicas are known.</summary>
+    /// <summary>The reason that requests cannot be served yet, or null once the replica set is known.</summary>
     string? WaitingFor { get; }
 
-    /// <summary>All replicas in the order of a key: its primaries, then its fallbacks.</summary>
+    /// <summary>Returns a key's preference list: its primaries, then its fallbacks.</summary>
     IReadOnlyList<QuorumPlace> PreferenceList(QuorumKey key);
 
-    /// <summary>Asks every node about its replica.</summary>
-    /// <returns>A report a node that answered within the bound.</returns>
+    /// <summary>Returns a status report from each node that answers in time.</summary>
     Task<IReadOnlyList<QuorumReport>> SurveyAsync();
 
-    /// <summary>Asks every replica what it holds of an object itself.</summary>
-    /// <returns>An entry a replica that answered within the bound.</returns>
+    /// <summary>Describes the local copy of an object on each replica that answers in time.</summary>
     Task<IReadOnlyList<QuorumInspection>> InspectAsync(QuorumKey key);
 
-    /// <summary>Has every replica go through an exchange of anti-entropy with each of the others now.</summary>
-    /// <returns>An entry a node that answered within the bound.</returns>
+    /// <summary>Runs anti-entropy between all replicas now.</summary>
+    /// <returns>One result for each node that answers in time.</returns>
     Task<IReadOnlyList<QuorumRepair>> RepairAsync();
 }

@@ -21,14 +21,15 @@ namespace ActorDist.Cluster.Quorum;
 /// <summary>Adds the quorum store to a node that has the registers, whose set of replicas it shares.</summary>
 public static class QuorumHosting
 {
-    /// <summary>Adds the typed clients.</summary>
-    /// <param name="services">The node's services, which have an <see cref="ActorSystem"/>, a <see cref="NodeDirectory"/> and a <see cref="NodeEventLog"/>.</param>
+    /// <summary>Registers the quorum store's clients.</summary>
+    /// <param name="services">Must contain an <see cref="ActorSystem"/>, a <see cref="NodeDirectory"/> and a
+    /// <see cref="NodeEventLog"/>.</param>
     /// <param name="storage">The node's storage.</param>
     /// <param name="directory">The node's data directory.</param>
-    /// <param name="settings">Buckets, limits and times.</param>
-    /// <param name="clock">The node's clock, which last-write-wins goes by.</param>
-    /// <param name="onFatal">Ends the node when the store cannot go on; called at most once.</param>
-    /// <exception cref="DataDirectoryException">What the storage holds of the replica cannot be read.</exception>
+    /// <param name="settings">Buckets, limits and timeouts.</param>
+    /// <param name="clock">The clock for last-write-wins timestamps.</param>
+    /// <param name="onFatal">Stops the node after an unrecoverable error. Called at most once.</param>
+    /// <exception cref="DataDirectoryException">The replica's stored state cannot be read.</exception>
     public static IServiceCollection AddQuorum(
         this IServiceCollection services,
         INodeStorage storage,

@@ -2,19 +2,19 @@ using ActorDist.Core.Quorum;
 
 namespace ActorDist.Cluster.Quorum;
 
-/// <summary>A request's own numbers; what is left out is as the bucket says.</summary>
+/// <summary>Per-request options. Unset values use the bucket's defaults.</summary>
 public sealed record QuorumOptions
 {
-    /// <summary>Everything as the bucket says.</summary>
+    /// <summary>Uses the bucket's defaults for everything.</summary>
     public static QuorumOptions Default { get; } = new();
 
-    /// <summary>Replicas of the key.</summary>
+    /// <summary>The number of replicas of the key.</summary>
     public int? N { get; init; }
 
     /// <summary>Replies that a get needs.</summary>
     public QuorumSize R { get; init; }
 
-    /// <summary>Replies that a put or delete needs, each with the write on its disk.</summary>
+    /// <summary>The number of replicas that must durably store a put or delete.</summary>
     public QuorumSize W { get; init; }
 
     /// <summary>How many of a get's replies must come from primaries.</summary>
@@ -26,25 +26,25 @@ public sealed record QuorumOptions
     /// <summary>Whether fallbacks may stand in for primaries.</summary>
     public bool? Sloppy { get; init; }
 
-    /// <summary>Get: whether a replica that holds nothing counts as a reply.</summary>
+    /// <summary>Whether a "not found" reply counts toward a get's quorum.</summary>
     public bool? NotFoundOk { get; init; }
 
-    /// <summary>Get: whether it gives up when a majority holds nothing.</summary>
+    /// <summary>Whether a get returns early if a majority replies "not found".</summary>
     public bool? BasicQuorum { get; init; }
 
-    /// <summary>Get: whether it answers only when what it shows cannot be missed by a later one.</summary>
+    /// <summary>Whether a get waits for read repair, so that a later get cannot miss its result.</summary>
     public bool? BlockingRepair { get; init; }
 
-    /// <summary>Put and delete: whether the values and the context after it are answered.</summary>
+    /// <summary>Whether a put or delete returns the resulting values and context.</summary>
     public bool ReturnBody { get; init; }
 
-    /// <summary>Time until it is answered anyway.</summary>
+    /// <summary>The request timeout.</summary>
     public TimeSpan? Timeout { get; init; }
 
-    /// <summary>The session that it belongs to: a new one, or what the session's last answer for this key gave; null for none.</summary>
+    /// <summary>A new session token, or the one from the session's last reply for this key. Null for no session guarantees.</summary>
     public SessionToken? Session { get; init; }
 
-    /// <summary>A request with these numbers.</summary>
+    /// <summary>Returns a copy of the request with these options applied.</summary>
     public QuorumRequest On(QuorumRequest request) => request with
     {
         N = N,

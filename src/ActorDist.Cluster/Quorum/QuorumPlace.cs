@@ -1,6 +1,6 @@
 namespace ActorDist.Cluster.Quorum;
 
-/// <summary>A replica's place in the order of a key.</summary>
+/// <summary>An entry in a key's preference list.</summary>
 /// <param name="Node">The node's name.</param>
 /// <param name="IsPrimary">Whether it is one of the key's n primaries; else it is a fallback.</param>
 /// <param name="IsUp">Whether this node believes that it can reach it.</param>

@@ -11,7 +11,7 @@ namespace ActorDist.Cluster.Quorum;
 /// <summary>The quorum store's messages, as <c>quorum.proto</c> and <c>quorum_reports.proto</c> describe them.</summary>
 public sealed class QuorumSerializer : ProtobufSerializer
 {
-    /// <summary>Made by Akka.</summary>
+    /// <summary>Created by Akka.</summary>
     public QuorumSerializer(ExtendedActorSystem system)
         : base(system)
     {

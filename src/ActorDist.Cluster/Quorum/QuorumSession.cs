@@ -5,16 +5,17 @@ using ActorDist.Core.Quorum;
 namespace ActorDist.Cluster.Quorum;
 
 /// <summary>
-/// A session with the quorum store through this node: its gets show its own writes and never go back, key by key, whatever r and w are. The
-/// node stays its coordinator, so where that is a primary of the key the session seldom waits: the replica beside it has taken in its writes
-/// and answers first. Where no replica that can be reached holds what the session has seen, a get fails instead of showing less.
+/// A quorum store session with per-key read-your-writes and monotonic reads, for any r and w. A get fails if no reachable replica has the
+/// versions that the session has seen.
 /// </summary>
-/// <param name="quorum">The store.</param>
-/// <param name="guarantees">What the session promises.</param>
-/// <exception cref="ArgumentOutOfRangeException">It promises nothing.</exception>
+/// <remarks>
+/// This node coordinates all requests. If it is a primary of the key, the session rarely waits, because the local replica has its writes
+/// and answers first.
+/// </remarks>
+/// <exception cref="ArgumentOutOfRangeException">No guarantee is selected.</exception>
 public sealed class QuorumSession(IQuorum quorum, SessionGuarantees guarantees = SessionGuarantees.All)
 {
-    /// <summary>Most keys of a session, each of which it remembers; requests for more are refused.</summary>
+    /// <summary>The maximum number of keys that a session tracks. Requests for further keys are rejected.</summary>
     public const int MaxKeys = 10_000;
 
     private readonly Lock _gate = new();
@@ -22,19 +23,19 @@ public sealed class QuorumSession(IQuorum quorum, SessionGuarantees guarantees =
     private readonly Dictionary<QuorumKey, SessionToken> _seen = [];
     private readonly HashSet<QuorumKey> _underWay = [];
 
-    /// <summary>As <see cref="IQuorum.GetAsync"/>.</summary>
-    /// <exception cref="InvalidOperationException">A request of the session for this key is under way; a session does one after the other.</exception>
+    /// <summary>Calls <see cref="IQuorum.GetAsync"/> within the session.</summary>
+    /// <exception cref="InvalidOperationException">The session already has a pending request for this key.</exception>
     public Task<QuorumOutcome> GetAsync(QuorumKey key, QuorumOptions? options = null) =>
         DoAsync(key, options, own => quorum.GetAsync(key, own));
 
-    /// <summary>As <see cref="IQuorum.PutAsync"/>.</summary>
-    /// <exception cref="InvalidOperationException">A request of the session for this key is under way; a session does one after the other.</exception>
+    /// <summary>Calls <see cref="IQuorum.PutAsync"/> within the session.</summary>
+    /// <exception cref="InvalidOperationException">The session already has a pending request for this key.</exception>
     public Task<QuorumOutcome> PutAsync(
         QuorumKey key, ReadOnlyMemory<byte> value, ContextToken? context = null, QuorumOptions? options = null) =>
         DoAsync(key, options, own => quorum.PutAsync(key, value, context, own));
 
-    /// <summary>As <see cref="IQuorum.DeleteAsync"/>.</summary>
-    /// <exception cref="InvalidOperationException">A request of the session for this key is under way; a session does one after the other.</exception>
+    /// <summary>Calls <see cref="IQuorum.DeleteAsync"/> within the session.</summary>
+    /// <exception cref="InvalidOperationException">The session already has a pending request for this key.</exception>
     public Task<QuorumOutcome> DeleteAsync(QuorumKey key, ContextToken? context, QuorumOptions? options = null) =>
         DoAsync(key, options, own => quorum.DeleteAsync(key, context, own));
 

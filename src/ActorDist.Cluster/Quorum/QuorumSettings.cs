@@ -5,14 +5,14 @@ using Akka.Configuration;
 
 namespace ActorDist.Cluster.Quorum;
 
-/// <summary>The settings <c>actordist.quorum</c>.</summary>
-/// <param name="Buckets">Modes, defaults of requests and limits.</param>
-/// <param name="FallbackAfter">How long a primary may be silent before a sloppy request takes a fallback.</param>
-/// <param name="HandOffEvery">Time between looks for hints to hand off.</param>
-/// <param name="ExchangeEvery">Time between exchanges of anti-entropy.</param>
-/// <param name="MaxRequests">Requests under way at a node before more are refused.</param>
-/// <param name="MaxHints">Hints kept at a node before more are refused.</param>
-/// <param name="MaxClockSkew">How far another's time may be ahead where the last write wins.</param>
+/// <summary>The <c>actordist.quorum</c> settings.</summary>
+/// <param name="Buckets">Each bucket's mode, request defaults and limits.</param>
+/// <param name="FallbackAfter">How long a sloppy request waits for a primary before it uses a fallback.</param>
+/// <param name="HandOffEvery">The hinted hand-off interval.</param>
+/// <param name="ExchangeEvery">The anti-entropy interval.</param>
+/// <param name="MaxRequests">The maximum number of concurrent requests per node.</param>
+/// <param name="MaxHints">The maximum number of hints per node.</param>
+/// <param name="MaxClockSkew">How far a last-write-wins timestamp may be ahead of the local clock.</param>
 public sealed record QuorumSettings(
     BucketSet Buckets,
     TimeSpan FallbackAfter,
@@ -25,12 +25,12 @@ public sealed record QuorumSettings(
     private const string Section = "actordist.quorum";
     private const string BucketSection = "buckets";
 
-    /// <summary>A value travels in one frame of a command or a request, so it cannot be larger than that.</summary>
+    /// <summary>A value must fit in one command or request frame.</summary>
     private const int MaxValueLimit = 1024 * 1024;
 
     private static readonly TimeSpan LongestTimeout = TimeSpan.FromMinutes(1);
 
-    /// <summary>Settings of a bucket, which are those of all buckets where the bucket does not have them.</summary>
+    /// <summary>The settings that a bucket can override.</summary>
     private static readonly string[] BucketKeys =
     [
         "mode", "n", "r", "w", "pr", "pw", "sloppy", "notfound-ok", "basic-quorum", "blocking-repair", "timeout", "sibling-warning",
@@ -38,7 +38,7 @@ public sealed record QuorumSettings(
     ];
 
     /// <summary>Reads the settings.</summary>
-    /// <exception cref="ConfigurationException">A value is not what its setting takes; the message names both.</exception>
+    /// <exception cref="ConfigurationException">A setting has an invalid value.</exception>
     public static QuorumSettings From(Config root)
     {
         var section = root.GetConfig(Section);

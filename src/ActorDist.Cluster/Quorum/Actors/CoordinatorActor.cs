@@ -125,7 +125,10 @@ internal sealed class CoordinatorActor : ReceiveActor, IWithTimers
         _timer.Set(Timers, Self, _protocol.NextWake, _protocol.Now);
     }
 
-    /// <summary>Survives a restart. A replica would take a reused request number for a resend, and acknowledge a write that it never stored.</summary>
+    /// <summary>
+    /// State that survives an actor restart. A replica would treat a reused request number as a resend, and acknowledge a write that it
+    /// never stored.
+    /// </summary>
     public sealed class Memory(long incarnation)
     {
         public long LastRequest { get; set; } = incarnation << 40;

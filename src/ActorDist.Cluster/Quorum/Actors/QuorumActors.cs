@@ -58,7 +58,9 @@ internal sealed class QuorumActors(QuorumNodeOptions options, QuorumStore store,
     /// <summary>The token source has no timer or handle to release, and late callers still read its token.</summary>
     public void Dispose() => Stopped();
 
-    /// <summary>In this order, the replica has the ring before the coordinator asks it, and both have it before clients see it.</summary>
+    /// <summary>
+    /// Sends the ring to the replica first, so that it has it before the coordinator's requests, and to both before clients see it.
+    /// </summary>
     public void Publish(RingChanged ring)
     {
         Replica.Tell(ring);

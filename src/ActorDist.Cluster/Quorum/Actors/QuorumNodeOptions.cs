@@ -5,11 +5,11 @@ using ActorDist.Core.Quorum;
 namespace ActorDist.Cluster.Quorum.Actors;
 
 /// <summary>The identity and limits of one node's quorum actors.</summary>
-/// <param name="Node">The node's name and its disk.</param>
-/// <param name="Incarnation">Count of starts on it, raised on disk before the actors start.</param>
+/// <param name="Node">The node's name and replica ID.</param>
+/// <param name="Incarnation">The node's start count, durably incremented before the actors start.</param>
 /// <param name="Settings">The configured limits.</param>
 /// <param name="Clock">The node's clock.</param>
-/// <param name="OnFatal">Ends the node; called at most once.</param>
+/// <param name="OnFatal">Stops the node. Called at most once.</param>
 internal sealed record QuorumNodeOptions(
     Member Node, long Incarnation, QuorumSettings Settings, NodeClock Clock, Action<Exception> OnFatal)
 {

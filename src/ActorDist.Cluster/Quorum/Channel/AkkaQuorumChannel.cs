@@ -7,9 +7,7 @@ using Google.Protobuf;
 
 namespace ActorDist.Cluster.Quorum.Channel;
 
-/// <summary>Frames as messages of Akka.Remote, large ones in parts.</summary>
-/// <param name="system">The node's actor system.</param>
-/// <param name="directory">Tells which address has which disk.</param>
+/// <summary>Sends frames over Akka.Remote, splitting large ones into pieces.</summary>
 internal sealed class AkkaQuorumChannel(ActorSystem system, NodeDirectory directory) : IQuorumChannel
 {
     private readonly ReplicaPeers _peers = new(system, directory, QuorumChannelActor.Name);

@@ -2,9 +2,9 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Quorum.Channel;
 
-/// <summary>Carries frames between quorum replicas. May lose, double and reorder them; must not block.</summary>
+/// <summary>Carries frames between quorum replicas. It may drop, duplicate or reorder them, and must not block.</summary>
 internal interface IQuorumChannel
 {
-    /// <summary>Sends a frame, which must not change afterwards; one to a replica whose address is not known is lost.</summary>
+    /// <summary>Sends a frame, or drops it if the replica's address is unknown. The caller must not modify it afterwards.</summary>
     void Send(ReplicaId to, Schema.Frame frame);
 }

@@ -5,16 +5,16 @@ using Akka.Event;
 
 namespace ActorDist.Cluster.Quorum.Channel;
 
-/// <summary>Takes frames of other quorum replicas in.</summary>
+/// <summary>Receives frames from other quorum replicas.</summary>
 internal sealed class QuorumChannelActor : ReceiveActor
 {
-    /// <summary>The actor's name under /user, the same on every node: peers are found by it.</summary>
+    /// <summary>The actor's name under /user. Peers address it by this name.</summary>
     public const string Name = "quorum-channel";
 
     private readonly FramePieces _pieces = new();
     private readonly ILoggingAdapter _log = Context.GetLogger();
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public QuorumChannelActor(QuorumActors actors)
     {
         Receive<QuorumFrame>(frame => Take(() => frame.Frame, actors));

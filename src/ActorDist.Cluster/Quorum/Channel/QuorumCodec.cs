@@ -11,7 +11,7 @@ using Kind = ActorDist.Cluster.Quorum.Schema.Message.KindOneofCase;
 
 namespace ActorDist.Cluster.Quorum.Channel;
 
-/// <summary>The quorum replicas' messages as <c>quorum.proto</c> describes them. Values are shared, not copied, on their way out.</summary>
+/// <summary>Converts quorum messages to and from <c>quorum.proto</c>. Encoding shares value buffers instead of copying them.</summary>
 internal static class QuorumCodec
 {
     /// <exception cref="FormatException">A part of the frame is malformed.</exception>

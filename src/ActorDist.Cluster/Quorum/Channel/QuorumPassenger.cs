@@ -4,8 +4,7 @@ using Google.Protobuf;
 
 namespace ActorDist.Cluster.Quorum.Channel;
 
-/// <summary>Takes in the frames of other quorum replicas that came over the replicas' streams.</summary>
-/// <param name="actors">Where to.</param>
+/// <summary>Receives quorum frames that arrive over the replica streams.</summary>
 internal sealed class QuorumPassenger(QuorumActors actors) : IStreamPassenger
 {
     /// <inheritdoc/>

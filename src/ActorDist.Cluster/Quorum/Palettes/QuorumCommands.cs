@@ -7,7 +7,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Quorum.Palettes;
 
-/// <summary>Serves <see cref="QuorumPalette"/>.</summary>
+/// <summary>Handles the commands of <see cref="QuorumPalette"/>.</summary>
 internal sealed class QuorumCommands : CommandHandlerActor
 {
     private static readonly TimeSpan LongestTimeout = TimeSpan.FromMinutes(1);

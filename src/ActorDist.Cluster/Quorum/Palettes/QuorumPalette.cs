@@ -4,9 +4,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Quorum.Palettes;
 
-/// <summary>The palette <c>quorum</c>: the quorum store from the command line.</summary>
-/// <param name="quorum">The store.</param>
-/// <param name="replicas">Its replicas.</param>
+/// <summary>The <c>quorum</c> palette, which accesses the quorum store from the command line.</summary>
 public sealed class QuorumPalette(IQuorum quorum, IQuorumReplicas replicas) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>quorum</c>.</summary>

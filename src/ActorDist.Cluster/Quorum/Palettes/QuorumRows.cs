@@ -9,12 +9,12 @@ using ActorDist.Core.Quorum;
 
 namespace ActorDist.Cluster.Quorum.Palettes;
 
-/// <summary>Writes how requests to the quorum store ended, and what its replicas hold, as rows.</summary>
+/// <summary>Formats the responses of the <c>quorum</c> commands.</summary>
 internal static class QuorumRows
 {
     private const string Waiting = "silent yet";
 
-    /// <summary>The object's clock, each value with its dot, the context, and who answered.</summary>
+    /// <summary>Formats a get: the clock, each value with its dot, the context and the replicas that answered.</summary>
     public static CommandResponse Values(QuorumKey key, QuorumOutcome outcome, ReplicaRing ring)
     {
         var data = Data(key, outcome, ring);
@@ -29,7 +29,7 @@ internal static class QuorumRows
         return new CommandResponse($"{string.Join('\n', Lines(key, outcome, ring))}{Session(outcome)}", data: data).Reworded(outcome);
     }
 
-    /// <summary>What a get sees, and what each replica holds by itself.</summary>
+    /// <summary>Formats a get, followed by each replica's local copy.</summary>
     public static CommandResponse Siblings(
         QuorumKey key, QuorumOutcome outcome, IReadOnlyList<QuorumInspection> inspections, ReplicaRing ring)
     {
@@ -47,7 +47,7 @@ internal static class QuorumRows
             : new CommandResponse(text, data: data).Reworded(outcome);
     }
 
-    /// <summary>The dot of a write, and who has it on disk.</summary>
+    /// <summary>Formats a write: its dot and the replicas that stored it.</summary>
     public static CommandResponse Written(QuorumKey key, QuorumOutcome outcome, string done, ReplicaRing ring)
     {
         var data = Data(key, outcome, ring);
@@ -58,7 +58,7 @@ internal static class QuorumRows
             .Reworded(outcome);
     }
 
-    /// <summary>A row a node: the replicas it exchanged with, and what came of it.</summary>
+    /// <summary>Prints one row per node, with its anti-entropy peers and results.</summary>
     public static CommandResponse Repairs(IReadOnlyList<QuorumRepair> repairs, IQuorumReplicas replicas)
     {
         if (repairs.Count == 0)
@@ -73,7 +73,7 @@ internal static class QuorumRows
             : new CommandResponse(text, data: new { Repairs = repairs });
     }
 
-    /// <summary>A row a fallback and primary.</summary>
+    /// <summary>Prints one row per pair of fallback and primary.</summary>
     public static CommandResponse Hints(IReadOnlyList<QuorumReport> reports)
     {
         var rows = reports.SelectMany(report => report.Hints.OrderBy(hint => hint.Key, StringComparer.Ordinal)
@@ -82,7 +82,7 @@ internal static class QuorumRows
         return new CommandResponse(rows.Count == 0 ? "no hints are kept" : string.Join('\n', rows), data: data);
     }
 
-    /// <summary>A row a replica, in the order of the key.</summary>
+    /// <summary>Prints one row per replica, in preference order.</summary>
     public static CommandResponse Preflist(QuorumKey key, IReadOnlyList<QuorumPlace> places) => new CommandResponse(
         string.Join('\n', places.Select((place, index) => string.Create(
             CultureInfo.InvariantCulture,
@@ -91,7 +91,7 @@ internal static class QuorumRows
         .OnTerminal(() => TextTable.Of(places.Index(), ["ORDER", "NODE", "ROLE", "STATUS"], place =>
             [place.Index + 1, place.Item.Node, place.Item.IsPrimary ? "primary" : "fallback", place.Item.IsUp ? "up" : "down"]));
 
-    /// <summary>A row a node.</summary>
+    /// <summary>Prints one row per node.</summary>
     public static CommandResponse Reports(IReadOnlyList<QuorumReport> reports) => new CommandResponse(
         string.Join('\n', reports.Select(report => report.WaitingFor is { } reason
             ? $"{report.Node} | {reason}"
@@ -144,7 +144,7 @@ internal static class QuorumRows
             $" {Said(answer.Kind)}",
             answer.NeedsRepair ? " (repaired)" : "")));
 
-    /// <summary>Programs know a replica that has not answered as "silent yet". A terminal calls it "pending".</summary>
+    /// <summary>Shows an unanswered replica as "pending" on a terminal. Scripts still get "silent yet", which they rely on.</summary>
     private static CommandResponse Reworded(this CommandResponse response, QuorumOutcome outcome) => response.OnTerminal(() =>
         Answers(outcome) is { Length: > 0 } answers
             ? response.Msg.Replace(answers, answers.Replace(Waiting, "pending", StringComparison.Ordinal), StringComparison.Ordinal)

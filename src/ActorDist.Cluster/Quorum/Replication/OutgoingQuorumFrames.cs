@@ -8,12 +8,10 @@ using static ActorDist.Core.Quorum.QuorumProtocol;
 
 namespace ActorDist.Cluster.Quorum.Replication;
 
-/// <summary>Gathers what this node has for each other replica, so that all of one turn travels as one frame.</summary>
-/// <param name="channel">Where frames leave.</param>
-/// <param name="events">Frames carry its Lamport time.</param>
+/// <summary>Batches outgoing messages into one frame per peer, stamped with the event log's Lamport time.</summary>
 internal sealed class OutgoingQuorumFrames(IQuorumChannel channel, NodeEventLog events)
 {
-    /// <summary>A frame leaves once it passes this many bytes; a message of more travels alone.</summary>
+    /// <summary>A frame is sent once it reaches this size. A larger message gets its own frame.</summary>
     private const int FrameBytes = 128 * 1024;
 
     private readonly Dictionary<ReplicaId, Gathering> _frames = [];
@@ -21,7 +19,7 @@ internal sealed class OutgoingQuorumFrames(IQuorumChannel channel, NodeEventLog 
     private long _handOff;
     private long _antiEntropy;
 
-    /// <summary>What has been sent.</summary>
+    /// <summary>The bytes sent so far.</summary>
     public QuorumTraffic Traffic => new(_requests, _handOff, _antiEntropy);
 
     public void Add(in QuorumEnvelope envelope)

@@ -5,9 +5,7 @@ using static ActorDist.Cluster.Quorum.Actors.QuorumMessages;
 
 namespace ActorDist.Cluster.Quorum.Replication;
 
-/// <summary>This node's part of the quorum store in a change of the replicas.</summary>
-/// <param name="actors">The node's actors.</param>
-/// <param name="settings">Has the buckets.</param>
+/// <summary>Transfers this node's quorum store data during a replica set change.</summary>
 internal sealed class QuorumHandOver(QuorumActors actors, QuorumSettings settings) : IReplicatedStore
 {
     /// <inheritdoc/>

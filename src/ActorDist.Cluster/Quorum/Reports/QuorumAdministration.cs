@@ -7,15 +7,11 @@ using static ActorDist.Cluster.Quorum.Reports.QuorumReportProtocol;
 
 namespace ActorDist.Cluster.Quorum.Reports;
 
-/// <summary>The quorum replicas, seen from this node.</summary>
-/// <param name="system">The node's actor system.</param>
-/// <param name="actors">The node's actors.</param>
-/// <param name="settings">Knows how many primaries a key has.</param>
-/// <param name="directory">The members' names and disks.</param>
+/// <summary>Implements quorum store administration by querying each node's reporter.</summary>
 internal sealed class QuorumAdministration(
     ActorSystem system, QuorumActors actors, QuorumSettings settings, NodeDirectory directory) : IQuorumReplicas
 {
-    /// <summary>A node that has much to repair is left out of the answer after this long; its exchanges go on.</summary>
+    /// <summary>A node that takes longer is omitted from the result, but its repair continues.</summary>
     private static readonly TimeSpan RepairTimeout = TimeSpan.FromMinutes(2);
 
     private readonly NodeSurvey _survey = new(system, QuorumReporter.Name);

@@ -6,7 +6,7 @@ namespace ActorDist.Cluster.Quorum.Reports;
 /// <summary>Questions that any node answers about its own quorum replica.</summary>
 internal static class QuorumReportProtocol
 {
-    /// <summary>How does your replica stand? Answered with a <see cref="Report"/>.</summary>
+    /// <summary>Requests the replica's status. The reply is a <see cref="Report"/>.</summary>
     public sealed record AskReport : IQuorumMessage
     {
         private AskReport()
@@ -19,13 +19,13 @@ internal static class QuorumReportProtocol
     /// <summary>Answer to <see cref="AskReport"/>.</summary>
     public sealed record Report(QuorumReport Content) : IQuorumMessage;
 
-    /// <summary>What do you hold of an object? Answered with an <see cref="Inspection"/>.</summary>
+    /// <summary>Requests a description of the local copy of an object. The reply is an <see cref="Inspection"/>.</summary>
     public sealed record Inspect(QuorumKey Key) : IQuorumMessage;
 
     /// <summary>Answer to <see cref="Inspect"/>.</summary>
     public sealed record Inspection(QuorumInspection Content) : IQuorumMessage;
 
-    /// <summary>Go through an exchange of anti-entropy with each other replica. Answered with a <see cref="Repaired"/>.</summary>
+    /// <summary>Runs anti-entropy with every other replica. The reply is <see cref="Repaired"/>.</summary>
     public sealed record Repair : IQuorumMessage
     {
         private Repair()
@@ -38,10 +38,10 @@ internal static class QuorumReportProtocol
     /// <summary>Answer to <see cref="Repair"/>.</summary>
     public sealed record Repaired(QuorumRepair Content) : IQuorumMessage;
 
-    /// <summary>Which objects do you keep? Answered with <see cref="Objects"/>.</summary>
-    /// <param name="HintFor">Those kept for this replica; none for the node's own.</param>
-    /// <param name="After">Behind this key; empty for the first.</param>
-    /// <param name="AcceptsLarge">False from older nodes, which would overlook <see cref="Objects.Large"/>.</param>
+    /// <summary>Requests a page of stored objects. The reply is <see cref="Objects"/>.</summary>
+    /// <param name="HintFor">Lists the hints for this replica, or the node's own objects if null.</param>
+    /// <param name="After">The key to continue after. Empty for the first page.</param>
+    /// <param name="AcceptsLarge">False from older nodes, which would ignore <see cref="Objects.Large"/>.</param>
     /// <param name="Only">If not empty, lists only this key. Older nodes ignore it.</param>
     public sealed record ListObjects(ReplicaId? HintFor, string After, bool AcceptsLarge, string Only = "") : IQuorumMessage;
 

@@ -8,13 +8,15 @@ using static ActorDist.Cluster.Quorum.Reports.QuorumReportProtocol;
 
 namespace ActorDist.Cluster.Quorum.Reports;
 
-/// <summary>Answers what any node may ask about this node's quorum replica.</summary>
+/// <summary>Answers status, repair and backup requests for this node's quorum replica.</summary>
 internal sealed class QuorumReporter : ReceiveActor, IWithTimers
 {
-    /// <summary>The actor's name under /user, the same on every node: peers are found by it.</summary>
+    /// <summary>The actor's name under /user. Peers address it by this name.</summary>
     public const string Name = "quorum-reporter";
 
-    /// <summary>Of a page, which is one message. An object above <see cref="MaxBytes"/> ends its page and is read in slices.</summary>
+    /// <summary>
+    /// The limit per page, which is one message. An object above <see cref="MaxBytes"/> ends its page and is read in slices.
+    /// </summary>
     private const int MaxObjects = 500;
 
     private const int MaxBytes = 1024 * 1024;
@@ -24,7 +26,7 @@ internal sealed class QuorumReporter : ReceiveActor, IWithTimers
     private readonly QuorumActors _actors;
     private readonly Dictionary<long, byte[]> _large = [];
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public QuorumReporter(QuorumActors actors)
     {
         _actors = actors;
@@ -113,7 +115,7 @@ internal sealed class QuorumReporter : ReceiveActor, IWithTimers
 
     private void Answer<T>(Task<T> answer) => _ = answer.PipeTo(Sender, Self);
 
-    /// <summary>One peer after the other: a replica drives one exchange at a time.</summary>
+    /// <summary>Repairs with the peers sequentially, because a replica runs one exchange at a time.</summary>
     private async Task<Repaired> RepairAsync()
     {
         var before = (await ReportAsync()).Content;
@@ -130,7 +132,7 @@ internal sealed class QuorumReporter : ReceiveActor, IWithTimers
             after.AntiEntropyBytes - before.AntiEntropyBytes));
     }
 
-    /// <summary>An exchange that is not answered ends by itself, so this waits for no time of its own.</summary>
+    /// <summary>Needs no timeout of its own, because the protocol abandons an unanswered exchange.</summary>
     private async Task<bool> ExchangeAsync(Core.Consensus.Member peer)
     {
         var before = (await _actors.AskAsync<ReplicaStatus>(new BeginExchange(peer.Id))).Statistics!.Exchanges;

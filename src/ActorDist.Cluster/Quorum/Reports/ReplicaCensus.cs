@@ -8,11 +8,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Quorum.Reports;
 
-/// <summary>The replicas of both stores, which are the same disks, as this node's failure detector sees them.</summary>
-/// <param name="system">The node's actor system.</param>
-/// <param name="registers">Knows the replicas of the registers.</param>
-/// <param name="quorum">Knows those that keys are placed on.</param>
-/// <param name="directory">Tells which address has which disk.</param>
+/// <summary>Counts the reachable replicas of the registers and the quorum store, according to the local failure detector.</summary>
 internal sealed class ReplicaCensus(ActorSystem system, ReplicaEngine registers, QuorumActors quorum, NodeDirectory directory) : IReplicaCensus
 {
     private readonly ReachableNodes _nodes = new(Akka.Cluster.Cluster.Get(system), directory);

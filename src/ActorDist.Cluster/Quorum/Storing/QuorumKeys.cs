@@ -6,12 +6,12 @@ using ActorDist.Core.Quorum;
 namespace ActorDist.Cluster.Quorum.Storing;
 
 /// <summary>
-/// Keys on disk, whose byte order is the order of <see cref="QuorumKey"/>: the hash, then the text. A hint's key begins with the disk that
-/// it is for.
+/// Encodes storage keys as the hash and then the text, so that they sort like <see cref="QuorumKey"/>. A hint's key is prefixed with its
+/// target's replica ID.
 /// </summary>
 internal static class QuorumKeys
 {
-    /// <summary>Bytes of the disk that a hint is for.</summary>
+    /// <summary>The length of a hint's replica ID prefix.</summary>
     public const int TargetBytes = 2 * sizeof(ulong);
 
     private const int HashBytes = sizeof(ulong);
@@ -27,7 +27,7 @@ internal static class QuorumKeys
         return bytes;
     }
 
-    /// <summary>Where a scan from a hash begins.</summary>
+    /// <summary>Returns the start key for a scan from the given hash.</summary>
     public static byte[] EncodeStart(ReplicaId? hintFor, ulong hash)
     {
         var start = hintFor is null ? 0 : TargetBytes;
@@ -38,7 +38,7 @@ internal static class QuorumKeys
         return bytes;
     }
 
-    /// <summary>The key without the disk that a hint is for.</summary>
+    /// <summary>Decodes a key whose hint prefix, if any, has been removed.</summary>
     /// <exception cref="FormatException">The bytes are not a key.</exception>
     public static QuorumKey Decode(ReadOnlySpan<byte> encoded)
     {
@@ -53,7 +53,7 @@ internal static class QuorumKeys
     /// <summary>The hash that a key begins with.</summary>
     public static ulong HashOf(ReadOnlySpan<byte> encoded) => BinaryPrimitives.ReadUInt64BigEndian(encoded);
 
-    /// <summary>The disk that a hint is for.</summary>
+    /// <summary>Returns a hint's target replica.</summary>
     public static ReplicaId TargetOf(ReadOnlySpan<byte> encoded) =>
         new(BinaryPrimitives.ReadUInt64BigEndian(encoded), BinaryPrimitives.ReadUInt64BigEndian(encoded[sizeof(ulong)..]));
 

@@ -4,7 +4,7 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Cluster.Quorum.Storing;
 
-/// <summary>Binary form of what a quorum replica keeps beside its objects.</summary>
+/// <summary>Encodes a quorum replica's metadata.</summary>
 internal static class QuorumMetaEncoding
 {
     private const byte Format = 1;

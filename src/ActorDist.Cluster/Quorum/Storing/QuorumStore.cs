@@ -7,8 +7,8 @@ using ActorDist.Core.Quorum;
 namespace ActorDist.Cluster.Quorum.Storing;
 
 /// <summary>
-/// A quorum replica's part of the node's storage: its objects, its hints, and what is beside them, each in a column family. Changes gather
-/// in memory until <see cref="Sync"/> writes all of them as one synced batch. For one thread.
+/// Stores a quorum replica's objects, hints and metadata in three column families. Changes are buffered until <see cref="Sync"/> writes
+/// them as one durable batch. Not thread-safe.
 /// </summary>
 internal sealed class QuorumStore : IQuorumStore
 {
@@ -27,8 +27,8 @@ internal sealed class QuorumStore : IQuorumStore
     private readonly RecentRecords<Place> _recent = new(RecentBytes);
     private bool _isMetaUnsynced;
 
-    /// <param name="storage">The node's storage.</param>
-    /// <exception cref="DataDirectoryException">What the storage holds of the replica cannot be read.</exception>
+    /// <summary>Opens the store.</summary>
+    /// <exception cref="DataDirectoryException">The replica's stored state cannot be read.</exception>
     public QuorumStore(INodeStorage storage)
     {
         _storage = storage;
@@ -60,7 +60,7 @@ internal sealed class QuorumStore : IQuorumStore
     /// <inheritdoc/>
     public IReadOnlyDictionary<ReplicaId, long> Hints => _hintCounts;
 
-    /// <summary>Why no change is to be taken in now; null where there is room.</summary>
+    /// <summary>The reason to reject writes, or null if there is enough free space.</summary>
     public string? Shortage => _storage.Shortage;
 
     /// <summary>Changes that wait for <see cref="Sync"/>.</summary>
@@ -70,8 +70,8 @@ internal sealed class QuorumStore : IQuorumStore
 
     private long OpenCommit => DurableCommit + 1;
 
-    /// <summary>Makes every change so far durable.</summary>
-    /// <exception cref="StorageFailedException">Nothing is known about the disk any more; the node must stop.</exception>
+    /// <summary>Makes all buffered changes durable.</summary>
+    /// <exception cref="StorageFailedException">The disk's state is unknown, and the node must stop.</exception>
     public void Sync()
     {
         var batch = new StorageBatch();
@@ -80,7 +80,7 @@ internal sealed class QuorumStore : IQuorumStore
             var (family, key) = (FamilyOf(place.HintFor), QuorumKeys.Encode(place.HintFor, place.Key));
             var encoded = record is null ? null : QuorumRecordEncoding.Encode(record);
 
-            // Where the commit fails the node ends: what is kept then is never read.
+            // Caching before the commit is safe, because a failed commit stops the node.
             _recent.Keep(place, encoded);
             if (encoded is null)
                 batch.Delete(family, key);
@@ -107,7 +107,7 @@ internal sealed class QuorumStore : IQuorumStore
         }
 
         commit = 0;
-        // Most nodes keep no hints at all: that is known without a look at the disk.
+        // Most nodes have no hints, so check the in-memory counts before reading the disk.
         if (hintFor is { } target && !_hintCounts.ContainsKey(target))
             return null;
         if (!_recent.TryGet(place, out var encoded))
