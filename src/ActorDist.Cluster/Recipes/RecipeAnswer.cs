@@ -4,15 +4,10 @@ using ActorDist.Core.Recipes;
 
 namespace ActorDist.Cluster.Recipes;
 
-/// <summary>How a command to a recipe ended, as the doors say it.</summary>
+/// <summary>Converts recipe results to the JSON that clients receive.</summary>
 public static class RecipeAnswer
 {
-    /// <summary>As JSON: the outcome or the recipe's status, and what belongs to it.</summary>
-    /// <param name="kind">The recipe.</param>
-    /// <param name="name">Which one.</param>
-    /// <param name="operation">What was asked.</param>
-    /// <param name="result">How it ended.</param>
-    /// <param name="session">The session that it was asked under; null for none.</param>
+    /// <summary>Returns the outcome or recipe status with its details. The session is null if the command used none.</summary>
     public static JsonObject Of(string kind, string name, RecipeOperation operation, RecipeResult result, string? session)
     {
         var json = new JsonObject { ["key"] = $"{kind}/{name}" };

@@ -15,7 +15,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Recipes;
 
-/// <summary>Recipes over the replicated state machines.</summary>
+/// <summary>Implements recipes on top of the replicated state machines.</summary>
 internal sealed class RecipeClient(
     IConsensus consensus,
     IRegisterWatch watch,
@@ -29,7 +29,7 @@ internal sealed class RecipeClient(
     RecipeSettings settings)
     : IRecipes
 {
-    /// <summary>How often a command that is harmless to repeat is sent while whether it was done is unknown.</summary>
+    /// <summary>The maximum number of attempts for an idempotent command whose outcome is unknown.</summary>
     public const int Attempts = 3;
 
     /// <summary>Sessions per renewal command. This many numbers fit into its reply however long they are.</summary>
@@ -145,7 +145,7 @@ internal sealed class RecipeClient(
             throw new FormatException("keepPlace requires an acquire without noWait or reentrant");
         var result = await ExecuteAsync(kind, name, command, idempotencyKey, patience, keepsPlace: true, cancellation);
 
-        // Each such call continues the contender's one wait, so a caller that lost the reply must get the grant again.
+        // A repeated call continues the same wait, so a caller that lost the reply must get the grant again.
         return result.Reply.Status == RecipeStatus.AlreadyHeld
             ? new RecipeResult(OutcomeKind.Done, result.Reply with { Status = RecipeStatus.Ok }, result.Version)
             : result;
@@ -206,8 +206,8 @@ internal sealed class RecipeClient(
     }
 
     /// <summary>
-    /// The first release stored no fingerprints, so its record of a take also passes for one with reserved step keys. It is the only
-    /// record that matches both fingerprints. Under other step keys than its own, a retry would take a second item.
+    /// Detects a take recorded by the first release, and keeps its old step keys. With different keys, a retry would take a second item.
+    /// That release stored no fingerprints, so only its records match both the old and the new fingerprint.
     /// </summary>
     private async Task<RecipeResult> WithOriginalStepKeysAsync(RegisterKey queue, RecipeCommand take, string key, RecipeResult first)
     {
@@ -218,7 +218,10 @@ internal sealed class RecipeClient(
         return replay.IsKeyReused ? first : NotSent(replay, key) with { StepKeyPrefix = oldPrefix };
     }
 
-    /// <summary>What a retry must repeat. After a crash it has another session. Earlier releases stored withdrawals without a token.</summary>
+    /// <summary>
+    /// The request bytes that a retry must match. They omit the session, which changes after a crash. Negative tokens become 0, because
+    /// earlier releases stored withdrawals without a token.
+    /// </summary>
     private static byte[] RequestOf(RecipeCommand command) => (command with { Session = "", Token = Math.Max(command.Token, 0) }).Encode();
 
     private RecipeResult Recorded(string kind, string name, RecipeCommand command, RecipeResult result)
@@ -272,7 +275,7 @@ internal sealed class RecipeClient(
     }
 
     /// <summary>
-    /// Sends a command again where whether it was done is unknown. That one of the later ones certainly was not says nothing of the first.
+    /// Retries a command whose outcome is unknown. A failed retry leaves it unknown, because the first attempt may have succeeded.
     /// </summary>
     private static async Task<RecipeResult> RepeatAsync(Func<Task<RecipeResult>> send)
     {
@@ -295,9 +298,8 @@ internal sealed class RecipeClient(
     };
 
     /// <summary>
-    /// Sends a command after which the session may hold something. Whoever ends the session sees to it that nothing is left of commands
-    /// that were sent while it lived, as long as they live no longer than any command may. One that was held up for longer on its way out
-    /// of this process must be looked after here.
+    /// Sends a command that may acquire something for the session. Session cleanup covers only commands that arrive within the normal
+    /// timeout. If this one was delayed for longer, this method checks the session again and evicts it if it has ended.
     /// </summary>
     private async Task<RecipeResult> SendAsync(RegisterKey key, byte[] body, OperationOptions options, SessionId session)
     {
@@ -313,15 +315,15 @@ internal sealed class RecipeClient(
         if (Stopwatch.GetElapsedTime(sentAt) < bound || await AttachAsync(session, key) is not { } ended)
             return result;
 
-        // Nobody says whether the session lives, and the command may have been done.
+        // The session's status could not be read, and the command may have been applied.
         if (ended.Outcome != OutcomeKind.Done)
             return result.Outcome == OutcomeKind.Failed ? result : ended with { Outcome = OutcomeKind.Unknown };
         await SendAsync(key, new RecipeCommand(RecipeOperation.Evict) { Session = $"{session}" }.Encode(), default);
         return ended;
     }
 
-    /// <summary>Has the session know which recipe it uses, so that it is given up when the session ends.</summary>
-    /// <returns>Why it could not; null where it did.</returns>
+    /// <summary>Records the recipe in the session, so that it is released when the session ends.</summary>
+    /// <returns>The failure, or null on success.</returns>
     private async Task<RecipeResult?> AttachAsync(SessionId session, RegisterKey key)
     {
         var result = await ExecuteAsync(
@@ -336,7 +338,9 @@ internal sealed class RecipeClient(
         return null;
     }
 
-    /// <summary>Sends a command. What is asked of sessions may be asked twice: one that was opened and never used expires.</summary>
+    /// <summary>
+    /// Sends a command. Session commands are retried, which is safe because an accidentally duplicated session just expires.
+    /// </summary>
     private Task<RecipeResult> SendAsync(RegisterKey key, byte[] body, OperationOptions options) =>
         key.Kind.SequenceEqual(SessionMachine.KindName) ? RepeatAsync(() => SendOnceAsync(key, body, options)) : SendOnceAsync(key, body, options);
 

@@ -2,9 +2,9 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Recipes;
 
-/// <summary>A recipe did not give what was asked for; the message says why, <see cref="Result"/> what is known of the effect.</summary>
-/// <param name="what">What was asked for.</param>
-/// <param name="result">How it ended.</param>
+/// <summary>A recipe operation did not succeed. <see cref="Result"/> tells whether it may have had an effect.</summary>
+/// <param name="what">A description of the recipe, for the message.</param>
+/// <param name="result">The command's result.</param>
 public sealed class RecipeException(string what, RecipeResult result) : Exception($"{what}: {Reason(result)}")
 {
     /// <summary>How the command ended.</summary>

@@ -10,10 +10,7 @@ namespace ActorDist.Cluster.Recipes;
 /// <summary>Adds the recipes to a node that has registers; their state machines are <see cref="Core.Recipes.RecipeMachines.All"/>.</summary>
 public static class RecipeHosting
 {
-    /// <summary>Adds the typed client.</summary>
-    /// <param name="services">The node's services, which have registers.</param>
-    /// <param name="identity">The node: it names the sessions that are opened here.</param>
-    /// <param name="settings">Leases and limits.</param>
+    /// <summary>Registers the recipe client. Requires registers. The node's identity is used in session IDs.</summary>
     public static IServiceCollection AddRecipes(this IServiceCollection services, NodeIdentity identity, RecipeSettings settings) =>
         services.AddSingleton(settings).AddRecipeClient(_ => identity);
 
@@ -29,7 +26,7 @@ public static class RecipeHosting
         .AddSingleton<WaitEnds>()
         .AddSingleton<IRecipes, RecipeClient>();
 
-    /// <summary>Starts the sweeper of sessions and the keeper of those of this process.</summary>
+    /// <summary>Starts the actors that expire sessions and renew this process's own.</summary>
     public static AkkaConfigurationBuilder AddRecipes(this AkkaConfigurationBuilder builder) =>
         builder.WithActors((system, _, services) =>
         {

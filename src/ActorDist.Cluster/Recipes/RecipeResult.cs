@@ -3,11 +3,11 @@ using ActorDist.Core.Recipes;
 
 namespace ActorDist.Cluster.Recipes;
 
-/// <summary>How a command to a recipe ended.</summary>
-/// <param name="Outcome">What is known about its effect.</param>
-/// <param name="Reply">Done: the recipe's answer, which may be a refusal.</param>
-/// <param name="Version">Done: version of the recipe's register that the answer rests on; 0 for one never written.</param>
-/// <param name="Error">Failed or unknown: why, for people.</param>
+/// <summary>The result of a recipe command.</summary>
+/// <param name="Outcome">Whether the command was executed.</param>
+/// <param name="Reply">If done, the recipe's reply, which may be a rejection.</param>
+/// <param name="Version">If done, the register version that the reply is based on. 0 if it was never written.</param>
+/// <param name="Error">If failed or unknown, a readable reason.</param>
 public sealed record RecipeResult(OutcomeKind Outcome, RecipeReply Reply, long Version = 0, string? Error = null)
 {
     /// <summary>Whether its idempotency key was used for another request; nothing was done.</summary>
@@ -22,6 +22,6 @@ public sealed record RecipeResult(OutcomeKind Outcome, RecipeReply Reply, long V
     /// <summary>Whether it was done or granted.</summary>
     public bool IsOk => Outcome == OutcomeKind.Done && Reply.Status == RecipeStatus.Ok;
 
-    /// <summary>Whether it was answered with this.</summary>
+    /// <summary>Whether the command was executed and returned this status.</summary>
     public bool Is(RecipeStatus status) => Outcome == OutcomeKind.Done && Reply.Status == status;
 }

@@ -9,10 +9,12 @@ using ActorDist.Core.Recipes.Queueing;
 namespace ActorDist.Cluster.Recipes;
 
 /// <summary>
-/// A session of this process, which is renewed until it is disposed of, and what can be held under it. When the process dies, what it holds
-/// goes to others a lease later. When the process is paused, or cut off, past the lease, <see cref="Lost"/> fires as soon as it runs again,
-/// but not before: what it does in that moment must be refused by the resource, by the token of the grant.
+/// A session that this process renews until it is disposed. If the process dies, its grants are released after one lease.
 /// </summary>
+/// <remarks>
+/// If the process is paused or partitioned for longer than the lease, <see cref="Lost"/> fires, but only once the process runs again. The
+/// protected resource must therefore check each grant's fencing token.
+/// </remarks>
 public sealed class RecipeSession : IAsyncDisposable
 {
     private const int RenewalsPerLease = 3;
@@ -30,13 +32,13 @@ public sealed class RecipeSession : IAsyncDisposable
         Renewed(openedAt);
     }
 
-    /// <summary>Its identity, which other processes may use too.</summary>
+    /// <summary>The session ID, which other processes may also use.</summary>
     public SessionId Id { get; }
 
     /// <summary>How long it lives without renewal.</summary>
     public TimeSpan Lease { get; }
 
-    /// <summary>Fires when the session has ended, or can no longer be known to live.</summary>
+    /// <summary>Cancelled when the session ends, or when its lease passes without a confirmed renewal.</summary>
     public CancellationToken Lost { get; }
 
     /// <summary>Whether it is time to renew it.</summary>
@@ -71,17 +73,17 @@ public sealed class RecipeSession : IAsyncDisposable
 
     /// <summary>Waits for permits of a semaphore.</summary>
     /// <inheritdoc cref="LockAsync"/>
-    /// <param name="limit">All permits that there are.</param>
-    /// <param name="permits">How many are wanted.</param>
+    /// <param name="limit">The total number of permits.</param>
+    /// <param name="permits">The number to acquire.</param>
 #pragma warning disable CS1573 // The other parameters are LockAsync's.
     public Task<Grant?> PermitsAsync(
         string name, int limit, int permits, TimeSpan patience, CancellationToken cancellation, string contender = "") =>
         _grants.AcquireAsync(
             SemaphoreMachine.KindName, name, Acquire(contender) with { Limit = limit, Number = permits }, patience, cancellation);
 
-    /// <summary>Waits to lead; the token is the term.</summary>
+    /// <summary>Waits to become the leader. The grant's token is the term.</summary>
     /// <inheritdoc cref="LockAsync"/>
-    /// <param name="value">What the leader says of itself.</param>
+    /// <param name="value">The value to publish as the leader, such as an address.</param>
     public Task<Grant?> CampaignAsync(
         string name, ReadOnlyMemory<byte> value, TimeSpan patience, CancellationToken cancellation, string contender = "") =>
         _grants.AcquireAsync(ElectionMachine.KindName, name, Acquire(contender) with { Data = value }, patience, cancellation);
@@ -89,8 +91,8 @@ public sealed class RecipeSession : IAsyncDisposable
 
     /// <summary>Joins a group.</summary>
     /// <param name="group">The group.</param>
-    /// <param name="member">The member's name, which nobody else may have.</param>
-    /// <param name="value">What it says of itself.</param>
+    /// <param name="member">A name that is unique in the group.</param>
+    /// <param name="value">The value to publish, such as an address.</param>
     public Task<RecipeResult> JoinAsync(string group, string member, ReadOnlyMemory<byte> value) => _recipes.ExecuteAsync(
         GroupMachine.KindName, group, new RecipeCommand(RecipeOperation.Join) { Session = Id.ToString(), Name = member, Data = value });
 
@@ -99,12 +101,12 @@ public sealed class RecipeSession : IAsyncDisposable
     public Task<RecipeResult> LeaveAsync(string group, string member) => _recipes.ExecuteAsync(
         GroupMachine.KindName, group, new RecipeCommand(RecipeOperation.Leave) { Session = Id.ToString(), Name = member });
 
-    /// <summary>Enters a double barrier and waits until so many have.</summary>
+    /// <summary>Enters a double barrier and waits until enough members have entered.</summary>
     /// <param name="name">The barrier.</param>
-    /// <param name="member">The name of who enters, which nobody else may have.</param>
-    /// <param name="count">How many must enter.</param>
-    /// <param name="patience">How long to wait.</param>
-    /// <param name="cancellation">Ends the wait.</param>
+    /// <param name="member">A name that is unique in the barrier.</param>
+    /// <param name="count">The number of members required.</param>
+    /// <param name="patience">The maximum wait.</param>
+    /// <param name="cancellation">Cancels the wait.</param>
     public Task<RecipeResult> EnterAsync(string name, string member, int count, TimeSpan patience, CancellationToken cancellation) =>
         _recipes.ExecuteAsync(
             DoubleBarrierMachine.KindName,
@@ -125,11 +127,8 @@ public sealed class RecipeSession : IAsyncDisposable
             patience,
             cancellation);
 
-    /// <summary>Takes the first item of a work queue, and waits for one where there is none.</summary>
-    /// <param name="queue">The queue.</param>
-    /// <param name="patience">How long to wait.</param>
-    /// <param name="cancellation">Ends the wait.</param>
-    /// <returns>The item, under the token that its acknowledgement must carry; or <see cref="RecipeStatus.Empty"/>.</returns>
+    /// <summary>Takes the first item of a work queue, waiting if the queue is empty.</summary>
+    /// <returns>The item and the token needed to acknowledge it, or <see cref="RecipeStatus.Empty"/> after the timeout.</returns>
     public Task<RecipeResult> TakeAsync(string queue, TimeSpan patience, CancellationToken cancellation) => _recipes.ExecuteAsync(
         WorkQueueMachine.KindName,
         queue,
@@ -138,7 +137,7 @@ public sealed class RecipeSession : IAsyncDisposable
         patience,
         cancellation);
 
-    /// <summary>Ends the session and gives up what is held under it.</summary>
+    /// <summary>Ends the session and releases everything that it holds.</summary>
     public async ValueTask DisposeAsync()
     {
         try
@@ -151,7 +150,7 @@ public sealed class RecipeSession : IAsyncDisposable
         }
     }
 
-    /// <summary>A renewal was answered; the lease counts from before it was sent.</summary>
+    /// <summary>Records a successful renewal. The lease is measured from the time the request was sent.</summary>
     internal void Renewed(long sentAt)
     {
         Volatile.Write(ref _renewedAt, sentAt);

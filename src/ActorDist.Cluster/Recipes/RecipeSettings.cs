@@ -4,17 +4,17 @@ using Akka.Configuration;
 
 namespace ActorDist.Cluster.Recipes;
 
-/// <summary>The section <c>actordist.recipes</c> of the configuration, which says what each value means.</summary>
-/// <param name="DefaultLease">Lease of a session that names none.</param>
-/// <param name="SweepInterval">How often sessions are looked at for leases that have run out.</param>
-/// <param name="MaxWaits">Callers that may wait at this node for a recipe.</param>
+/// <summary>The <c>actordist.recipes</c> settings.</summary>
+/// <param name="DefaultLease">The lease of a session that does not specify one.</param>
+/// <param name="SweepInterval">The interval between checks for expired sessions.</param>
+/// <param name="MaxWaits">The maximum number of waiting callers per node.</param>
 public sealed record RecipeSettings(TimeSpan DefaultLease, TimeSpan SweepInterval, int MaxWaits)
 {
-    /// <summary>What the configuration has where nobody changed it.</summary>
+    /// <summary>The default settings.</summary>
     public static RecipeSettings Default { get; } = new(TimeSpan.FromSeconds(30), TimeSpan.FromMilliseconds(500), MaxWaits: 10_000);
 
     /// <summary>Reads the settings.</summary>
-    /// <exception cref="ConfigurationException">A value is not what its setting takes; the message names both.</exception>
+    /// <exception cref="ConfigurationException">A setting has an invalid value.</exception>
     public static RecipeSettings From(Config root)
     {
         var settings = new RecipeSettings(

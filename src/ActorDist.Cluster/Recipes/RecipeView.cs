@@ -12,13 +12,13 @@ using ActorDist.Core.Recipes.Sessions;
 
 namespace ActorDist.Cluster.Recipes;
 
-/// <summary>A recipe's state as the doors show it: the same names as JSON and as rows.</summary>
+/// <summary>Renders a recipe's state for clients. JSON and text output use the same field names.</summary>
 public static class RecipeView
 {
-    /// <summary>The state of a recipe.</summary>
-    /// <param name="kind">The recipe.</param>
-    /// <param name="content">The register's content; empty where it does not exist.</param>
-    /// <exception cref="FormatException">There is no such recipe, or the content is not one's.</exception>
+    /// <summary>Decodes a recipe's state as JSON.</summary>
+    /// <param name="kind">The recipe kind.</param>
+    /// <param name="content">The register's content, or empty if it does not exist.</param>
+    /// <exception cref="FormatException">The kind is unknown, or the content is malformed.</exception>
     public static JsonObject Of(string kind, ReadOnlyMemory<byte> content) => kind switch
     {
         LockMachine.KindName or ReadWriteLockMachine.KindName or SemaphoreMachine.KindName or ElectionMachine.KindName =>
@@ -33,7 +33,7 @@ public static class RecipeView
         _ => throw new FormatException($"there is no recipe '{kind}'"),
     };
 
-    /// <summary>A value as JSON: text, or base64 where it is none.</summary>
+    /// <summary>Adds a value to a JSON object: as text if it is valid UTF-8, otherwise as base64.</summary>
     public static void Put(JsonObject target, ReadOnlyMemory<byte> value)
     {
         if (value.IsEmpty)

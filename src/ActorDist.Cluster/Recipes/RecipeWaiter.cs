@@ -9,14 +9,14 @@ using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Cluster.Recipes;
 
-/// <summary>One caller's wait at a recipe, from the answer that it has to wait to the one that it gets.</summary>
+/// <summary>Manages one caller's wait, from the reply that tells it to wait until the final result.</summary>
 /// <param name="recipe">The recipe's register.</param>
-/// <param name="command">What was asked.</param>
-/// <param name="first">The answer to the command.</param>
-/// <param name="key">Its idempotency key; null for none.</param>
+/// <param name="command">The original command.</param>
+/// <param name="first">The reply to that command.</param>
+/// <param name="key">Its idempotency key, or null.</param>
 /// <param name="session">The caller's session.</param>
-/// <param name="watch">Tells of the recipe's changes.</param>
-/// <param name="send">Sends a command to the recipe, with a key or without.</param>
+/// <param name="watch">Reports changes of the register.</param>
+/// <param name="send">Sends a command to the recipe, with an optional idempotency key.</param>
 internal sealed class RecipeWaiter(
     RegisterKey recipe,
     RecipeCommand command,
@@ -32,16 +32,16 @@ internal sealed class RecipeWaiter(
     private static readonly byte[] Read = new RecipeCommand(RecipeOperation.Get).Encode();
     private static readonly RecipeReply NotServed = new(RecipeStatus.Waiting);
 
-    /// <summary>The watch shows a state to all who wait for it, one after the other on one thread.</summary>
+    /// <summary>Caches the last decoded state. The watch passes each state to all its waiters on one thread.</summary>
     [ThreadStatic]
     private static SeenRecipe? _lastSeen;
 
     private bool IsAcquire => command.Operation == RecipeOperation.Acquire;
 
-    /// <summary>What gives the caller's place up; null where waiting takes none.</summary>
+    /// <summary>The command that removes the caller from the queue, or null if this kind of wait is not queued.</summary>
     private RecipeCommand? GiveUp => command.Operation switch
     {
-        // A copy in doubt may have replaced this call's ticket.
+        // An earlier attempt with an unknown outcome may have replaced this call's ticket.
         RecipeOperation.Acquire when !command.NoWait => new RecipeCommand(RecipeOperation.Release)
         {
             Session = command.Session,
@@ -53,16 +53,18 @@ internal sealed class RecipeWaiter(
         _ => null,
     };
 
-    /// <summary>Waits; whoever stops without having been served, and does not keep its place, is withdrawn before anybody learns of it.</summary>
-    /// <param name="patience">For how long.</param>
-    /// <param name="keepsPlace">Whether it stays in the queue after that.</param>
-    /// <param name="place">Shared with the other calls of this contender on this node.</param>
-    /// <param name="ends">How waits with a key ended.</param>
-    /// <param name="cancellation">The caller has gone.</param>
+    /// <summary>
+    /// Waits for the result. An unsuccessful caller is removed from the queue before this returns, unless it keeps its place.
+    /// </summary>
+    /// <param name="patience">The maximum wait.</param>
+    /// <param name="keepsPlace">Whether the caller stays queued afterwards.</param>
+    /// <param name="place">Shared with this contender's other calls on this node.</param>
+    /// <param name="ends">Stores the results of waits with idempotency keys.</param>
+    /// <param name="cancellation">Cancelled if the caller disconnects.</param>
     public async Task<RecipeResult> WaitInPlaceAsync(
         TimeSpan patience, bool keepsPlace, WaitingPlace place, WaitEnds ends, CancellationToken cancellation)
     {
-        // A taker is served by an attempt of its own, which the queue remembers.
+        // A take needs no stored result, because it succeeds through its own retry, which the queue records.
         var endsUnder = first.Is(RecipeStatus.Waiting) ? key : null;
         var giveUp = keepsPlace ? null : GiveUp;
         if (endsUnder is not null && await ends.FindAsync(recipe, endsUnder) is { } before)
@@ -93,10 +95,10 @@ internal sealed class RecipeWaiter(
         }
     }
 
-    /// <summary>Gives up the place of one who was not served; the answer is that, or that it was at the last moment.</summary>
-    /// <param name="end">How its wait ended.</param>
-    /// <param name="giveUp">What gives the place up; null where it stays.</param>
-    /// <param name="isOnce">Whether it is done under the key: the session may have another place by the time that the key comes again.</param>
+    /// <summary>Removes an unsuccessful waiter from the queue. Returns its grant instead if that arrived at the last moment.</summary>
+    /// <param name="end">The result of the wait.</param>
+    /// <param name="giveUp">The withdrawal command, or null to stay queued.</param>
+    /// <param name="isOnce">Whether to use an idempotency key, so that a retry cannot withdraw a newer request of the same session.</param>
     private async Task<RecipeResult> WithdrawAsync(RecipeResult end, RecipeCommand? giveUp, bool isOnce)
     {
         if (giveUp is null || !end.Is(RecipeStatus.Waiting))
@@ -173,11 +175,16 @@ internal sealed class RecipeWaiter(
 
     private static SeenRecipe Seen(Snapshot state) => _lastSeen?.Snapshot == state ? _lastSeen : _lastSeen = new SeenRecipe(state);
 
-    /// <summary>A taker that came with this key before may have been served by a later attempt, which the queue as it is now does not tell.</summary>
+    /// <summary>
+    /// Whether an earlier call with this key may have taken an item in a later attempt. The queue's current content does not show that.
+    /// </summary>
     private async Task<bool> MayHaveBeenServedAsync(RecipeResult standing, CancellationToken cancellation) =>
         key is not null && standing.Is(RecipeStatus.Empty) && await watch.NextAsync(recipe, standing.Version, Read, TimeSpan.Zero, cancellation) is not null;
 
-    /// <summary>A grant to a session that has ended meanwhile is about to be taken back. Who is in no queue though its session lives was withdrawn.</summary>
+    /// <summary>
+    /// Checks the session before returning, because a grant to an ended session is about to be revoked. If the session is live but no
+    /// longer queued, the request was withdrawn.
+    /// </summary>
     private async Task<RecipeResult> EndAsync(RecipeReply reply, long version)
     {
         var isOut = reply.Status == RecipeStatus.Expired;

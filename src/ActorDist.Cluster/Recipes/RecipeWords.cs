@@ -3,13 +3,13 @@ using ActorDist.Core.Recipes;
 
 namespace ActorDist.Cluster.Recipes;
 
-/// <summary>The answers of recipes in words, the same at every door.</summary>
+/// <summary>The text of recipe replies, shared by all client interfaces.</summary>
 public static class RecipeWords
 {
     /// <summary>A status in one word: <c>ok</c>, <c>already-held</c>.</summary>
     public static string Of(RecipeStatus status) => JsonNamingPolicy.KebabCaseLower.ConvertName(status.ToString());
 
-    /// <summary>A refusal in a sentence.</summary>
+    /// <summary>Describes a reply in a short phrase.</summary>
     public static string Of(in RecipeReply reply) => reply.Status switch
     {
         RecipeStatus.Ok => "done",

@@ -6,15 +6,15 @@ using ActorDist.Core.Recipes;
 namespace ActorDist.Cluster.Recipes;
 
 /// <summary>
-/// How waits under an idempotency key ended. The recipe remembers only that the caller had to wait: its turn came with another's command, and the state that
-/// showed it is gone when the key comes again.
+/// Stores the results of waits that have an idempotency key. The recipe records only the initial "waiting" reply, because the grant comes
+/// from another client's command. By the time of a retry, that state may be gone.
 /// </summary>
 internal sealed class WaitEnds(NamedEffects effects)
 {
-    /// <summary>How the wait ended; null where it has not, or nobody can say.</summary>
+    /// <summary>Returns the stored result, or null if there is none or it cannot be read.</summary>
     public Task<RecipeResult?> FindAsync(RegisterKey recipe, string key) => ChooseAsync(recipe, key, []);
 
-    /// <summary>Ends the wait so, unless it has ended otherwise; null where that could not be written down.</summary>
+    /// <summary>Stores a result unless one exists, and returns the stored one. Returns null if the write fails.</summary>
     public Task<RecipeResult?> SettleAsync(RegisterKey recipe, string key, RecipeResult end)
     {
         byte[] written = [.. new byte[sizeof(long)], .. end.Reply.Encode()];

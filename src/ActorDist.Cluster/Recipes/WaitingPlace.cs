@@ -7,6 +7,6 @@ internal sealed class WaitingPlace
 
     public void BeginWait() => Interlocked.Increment(ref _waiting);
 
-    /// <summary>Returns true for the last waiting call, which withdraws the member.</summary>
+    /// <summary>Returns true for the last waiting call, which must then remove the member from the barrier.</summary>
     public bool EndWait() => Interlocked.Decrement(ref _waiting) == 0;
 }

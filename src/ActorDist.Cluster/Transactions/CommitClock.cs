@@ -4,10 +4,9 @@ using ActorDist.Core.Clocks;
 namespace ActorDist.Cluster.Transactions;
 
 /// <summary>
-/// Spanner's commit wait (Corbett et al., OSDI 2012, section 4.2.1): a timestamp that every clock has passed before anybody sees the transaction, so that
-/// whatever begins after its answer has a later one.
+/// Implements Spanner's commit wait (Corbett et al., OSDI 2012, section 4.2.1). A transaction becomes visible only after every clock has
+/// passed its timestamp, so any transaction that starts after its reply gets a later one.
 /// </summary>
-/// <param name="clock">The node's clock.</param>
 internal sealed class CommitClock(NodeClock clock)
 {
     /// <summary>Takes a timestamp, and waits until it has certainly passed.</summary>

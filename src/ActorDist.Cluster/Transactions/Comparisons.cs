@@ -46,7 +46,7 @@ internal static class Comparisons
         _ => order >= 0,
     };
 
-    /// <summary>A decimal number as its digits, so that no length is rounded.</summary>
+    /// <summary>A decimal number kept as digits, so that numbers of any length compare exactly.</summary>
     private readonly ref struct Number(bool isNegative, ReadOnlySpan<byte> whole, ReadOnlySpan<byte> fraction)
     {
         private readonly ReadOnlySpan<byte> _whole = whole.TrimStart((byte)'0');

@@ -6,30 +6,26 @@ using ActorDist.Core.Transactions;
 namespace ActorDist.Cluster.Transactions;
 
 /// <summary>
-/// Group commit (DeWitt and others, "Implementation Techniques for Main Memory Database Systems", 1984): transactions of this node that want the same
-/// registers and wait for their turn become one. The registers vote once for all of them, so many clients at few registers cost as much as one.
+/// Group commit (DeWitt et al., "Implementation Techniques for Main Memory Database Systems", 1984). Local transactions that are queued for
+/// the same registers commit as one. The registers vote once for the group, so many clients on a few hot keys cost about as much as one.
 /// </summary>
-/// <param name="reads">Reads the registers.</param>
-/// <param name="votes">Has them vote.</param>
-/// <param name="turns">The turns of all transactions of this node.</param>
-/// <param name="directory">Tells whether every node knows that several commit together.</param>
 internal sealed class GroupCommit(TransactionReads reads, TransactionVotes votes, KeyTurns turns, NodeDirectory directory)
 {
     private const int Most = 64;
     private readonly Lock _lock = new();
     private readonly Dictionary<string, Group> _gathering = new(StringComparer.Ordinal);
 
-    /// <summary>Whether a transaction may commit together with others: it has nothing of its own but its steps, and they may write all of its registers.</summary>
+    /// <summary>
+    /// Whether a transaction can join a group. It must have no idempotency key, timestamp or earlier reads, and a write step for each of
+    /// its registers.
+    /// </summary>
     public bool MayJoin(TransactionRequest request, TransactionKeys keys) =>
         request is { Name: null, Timestamp: null, Reads.Count: 0 }
         && !request.Isolation.SeesPlans()
         && keys.Changed.Count == keys.All.Count
         && directory.AllSpeak(NodeDescription.WireOfGroupCommit);
 
-    /// <summary>Carries a transaction out with those that want the same; null where it must go alone, and nothing was done.</summary>
-    /// <param name="request">The transaction.</param>
-    /// <param name="keys">Its registers.</param>
-    /// <param name="contender">Who tries, and for how long.</param>
+    /// <summary>Executes a transaction with others on the same registers. Returns null, with no effect, if it must run alone.</summary>
     public async Task<TransactionAnswer?> ExecuteAsync(TransactionRequest request, TransactionKeys keys, Contender contender)
     {
         var (name, seat) = ($"{request.Isolation}\n{string.Join('\n', keys.All)}", 0);
@@ -62,10 +58,10 @@ internal sealed class GroupCommit(TransactionReads reads, TransactionVotes votes
         return await turn.RepeatAsync(contender, () => TryAsync(requests, keys, turn, contender)) ?? All(requests, TransactionClient.Late);
     }
 
-    /// <summary>One attempt; null where another was first and nothing was done.</summary>
+    /// <summary>Makes one attempt. Returns null, with no effect, after a conflict.</summary>
     private async Task<IReadOnlyList<TransactionAnswer?>?> TryAsync(TransactionRequest[] requests, TransactionKeys keys, KeyTurn turn, Contender contender)
     {
-        // What this node knows is nearly always how things stand, and whoever votes compares: that saves the round in which the registers are read.
+        // Try the locally known states first, which saves the read round. They are nearly always current, and the vote validates them.
         if (!turn.IsContended && directory.AllSpeak(NodeDescription.WireOfFirstVotes) && await reads.KnownAsync(keys.All) is { } known
             && GroupPlan.Of(requests, known) is { } hasty && hasty.Count == requests.Length
             && await CommitAsync(requests, hasty, turn) is { } answers)
@@ -77,7 +73,7 @@ internal sealed class GroupCommit(TransactionReads reads, TransactionVotes votes
         return read is null ? All(requests, TransactionAnswer.Failed($"{error}; nothing was done")) : await CommitAsync(requests, GroupPlan.Of(requests, read), turn);
     }
 
-    /// <summary>Puts a plan to the vote; null where another was first and nothing was done.</summary>
+    /// <summary>Commits a plan. Returns null, with no effect, after a conflict.</summary>
     private async Task<IReadOnlyList<TransactionAnswer?>?> CommitAsync(TransactionRequest[] requests, GroupPlan plan, KeyTurn turn)
     {
         if (plan.Count == 0 || plan.Draft.Bytes > TransactionPlan.MaxBytes)
@@ -94,7 +90,7 @@ internal sealed class GroupCommit(TransactionReads reads, TransactionVotes votes
 
     private static TransactionAnswer?[] All(TransactionRequest[] requests, TransactionAnswer? answer) => [.. requests.Select(_ => answer)];
 
-    /// <summary>Those that go together. Its first request leads, and nobody joins once it has its turn.</summary>
+    /// <summary>A batch of transactions. The first request runs it, and the batch closes once that request gets its turn.</summary>
     private sealed class Group
     {
         public List<TransactionRequest> Requests { get; } = [];

@@ -4,13 +4,13 @@ using ActorDist.Core.Transactions;
 
 namespace ActorDist.Cluster.Transactions;
 
-/// <summary>Transactions that commit together, each as if the one before it had committed already.</summary>
-/// <param name="Answers">What each is answered if all of it commits; null for one that must go alone.</param>
-/// <param name="Draft">The registers as they were read, with what all of them together make of them.</param>
-/// <param name="Count">How many of them write.</param>
+/// <summary>A plan for transactions that commit together. Each sees the writes of those before it.</summary>
+/// <param name="Answers">Each transaction's reply if the group commits. Null for one that must run alone.</param>
+/// <param name="Draft">The registers as read, with the combined writes.</param>
+/// <param name="Count">The number of transactions that write.</param>
 internal sealed record GroupPlan(IReadOnlyList<TransactionAnswer?> Answers, TransactionDraft Draft, int Count)
 {
-    /// <summary>Plans them, one after another.</summary>
+    /// <summary>Plans the transactions in order.</summary>
     public static GroupPlan Of(IReadOnlyList<TransactionRequest> requests, IReadOnlyDictionary<string, RegisterState> read)
     {
         var isolation = requests[0].Isolation;
@@ -22,7 +22,7 @@ internal sealed record GroupPlan(IReadOnlyList<TransactionAnswer?> Answers, Tran
             var answer = TransactionPlan.Execute(requests[i], draft);
             var writes = answer.Outcome == OutcomeKind.Done ? draft.Writes.Count : 0;
 
-            // The versions of all registers rise together: by one for each that writes.
+            // Every register's version rises by one per writing transaction, so one that writes only some of them must run alone.
             if (writes > 0 && writes < read.Count)
                 continue;
             answers[i] = answer;

@@ -2,32 +2,33 @@ using ActorDist.Cluster.Registers.GivingWay;
 
 namespace ActorDist.Cluster.Transactions;
 
-/// <summary>Turns at registers for the transactions of one node. Many registers share a turn: who waits without need waits for milliseconds.</summary>
+/// <summary>
+/// Striped locks ("turns") that serialize this node's transactions by register. A hash collision costs only a few milliseconds of waiting.
+/// </summary>
 internal sealed class KeyTurns
 {
     private const int Count = 1024;
     private readonly TurnPlace[] _places = [.. Enumerable.Range(0, Count).Select(_ => new TurnPlace())];
 
-    /// <summary>A turn at all of these, which is not taken yet.</summary>
+    /// <summary>Creates a turn for the given keys, without acquiring it.</summary>
     public KeyTurn Of(IEnumerable<string> keys) =>
         new(() => [.. keys.Select(key => (uint)string.GetHashCode(key, StringComparison.Ordinal) % Count).Distinct().Order().Select(place => _places[place])]);
 }
 
-/// <summary>Where a node's transactions wait for some register.</summary>
+/// <summary>One lock stripe.</summary>
 internal sealed class TurnPlace
 {
-    /// <summary>Who has it goes on.</summary>
     public SemaphoreSlim Turn { get; } = new(1, 1);
 
-    /// <summary>Until when another node's transactions are taken to want the same.</summary>
+    /// <summary>Until this time, other nodes are assumed to compete for the stripe's registers.</summary>
     public long ContendedUntil { get; set; }
 
-    /// <summary>Until when whoever has had it last is taken to come again.</summary>
+    /// <summary>Until this time, another acquisition counts as a sign that the stripe is busy.</summary>
     public long InDemandUntil { get; set; }
 }
 
-/// <summary>A turn at some registers.</summary>
-/// <param name="find">Its places: one each, always in one order, so that nobody waits in a circle.</param>
+/// <summary>A transaction's local locks on its registers.</summary>
+/// <param name="find">Returns the distinct stripes in a fixed order, which prevents deadlock.</param>
 internal sealed class KeyTurn(Func<TurnPlace[]> find) : IDisposable
 {
     private const int LongestPause = 16;
@@ -35,19 +36,19 @@ internal sealed class KeyTurn(Func<TurnPlace[]> find) : IDisposable
     private const long DemandLasts = 50;
     private int _taken;
 
-    /// <summary>It is given on when this has ended, not before.</summary>
+    /// <summary>The locks are released only after this task completes.</summary>
     public Task Until { get; set; } = Task.CompletedTask;
 
-    /// <summary>Whether transactions of other nodes have lately been in the way here.</summary>
+    /// <summary>Whether these registers recently had conflicts with other nodes' transactions.</summary>
     public bool IsContended => Places.Any(place => Environment.TickCount64 < place.ContendedUntil);
 
     /// <summary>Whether the next transaction is likely to want one of its registers soon.</summary>
     public bool IsInDemand { get => field || IsContended; private set; }
 
-    /// <summary>Most of those that only read never need them.</summary>
+    /// <summary>Computed lazily, because most read-only transactions take no locks.</summary>
     private TurnPlace[] Places => field ??= find();
 
-    /// <summary>Waits for the turn, unless it is taken.</summary>
+    /// <summary>Acquires the locks, unless they are already held.</summary>
     public async Task TakeAsync()
     {
         while (_taken < Places.Length && await TakeNextAsync(Timeout.InfiniteTimeSpan))
@@ -55,8 +56,10 @@ internal sealed class KeyTurn(Func<TurnPlace[]> find) : IDisposable
         }
     }
 
-    /// <summary>The same for those who can go on without it, and must where they hold up whom they wait for.</summary>
-    /// <param name="patience">How long to wait at each register.</param>
+    /// <summary>
+    /// Acquires the locks, but gives up after a timeout. For callers that can proceed without them and could otherwise deadlock.
+    /// </summary>
+    /// <param name="patience">The timeout per stripe.</param>
     public async Task TryTakeAsync(TimeSpan patience)
     {
         while (_taken < Places.Length && await TakeNextAsync(patience))
@@ -64,9 +67,9 @@ internal sealed class KeyTurn(Func<TurnPlace[]> find) : IDisposable
         }
     }
 
-    /// <summary>Tries until there is an answer, with a pause wherever somebody else was first; null where it is too late by then.</summary>
-    /// <param name="contender">Who tries, and for how long.</param>
-    /// <param name="attempt">Tries once; null where somebody else was first.</param>
+    /// <summary>Retries with random backoff until an attempt returns a result. Returns null at the deadline.</summary>
+    /// <param name="contender">Tracks the deadline and the conflicts.</param>
+    /// <param name="attempt">Makes one attempt, and returns null after a conflict.</param>
     public async Task<T?> RepeatAsync<T>(Contender contender, Func<Task<T?>> attempt)
         where T : class
     {
@@ -84,7 +87,7 @@ internal sealed class KeyTurn(Func<TurnPlace[]> find) : IDisposable
         return null;
     }
 
-    /// <summary>Gives it on.</summary>
+    /// <summary>Releases the locks.</summary>
     public void Dispose()
     {
         if (Until.IsCompleted)

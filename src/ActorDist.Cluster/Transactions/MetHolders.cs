@@ -2,22 +2,24 @@ using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Cluster.Transactions;
 
-/// <summary>Since when transactions stand in the way at this node. Of all who wait for the same one, only one is told to do something about it. Thread-safe.</summary>
+/// <summary>
+/// Tracks how long each lock holder has blocked this node's operations. Only one of its waiters is told to intervene. Thread-safe.
+/// </summary>
 internal sealed class MetHolders
 {
-    /// <summary>Most that are watched at once. Nearly all are over by then, and the others are met again.</summary>
+    /// <summary>The table is cleared at this size. Most entries are finished by then, and the rest are added again.</summary>
     private const int Most = 4096;
 
-    /// <summary>Milliseconds within which one is usually gone that is being settled.</summary>
+    /// <summary>The usual time for a committed transaction to release its locks, in milliseconds.</summary>
     private const long Usual = 2;
 
     private readonly Lock _lock = new();
     private readonly Dictionary<OpId, (long Since, bool IsLingering)> _met = [];
 
-    /// <summary>Notes that a transaction is in the way.</summary>
+    /// <summary>Records that a transaction is blocking an operation.</summary>
     /// <param name="holder">The transaction.</param>
-    /// <param name="now">Milliseconds of any clock that does not go backwards.</param>
-    /// <param name="patience">After how many of them it is overdue; they begin anew then.</param>
+    /// <param name="now">The monotonic time in milliseconds.</param>
+    /// <param name="patience">The milliseconds after which it is overdue. Its timer then restarts.</param>
     public Meeting Meet(OpId holder, long now, long patience)
     {
         lock (_lock)
@@ -32,15 +34,15 @@ internal sealed class MetHolders
     }
 }
 
-/// <summary>What is new about a transaction that is in the way.</summary>
+/// <summary>The action to take about a blocking transaction.</summary>
 internal enum Meeting
 {
-    /// <summary>It is waited for.</summary>
+    /// <summary>Keep waiting.</summary>
     NothingNew,
 
-    /// <summary>It has not gone at once.</summary>
+    /// <summary>The lock has lasted longer than usual. Check whether the transaction has committed.</summary>
     Lingering,
 
-    /// <summary>Its coordinator may be dead.</summary>
+    /// <summary>The coordinator may have crashed. Resolve the transaction.</summary>
     Overdue,
 }

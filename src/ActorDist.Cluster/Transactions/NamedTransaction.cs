@@ -5,10 +5,12 @@ using ActorDist.Core.Transactions;
 
 namespace ActorDist.Cluster.Transactions;
 
-/// <summary>One call of a named transaction: recognises a retry, and builds the record that commits together with the writes.</summary>
+/// <summary>
+/// One call of a transaction with an idempotency key. Recognizes a retry, and builds the record that commits with the writes.
+/// </summary>
 internal sealed class NamedTransaction(TransactionRequest request, string name)
 {
-    /// <summary>What all requests with a memo ask for, so that only their names tell them apart.</summary>
+    /// <summary>The fingerprint input for all requests with a memo, so that they match by idempotency key alone.</summary>
     private static readonly byte[] ToldByName = [0];
 
     private bool _isLookedUp;
@@ -17,7 +19,7 @@ internal sealed class NamedTransaction(TransactionRequest request, string name)
 
     public ulong Fingerprint { get; } = FingerprintOf(request);
 
-    /// <summary>The answer that follows from the name's register, or null if the name is new.</summary>
+    /// <summary>Returns the reply implied by the stored idempotency record, or null if the key is new.</summary>
     public TransactionAnswer? Recall(RegisterState record)
     {
         _isLookedUp = true;
@@ -36,7 +38,7 @@ internal sealed class NamedTransaction(TransactionRequest request, string name)
     public byte[] Record(TransactionAnswer answer, long period) => new TransactionResult(
         answer.Outcome == OutcomeKind.Done ? Fingerprint : OfRejected(Fingerprint), period, TransactionAnswerEncoding.Encode(answer)).Encode();
 
-    /// <summary>A failure says nothing about earlier attempts unless the name was looked up.</summary>
+    /// <summary>Adjusts a failure that came before the key was looked up, because an earlier attempt may have committed.</summary>
     public TransactionAnswer Conclude(TransactionAnswer answer) => _isLookedUp || answer.Outcome != OutcomeKind.Failed
         ? answer
         : answer with { Outcome = GeneratedKey.OutcomeWithoutLookup(name), Error = ReceiptBook.NotLookedUp(answer.Error) };

@@ -10,13 +10,9 @@ using static ActorDist.Cluster.Transactions.TransactionLocks;
 namespace ActorDist.Cluster.Transactions;
 
 /// <summary>
-/// Plain operations beside transactions: a change waits until no transaction holds its register, a linearizable read until none is about to change it,
-/// which may be committed already.
+/// Makes plain operations respect transaction locks. A write waits until its register is unlocked. A linearizable read waits for a write
+/// lock, because its transaction may already be committed.
 /// </summary>
-/// <param name="operations">Carries operations out.</param>
-/// <param name="locks">Ends transactions that nobody else does.</param>
-/// <param name="way">Has changes wait for who has claimed their register.</param>
-/// <param name="settings">How long an operation may take.</param>
 internal sealed class PatientConsensus(NamedOperations operations, TransactionLocks locks, RightOfWay way, RegisterSettings settings) : IConsensus
 {
     /// <inheritdoc/>

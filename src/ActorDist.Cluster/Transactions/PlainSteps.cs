@@ -9,10 +9,9 @@ using ActorDist.Core.Transactions;
 namespace ActorDist.Cluster.Transactions;
 
 /// <summary>
-/// The conditions and the steps of a transaction as plain operations, one after another: <see cref="Isolation.None"/>, and a single change, which is a whole
-/// transaction by itself.
+/// Runs a transaction's conditions and steps as separate register operations. Used for <see cref="Isolation.None"/>, and for a single
+/// write, which is already atomic.
 /// </summary>
-/// <param name="consensus">The registers.</param>
 internal sealed class PlainSteps(IConsensus consensus)
 {
     private static readonly byte[] Get = RegisterCommand.Get();
@@ -21,8 +20,8 @@ internal sealed class PlainSteps(IConsensus consensus)
     public static bool IsOneChange(TransactionRequest request) =>
         request is { Compare.Count: 0, Success: [{ Kind: not (TransactionOperationKind.Get or TransactionOperationKind.Append) }], Name: null, Reads.Count: 0, Timestamp: null };
 
-    /// <summary>Does them; what was done before one that cannot be done stays.</summary>
-    /// <exception cref="FormatException">It has a name, which only a whole transaction can have.</exception>
+    /// <summary>Runs the steps in order. Completed steps are not rolled back if a later one fails.</summary>
+    /// <exception cref="FormatException">The request has an idempotency key, which requires an atomic transaction.</exception>
     public async Task<TransactionAnswer> ExecuteAsync(TransactionRequest request)
     {
         if (request.Name is not null)
@@ -76,7 +75,7 @@ internal sealed class PlainSteps(IConsensus consensus)
         return (new Snapshot(outcome.Version ?? 0, reply.Status == RegisterStatus.Ok, reply.Value), null);
     }
 
-    /// <summary>Nothing was done only where the first step certainly was not.</summary>
+    /// <summary>Reports "failed" only if the first step definitely had no effect. A partial execution is reported as unknown.</summary>
     private static TransactionAnswer Stopped(IReadOnlyList<TransactionOperation> steps, int done, OutcomeKind ended, string? reason) =>
         done == 0
             ? new TransactionAnswer(ended, false, [], reason ?? "nothing was done")

@@ -4,18 +4,18 @@ using ActorDist.Core.Transactions;
 
 namespace ActorDist.Cluster.Transactions;
 
-/// <summary>Has registers apply transactions for which all have voted; once all have, none needs to know it any more.</summary>
-/// <param name="registers">The registers.</param>
-/// <param name="spent">What is left of transactions that are over.</param>
+/// <summary>
+/// Settles committed transactions: tells each register to apply its write and unlock. Once all have, the commit markers can be removed.
+/// </summary>
 internal sealed class Settlements(ConsensusClient registers, SpentMarks spent)
 {
     private static readonly TimeSpan Together = TimeSpan.FromMilliseconds(50);
     private readonly Lock _lock = new();
 
-    /// <summary>Null where nothing was settled lately.</summary>
+    /// <summary>The transactions waiting for the next batch, or null if no batching window is open.</summary>
     private List<TransactionLock>? _gathered;
 
-    /// <summary>What a register answered to a step; null where no quorum said how it ended.</summary>
+    /// <summary>Decodes a register's reply to a step. Returns null if no quorum confirmed it.</summary>
     public static Vote? VoteIn(ConsensusAnswer answer) => answer.Outcome.Kind == OutcomeKind.Done ? Vote.Decode(answer.Outcome.Reply) : null;
 
     /// <summary>Settles transactions now.</summary>
@@ -39,8 +39,9 @@ internal sealed class Settlements(ConsensusClient registers, SpentMarks spent)
     }
 
     /// <summary>
-    /// Settles a transaction that nobody is known to wait for: now where it is the first for a while, else with those that follow it closely. So they share frames and
-    /// syncs, and the next one's votes do not wait behind them. Whoever meets it meanwhile settles it.
+    /// Settles a transaction that has no known waiters. The first after an idle period is settled at once, and later ones in batches.
+    /// Batches share frames and fsyncs, and do not delay the next transaction's votes. An operation that finds the lock meanwhile settles
+    /// it itself.
     /// </summary>
     public void SettleSoon(TransactionLock transaction)
     {

@@ -7,17 +7,15 @@ using ActorDist.Core.Transactions;
 namespace ActorDist.Cluster.Transactions;
 
 /// <summary>
-/// Marks that registers still keep of transactions that are over everywhere. They are taken away along with this node's next vote at the register, or
-/// after a while by themselves: registers in use are written once less for each transaction.
+/// Removes the commit markers of fully settled transactions. A removal is attached to this node's next vote on the register, or is sent
+/// separately after a delay. This saves one write per transaction on busy registers.
 /// </summary>
-/// <param name="registers">The registers.</param>
-/// <param name="directory">Tells how many nodes leave marks, and whether all of them take marks away along with a vote.</param>
 internal sealed class SpentMarks(ConsensusClient registers, NodeDirectory directory)
 {
-    /// <summary>The marks of a node that is killed in this time stay, some bytes each.</summary>
+    /// <summary>The longest delay of a removal, in milliseconds. A crash in this window leaves markers of a few bytes each.</summary>
     private const long Longest = 2000;
 
-    /// <summary>Marks are swept at every so many milliseconds, so that they share frames and syncs.</summary>
+    /// <summary>Due times are rounded to this many milliseconds, so that removals share frames and fsyncs.</summary>
     private const long Together = 250;
 
     private const int AtOnce = 256;
@@ -26,10 +24,10 @@ internal sealed class SpentMarks(ConsensusClient registers, NodeDirectory direct
     private readonly Queue<(long Due, string Key, OpId Transaction)> _queue = new();
     private bool _isSweeping;
 
-    /// <summary>No register holds a lock of this transaction any more.</summary>
+    /// <summary>Schedules the removal of a transaction's markers. It must hold no lock on any register.</summary>
     public void Add(TransactionLock transaction)
     {
-        // Each node leaves a mark or two at a register that all want, and there is room for few.
+        // In a large cluster, remove markers at once. Each node leaves one or two on a hot register, which can hold only a few.
         var due = directory.Nodes.Count() <= RegisterLocks.MaxOpen / 2 ? (Environment.TickCount64 + Longest) / Together * Together : Environment.TickCount64;
         lock (_lock)
         {
@@ -49,7 +47,7 @@ internal sealed class SpentMarks(ConsensusClient registers, NodeDirectory direct
         _ = SweepAsync();
     }
 
-    /// <summary>What the register is to forget with the vote that this node asks of it now.</summary>
+    /// <summary>Takes the markers to remove with this node's next vote on the register.</summary>
     public IReadOnlyList<OpId> TakeAt(string key)
     {
         if (!directory.AllSpeak(NodeDescription.WireOfGroupCommit))
@@ -68,7 +66,7 @@ internal sealed class SpentMarks(ConsensusClient registers, NodeDirectory direct
         }
     }
 
-    /// <summary>Null where nothing is left: the next mark begins another sweep.</summary>
+    /// <summary>Returns the time until the next removal. Null ends the sweep, and the next marker starts a new one.</summary>
     private TimeSpan? UntilNext()
     {
         lock (_lock)

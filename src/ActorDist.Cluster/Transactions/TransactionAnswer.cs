@@ -2,60 +2,61 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Transactions;
 
-/// <summary>How a transaction ended.</summary>
-/// <param name="Outcome">Done: committed, whichever branch it took. Failed: certainly nothing was done. Unknown: the same name again tells.</param>
-/// <param name="Succeeded">Whether the conditions held.</param>
-/// <param name="Responses">What each step of the branch found or made.</param>
-/// <param name="Error">Failed or unknown: why.</param>
+/// <summary>The result of a transaction.</summary>
+/// <param name="Outcome">Done means committed, in either branch. Failed means no effect. If unknown, retry with the same idempotency
+/// key.</param>
+/// <param name="Succeeded">Whether all conditions were true.</param>
+/// <param name="Responses">The result of each step in the executed branch.</param>
+/// <param name="Error">The reason for a failed or unknown outcome.</param>
 public sealed record TransactionAnswer(OutcomeKind Outcome, bool Succeeded, IReadOnlyList<TransactionResponse> Responses, string? Error = null)
 {
-    /// <summary>Whether it is the answer to an earlier request of the same name.</summary>
+    /// <summary>Whether this is the stored reply of an earlier request with the same idempotency key.</summary>
     public bool IsRepeated { get; init; }
 
-    /// <summary>Whether a step can't be done whatever happens, or the name was used for another request; nothing was done.</summary>
+    /// <summary>The reason that the transaction was rejected without effect, if it was.</summary>
     public TransactionRefusal Refusal { get; init; }
 
-    /// <summary>When it committed, in Unix milliseconds, where it was asked for a timestamp.</summary>
+    /// <summary>The commit timestamp in Unix milliseconds, if one was requested.</summary>
     public long? Timestamp { get; init; }
 
-    /// <summary>What has changed, where that is the refusal.</summary>
+    /// <summary>The register whose change caused the rejection, if any.</summary>
     public string? ChangedKey { get; init; }
 
-    /// <summary>What was kept with the answer of a named transaction; null where nothing was.</summary>
+    /// <summary>The memo stored with the idempotency record, or null.</summary>
     public ReadOnlyMemory<byte>? Memo { get; init; }
 
     internal static TransactionAnswer Failed(string error, TransactionRefusal refusal = default) =>
         new(OutcomeKind.Failed, false, [], error) { Refusal = refusal };
 }
 
-/// <summary>Why a transaction can't be done as it is.</summary>
+/// <summary>The reason that a transaction was rejected.</summary>
 public enum TransactionRefusal
 {
-    /// <summary>It can, or it was.</summary>
+    /// <summary>The transaction was not rejected.</summary>
     None,
 
-    /// <summary>A step's register holds no number, or would leave its range.</summary>
+    /// <summary>A step or condition requires a number that the register does not hold, or an increment would overflow.</summary>
     Step,
 
-    /// <summary>More than a limit; the error says which.</summary>
+    /// <summary>A size limit was exceeded. The error names it.</summary>
     TooLarge,
 
-    /// <summary>The name was used for another request.</summary>
+    /// <summary>The idempotency key was used for a different request.</summary>
     NameReused,
 
-    /// <summary>A register was changed after the client had read it: read again, and decide anew.</summary>
+    /// <summary>A register changed after the client read it. Read again and retry.</summary>
     Changed,
 }
 
-/// <summary>What a step found or made.</summary>
+/// <summary>The result of one step.</summary>
 /// <param name="Key">The register.</param>
 /// <param name="Exists">Whether it exists after the step.</param>
 /// <param name="Value">Its value after the step, for get, increment and append.</param>
 public sealed record TransactionResponse(string Key, bool Exists, ReadOnlyMemory<byte> Value)
 {
-    /// <summary>Its version after the transaction; 0 where it does not exist then.</summary>
+    /// <summary>Its version after the transaction; 0 if it does not exist then.</summary>
     public long Version { get; init; }
 
-    /// <summary>The value, or null for none: not an empty one.</summary>
+    /// <summary>The value, or null if the register is absent.</summary>
     internal ReadOnlyMemory<byte>? Found => Exists ? Value : default(ReadOnlyMemory<byte>?);
 }

@@ -9,8 +9,8 @@ using ActorDist.Core.Transactions;
 namespace ActorDist.Cluster.Transactions;
 
 /// <summary>
-/// Coordinates transactions: reads the registers, plans on what it read, and has all of them vote at once for the plan. It is answered when all have;
-/// the rest follows behind the answer, and anybody can do it.
+/// Coordinates transactions: reads the registers, plans the writes, and asks the registers to vote in parallel. It replies once all have
+/// voted yes. The writes are applied afterwards, and any node can complete that step.
 /// </summary>
 internal sealed class TransactionClient(
     TransactionReads reads,
@@ -25,14 +25,14 @@ internal sealed class TransactionClient(
     NodeDirectory directory,
     RegisterSettings settings) : ITransactions
 {
-    /// <summary>The answer where the time is over.</summary>
+    /// <summary>The reply after a timeout.</summary>
     public static readonly TransactionAnswer Late = TransactionAnswer.Failed("the transaction timed out after repeated conflicts; nothing was done. Try again");
 
-    /// <summary>The answer where too few registers said how they voted.</summary>
+    /// <summary>The reply if some registers' votes could not be determined.</summary>
     public static readonly TransactionAnswer Unknown = new(
         OutcomeKind.Unknown, false, [], "no majority of the replicas confirmed the outcome; it may have been done");
 
-    /// <summary>Takes the claims of transactions that are several requests.</summary>
+    /// <summary>Lets transactions that span several requests claim their registers.</summary>
     public RightOfWay Way => way;
 
     /// <inheritdoc/>
@@ -64,8 +64,8 @@ internal sealed class TransactionClient(
         if (groups.MayJoin(request, keys) && await groups.ExecuteAsync(request, keys, contender) is { } together)
             return together;
 
-        // Those of this node that want the same registers go one after another, so that few are left to get in each other's way.
-        // Who only reads gets in nobody's way, and takes a turn where others are always first.
+        // Serialize local transactions on the same registers to reduce conflicts. A read-only transaction blocks no others, so it takes
+        // these locks only after a conflict.
         using var turn = turns.Of((request.Isolation.ReadsOneMoment() ? keys.All : keys.Changed).Select(key => key.Text));
         if (keys.Changed.Count > 0)
             await turn.TakeAsync();
@@ -89,7 +89,7 @@ internal sealed class TransactionClient(
     /// <inheritdoc/>
     public Task ChangedAsync(IReadOnlyCollection<TransactionRead> known, CancellationToken cancellation) => watch.ChangedAsync(known, cancellation);
 
-    /// <summary>One attempt; null where another was first and nothing was done.</summary>
+    /// <summary>Makes one attempt. Returns null, with no effect, after a conflict.</summary>
     private async Task<TransactionAnswer?> TryAsync(
         TransactionRequest request, TransactionKeys keys, NamedTransaction? named, KeyTurn turn, Contender contender)
     {
@@ -137,7 +137,7 @@ internal sealed class TransactionClient(
             draft.Write(named.Key, new PlannedWrite(Exists: true, record));
         var participants = draft.Writes.Count == 0 ? [] : draft.Participants;
 
-        // Whoever votes is still as it was read. Of the others only another look tells.
+        // The vote validates the reads of participating registers. The others need a second read.
         if (request.Isolation.ReadsOneMoment() && !isOfOneMoment && !await reads.AreUnchangedAsync(read, participants.Select(one => one.Key).ToHashSet(StringComparer.Ordinal), contender))
             return null;
         if (participants.Count > 0)

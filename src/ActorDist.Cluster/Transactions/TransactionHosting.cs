@@ -7,7 +7,7 @@ namespace ActorDist.Cluster.Transactions;
 /// <summary>Adds transactions to a node that has registers.</summary>
 public static class TransactionHosting
 {
-    /// <summary>Adds the typed client, and has plain operations wait for transactions.</summary>
+    /// <summary>Registers the transaction client, and makes plain operations wait for transaction locks.</summary>
     public static IServiceCollection AddTransactions(this IServiceCollection services)
     {
         services.AddSingleton<SpentMarks>();

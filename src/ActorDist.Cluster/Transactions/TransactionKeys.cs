@@ -3,15 +3,15 @@ using ActorDist.Core.Transactions;
 
 namespace ActorDist.Cluster.Transactions;
 
-/// <summary>Which registers a transaction is about.</summary>
-/// <param name="All">All that are read when it is executed.</param>
-/// <param name="Changed">Those that a step of some branch may change, its name among them.</param>
-/// <param name="Expected">What its client has read before and must still stand.</param>
+/// <summary>The registers that a transaction accesses.</summary>
+/// <param name="All">All registers that it reads.</param>
+/// <param name="Changed">Those that either branch may write, including the idempotency record.</param>
+/// <param name="Expected">The client's earlier reads that must still be current.</param>
 internal sealed record TransactionKeys(
     IReadOnlyCollection<RegisterKey> All, IReadOnlySet<RegisterKey> Changed, IReadOnlyList<TransactionRead> Expected)
 {
-    /// <summary>Finds them.</summary>
-    /// <exception cref="FormatException">A name is not allowed, or there are too many.</exception>
+    /// <summary>Collects a request's registers.</summary>
+    /// <exception cref="FormatException">A name is invalid, or there are too many registers.</exception>
     public static TransactionKeys Of(TransactionRequest request)
     {
         var (all, changed) = (new SortedSet<RegisterKey>(), new HashSet<RegisterKey>());
@@ -48,7 +48,8 @@ internal sealed record TransactionKeys(
         var named = request.Compare.Select(condition => condition.Key)
             .Concat(request.Success.Concat(request.Failure).Select(step => step.Key)).ToHashSet(StringComparer.Ordinal);
 
-        // What a snapshot reads or writes now must be of the moment of its earlier reads; where it has read all of it before, others may have changed since.
+        // Under snapshot isolation, accessing a new register requires all earlier reads to be current. If the request uses only registers
+        // that it has read, the remaining ones may have changed.
         return !request.Isolation.ReadsOneMoment() ? [.. request.Reads.Where(read => read.IsHeld)]
             : request.Isolation == Isolation.Snapshot && !named.IsSubsetOf(request.Reads.Select(read => read.Key)) ? [.. request.Reads]
             : [.. request.Reads.Where(read => read.IsHeld || named.Contains(read.Key) || request.Isolation.Holds(read.Key))];

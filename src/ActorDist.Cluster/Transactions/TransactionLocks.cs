@@ -11,21 +11,21 @@ using ActorDist.Core.Transactions;
 namespace ActorDist.Cluster.Transactions;
 
 /// <summary>
-/// Presents steps of transactions to registers, and ends transactions whose coordinator does not: whoever meets a lock for too long asks all that take
-/// part not to vote any more. If all had, the transaction is committed; else it never will be.
+/// Sends transaction steps to registers, and resolves abandoned transactions. If a lock is held for too long, a waiter tells all
+/// participants to refuse further votes for it. If all had already voted, the transaction is committed. Otherwise it can never commit.
 /// </summary>
-/// <param name="registers">The registers.</param>
-/// <param name="settlements">Has them apply what is committed.</param>
-/// <param name="spent">What is left of transactions that are over.</param>
 internal sealed class TransactionLocks(ConsensusClient registers, Settlements settlements, SpentMarks spent)
 {
-    /// <summary>A lock stands for two or three rounds of consensus. Whoever holds one for longer may be dead, and loses nothing but another try.</summary>
+    /// <summary>
+    /// The minimum wait for a lock holder, in milliseconds. A lock normally lasts two or three consensus rounds, and aborting a live holder
+    /// only costs it a retry.
+    /// </summary>
     private const long ShortestPatience = 150;
 
     private const long LongestPatience = 3000;
     private const int RoundsOfPatience = 8;
 
-    /// <summary>How many rounds the average remembers.</summary>
+    /// <summary>The window of the moving average, in rounds.</summary>
     private const int Remembered = 8;
 
     private static readonly byte[] Get = RegisterCommand.Get();
@@ -33,20 +33,22 @@ internal sealed class TransactionLocks(ConsensusClient registers, Settlements se
     private readonly MetHolders _holders = new();
     private double _usualRound;
 
-    /// <summary>How long a holder is waited for: over slow links, or on a busy machine, whoever is ended too soon is ended again and again.</summary>
+    /// <summary>
+    /// The wait for a lock holder, scaled by the round time. A fixed timeout would abort every attempt on slow links or a busy machine.
+    /// </summary>
     private long Patience => Math.Clamp((long)(RoundsOfPatience * Volatile.Read(ref _usualRound)), ShortestPatience, LongestPatience);
 
-    /// <summary>A new attempt, which no register has met.</summary>
-    /// <param name="participants">All that must vote, always in one order.</param>
-    /// <param name="count">How many transactions of clients it is.</param>
+    /// <summary>Creates an attempt with a new random ID.</summary>
+    /// <param name="participants">The registers that must vote, in a fixed order.</param>
+    /// <param name="count">The number of client transactions in the group.</param>
     public static TransactionLock Create(IReadOnlyList<Participant> participants, int count = 1) =>
         new(new OpId(BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))) | 1, (ulong)count), participants, Write: null);
 
-    /// <summary>The registers' answers to a step; null for one of which no quorum said how it ended.</summary>
+    /// <summary>Sends a step to registers, and returns their votes. A vote is null if no quorum confirmed it.</summary>
     /// <param name="kind">The step.</param>
-    /// <param name="transaction">Whose.</param>
-    /// <param name="participants">Who is asked; all where it is null.</param>
-    /// <param name="writes">What becomes of those that are written, where they are told.</param>
+    /// <param name="transaction">The transaction.</param>
+    /// <param name="participants">The registers to ask, or null for all.</param>
+    /// <param name="writes">The planned writes to include, if any.</param>
     public async Task<Vote?[]> StepAllAsync(
         StepKind kind,
         TransactionLock transaction,
@@ -61,20 +63,20 @@ internal sealed class TransactionLocks(ConsensusClient registers, Settlements se
             {
                 Spent = kind == StepKind.Lock ? spent.TakeAt(participant.Key) : [],
             }.Encode()))]);
-        // What no quorum answered tells how long one waits, not how long a round takes. Two at once may lose one of their times: it is an average.
+        // Exclude failed rounds, which measure only the timeout. A race may lose a sample, which is harmless for an average.
         if (Array.TrueForAll(answers, answer => answer.Outcome.Kind == OutcomeKind.Done))
             Volatile.Write(ref _usualRound, _usualRound + ((Stopwatch.GetElapsedTime(began).TotalMilliseconds - _usualRound) / Remembered));
         Vote?[] votes = [.. answers.Select(Settlements.VoteIn)];
 
-        // Reads wait for writers only, so the lock of a reader whose node has died is met by nothing but votes.
+        // Reads wait only for write locks, so only a vote can discover a crashed node's read lock.
         if (kind == StepKind.Lock && Array.Exists(votes, vote => vote?.Kind == VoteKind.Busy))
             await Task.WhenAll(votes.Select(vote => vote?.Holder).OfType<TransactionLock>().Select(MeetAsync));
         return votes;
     }
 
     /// <summary>
-    /// Registers that no transaction is about to change, as a quorum knows them, with what this node knew of them before it asked for the first;
-    /// null for one that must be waited for, or could not be read.
+    /// Reads registers from a quorum, with this node's earlier local state of each. An entry is null if the read failed or must wait for a
+    /// write lock.
     /// </summary>
     public async Task<(RegisterState Now, RegisterState? Before)?[]> ReadAllAsync(IReadOnlyCollection<RegisterKey> keys, Predicate<RegisterKey>? isPlanSeen) =>
         [.. keys.Zip(await registers.ReadAllAsync([.. keys.Select(key => (key, (ReadOnlyMemory<byte>)GetOf(key)))]), (key, answer) =>
@@ -82,10 +84,10 @@ internal sealed class TransactionLocks(ConsensusClient registers, Settlements se
                 ? (state, answer.Before.IsEmpty ? null : RegisterState.Decode(answer.Before))
                 : default((RegisterState, RegisterState?)?))];
 
-    /// <summary>A register that no transaction is about to change, as a quorum knows it; or why it is not known.</summary>
+    /// <summary>Reads a register from a quorum, waiting for any write lock. Returns the state or an error.</summary>
     /// <param name="key">The register.</param>
-    /// <param name="contender">Who tries, and for how long.</param>
-    /// <param name="isPlanSeen">It may be about to be changed: the caller takes the plan for done.</param>
+    /// <param name="contender">Tracks the deadline and the conflicts.</param>
+    /// <param name="isPlanSeen">Skips the wait, because the caller reads uncommitted writes.</param>
     public async Task<(RegisterState? State, string? Error)> ReadAsync(RegisterKey key, Contender contender, bool isPlanSeen = false)
     {
         for (var wait = new LockWait(this, contender); ;)
@@ -101,7 +103,7 @@ internal sealed class TransactionLocks(ConsensusClient registers, Settlements se
         }
     }
 
-    /// <summary>Ends a transaction in its coordinator's place, as far as its registers answer.</summary>
+    /// <summary>Commits or aborts an abandoned transaction, if enough of its registers answer.</summary>
     public async Task EndAsync(TransactionLock transaction)
     {
         BranchProbe.Reached(RareBranch.AbandonedTransactionEnded);
@@ -113,12 +115,14 @@ internal sealed class TransactionLocks(ConsensusClient registers, Settlements se
         else if (Array.Exists(votes, vote => vote?.Kind is VoteKind.Never or VoteKind.Forgotten)
             && Array.TrueForAll(await StepAllAsync(StepKind.Abort, transaction), vote => vote is not null))
         {
-            // It holds no lock anywhere. It may be one that was committed long ago, whose node died when some registers had forgotten it and others not.
+            // No locks remain, but markers may: the transaction could have committed long ago on a node that crashed while removing them.
             spent.Add(transaction);
         }
     }
 
-    /// <summary>A transaction is in somebody's way. When it is met again it is settled, where all have voted for it; past the patience it is ended.</summary>
+    /// <summary>
+    /// Handles a blocking transaction. A lingering one is settled if all registers voted for it, and an overdue one is resolved by force.
+    /// </summary>
     private Task MeetAsync(TransactionLock holder) => _holders.Meet(holder.Transaction, Environment.TickCount64, Patience) switch
     {
         Meeting.Overdue => EndAsync(holder),
@@ -126,7 +130,7 @@ internal sealed class TransactionLocks(ConsensusClient registers, Settlements se
         _ => Task.CompletedTask,
     };
 
-    /// <summary>Only looks at the votes, so that one that is still gathering them loses nothing.</summary>
+    /// <summary>Only reads the votes, so that a transaction that is still collecting them is not aborted.</summary>
     private async Task SettleIfCommittedAsync(TransactionLock holder)
     {
         var read = await ReadAllAsync([.. holder.Participants.Select(participant => new RegisterKey(participant.Key))], isPlanSeen: _ => true);
@@ -137,14 +141,14 @@ internal sealed class TransactionLocks(ConsensusClient registers, Settlements se
     /// <summary>The command that reads a register which takes part in transactions.</summary>
     public static byte[] GetOf(RegisterKey key) => key.Kind.SequenceEqual(RegisterStateMachine.KindName) ? Get : GetResult;
 
-    /// <summary>Somebody who waits for a register.</summary>
+    /// <summary>The backoff state of an operation that waits for a locked register.</summary>
     internal sealed class LockWait(TransactionLocks locks, Contender contender)
     {
         private const int ShortestPause = 1;
         private const int LongestPause = 16;
         private int _pause = ShortestPause;
 
-        /// <summary>Waits for a moment; ends the transaction where it has stood in the way for long.</summary>
+        /// <summary>Waits one backoff interval, and resolves the holder if it is overdue.</summary>
         public async Task ForAsync(TransactionLock? holder)
         {
             contender.Lost();

@@ -5,19 +5,22 @@ using ActorDist.Core.Transactions;
 
 namespace ActorDist.Cluster.Transactions;
 
-/// <summary>Compares, and carries the steps of a branch out on what was read.</summary>
+/// <summary>Evaluates a transaction's conditions, and applies the chosen branch to a draft of the registers.</summary>
 internal static class TransactionPlan
 {
-    /// <summary>What all registers of a transaction may hold together, in bytes.</summary>
+    /// <summary>The maximum total size of a transaction's writes, in bytes.</summary>
     public const int MaxBytes = 1024 * 1024;
 
-    /// <summary>What the values in an answer may have together, in bytes: every register twice at its largest. Steps may name one again and again.</summary>
+    /// <summary>
+    /// The maximum total size of the values in a reply: twice the largest value for each register. Steps can repeat a register, so this
+    /// needs its own limit.
+    /// </summary>
     public const int MaxAnswerBytes = 2 * TransactionRequest.MaxRegisters * RegisterState.MaxContentBytes;
 
-    /// <summary>Why a transaction does not go on whose answer has passed that.</summary>
+    /// <summary>The error for a reply that exceeds the size limit.</summary>
     public static readonly string AnswerTooLarge = $"the returned values exceed the limit of {MaxAnswerBytes} bytes";
 
-    /// <summary>What the answer is if the registers are still as they were read when it commits.</summary>
+    /// <summary>Computes the reply, which is valid if the registers are unchanged at commit time.</summary>
     public static TransactionAnswer Execute(TransactionRequest request, TransactionDraft draft)
     {
         var succeeded = true;
@@ -51,7 +54,7 @@ internal static class TransactionPlan
     /// <summary>Whether a step's answer has the value.</summary>
     public static bool IsTold(TransactionOperation operation) => operation.Kind is not (TransactionOperationKind.Put or TransactionOperationKind.Delete);
 
-    /// <summary>The answer where a register refuses a step; null where it does not.</summary>
+    /// <summary>Returns the failure for a rejected step, or null if the step succeeded.</summary>
     public static TransactionAnswer? Refusal(TransactionOperation operation, RegisterStatus status) => status switch
     {
         RegisterStatus.NotANumber => TransactionAnswer.Failed(

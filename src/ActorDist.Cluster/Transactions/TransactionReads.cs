@@ -5,22 +5,20 @@ using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Cluster.Transactions;
 
-/// <summary>What a transaction reads: several registers, as they stood at one moment where that is wanted.</summary>
-/// <param name="registers">The registers.</param>
-/// <param name="locks">Reads one register, and waits for who is about to change it.</param>
+/// <summary>Reads a transaction's registers, and checks that they form a consistent snapshot if required.</summary>
 internal sealed class TransactionReads(ConsensusClient registers, TransactionLocks locks)
 {
-    /// <summary>How old an answer may be to a transaction that only reads, where its level allows that.</summary>
+    /// <summary>The maximum age of a cached snapshot, for read-only transactions whose isolation level allows stale reads.</summary>
     private const long OldestMilliseconds = 1000;
 
     private const int MostRemembered = 64;
     private readonly Lock _lock = new();
     private readonly Dictionary<string, (long Until, Dictionary<string, RegisterState> Read)> _past = new(StringComparer.Ordinal);
 
-    /// <summary>Reads registers, each at a moment of its own; or why they could not be read.</summary>
+    /// <summary>Reads registers independently, and reports whether they are known to form a snapshot.</summary>
     /// <param name="keys">The registers.</param>
-    /// <param name="contender">Who tries, and for how long.</param>
-    /// <param name="isPlanSeen">Of which registers what another transaction is about to write counts as there.</param>
+    /// <param name="contender">Tracks the deadline and the conflicts.</param>
+    /// <param name="isPlanSeen">Selects the registers for which uncommitted writes are visible.</param>
     public async Task<TransactionSight> ReadAsync(IReadOnlyCollection<RegisterKey> keys, Contender contender, Predicate<RegisterKey>? isPlanSeen = null)
     {
         var found = new Dictionary<string, RegisterState>(keys.Count, StringComparer.Ordinal);
@@ -45,8 +43,7 @@ internal sealed class TransactionReads(ConsensusClient registers, TransactionLoc
     }
 
     /// <summary>
-    /// Registers as this node knows them without asking anybody; null where it does not know all, or a transaction is about to change one. Only for what is
-    /// put to the vote.
+    /// Returns the locally known states, or null if one is unknown or write-locked. Use them only if a vote will validate them.
     /// </summary>
     public async Task<Dictionary<string, RegisterState>?> KnownAsync(IReadOnlyCollection<RegisterKey> keys)
     {
@@ -56,12 +53,10 @@ internal sealed class TransactionReads(ConsensusClient registers, TransactionLoc
         return read.Values.Any(state => state.Locks?.Writer is not null) ? null : read;
     }
 
-    /// <summary>
-    /// Whether what was read is still there, at a second look: then all of it stood together at the moment between the two looks.
-    /// </summary>
-    /// <param name="read">What was read.</param>
-    /// <param name="without">Registers that need no second look.</param>
-    /// <param name="contender">Who tries, and for how long.</param>
+    /// <summary>Reads the registers again. If none has changed, they formed a snapshot at an instant between the two reads.</summary>
+    /// <param name="read">The result of the first read.</param>
+    /// <param name="without">The registers to skip.</param>
+    /// <param name="contender">Tracks the deadline and the conflicts.</param>
     public async Task<bool> AreUnchangedAsync(Dictionary<string, RegisterState> read, IReadOnlySet<string> without, Contender contender)
     {
         RegisterKey[] loose = read.Count == 1 ? [] : [.. read.Keys.Where(key => !without.Contains(key)).Select(key => new RegisterKey(key))];
@@ -69,14 +64,14 @@ internal sealed class TransactionReads(ConsensusClient registers, TransactionLoc
             || (await ReadAsync(loose, contender)).Read is { } again && again.All(one => IsSame(read[one.Key], one.Value));
     }
 
-    /// <summary>These registers as they stood at one moment, not long ago; null where this node has not read them together since.</summary>
+    /// <summary>Returns a recent cached snapshot of exactly these registers, or null.</summary>
     public Dictionary<string, RegisterState>? Past(IReadOnlyCollection<RegisterKey> keys)
     {
         lock (_lock)
             return _past.TryGetValue(Together(keys), out var past) && Environment.TickCount64 < past.Until ? past.Read : null;
     }
 
-    /// <summary>Remembers what stood at one moment, unless it is large.</summary>
+    /// <summary>Caches a snapshot, unless it is large.</summary>
     public void Remember(IReadOnlyCollection<RegisterKey> keys, Dictionary<string, RegisterState> read)
     {
         if (read.Values.Sum(state => state.Content.Length) > RegisterState.MaxContentBytes)
@@ -95,7 +90,9 @@ internal sealed class TransactionReads(ConsensusClient registers, TransactionLoc
         }
     }
 
-    /// <summary>A client of this node has changed registers, or found them changed: it is not answered what was before.</summary>
+    /// <summary>
+    /// Invalidates the snapshots that contain these keys, so that a local client never reads values older than it has written or seen.
+    /// </summary>
     public void Forget(IEnumerable<string> keys)
     {
         lock (_lock)
@@ -105,7 +102,9 @@ internal sealed class TransactionReads(ConsensusClient registers, TransactionLoc
         }
     }
 
-    /// <summary>An absent register shows a replica's version floor, which a value written later can have as its version.</summary>
+    /// <summary>
+    /// Also compares existence. An absent register reports the version floor, which can equal the version of a later write.
+    /// </summary>
     private static bool IsSame(RegisterState before, RegisterState now) => before.Version == now.Version && before.Exists == now.Exists;
 
     private static string Together(IReadOnlyCollection<RegisterKey> keys) => string.Join('\n', keys.Select(key => key.Text));

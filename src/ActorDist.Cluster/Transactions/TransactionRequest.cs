@@ -2,64 +2,66 @@ using ActorDist.Core.Transactions;
 
 namespace ActorDist.Cluster.Transactions;
 
-/// <summary>Conditions on registers and what is to be done where all of them hold, or where one does not; all at one moment.</summary>
-/// <param name="Compare">The conditions; none hold always.</param>
-/// <param name="Success">Steps where they hold.</param>
-/// <param name="Failure">Steps where one does not.</param>
+/// <summary>An atomic if-then-else over registers.</summary>
+/// <param name="Compare">The conditions. An empty list is true.</param>
+/// <param name="Success">The steps to run if all conditions are true.</param>
+/// <param name="Failure">The steps to run otherwise.</param>
 public sealed record TransactionRequest(
     IReadOnlyList<TransactionCondition> Compare, IReadOnlyList<TransactionOperation> Success, IReadOnlyList<TransactionOperation> Failure)
 {
-    /// <summary>Most registers that take part, its own name among them.</summary>
+    /// <summary>The maximum number of registers per transaction. An idempotency key counts as one.</summary>
     public const int MaxRegisters = TransactionLock.MaxParticipants;
 
-    /// <summary>Names it: presented again, at any node, it is answered the same and changes nothing. Null for no name.</summary>
+    /// <summary>The idempotency key, or null. A retry on any node gets the original reply and changes nothing.</summary>
     public string? Name { get; init; }
 
     /// <summary>
-    /// What is kept with the answer under the name, and given back with it. Its name alone tells such a request: presented again its steps may be others, as
-    /// they are where a program made them of what it read.
+    /// Data to store and return with the reply for an idempotency key. With a memo, retries match by key alone and may have different
+    /// steps, for example steps computed from newer reads.
     /// </summary>
     public ReadOnlyMemory<byte>? Memo { get; init; }
 
-    /// <summary>What it may see of others.</summary>
+    /// <summary>The isolation level.</summary>
     public Isolation Isolation { get; init; }
 
-    /// <summary>Whether it is to have a timestamp, which costs twice the bound; null for none. One that only reads gets none.</summary>
+    /// <summary>Requests a commit timestamp, which adds a wait of twice the clock bound. Read-only transactions get none.</summary>
     public CommitTimestamp? Timestamp { get; init; }
 
     /// <summary>
-    /// What its client read before it made the steps. Where the level promises that this still stands and it does not, nothing is done
-    /// (<see cref="TransactionRefusal.Changed"/>): a transaction of several requests without a session.
+    /// The client's earlier reads, which let a transaction span several requests without a session. If the isolation level requires one to
+    /// be current and it is not, the request is rejected with <see cref="TransactionRefusal.Changed"/>.
     /// </summary>
     public IReadOnlyList<TransactionRead> Reads { get; init; } = [];
 
-    /// <summary>Whether it is a further try of a transaction that has lost, and gives way to no claim: that may be its own.</summary>
+    /// <summary>Whether this is a retry after a conflict. It does not wait for claims, because one of them may be its own.</summary>
     internal bool IsUnderWay { get; init; }
 }
 
-/// <summary>A timestamp that follows real time: who begins when a transaction has been answered gets a later one.</summary>
-/// <param name="ClockBound">By how much the nodes' clocks are wrong at most, a second at most. The promise is worth what this is.</param>
-/// <param name="Waits">Whether the transaction waits until its timestamp has passed everywhere. Without that the promise does not hold.</param>
+/// <summary>Requests an externally consistent timestamp: a transaction that starts after another's reply gets a later one.</summary>
+/// <param name="ClockBound">The maximum clock error of any node, up to 1 s. The guarantee holds only if this bound does.</param>
+/// <param name="Waits">Whether to wait until the timestamp has passed on every clock. The guarantee requires it.</param>
 public sealed record CommitTimestamp(TimeSpan ClockBound, bool Waits = true)
 {
-    /// <summary>The greatest bound.</summary>
+    /// <summary>The largest allowed clock bound.</summary>
     public static readonly TimeSpan MostBound = TimeSpan.FromSeconds(1);
 }
 
 /// <summary>A register as a client read it.</summary>
 /// <param name="Key">The register.</param>
-/// <param name="Version">Its version; 0 where it did not exist.</param>
+/// <param name="Version">Its version; 0 if it did not exist.</param>
 public sealed record TransactionRead(string Key, long Version)
 {
-    /// <summary>Whether it must stay so until the transaction commits, whatever the level says.</summary>
+    /// <summary>
+    /// Whether the register must be unchanged at commit, even if the isolation level would not check it. Ignored with isolation none.
+    /// </summary>
     public bool IsHeld { get; init; }
 }
 
-/// <summary>What a register must be like. What is null is not compared.</summary>
+/// <summary>A condition on a register. Null fields are not compared.</summary>
 /// <param name="Key">The register.</param>
-/// <param name="Version">Its version; 0 where it must not exist.</param>
-/// <param name="Value">Its value.</param>
-/// <param name="Exists">Whether it exists.</param>
+/// <param name="Version">The version to compare with. An absent register has version 0.</param>
+/// <param name="Value">The value to compare with.</param>
+/// <param name="Exists">Whether the register must exist or be absent.</param>
 public sealed record TransactionCondition(string Key, long? Version = null, ReadOnlyMemory<byte>? Value = null, bool? Exists = null)
 {
     /// <summary>
@@ -82,7 +84,7 @@ public enum TransactionOperationKind
     /// <summary>Reads the value.</summary>
     Get,
 
-    /// <summary>Replaces it.</summary>
+    /// <summary>Replaces the value.</summary>
     Put,
 
     /// <summary>Adds to a decimal number; an absent register counts as 0.</summary>

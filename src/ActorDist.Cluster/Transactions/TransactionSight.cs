@@ -2,10 +2,9 @@ using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Cluster.Transactions;
 
-/// <summary>What a look at several registers found.</summary>
-/// <param name="Read">Their states by key; null where one could not be read.</param>
-/// <param name="IsOfOneMoment">
-/// Whether all of it certainly stood together: what this node knew before it asked for the first was still so when each answered.
-/// </param>
-/// <param name="Error">Why one could not be read.</param>
+/// <summary>The result of reading several registers.</summary>
+/// <param name="Read">Their states by key, or null if a read failed.</param>
+/// <param name="IsOfOneMoment">Whether they are known to form a snapshot, because each matched the state known locally before the first
+/// read.</param>
+/// <param name="Error">The reason for a failed read.</param>
 internal readonly record struct TransactionSight(Dictionary<string, RegisterState>? Read, bool IsOfOneMoment, string? Error);

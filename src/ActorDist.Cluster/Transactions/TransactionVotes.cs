@@ -3,18 +3,16 @@ using ActorDist.Core.Transactions;
 
 namespace ActorDist.Cluster.Transactions;
 
-/// <summary>Has the registers of a transaction vote, and says how that ended.</summary>
-/// <param name="locks">Presents the steps to the registers.</param>
-/// <param name="settlements">Has them apply what is committed.</param>
+/// <summary>Runs the voting phase of a transaction.</summary>
 internal sealed class TransactionVotes(TransactionLocks locks, Settlements settlements)
 {
     private int _voting;
 
-    /// <summary>How it ended. Done: committed. Failed: certainly not, and it never will be.</summary>
-    /// <param name="participants">All that must vote, always in one order.</param>
-    /// <param name="writes">What becomes of those that are written.</param>
-    /// <param name="turn">The turn at the registers. Where others want them, it lasts until they are settled.</param>
-    /// <param name="count">How many transactions of clients it is.</param>
+    /// <summary>Collects the votes. Done means committed, and Failed means that this attempt can never commit.</summary>
+    /// <param name="participants">The registers that must vote, in a fixed order.</param>
+    /// <param name="writes">The planned writes.</param>
+    /// <param name="turn">The local locks. If the registers are in demand, these are held until the writes are applied.</param>
+    /// <param name="count">The number of client transactions in the group.</param>
     public async Task<OutcomeKind> CommitAsync(
         IReadOnlyList<Participant> participants, IReadOnlyDictionary<string, PlannedWrite> writes, KeyTurn turn, int count = 1)
     {
@@ -30,7 +28,8 @@ internal sealed class TransactionVotes(TransactionLocks locks, Settlements settl
             isAlone &= Interlocked.Decrement(ref _voting) == 0;
         }
 
-        // The client is answered now. Many at once share syncs without waiting, and nobody settles a lock of readers in passing.
+        // Reply now and settle in the background. Defer that only for a lone transaction without read locks: concurrent ones already share
+        // fsyncs, and waiters do not settle read locks early.
         if (isAlone && !turn.IsInDemand && participants.All(participant => participant.IsWritten))
             settlements.SettleSoon(transaction);
         else
@@ -42,15 +41,15 @@ internal sealed class TransactionVotes(TransactionLocks locks, Settlements settl
     {
         var participants = transaction.Participants;
 
-        // All at once is a round. Where others want the same, each would get some: the first register decides between them, and whoever does not get it
-        // has asked no other, so nothing has to be undone and nothing can ever commit.
+        // Locking in parallel takes one round, but competing transactions would each get only some locks. Under contention, lock the first
+        // register alone. The loser has asked no other register, so it cannot commit and has nothing to undo.
         var first = isContended && participants.Count > 1 ? 1 : 0;
         if (first > 0 && await locks.StepAllAsync(StepKind.Lock, transaction, [participants[0]], writes) is not [{ Kind: VoteKind.Voted }])
             return OutcomeKind.Failed;
         var asked = participants.Skip(first).ToArray();
         var votes = await locks.StepAllAsync(StepKind.Lock, transaction, asked, writes);
 
-        // Who has neither voted nor refused it for good may vote for a late copy yet: only a denial ends it there.
+        // A register that has neither voted nor permanently refused could still accept a delayed request. A Deny step makes its vote final.
         int[] open = [.. Enumerable.Range(0, asked.Length).Where(i => votes[i]?.Kind is not (VoteKind.Voted or VoteKind.Never))];
         if (open.Length > 0)
         {
@@ -62,8 +61,8 @@ internal sealed class TransactionVotes(TransactionLocks locks, Settlements settl
     }
 
     /// <summary>
-    /// That it never was applied is sure where a register that it writes says so, or still held its lock: one that was only read looks the same after a
-    /// commit by somebody else.
+    /// Aborts the transaction. Failure is certain only if a written register permanently refused it or still held its lock. A register that
+    /// was only read looks the same after another node has committed the transaction.
     /// </summary>
     private async Task<OutcomeKind> AbortAsync(TransactionLock transaction, Participant[] asked, Vote?[] votes)
     {

@@ -3,14 +3,13 @@ using ActorDist.Core.StateMachines.Registers;
 
 namespace ActorDist.Cluster.Transactions;
 
-/// <summary>Waits for changes of what a transaction read.</summary>
-/// <param name="watch">Watches one register.</param>
+/// <summary>Waits for a change in a transaction's read set.</summary>
 internal sealed class TransactionWatch(IRegisterWatch watch)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
     private static readonly byte[] Get = RegisterCommand.Get();
 
-    /// <summary>Waits until one of them is no longer as it was read.</summary>
+    /// <summary>Waits until one of the registers differs from the version that was read.</summary>
     /// <exception cref="OperationCanceledException">It was cancelled, or the node stops.</exception>
     public async Task ChangedAsync(IReadOnlyCollection<TransactionRead> reads, CancellationToken cancellation)
     {
@@ -25,7 +24,9 @@ internal sealed class TransactionWatch(IRegisterWatch watch)
         }
     }
 
-    /// <summary>A register that is absent may have had versions, which go on when it is created.</summary>
+    /// <summary>
+    /// An absent register reads as version 0 but may have a higher stored version, so the watch starts from its current state.
+    /// </summary>
     private async Task ChangedAsync(TransactionRead read, CancellationToken cancellation)
     {
         for (var known = read.Version == 0 ? -1 : read.Version; ;)

@@ -4,7 +4,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Recipes.Palettes;
 
-/// <summary>A member of a partition that shows what it owns until its client goes away, and then leaves.</summary>
+/// <summary>Joins a set partitioner and streams the items that it owns. Leaves when the client disconnects.</summary>
 internal sealed class PartitionTail : ReceiveActor
 {
     private readonly IActorRef _client;
@@ -49,7 +49,7 @@ internal sealed class PartitionTail : ReceiveActor
         _ = _joining.PipeTo(Self);
     }
 
-    /// <summary>Leaves; the joining may not have ended yet.</summary>
+    /// <summary>Leaves the partitioner, after waiting for a pending join.</summary>
     protected override void PostStop()
     {
         _ = LeaveAsync(_joining!);
@@ -72,7 +72,7 @@ internal sealed class PartitionTail : ReceiveActor
             _client.Tell(new CommandResponse(row, final: false, data: standing));
     }
 
-    /// <summary>What the client is shown.</summary>
+    /// <summary>The member's status, as sent to the client.</summary>
     internal sealed record Standing(string Member, PartitionerState State, string? Reason, IReadOnlyList<Item> Items)
         : INoSerializationVerificationNeeded;
 

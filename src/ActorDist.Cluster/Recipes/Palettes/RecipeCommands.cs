@@ -14,7 +14,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Recipes.Palettes;
 
-/// <summary>Serves <see cref="RecipePalette"/>.</summary>
+/// <summary>Handles the commands of <see cref="RecipePalette"/>.</summary>
 internal sealed class RecipeCommands : CommandHandlerActor
 {
     private static readonly TimeSpan LongestWait = TimeSpan.FromHours(24);
@@ -177,7 +177,7 @@ internal sealed class RecipeCommands : CommandHandlerActor
                 opens ? LeaseOfNew(arguments, arguments.ArgumentValue("session") ?? "") : default, id, TimeSpan.Zero, CancellationToken.None));
         });
 
-    /// <summary>A command that may wait; the client ends that by going away.</summary>
+    /// <summary>Runs a command that may block. The wait is cancelled if the client disconnects.</summary>
     private void Wait(string kind, CommandArguments arguments, string? session, RecipeCommand command, bool doesWait)
     {
         var patience = doesWait ? arguments.Duration("for", TimeSpan.Zero, LongestWait) : TimeSpan.Zero;
@@ -189,14 +189,10 @@ internal sealed class RecipeCommands : CommandHandlerActor
         Answer(() => ExecuteAsync(kind, arguments.Required("key"), command, session, lease, id, patience, wait.Token));
     }
 
-    /// <param name="kind">The recipe.</param>
-    /// <param name="name">Which one.</param>
-    /// <param name="command">What is asked.</param>
-    /// <param name="session">The session; empty to open one, null where none is needed.</param>
-    /// <param name="lease">The lease of one that is opened.</param>
-    /// <param name="id">The idempotency key.</param>
-    /// <param name="patience">How long to wait.</param>
-    /// <param name="cancellation">The client has gone.</param>
+    /// <summary>
+    /// Executes a command and formats the result. An empty session means that one is opened with the given lease, and null means that none
+    /// is needed.
+    /// </summary>
     private async Task<CommandResponse> ExecuteAsync(
         string kind,
         string name,
@@ -241,12 +237,12 @@ internal sealed class RecipeCommands : CommandHandlerActor
     private void Answer(Func<Task<CommandResponse>> answer) => _ = answer().PipeTo(
         Sender, Self, failure: e => new ErroredCommandResponse(e is OperationCanceledException ? "the wait was cancelled" : e.Message));
 
-    /// <summary>The lease of the session that a command opens; one that there is has its own.</summary>
+    /// <summary>Returns the lease for a new session. Rejects the lease argument if the command uses an existing session.</summary>
     private TimeSpan LeaseOfNew(CommandArguments arguments, string? session) => session is "" ? Lease(arguments)
         : arguments.Takes("lease") && arguments.Has("lease") ? throw new CommandRefusedException("'lease' applies only to a new session; omit it or the session")
         : default;
 
-    /// <summary>Whoever says how long to wait waits.</summary>
+    /// <summary>Passing --for implies --wait.</summary>
     private static bool Waits(CommandArguments arguments) => arguments.Has("wait") || arguments.Has("for");
 
     private TimeSpan Lease(CommandArguments arguments) => arguments.ArgumentValue("lease") is null

@@ -4,9 +4,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Recipes.Palettes;
 
-/// <summary>The palette <c>recipe</c>: locks, queues and the other recipes from the command line.</summary>
-/// <param name="recipes">The recipes.</param>
-/// <param name="settings">The lease of a session that a command opens by itself.</param>
+/// <summary>The <c>recipe</c> palette, which uses locks, queues and the other recipes from the command line.</summary>
 public sealed class RecipePalette(IRecipes recipes, RecipeSettings settings) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>recipe</c>.</summary>

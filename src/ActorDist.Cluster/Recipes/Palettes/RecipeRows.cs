@@ -6,10 +6,10 @@ using ActorDist.Core.Recipes;
 
 namespace ActorDist.Cluster.Recipes.Palettes;
 
-/// <summary>Writes what recipes answered as rows.</summary>
+/// <summary>Formats the responses of the <c>recipe</c> commands.</summary>
 internal static class RecipeRows
 {
-    /// <summary>The name, the outcome and what belongs to it; for a read a row a holder, member or item.</summary>
+    /// <summary>Prints the name, the outcome and its details. A read adds one row per holder, member or item.</summary>
     public static CommandResponse Result(string kind, string name, RecipeOperation operation, RecipeResult result, string? session)
     {
         var data = RecipeAnswer.Of(kind, name, operation, result, session);
@@ -34,7 +34,7 @@ internal static class RecipeRows
         return new CommandResponse(row, data: data);
     }
 
-    /// <summary>A state: its fields in a row, then a row an entry.</summary>
+    /// <summary>Prints a state's scalar fields in one row, then one row per entry.</summary>
     public static string State(string name, string kind, long version, ReadOnlyMemory<byte> content)
     {
         var state = RecipeView.Of(kind, content);

@@ -7,7 +7,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Recipes.Palettes;
 
-/// <summary>Shows a key after each of its changes until its client goes away; changes in quick succession are one.</summary>
+/// <summary>Streams a key's changes until the client disconnects. Rapid changes may be coalesced.</summary>
 internal sealed class WatchTail : ReceiveActor
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
@@ -40,11 +40,7 @@ internal sealed class WatchTail : ReceiveActor
         Receive<Terminated>(_ => Context.Stop(Self));
     }
 
-    /// <summary>The actor's props.</summary>
-    /// <param name="client">Who watches.</param>
-    /// <param name="recipes">The recipes.</param>
-    /// <param name="key">What is watched.</param>
-    /// <param name="after">The version that the client knows; -1 for none.</param>
+    /// <summary>Creates the props of a watch that starts after the given version, or with the current state for -1.</summary>
     public static Props Props(IActorRef client, IRecipes recipes, RegisterKey key, long after) =>
         Akka.Actor.Props.Create(() => new WatchTail(client, recipes, key, after)).WithDeploy(Deploy.Local);
 

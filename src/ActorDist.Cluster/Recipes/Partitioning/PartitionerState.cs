@@ -1,6 +1,6 @@
 namespace ActorDist.Cluster.Recipes.Partitioning;
 
-/// <summary>Where a member of a partition stands; the four states of Kazoo's SetPartitioner.</summary>
+/// <summary>The state of a partition member. These are the four states of Kazoo's SetPartitioner.</summary>
 public enum PartitionerState
 {
     /// <summary>Some of its items are not granted yet; those that are may be worked on.</summary>
@@ -12,6 +12,6 @@ public enum PartitionerState
     /// <summary>Some of its items are moving: they are drained, then released. The others are worked on as before.</summary>
     Release,
 
-    /// <summary>It is no member any more, for the reason given. Terminal.</summary>
+    /// <summary>The partitioner has stopped and may no longer work on any item. This state is final.</summary>
     Failure,
 }

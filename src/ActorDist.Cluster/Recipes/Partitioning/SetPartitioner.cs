@@ -6,8 +6,8 @@ using ActorDist.Core.Recipes.Partitioning;
 namespace ActorDist.Cluster.Recipes.Partitioning;
 
 /// <summary>
-/// One member among whom a set of items is divided (<see cref="PartitionMachine"/>). Follows the partition's register, hands out the items
-/// that it owns, drains and releases those that move, and takes the drain deadline of others on its own clock.
+/// One member of a group that divides a set of items (<see cref="PartitionMachine"/>). It watches the partition's register, exposes its own
+/// items, and drains and releases those that move. It enforces other members' drain deadlines using its own clock.
 /// </summary>
 public sealed class SetPartitioner : IAsyncDisposable
 {
@@ -46,10 +46,10 @@ public sealed class SetPartitioner : IAsyncDisposable
     /// <summary>This member's name.</summary>
     public string Member { get; }
 
-    /// <summary>Where it stands.</summary>
+    /// <summary>The current state.</summary>
     public PartitionerState State { get; private set; } = PartitionerState.Allocating;
 
-    /// <summary>Why it failed.</summary>
+    /// <summary>The reason for the failure, if any.</summary>
     public string? Reason { get; private set; }
 
     /// <summary>The items that it may work on now, in order of their names.</summary>
@@ -66,15 +66,15 @@ public sealed class SetPartitioner : IAsyncDisposable
     }
 
     /// <summary>Joins a partition.</summary>
-    /// <param name="recipes">The recipes.</param>
-    /// <param name="session">The member's session: when it is lost, so are the items.</param>
+    /// <param name="recipes">The recipe client.</param>
+    /// <param name="session">The member's session. Losing it loses the items.</param>
     /// <param name="name">The partition.</param>
-    /// <param name="member">The member's name; refused while another session has it.</param>
+    /// <param name="member">The member's name, which no other session may be using.</param>
     /// <param name="items">The items, the same for all members.</param>
-    /// <param name="options">Deadlines, and what to do before an item is released.</param>
-    /// <param name="progress">Told of every change of the state or the items, in order, on the partitioner's own task.</param>
-    /// <exception cref="RecipeException">It is refused, or no quorum answered.</exception>
-    /// <exception cref="FormatException">A name or the set of items is not allowed.</exception>
+    /// <param name="options">The timeouts and the drain callback.</param>
+    /// <param name="progress">Notified of each change of state or items, in order, on the partitioner's task.</param>
+    /// <exception cref="RecipeException">The join was rejected, or no quorum answered.</exception>
+    /// <exception cref="FormatException">A name or the set of items is invalid.</exception>
     public static async Task<SetPartitioner> JoinAsync(
         IRecipes recipes,
         RecipeSession session,
@@ -84,7 +84,7 @@ public sealed class SetPartitioner : IAsyncDisposable
         PartitionerOptions options,
         IProgress<SetPartitioner>? progress = null)
     {
-        // The cluster takes a second join of one member for a retry, so two partitioners would own the same items.
+        // The cluster treats a second join by the same member as a retry, so two partitioners would own the same items.
         if (!session.Partitioners.TryAdd((name, member), true))
             throw new RecipeException($"partition {name}", new RecipeResult(Core.Consensus.OutcomeKind.Done, new(RecipeStatus.Duplicate)));
         try
@@ -217,7 +217,7 @@ public sealed class SetPartitioner : IAsyncDisposable
             _drained.Add(held.Item.Name);
     }
 
-    /// <summary>Releases what is drained; what the register did not take now is released next time.</summary>
+    /// <summary>Releases the drained items. A failed release is retried in the next iteration.</summary>
     private async Task ReleaseDrainedAsync()
     {
         string[] drained;

@@ -5,7 +5,8 @@ using ActorDist.Core.Recipes;
 namespace ActorDist.Cluster.Recipes.Sessions;
 
 /// <summary>
-/// What this node knows of sessions that were used through it. Beyond a bound it is forgotten, which costs a round trip to learn again.
+/// Caches the renewal times and attached recipes of sessions used through this node. A full cache is cleared, and each miss costs one round
+/// trip.
 /// </summary>
 internal sealed class KnownSessions
 {
@@ -15,9 +16,9 @@ internal sealed class KnownSessions
     private readonly ConcurrentDictionary<SessionId, long> _renewals = new();
     private readonly ConcurrentDictionary<(SessionId Session, RegisterKey Key), TimeSpan> _leases = new();
 
-    /// <summary>A renewal, or the opening, was answered.</summary>
+    /// <summary>Records a successful open or renewal.</summary>
     /// <param name="session">The session.</param>
-    /// <param name="sentAt">Monotonic time before it was sent: the lease runs from then at the latest.</param>
+    /// <param name="sentAt">The monotonic time before the request was sent. The lease cannot have started earlier.</param>
     public void Renewed(SessionId session, long sentAt)
     {
         if (_renewals.Count >= MaxSessions)

@@ -5,15 +5,19 @@ using ActorDist.Core.Recipes;
 
 namespace ActorDist.Cluster.Recipes.Sessions;
 
-/// <summary>Sessions that are asked for under an idempotency key. Each node opens them in registers of its own, so none of those can remember the key.</summary>
+/// <summary>
+/// Opens sessions with idempotency keys. The key needs a separate record, because each node opens sessions in its own registers.
+/// </summary>
 public static class NamedSessions
 {
-    /// <summary>Opens a session, or names the one that was opened under the key. Where two nodes are asked at once, the session of one is never used and expires.</summary>
-    /// <param name="recipes">Opens it.</param>
-    /// <param name="lease">For how long it lives without renewal.</param>
-    /// <param name="owner">Who has it, for people.</param>
+    /// <summary>
+    /// Opens a session, or returns the one already opened with this key. If two nodes race, the losing session expires unused.
+    /// </summary>
+    /// <param name="recipes">The recipe client.</param>
+    /// <param name="lease">The lifetime without renewal.</param>
+    /// <param name="owner">A description for operators.</param>
     /// <param name="key">The idempotency key.</param>
-    /// <param name="effects">Remembers the key.</param>
+    /// <param name="effects">Stores the idempotency record.</param>
     public static async Task<(SessionId? Session, RecipeResult Result)> OpenOnceAsync(
         this IRecipes recipes, TimeSpan lease, string owner, string key, NamedEffects effects)
     {

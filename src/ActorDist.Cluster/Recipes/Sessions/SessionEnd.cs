@@ -11,7 +11,7 @@ using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Cluster.Recipes.Sessions;
 
-/// <summary>Gives up what ended sessions hold. Doing it twice, or at two nodes at once, changes nothing more.</summary>
+/// <summary>Releases everything that ended sessions hold. It is idempotent, and safe to run on several nodes at once.</summary>
 internal sealed class SessionEnd(IConsensus consensus, NodeEventLog events)
 {
     private const int Page = 128;
@@ -37,7 +37,7 @@ internal sealed class SessionEnd(IConsensus consensus, NodeEventLog events)
         _ => [],
     }).Where(session => session.Length > 0).Distinct(StringComparer.Ordinal);
 
-    /// <summary>The sessions of a group; null where no quorum answered.</summary>
+    /// <summary>The sessions of a group; null if no quorum answered.</summary>
     public async Task<SessionGroupState?> ReadAsync(string group)
     {
         var answer = await consensus.ExecuteAsync(KeyOf(group), Read, new OperationOptions(ReadMode.Linearizable));
@@ -53,8 +53,8 @@ internal sealed class SessionEnd(IConsensus consensus, NodeEventLog events)
         return answer.Outcome.Kind == OutcomeKind.Done ? RecipeReply.Decode(answer.Outcome.Reply) : null;
     }
 
-    /// <summary>Has every recipe that an ended session attached give up what it holds there.</summary>
-    /// <returns>Whether all have; what remains is the sweeper's.</returns>
+    /// <summary>Evicts an ended session from all its attached recipes.</summary>
+    /// <returns>Whether all evictions succeeded. The sweeper retries the rest.</returns>
     public async Task<bool> EvictAsync(SessionId id) =>
         await ReadAsync(id.Group) is { } group && (group.Find(id.Number) is not { } session || await EvictAsync(id, session));
 

@@ -34,7 +34,8 @@ internal sealed class SessionGrants(IRecipes recipes, SessionId session, Cancell
             Task cleanUp;
             lock (_gate)
             {
-                // Counting this call as a user keeps a concurrent release from removing the entry that it is about to add.
+                // Hold a reference during this call, so that a concurrent release does not also release the re-entrant acquisition that it
+                // is about to make.
                 (held, cleanUp) = (contender.Holding is { Users: > 0 } ? contender.Holding : null, contender.CleanUp);
                 held?.Users += 1;
             }

@@ -2,17 +2,18 @@ using System.Globalization;
 
 namespace ActorDist.Cluster.Recipes.Sessions;
 
-/// <summary>Which group this node opens sessions in: one of its own for each start, and a next one when that is full.</summary>
-/// <param name="node">The node's name.</param>
-/// <param name="incarnation">Count of its starts.</param>
+/// <summary>
+/// Selects the session group in which this node opens sessions. Each incarnation has its own groups, and starts a new one when the current
+/// one is full.
+/// </summary>
 internal sealed class SessionGroups(string node, long incarnation)
 {
     private int _number = 1;
 
-    /// <summary>The group that has room, as far as is known.</summary>
+    /// <summary>The current group, which is not known to be full.</summary>
     public string Current => string.Create(CultureInfo.InvariantCulture, $"{node}-{incarnation}-{Volatile.Read(ref _number)}");
 
-    /// <summary>A group is full.</summary>
+    /// <summary>Moves on from a full group.</summary>
     public void Leave(string group)
     {
         var number = Volatile.Read(ref _number);

@@ -3,7 +3,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Recipes.Sessions;
 
-/// <summary>Renews the sessions of this process, all that are due at a time with one command a group.</summary>
+/// <summary>Renews this process's sessions, batching the due renewals by session group.</summary>
 internal sealed class SessionKeeper : ReceiveActor, IWithTimers
 {
     /// <summary>The actor's name under /user.</summary>
@@ -15,7 +15,7 @@ internal sealed class SessionKeeper : ReceiveActor, IWithTimers
     private readonly Dictionary<SessionId, RecipeSession> _sessions = [];
     private readonly IRecipes _recipes;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public SessionKeeper(IRecipes recipes)
     {
         _recipes = recipes;

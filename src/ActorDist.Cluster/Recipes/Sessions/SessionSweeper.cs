@@ -9,16 +9,20 @@ using Akka.Util;
 namespace ActorDist.Cluster.Recipes.Sessions;
 
 /// <summary>
-/// Expires sessions that were not renewed for a whole lease, and gives up what they hold. Each group of sessions has one sweeper, by
-/// rendezvous hashing over the nodes that can be reached; two at a time, or a new one that measures from the start again, do no harm: an
-/// expiry names the renewal that was seen, and is refused if another has come. A lease is measured on the sweeper's own monotonic clock
-/// from when it first saw the renewal, which is after it was made.
+/// Expires sessions that were not renewed within their lease, and releases their grants. Rendezvous hashing over the reachable nodes
+/// assigns each session group to one sweeper.
 /// </summary>
+/// <remarks>
+/// Concurrent or newly assigned sweepers are safe: an expiry names the renewal that it saw, and is rejected if a newer one exists. The
+/// sweeper measures a lease on its own monotonic clock from when it first saw the renewal, so it never expires one early.
+/// </remarks>
 internal sealed class SessionSweeper : ReceiveActor, IWithTimers
 {
     private const int Page = 1000;
 
-    /// <summary>Sessions that are seen to at once: one after another, over slow links, a dead client's lock would stay taken for long after its lease.</summary>
+    /// <summary>
+    /// The number of sessions processed concurrently. Sequential processing over slow links would keep locks held long after their leases.
+    /// </summary>
     private const int AtOnce = 64;
 
     /// <summary>A partition can delay an acquire until its session is forgotten. Only a scan finds that holder, so one node scans regularly.</summary>
@@ -44,7 +48,7 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
     private Task _scan = Task.CompletedTask;
     private long _nextScanAt = Environment.TickCount64 + ScanEveryMs;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public SessionSweeper(
         IConsensus consensus, SessionEnd end, NodeDirectory directory, RecipeSettings settings, RegisterSettings registers)
     {
@@ -132,7 +136,7 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
             return;
         var now = Environment.TickCount64;
         _seen[group] = _seen.GetValueOrDefault(group, []).IntersectBy(state.Sessions.Select(session => session.Number), seen => seen.Key).ToDictionary();
-        // Those that have not ended come first: others may wait for what they hold.
+        // Check live sessions first, because other clients may be waiting for their locks.
         foreach (var some in state.Sessions.OrderBy(session => session.HasEnded).Chunk(AtOnce))
             await Task.WhenAll(some.Select(session => LookAsync(new SessionId(group, session.Number), session, now)));
     }
@@ -169,7 +173,9 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
         }
     }
 
-    /// <summary>One that cannot be reached may be cut off from a majority, and stay a member: the others do its work meanwhile.</summary>
+    /// <summary>
+    /// Whether this node sweeps the group. Unreachable members are skipped, because they may have lost access to a majority.
+    /// </summary>
     private bool IsMine(string group)
     {
         var (self, unreachable) = (_cluster.SelfAddress.ToString(), _cluster.State.Unreachable);

@@ -4,26 +4,22 @@ using ActorDist.Core.Recipes;
 
 namespace ActorDist.Cluster.Recipes.Sessions;
 
-/// <summary>The session of one who waits: it is alive as long as it waits, so it is renewed meanwhile.</summary>
-/// <param name="recipes">Renews it.</param>
-/// <param name="known">Says when it was renewed last.</param>
-/// <param name="session">The session; null where none is needed.</param>
-/// <param name="lease">Its lease.</param>
+/// <summary>Keeps a waiting caller's session renewed. The session is null if the wait needs none.</summary>
 internal sealed class WaitingSession(IRecipes recipes, KnownSessions known, SessionId? session, TimeSpan lease)
 {
     private const int RenewalsPerLease = 3;
 
-    /// <summary>How long it may wait until its next renewal.</summary>
+    /// <summary>The time until the next renewal is due.</summary>
     private TimeSpan Left => session is not { } id ? TimeSpan.MaxValue
         : known.RenewedAt(id) is { } at ? lease / RenewalsPerLease - Stopwatch.GetElapsedTime(at)
         : TimeSpan.Zero;
 
-    /// <summary>A wait that ends when the session must be renewed.</summary>
+    /// <summary>Caps a wait so that it ends when the next renewal is due.</summary>
     public TimeSpan Shorten(TimeSpan wait) => TimeSpan.FromTicks(Math.Clamp(Left.Ticks, 0, wait.Ticks));
 
-    /// <summary>Renews the session where it is time.</summary>
-    /// <param name="isDoubted">Something speaks for its end: it is renewed at once.</param>
-    /// <returns>Why its owner must not go on; null where it lives.</returns>
+    /// <summary>Renews the session if that is due.</summary>
+    /// <param name="isDoubted">Forces a renewal, because the session appears to have ended.</param>
+    /// <returns>An error if the session has ended or could not be renewed, otherwise null.</returns>
     public async Task<RecipeResult?> FaultAsync(bool isDoubted = false)
     {
         if (session is not { } id || (Left > TimeSpan.Zero && !isDoubted))

@@ -11,7 +11,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Transactions.Palettes;
 
-/// <summary>Serves <see cref="TransactionPalette"/>.</summary>
+/// <summary>Handles the commands of <see cref="TransactionPalette"/>.</summary>
 internal sealed class TransactionCommands : CommandHandlerActor
 {
     public TransactionCommands(ITransactions transactions, IConsensus consensus)
@@ -104,7 +104,7 @@ internal sealed class TransactionCommands : CommandHandlerActor
     private static string Told(TransactionResponse response) =>
         !response.Exists ? "absent" : $"{(response.Value.IsEmpty ? "done" : ValueText.Of(response.Value.Span))} | version {response.Version}";
 
-    /// <summary>As this node knows it: whoever waits for locks to go would never see one.</summary>
+    /// <summary>Uses a stale read, because a linearizable one would wait for the write lock to be released.</summary>
     private static async Task<CommandResponse> ShowAsync(IConsensus consensus, string name)
     {
         var key = new RegisterKey(RegisterStateMachine.KindName, name);

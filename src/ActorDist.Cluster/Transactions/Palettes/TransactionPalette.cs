@@ -6,9 +6,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Transactions.Palettes;
 
-/// <summary>The palette <c>txn</c>: several registers at once, from the command line.</summary>
-/// <param name="transactions">The typed client.</param>
-/// <param name="consensus">For who holds a register.</param>
+/// <summary>The <c>txn</c> palette, which runs transactions from the command line.</summary>
 public sealed class TransactionPalette(ITransactions transactions, IConsensus consensus) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>txn</c>.</summary>

@@ -1,33 +1,35 @@
 namespace ActorDist.Cluster.Transactions.Refs;
 
 /// <summary>
-/// A transaction under way, as its body sees it: all reads are of one moment, with its own writes. Where somebody else changed what it rests on, the body
-/// runs again, so it has no effects but through this.
+/// The interface that a transaction body uses. Reads see a consistent snapshot and the body's own writes. After a conflict the body runs
+/// again, so it must have no other side effects.
 /// </summary>
 public interface ITransaction
 {
-    /// <summary>Reads.</summary>
+    /// <summary>Reads a value.</summary>
     Task<T> GetAsync<T>(Ref<T> source);
 
     /// <summary>Replaces the value when the transaction commits.</summary>
     void Set<T>(Ref<T> target, T value);
 
-    /// <summary>Replaces the value by what a function makes of it.</summary>
+    /// <summary>Applies a function to the value and writes the result.</summary>
     /// <returns>The new value.</returns>
     Task<T> AlterAsync<T>(Ref<T> target, Func<T, T> change);
 
     /// <summary>
-    /// Reads, and has nobody change the value until the transaction commits. At <see cref="Core.Transactions.Isolation.RepeatableRead"/> and above every read
-    /// does that.
+    /// Reads a value, and commits only if it is still unchanged. At <see cref="Core.Transactions.Isolation.RepeatableRead"/> and above,
+    /// every read does this.
     /// </summary>
     Task<T> EnsureAsync<T>(Ref<T> source);
 
     /// <summary>
-    /// Replaces the value by what a function makes of the newest one. Others may change it meanwhile: then the function alone runs again, not the body. For
-    /// functions whose order does not matter, such as adding. Who reads the value too gives that up.
+    /// Applies a commutative function, such as an addition, to the latest value at commit time. After a conflict only the function runs
+    /// again, not the body. Also reading the value in the body loses that benefit.
     /// </summary>
     void Commute<T>(Ref<T> target, Func<T, T> change);
 
-    /// <summary>Gives up, waits until something that was read has changed, and runs the body again. It never returns.</summary>
+    /// <summary>
+    /// Aborts this run, waits until a value that it read changes, and runs the body again. The task never completes successfully.
+    /// </summary>
     Task RetryAsync();
 }

@@ -4,10 +4,10 @@ using System.Text.Json;
 namespace ActorDist.Cluster.Transactions.Refs;
 
 /// <summary>
-/// A register that holds a value of a type, for transactions (Clojure's ref). Text and bytes are kept as they are, everything else as JSON: a number is what
-/// <c>pbm register incr</c> counts with.
+/// A typed register for transactions, like a Clojure ref. Strings and byte arrays are stored directly, and other types as JSON. Integers
+/// are therefore compatible with <c>pbm register incr</c>.
 /// </summary>
-/// <typeparam name="T">Best immutable: a transaction never sees a change that was made to the value itself.</typeparam>
+/// <typeparam name="T">Preferably immutable, because a transaction does not detect changes made inside the object.</typeparam>
 public sealed class Ref<T>
 {
     private readonly T _initial;

@@ -1,17 +1,17 @@
 namespace ActorDist.Cluster.Transactions.Refs;
 
-/// <summary>What a transaction knows of a register, and what it makes of it.</summary>
+/// <summary>A transaction's read and pending write for one register.</summary>
 internal sealed class RefCell
 {
     private readonly List<Func<ReadOnlyMemory<byte>?, ReadOnlyMemory<byte>>> _commuted = [];
 
-    /// <summary>Its version when it was read; null where it was not.</summary>
+    /// <summary>The version that was read, or null if the register was not read.</summary>
     public long? Version { get; private set; }
 
-    /// <summary>Its value now, with the transaction's own writes; null where there is none.</summary>
+    /// <summary>The current value, including the transaction's own writes. Null if absent.</summary>
     public ReadOnlyMemory<byte>? Content { get; private set; }
 
-    /// <summary>Whether nobody may change it until the commit.</summary>
+    /// <summary>Whether the commit requires the register to be unchanged.</summary>
     public bool IsEnsured { get; set; }
 
     /// <summary>Whether the transaction knows the value.</summary>
@@ -20,10 +20,10 @@ internal sealed class RefCell
     /// <summary>Whether it is to be written.</summary>
     public bool IsWritten { get; private set; }
 
-    /// <summary>Whether only functions of its newest value are to be written.</summary>
+    /// <summary>Whether the only pending changes are commutative functions, to be applied at commit time.</summary>
     public bool IsCommuted => !IsKnown && _commuted.Count > 0;
 
-    /// <summary>It was read.</summary>
+    /// <summary>Records a read, and applies any pending commutative functions to it.</summary>
     public void Read(TransactionResponse found)
     {
         (Version, Content) = (found.Version, found.Found);
@@ -33,14 +33,14 @@ internal sealed class RefCell
         _commuted.Clear();
     }
 
-    /// <summary>It is to be written.</summary>
+    /// <summary>Buffers a write.</summary>
     public void Write(ReadOnlyMemory<byte> content)
     {
         (Content, IsWritten) = (content, true);
         _commuted.Clear();
     }
 
-    /// <summary>It is to be what a function makes of it, of the newest value where it was not read.</summary>
+    /// <summary>Applies a function now if the value is known, otherwise at commit time.</summary>
     public void Commute(Func<ReadOnlyMemory<byte>?, ReadOnlyMemory<byte>> change)
     {
         if (IsKnown)
@@ -49,7 +49,7 @@ internal sealed class RefCell
             _commuted.Add(change);
     }
 
-    /// <summary>What the functions make of a value.</summary>
+    /// <summary>Applies the pending functions to a value.</summary>
     public ReadOnlyMemory<byte> Commuted(ReadOnlyMemory<byte>? content) =>
         _commuted.Aggregate(content, (before, change) => change(before))!.Value;
 }

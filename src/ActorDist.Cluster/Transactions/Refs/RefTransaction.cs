@@ -5,19 +5,16 @@ using ActorDist.Core.Transactions;
 namespace ActorDist.Cluster.Transactions.Refs;
 
 /// <summary>
-/// One run of a body. Each read is asked together with the earlier ones, so that the body never sees what never stood together; the commit has all writes
-/// in one transaction.
+/// One run of a transaction body. Each read revalidates the earlier ones, so the body sees a consistent snapshot. All writes are sent in
+/// one commit. The contender is shared by all runs.
 /// </summary>
-/// <param name="transactions">Where it is done.</param>
-/// <param name="isolation">What it may see of others.</param>
-/// <param name="contender">The same for all runs.</param>
 internal sealed class RefTransaction(ITransactions transactions, Isolation isolation, Contender contender) : ITransaction, IDisposable
 {
     private readonly SortedDictionary<string, RefCell> _cells = new(StringComparer.Ordinal);
     private readonly SemaphoreSlim _turn = new(1, 1);
     private bool _isOver;
 
-    /// <summary>Why the run counts for nothing, so that the body runs again; null while it counts.</summary>
+    /// <summary>The reason that this run was aborted and must be repeated, or null.</summary>
     public string? Off { get; private set; }
 
     /// <summary>Whether its commit ended as unknown.</summary>
@@ -26,10 +23,10 @@ internal sealed class RefTransaction(ITransactions transactions, Isolation isola
     /// <summary>Whether the body waits until something that it read has changed.</summary>
     public bool IsWaiting { get; private set; }
 
-    /// <summary>The registers that the body has named.</summary>
+    /// <summary>The registers that the body has accessed.</summary>
     public IReadOnlyCollection<string> Names => _cells.Keys;
 
-    /// <summary>What was read.</summary>
+    /// <summary>The read set, with versions.</summary>
     public IReadOnlyList<TransactionRead> Reads =>
         [.. _cells.Where(each => each.Value.Version is not null).Select(each => new TransactionRead(each.Key, each.Value.Version!.Value) { IsHeld = each.Value.IsEnsured })];
 
@@ -68,16 +65,16 @@ internal sealed class RefTransaction(ITransactions transactions, Isolation isola
         return Task.FromException(Stop("it waits for a change"));
     }
 
-    /// <summary>Writes all that the body wanted; null where it must run again.</summary>
-    /// <param name="name">The transaction's name.</param>
-    /// <param name="result">What the body returned, to be kept under the name.</param>
+    /// <summary>Commits the buffered writes. Returns null if the body must run again.</summary>
+    /// <param name="name">The idempotency key, or null.</param>
+    /// <param name="result">The body's serialized result, to store with the key.</param>
     public async Task<TransactionAnswer?> CommitAsync(string? name, ReadOnlyMemory<byte>? result)
     {
         _isOver = true;
         var commuted = _cells.Where(cell => cell.Value.IsCommuted).ToArray();
         while (Off is null)
         {
-            // Of these the newest value counts, whatever the body saw of the others.
+            // Commutative updates use the latest values, independently of the body's snapshot.
             var newest = commuted.Length == 0 ? [] : await AskAsync(new TransactionRequest([], [.. commuted.Select(cell => Get(cell.Key))], []));
             if (newest is null)
                 break;
@@ -100,7 +97,7 @@ internal sealed class RefTransaction(ITransactions transactions, Isolation isola
             if (answer.Refusal == TransactionRefusal.Changed && !contender.IsLate && newest.Any(found => string.Equals(found.Key, answer.ChangedKey, StringComparison.Ordinal)))
                 continue;
 
-            // Presented again, one that has a name finds itself.
+            // An unknown outcome can be retried only with an idempotency key, which lets the retry find its record.
             if (answer.Refusal is not (TransactionRefusal.None or TransactionRefusal.Changed) || answer.Outcome == OutcomeKind.Unknown && name is null)
                 throw new TransactException(answer.Outcome, name, answer.Error!);
             (Off, IsInDoubt) = (answer.Error, answer.Outcome == OutcomeKind.Unknown);
@@ -114,7 +111,7 @@ internal sealed class RefTransaction(ITransactions transactions, Isolation isola
 
     private async Task<RefCell> KnownAsync(string name)
     {
-        // A body may read several at once; each must be asked together with those before it.
+        // The body may read concurrently. Serialize the reads, so that each validates all earlier ones.
         await _turn.WaitAsync();
         try
         {
@@ -169,6 +166,6 @@ internal sealed class RefTransaction(ITransactions transactions, Isolation isola
 
     private static TransactionOperation Put(string name, ReadOnlyMemory<byte> content) => new(TransactionOperationKind.Put, name, content);
 
-    /// <summary>Ends a body that is to run again. Whatever it makes of this, the run counts for nothing.</summary>
+    /// <summary>Unwinds a body that must run again. The run is discarded even if the body catches it.</summary>
     private sealed class RunAgainException(string why) : Exception($"The transaction will be retried: {why}. Do not catch this exception.");
 }

@@ -2,15 +2,17 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Transactions.Refs;
 
-/// <summary>A transaction was not done, or nobody knows whether it was.</summary>
+/// <summary>A transaction failed, or its outcome is unknown.</summary>
 public sealed class TransactException : Exception
 {
     internal TransactException(OutcomeKind outcome, string? name, string message)
         : base(message) => (Outcome, Name) = (outcome, name);
 
-    /// <summary>Failed: nothing was done. Unknown: perhaps all of it; one with a name can be presented again.</summary>
+    /// <summary>
+    /// Failed means no effect. Unknown means that it may have committed, and a retry is safe only with an idempotency key.
+    /// </summary>
     public OutcomeKind Outcome { get; }
 
-    /// <summary>The transaction's name; null where it has none.</summary>
+    /// <summary>The idempotency key, or null.</summary>
     public string? Name { get; }
 }

@@ -2,18 +2,18 @@ using ActorDist.Core.Transactions;
 
 namespace ActorDist.Cluster.Transactions.Refs;
 
-/// <summary>How a transaction is done.</summary>
+/// <summary>The options of a transaction.</summary>
 public sealed record TransactOptions
 {
     /// <summary>
-    /// Names it: done once, whoever presents it again, at any node, and however it ended the first time; what the body returned then is returned again. For
-    /// a day at least (<c>actordist.idempotency.remember</c>). Null for no name.
+    /// The idempotency key, or null. With a key, the transaction commits at most once, and a retry on any node returns the original result.
+    /// By default, keys are kept for at least a day (<c>actordist.idempotency.remember</c>).
     /// </summary>
     public string? Name { get; init; }
 
-    /// <summary>What it may see of others. Clojure's is <see cref="Isolation.Snapshot"/>.</summary>
+    /// <summary>The isolation level. <see cref="Isolation.Snapshot"/> matches Clojure's behaviour.</summary>
     public Isolation Isolation { get; init; }
 
-    /// <summary>For how long others may keep it from committing. To wait by <see cref="ITransaction.RetryAsync"/> does not count.</summary>
+    /// <summary>How long to retry after conflicts. Time spent waiting in <see cref="ITransaction.RetryAsync"/> does not count.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(5);
 }

@@ -10,16 +10,18 @@ public static class TransactionalMemory
 {
     private const int LongestPause = 32;
 
-    /// <summary>A body may wait for another transaction that waits for its turn: neither waits for long.</summary>
+    /// <summary>
+    /// Limits the wait for local locks. A body may await another transaction that needs the same lock, which would otherwise deadlock.
+    /// </summary>
     private static readonly TimeSpan LongestTurn = TimeSpan.FromMilliseconds(500);
 
     private static readonly ConditionalWeakTable<ITransactions, KeyTurns> Turns = [];
 
-    /// <summary>A register of a typed value. Nothing is asked of the cluster.</summary>
-    /// <param name="transactions">The transactions of this node.</param>
+    /// <summary>Creates a typed reference to a register, without contacting the cluster.</summary>
+    /// <param name="transactions">The transaction client.</param>
     /// <param name="name">The register's name.</param>
-    /// <param name="initial">Its value while there is no register.</param>
-    /// <param name="format">How values that are neither text nor bytes become JSON.</param>
+    /// <param name="initial">The value to use while the register does not exist.</param>
+    /// <param name="format">The JSON options for types other than strings and byte arrays.</param>
     public static Ref<T> Ref<T>(this ITransactions transactions, string name, T initial = default!, JsonSerializerOptions? format = null)
     {
         ArgumentNullException.ThrowIfNull(transactions);
@@ -28,16 +30,15 @@ public static class TransactionalMemory
     }
 
     /// <summary>
-    /// Does a transaction: runs a body, and writes what it wanted, all or nothing. Where others were first the body runs again. What it throws ends the
-    /// transaction without effect.
+    /// Runs a body and commits its writes atomically. The body runs again after a conflict. If it throws, the transaction aborts.
     /// </summary>
-    /// <param name="transactions">The transactions of this node.</param>
-    /// <param name="body">What to do; it may run several times.</param>
-    /// <param name="options">A name, another isolation, and how long to try.</param>
-    /// <param name="cancellation">Ends it before it commits: nothing is done then. A commit under way is waited for.</param>
-    /// <returns>What the body returned.</returns>
-    /// <exception cref="TransactException">It was not done, or nobody knows.</exception>
-    /// <exception cref="FormatException">A name is not allowed, or there are too many registers.</exception>
+    /// <param name="transactions">The transaction client.</param>
+    /// <param name="body">The transaction's code, which may run several times.</param>
+    /// <param name="options">The idempotency key, isolation level and timeout.</param>
+    /// <param name="cancellation">Aborts the transaction before its commit. A commit in progress is awaited.</param>
+    /// <returns>The body's result.</returns>
+    /// <exception cref="TransactException">The transaction failed, or its outcome is unknown.</exception>
+    /// <exception cref="FormatException">A name is invalid, or there are too many registers.</exception>
     public static async Task<T> TransactAsync<T>(
         this ITransactions transactions, Func<ITransaction, Task<T>> body, TransactOptions? options = null, CancellationToken cancellation = default)
     {
@@ -45,7 +46,7 @@ public static class TransactionalMemory
         ArgumentNullException.ThrowIfNull(body);
         options ??= new TransactOptions();
 
-        // Through an ITransactions of somebody else's, claims reach nobody.
+        // A custom ITransactions implementation cannot broadcast claims, so they have no effect.
         using var contender = new Contender((transactions as TransactionClient)?.Way ?? new RightOfWay(), [], options.Timeout);
         IReadOnlyCollection<string> contended = [];
         var isInDoubt = false;
@@ -53,7 +54,7 @@ public static class TransactionalMemory
         {
             cancellation.ThrowIfCancellationRequested();
 
-            // Those of this process that others were before go one after another, so that few are left to get in each other's way.
+            // After a conflict, serialize this process's retries on the same registers to reduce further conflicts.
             using var turn = Turns.GetOrCreateValue(transactions).Of(contended);
             await turn.TryTakeAsync(LongestTurn);
             var before = options.Name is { } name ? await transactions.FindAsync(name) : null;
@@ -109,7 +110,7 @@ public static class TransactionalMemory
         }
         catch (Exception) when (run.Off is not null)
         {
-            // What a body throws whose run counts for nothing says nothing either.
+            // Ignore exceptions from a run that was already aborted.
             return default;
         }
 
