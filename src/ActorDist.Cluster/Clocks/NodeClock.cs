@@ -5,13 +5,13 @@ using Akka.Configuration;
 namespace ActorDist.Cluster.Clocks;
 
 /// <summary>
-/// The node's physical clock: the machine's, set wrong by a skew that may change while the node runs, which is then a jump. Only hybrid
-/// logical clocks and last-write-wins read it, because only they are meant to survive a wrong clock or to show what it costs; timeouts,
-/// logs and reports keep the machine's own time. What does not go backwards (<see cref="GetTimestamp"/>, timers) is not skewed.
+/// The node's wall clock: machine time plus a configurable skew. Only hybrid logical clocks and last-write-wins types read it, because the
+/// skew exists to test them. Timeouts, logs and reports use machine time. Monotonic time (<see cref="GetTimestamp"/> and timers) is not
+/// skewed.
 /// </summary>
 public sealed class NodeClock : TimeProvider
 {
-    /// <summary>Greatest skew, either way.</summary>
+    /// <summary>The maximum skew in either direction.</summary>
     public static readonly TimeSpan MaxSkew = TimeSpan.FromDays(1);
 
     private const string Setting = "actordist.clock.skew";
@@ -20,10 +20,10 @@ public sealed class NodeClock : TimeProvider
     private readonly long _start;
     private long _skew;
 
-    /// <summary>A clock that is wrong by a skew.</summary>
-    /// <param name="skew">What is added to the machine's time.</param>
-    /// <param name="machine">The machine's time; the system's where it is null.</param>
-    /// <exception cref="ArgumentOutOfRangeException">The skew is beyond <see cref="MaxSkew"/>.</exception>
+    /// <summary>Creates a skewed clock.</summary>
+    /// <param name="skew">The offset added to machine time.</param>
+    /// <param name="machine">The underlying clock, or null for the system clock.</param>
+    /// <exception cref="ArgumentOutOfRangeException">The skew exceeds <see cref="MaxSkew"/>.</exception>
     public NodeClock(TimeSpan skew = default, TimeProvider? machine = null)
     {
         _machine = machine ?? System;
@@ -31,8 +31,8 @@ public sealed class NodeClock : TimeProvider
         Skew = skew;
     }
 
-    /// <summary>What is added to the machine's time; set, the clock jumps. Any thread may.</summary>
-    /// <exception cref="ArgumentOutOfRangeException">It is beyond <see cref="MaxSkew"/>.</exception>
+    /// <summary>The offset added to machine time. Setting it makes the clock jump. Thread-safe.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The value exceeds <see cref="MaxSkew"/>.</exception>
     public TimeSpan Skew
     {
         get => new(Volatile.Read(ref _skew));
@@ -44,7 +44,7 @@ public sealed class NodeClock : TimeProvider
         }
     }
 
-    /// <summary>Now, as the quorum store's protocols take it: elapsed since this clock was made, and the wall's time with its skew.</summary>
+    /// <summary>The current time for the quorum store: milliseconds since this clock was created, and the skewed wall-clock time.</summary>
     public Moment Moment => new((long)_machine.GetElapsedTime(_start).TotalMilliseconds, GetUtcNow().ToUnixTimeMilliseconds());
 
     /// <inheritdoc/>
@@ -53,9 +53,8 @@ public sealed class NodeClock : TimeProvider
     /// <inheritdoc/>
     public override TimeZoneInfo LocalTimeZone => _machine.LocalTimeZone;
 
-    /// <summary>The clock of a node's settings.</summary>
-    /// <param name="root">All settings; read is <c>actordist.clock.skew</c>.</param>
-    /// <exception cref="ConfigurationException">The skew is no duration, or beyond <see cref="MaxSkew"/>.</exception>
+    /// <summary>Creates a clock from the <c>actordist.clock.skew</c> setting.</summary>
+    /// <exception cref="ConfigurationException">The value is not a duration or exceeds <see cref="MaxSkew"/>.</exception>
     public static NodeClock From(Config root)
     {
         var text = root.GetString(Setting);

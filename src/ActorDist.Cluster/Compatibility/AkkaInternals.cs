@@ -25,7 +25,7 @@ internal static class AkkaInternals
         }
     }
 
-    /// <summary>The same, for a feature that has no fallback.</summary>
+    /// <summary>Runs the probe of a feature that has no fallback, and throws if it fails.</summary>
     /// <exception cref="ConfigurationException">A member is missing.</exception>
     public static void Require(string feature, Action probe)
     {

@@ -2,20 +2,20 @@ using System.Globalization;
 
 namespace ActorDist.Cluster.Events;
 
-/// <summary>Names an event for ever: no two events of one start of a node share a number, no two starts an incarnation.</summary>
+/// <summary>The unique ID of an event.</summary>
 /// <param name="Node">The node that recorded it.</param>
-/// <param name="Incarnation">Its start.</param>
-/// <param name="Sequence">1, 2 ... without gaps.</param>
+/// <param name="Incarnation">The node's incarnation, which differs after each restart.</param>
+/// <param name="Sequence">The event's number within the incarnation, from 1 and without gaps.</param>
 public readonly record struct EventId(string Node, long Incarnation, long Sequence)
 {
-    /// <summary>Whether it names no event.</summary>
+    /// <summary>Whether this is the empty ID.</summary>
     public bool IsNone => Sequence == 0;
 
-    /// <summary>As <c>n1.3.345</c>; nothing for none.</summary>
+    /// <summary>Formats the ID like <c>n1.3.345</c>. The empty ID gives an empty string.</summary>
     public override string ToString() =>
         IsNone ? "" : string.Create(CultureInfo.InvariantCulture, $"{Node}.{Incarnation}.{Sequence}");
 
-    /// <summary>Reads <see cref="ToString"/>.</summary>
+    /// <summary>Parses the format of <see cref="ToString"/>.</summary>
     public static bool TryParse(string text, out EventId id)
     {
         id = default;

@@ -3,12 +3,12 @@ using System.Text.Json;
 namespace ActorDist.Cluster.Events;
 
 /// <summary>
-/// What happened. The names are told in kebab case: <c>member-up</c>. A capability that has something worth seeing adds its kinds here, at
-/// the end, since the numbers cross nodes, and records them in the node's <see cref="NodeEventLog"/>.
+/// The kinds of events in a <see cref="NodeEventLog"/>. Clients see the names in kebab case, such as <c>member-up</c>. Add new kinds at the
+/// end, because the numeric values are sent between nodes.
 /// </summary>
 public enum EventKind
 {
-    /// <summary>A member asks to join, as this node's gossip has it. Subject: the member's name.</summary>
+    /// <summary>A member is Joining in this node's view. Subject: the member's name.</summary>
     MemberJoining = 1,
 
     /// <summary>A member is Up. Subject: its name.</summary>
@@ -23,97 +23,105 @@ public enum EventKind
     /// <summary>A member was declared dead. Subject: its name.</summary>
     MemberDown,
 
-    /// <summary>A member is no longer one. Subject: its name.</summary>
+    /// <summary>A member was removed. Subject: its name.</summary>
     MemberRemoved,
 
-    /// <summary>Another member leads the membership. Subject: its name.</summary>
+    /// <summary>The Akka cluster leader changed. Subject: the new leader's name.</summary>
     LeaderChanged,
 
-    /// <summary>Some member cannot reach this one. Subject: its name.</summary>
+    /// <summary>A member became unreachable from at least one node. Subject: its name.</summary>
     MemberUnreachable,
 
-    /// <summary>All members reach it again. Subject: its name.</summary>
+    /// <summary>A member is reachable from all nodes again. Subject: its name.</summary>
     MemberReachable,
 
-    /// <summary>This node's suspicion of a member rose across a level. Subject: its name; detail: phi and the level.</summary>
+    /// <summary>A member's phi on this node rose above a threshold. Subject: its name; detail: phi and the threshold.</summary>
     PhiRose,
 
-    /// <summary>This node's suspicion of a member fell below a level again. Subject: its name; detail: phi and the level.</summary>
+    /// <summary>A member's phi on this node fell below a threshold. Subject: its name; detail: phi and the threshold.</summary>
     PhiFell,
 
-    /// <summary>A shard got a home. Subject: type/shard; to: the node.</summary>
+    /// <summary>A shard was allocated to a node. Subject: type/shard; to: the node.</summary>
     ShardAllocated,
 
     /// <summary>A shard moved from a living node by rebalancing. Subject: type/shard; from, to: the nodes.</summary>
     ShardHandedOff,
 
-    /// <summary>A shard whose node is gone got another home. Subject: type/shard; from, to: the nodes.</summary>
+    /// <summary>A shard was reallocated after its node was lost. Subject: type/shard; from, to: the nodes.</summary>
     ShardRecovered,
 
-    /// <summary>An entity began to live on this node. Subject: its ID.</summary>
+    /// <summary>An entity started on this node. Subject: its ID.</summary>
     EntityStarted,
 
-    /// <summary>A request came in at this node (sampled). Subject: its ID; detail: what it wants.</summary>
+    /// <summary>This node received a request (sampled). Subject: its ID; detail: the requested change.</summary>
     RequestAccepted,
 
     /// <summary>The owner of a request made its effect durable. Subject: its ID.</summary>
     RequestExecuted,
 
-    /// <summary>The owner of a request gave the answer that it had before. Subject: its ID.</summary>
+    /// <summary>The owner of a request returned its stored reply. Subject: the request ID.</summary>
     RequestReplayed,
 
-    /// <summary>A request was answered where it came in. Subject: its ID; from: its owner; detail: the outcome.</summary>
+    /// <summary>The node that received a request replied to it. Subject: its ID; from: its owner; detail: the outcome.</summary>
     RequestAnswered,
 
     /// <summary>A register's next value was chosen for an operation of this node (sampled). Subject: its key; detail: the version.</summary>
     RegisterChosen,
 
-    /// <summary>The registers have another set of replicas. Subject: the epoch; to: the names.</summary>
+    /// <summary>The replica set changed. Subject: the epoch; detail: the replicas' names.</summary>
     ReplicasChanged,
 
-    /// <summary>More happened than is sampled a second. Subject: how many heads of chains were not recorded.</summary>
+    /// <summary>Events exceeded the per-second sampling limit. Subject: the number of event chains dropped.</summary>
     EventsSuppressed,
 
-    /// <summary>A member may have crashed: this node looks. Subject: its name; detail: the first sign.</summary>
+    /// <summary>This node is checking whether a member has crashed. Subject: its name; detail: the first symptom.</summary>
     CrashSuspected,
 
-    /// <summary>A member's port was found refused. Subject: its name; from: who found it; detail: all that did.</summary>
+    /// <summary>
+    /// A member's port refused a connection. Subject: its name; from: the observer; detail: all observers that were refused.
+    /// </summary>
     CrashRefused,
 
-    /// <summary>Somebody found a member alive or its port open. Subject: its name; from: who; detail: all that did, and who was refused.</summary>
+    /// <summary>
+    /// An observer found a suspected member alive or its port open. Subject: its name; from: the observer; detail: all vetoes and refusals.
+    /// </summary>
     CrashVetoed,
 
-    /// <summary>A member was downed on evidence of a crash. Subject: its name; from: who decided; detail: who was refused.</summary>
+    /// <summary>
+    /// A member was downed on evidence of a crash. Subject: its name; from: the deciding node; detail: the observers that were refused.
+    /// </summary>
     CrashDecided,
 
-    /// <summary>This node keeps an object for a replica that could not be reached (sampled). Subject: the object; to: the replica.</summary>
+    /// <summary>This node stored a hint for an unreachable replica (sampled). Subject: the object; to: the replica.</summary>
     HintStored,
 
-    /// <summary>A replica has on its disk what this node kept for it (sampled). Subject: the object; to: the replica.</summary>
+    /// <summary>A replica durably stored a hint from this node (sampled). Subject: the object; to: the replica.</summary>
     HintDelivered,
 
-    /// <summary>A get found a replica behind and sent it what it lacked (sampled). Subject: the object; to: the replica.</summary>
+    /// <summary>Read repair updated a stale replica (sampled). Subject: the object; to: the replica.</summary>
     RepairRead,
 
-    /// <summary>Anti-entropy brought news of an object to this node (sampled). Subject: the object; from: the replica.</summary>
+    /// <summary>Anti-entropy updated an object on this node (sampled). Subject: the object; from: the replica.</summary>
     RepairExchanged,
 
-    /// <summary>A recipe granted somebody what it guards (sampled). Subject: kind/name; detail: the fencing token and the session.</summary>
+    /// <summary>A recipe such as a lock issued a grant (sampled). Subject: kind/name; detail: the fencing token and the session.</summary>
     RecipeGranted,
 
-    /// <summary>What a recipe had granted was given back, or taken back when a session ended (sampled). Subject: kind/name; detail: whose it was.</summary>
+    /// <summary>
+    /// A grant was released, or revoked because its session ended (sampled). Subject: kind/name; detail: the former holder.
+    /// </summary>
     RecipeReleased,
 
-    /// <summary>This node's links or its clock were made wrong. Subject: its name; detail: the rules in force, or the skew.</summary>
+    /// <summary>A network or clock fault was injected on this node. Subject: its name; detail: the active rules, or the skew.</summary>
     FaultMade,
 
-    /// <summary>This node's links are whole again, or its clock right. Subject: its name; detail: which.</summary>
+    /// <summary>A network or clock fault on this node was removed. Subject: its name; detail: the kind of fault.</summary>
     FaultHealed,
 
-    /// <summary>This node changed a replicated object (sampled). Subject: type/name; detail: the act and the level.</summary>
+    /// <summary>This node updated a CRDT (sampled). Subject: type/name; detail: the operation and the consistency level.</summary>
     CrdtChanged,
 
-    /// <summary>This node's copy of a replicated object took changes of others (sampled). Subject: type/name; from: who made them.</summary>
+    /// <summary>This node merged remote updates into a CRDT (sampled). Subject: type/name; from: the writers.</summary>
     CrdtMerged,
 }
 
@@ -131,11 +139,11 @@ public static class EventKinds
     /// <summary>The kind's name, such as <c>member-up</c>.</summary>
     public static string Name(this EventKind kind) => NameByKind[kind];
 
-    /// <summary>Whether the number of a kind that came from another node means one here.</summary>
+    /// <summary>Whether this version knows a kind received from another node.</summary>
     public static bool IsKnown(EventKind kind) => NameByKind.ContainsKey(kind);
 
-    /// <summary>The kinds of names, or of prefixes of names such as <c>member</c>, separated by commas; all for an empty text.</summary>
-    /// <exception cref="FormatException">A name is none.</exception>
+    /// <summary>Parses comma-separated kind names or prefixes such as <c>member</c>. An empty string selects all kinds.</summary>
+    /// <exception cref="FormatException">A name matches no kind.</exception>
     public static IReadOnlySet<EventKind> Parse(string names)
     {
         if (names.Length == 0)

@@ -3,15 +3,15 @@ using System.Globalization;
 namespace ActorDist.Cluster.Events;
 
 /// <summary>
-/// How far a reader has come with the events of each node. It means the same at every node, so that a reader whose node dies goes on with
-/// another one; and since a node's numbers have no gaps, it knows how many events a reader has lost, wherever they were lost.
+/// A reader's last event from each node. The position is valid on every node, so a reader can resume elsewhere if its node fails. Sequence
+/// numbers have no gaps, so it also shows how many events the reader missed.
 /// </summary>
 public sealed class EventPosition
 {
-    /// <summary>The longest text of a position, in characters.</summary>
+    /// <summary>The maximum length of a serialized position, in characters.</summary>
     public const int MaxText = 16 * 1024;
 
-    /// <summary>The longest name of a node.</summary>
+    /// <summary>The maximum length of a node name.</summary>
     public const int MaxName = 64;
 
     private readonly SortedDictionary<string, (long Incarnation, long Sequence)> _nodes = new(StringComparer.Ordinal);
@@ -19,13 +19,13 @@ public sealed class EventPosition
     /// <summary>The last event of each node, in the order of their names.</summary>
     public IEnumerable<EventId> Last => _nodes.Select(node => new EventId(node.Key, node.Value.Incarnation, node.Value.Sequence));
 
-    /// <summary>The last event of a node; none where the reader has nothing of it.</summary>
+    /// <summary>Returns the last event read from a node, or the empty ID.</summary>
     public EventId LastOf(string node) => _nodes.TryGetValue(node, out var last) ? new EventId(node, last.Incarnation, last.Sequence) : default;
 
-    /// <summary>Takes the next event of its node.</summary>
+    /// <summary>Advances the position to an event.</summary>
     /// <param name="id">The event.</param>
-    /// <param name="lost">How many events of the node come between the last one taken and this one.</param>
-    /// <returns>False for one that the reader has already.</returns>
+    /// <param name="lost">The number of that node's events that were skipped.</param>
+    /// <returns>False if the reader is already at or past the event.</returns>
     public bool Take(in EventId id, out long lost)
     {
         lost = 0;
@@ -40,11 +40,11 @@ public sealed class EventPosition
         return true;
     }
 
-    /// <summary>As <c>n1.3.345,n2.1.20</c>: the last event of each node.</summary>
+    /// <summary>Lists the last event of each node, like <c>n1.3.345,n2.1.20</c>.</summary>
     public override string ToString() => string.Join(',', Last);
 
-    /// <summary>Reads <see cref="ToString"/>; an empty text is the position of a reader that has nothing yet.</summary>
-    /// <exception cref="FormatException">It is no position, or too long.</exception>
+    /// <summary>Parses the format of <see cref="ToString"/>. An empty string is the initial position.</summary>
+    /// <exception cref="FormatException">The text is malformed or too long.</exception>
     public static EventPosition Parse(string text)
     {
         if (text.Length > MaxText)

@@ -2,17 +2,17 @@ using ActorDist.Cluster.Commands;
 
 namespace ActorDist.Cluster.Events;
 
-/// <summary>An event as every door shows it.</summary>
-/// <param name="Id">Its name, such as n1.3.345: the node, its start and the event's number.</param>
+/// <summary>An event as presented to clients.</summary>
+/// <param name="Id">The node, incarnation and sequence number, such as n1.3.345.</param>
 /// <param name="Node">The node that recorded it.</param>
-/// <param name="Time">When, by the node's wall clock.</param>
-/// <param name="Lamport">Its Lamport time.</param>
-/// <param name="Kind">What it was.</param>
-/// <param name="Subject">What it happened to.</param>
-/// <param name="From">The node that had it before, or that it came from.</param>
-/// <param name="To">The node that has it now, or that it went to.</param>
-/// <param name="Detail">More in words.</param>
-/// <param name="Cause">The ID of the event that brought it about.</param>
+/// <param name="Time">The node's wall-clock time.</param>
+/// <param name="Lamport">The Lamport time.</param>
+/// <param name="Kind">The name of the event kind.</param>
+/// <param name="Subject">The affected member, shard, key or request.</param>
+/// <param name="From">The source node or previous owner.</param>
+/// <param name="To">The destination node or new owner.</param>
+/// <param name="Detail">Free-form details.</param>
+/// <param name="Cause">The ID of the event that caused this one.</param>
 public sealed record EventRow(
     string Id,
     string Node,
@@ -30,7 +30,7 @@ public sealed record EventRow(
         e.Id.ToString(), e.Id.Node, e.Time, e.Lamport.Time, e.Kind.Name(), e.Subject, e.From, e.To, e.Detail,
         e.Cause.IsNone ? null : e.Cause.ToString());
 
-    /// <summary>The row as people read it.</summary>
+    /// <summary>Formats the row for display.</summary>
     public string ToText()
     {
         var way = (From, To) switch

@@ -3,21 +3,21 @@ using Akka.Configuration;
 
 namespace ActorDist.Cluster.Events;
 
-/// <summary>The section <c>actordist.events</c> of the node's configuration, which says what each value means.</summary>
-/// <param name="Kept">A node's own events kept.</param>
-/// <param name="Gathered">Events of all nodes kept at a node that somebody reads them from.</param>
-/// <param name="SampledPerSecond">Beginnings of chains of frequent events recorded a second.</param>
-/// <param name="MaxReaders">Readers at once.</param>
-/// <param name="File">Whether the node's own events are written to files.</param>
+/// <summary>The <c>actordist.events</c> settings.</summary>
+/// <param name="Kept">The number of local events retained.</param>
+/// <param name="Gathered">The number of cluster-wide events retained on a node with readers.</param>
+/// <param name="SampledPerSecond">The number of event chains recorded per second for each sampled kind.</param>
+/// <param name="MaxReaders">The maximum number of concurrent readers.</param>
+/// <param name="File">Whether local events are also written to files.</param>
 public sealed record EventSettings(int Kept, int Gathered, int SampledPerSecond, int MaxReaders, bool File)
 {
     private const int MostKept = 1_000_000;
 
-    /// <summary>The values of actordist.conf.</summary>
+    /// <summary>The defaults from actordist.conf.</summary>
     public static EventSettings Usual { get; } = new(Kept: 2048, Gathered: 16384, SampledPerSecond: 50, MaxReaders: 1024, File: false);
 
     /// <summary>Reads the settings.</summary>
-    /// <exception cref="ConfigurationException">A value is outside its bounds; the message names both.</exception>
+    /// <exception cref="ConfigurationException">A setting is out of range.</exception>
     public static EventSettings From(Config root) => new(
         Within(root, "kept", 16, MostKept),
         Within(root, "gathered", 16, MostKept),

@@ -3,18 +3,20 @@ using ActorDist.Core.Clocks;
 
 namespace ActorDist.Cluster.Events;
 
-/// <summary>What a message carries of the event that it was sent by, so that what it brings about knows its cause and comes later.</summary>
-/// <param name="Id">The event.</param>
-/// <param name="Time">Its Lamport time.</param>
+/// <summary>
+/// An event's ID and Lamport time. Messages carry it so that resulting events can name their cause and be ordered after it.
+/// </summary>
 public readonly record struct EventStamp(EventId Id, LamportClock Time)
 {
     /// <summary>Whether nothing was recorded.</summary>
     public bool IsNone => Id.IsNone;
 
-    /// <summary>As <c>n1.3.345@678</c>; nothing for none.</summary>
+    /// <summary>Formats the stamp like <c>n1.3.345@678</c>. The empty stamp gives an empty string.</summary>
     public override string ToString() => IsNone ? "" : $"{Id}@{Time}";
 
-    /// <summary>Reads <see cref="ToString"/>; whatever it cannot read is none, since nothing depends on a stamp but what people see.</summary>
+    /// <summary>
+    /// Parses the format of <see cref="ToString"/>. Invalid text gives the empty stamp, because stamps are only diagnostic.
+    /// </summary>
     public static EventStamp Parse(string text)
     {
         var at = text.IndexOf('@', StringComparison.Ordinal);

@@ -2,16 +2,16 @@ using ActorDist.Core.Clocks;
 
 namespace ActorDist.Cluster.Events;
 
-/// <summary>Something that happened on a node.</summary>
-/// <param name="Id">Its name.</param>
-/// <param name="Kind">What it was.</param>
-/// <param name="Time">When, by the node's wall clock, which may be wrong.</param>
-/// <param name="Lamport">When, so that an event that another one caused is always later.</param>
-/// <param name="Subject">What it happened to; the kind says what that is.</param>
-/// <param name="From">The node that had it before, or that it came from.</param>
-/// <param name="To">The node that has it now, or that it went to.</param>
-/// <param name="Detail">More in words.</param>
-/// <param name="Cause">The event that brought it about, where one did.</param>
+/// <summary>An event recorded by a node.</summary>
+/// <param name="Id">The unique ID.</param>
+/// <param name="Kind">The event kind.</param>
+/// <param name="Time">The node's wall-clock time, which may be inaccurate.</param>
+/// <param name="Lamport">The Lamport time, always greater than that of the cause.</param>
+/// <param name="Subject">The affected item, as documented for each kind.</param>
+/// <param name="From">The source node or previous owner.</param>
+/// <param name="To">The destination node or new owner.</param>
+/// <param name="Detail">Free-form details.</param>
+/// <param name="Cause">The event that caused this one, if any.</param>
 public readonly record struct NodeEvent(
     EventId Id,
     EventKind Kind,
@@ -23,6 +23,6 @@ public readonly record struct NodeEvent(
     string? Detail,
     EventId Cause)
 {
-    /// <summary>Characters of a text kept; what is longer is cut.</summary>
+    /// <summary>Subjects and details are truncated to this many characters.</summary>
     public const int MaxText = 200;
 }

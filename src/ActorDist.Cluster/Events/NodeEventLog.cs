@@ -4,9 +4,9 @@ using ActorDist.Core.Clocks;
 namespace ActorDist.Cluster.Events;
 
 /// <summary>
-/// A node's own events: a ring of the last ones, each with the next Lamport time. Recording takes a lock and a slot and allocates nothing;
-/// nobody is told, readers look when they want to. What happens often is sampled by its beginning: a chain of events whose first one is
-/// not recorded leaves no others either, because they have no stamp to carry.
+/// A ring buffer of this node's recent events, with Lamport times. Recording takes one lock and does not allocate or notify, because
+/// readers poll. Frequent events use head sampling: if the first event of a causal chain is dropped, it has no stamp to pass on, and the
+/// rest are dropped too.
 /// </summary>
 public sealed class NodeEventLog
 {
@@ -23,11 +23,7 @@ public sealed class NodeEventLog
     private long _suppressed;
     private long _suppressedEver;
 
-    /// <summary>An empty log.</summary>
-    /// <param name="node">The node's name.</param>
-    /// <param name="incarnation">Its start.</param>
-    /// <param name="settings">How much is kept and sampled.</param>
-    /// <param name="time">The wall clock.</param>
+    /// <summary>Creates an empty log.</summary>
     public NodeEventLog(string node, long incarnation, EventSettings settings, TimeProvider time)
     {
         (Node, Incarnation) = (node, incarnation);
@@ -40,13 +36,13 @@ public sealed class NodeEventLog
     /// <summary>The node's name.</summary>
     public string Node { get; }
 
-    /// <summary>The node's start.</summary>
+    /// <summary>The node's incarnation number.</summary>
     public long Incarnation { get; }
 
     /// <summary>Events recorded since the start, which is the number of the last one.</summary>
     public long Recorded => Volatile.Read(ref _last);
 
-    /// <summary>Chains of events whose beginning was not sampled, since the start.</summary>
+    /// <summary>The number of event chains dropped by sampling since the node started.</summary>
     public long Suppressed => Volatile.Read(ref _suppressedEver);
 
     /// <summary>The Lamport time of the last event.</summary>
@@ -64,12 +60,12 @@ public sealed class NodeEventLog
     internal DateTimeOffset Now => _time.GetUtcNow();
 
     /// <summary>Records an event.</summary>
-    /// <param name="kind">What happened; it says what the other values mean.</param>
-    /// <param name="subject">What it happened to.</param>
-    /// <param name="from">The node that had it before, or that it came from.</param>
-    /// <param name="to">The node that has it now, or that it went to.</param>
-    /// <param name="detail">More in words; nothing secret.</param>
-    /// <param name="cause">The event that brought it about, from this node or from a message.</param>
+    /// <param name="kind">The event kind, which defines the meaning of the other values.</param>
+    /// <param name="subject">The affected item.</param>
+    /// <param name="from">The source node or previous owner.</param>
+    /// <param name="to">The destination node or new owner.</param>
+    /// <param name="detail">Free-form details. Must not contain secrets.</param>
+    /// <param name="cause">The local or remote event that caused this one.</param>
     public EventStamp Record(
         EventKind kind, string subject, string? from = null, string? to = null, string? detail = null, EventStamp cause = default)
     {
@@ -79,10 +75,10 @@ public sealed class NodeEventLog
     }
 
     /// <summary>
-    /// Whether the beginning of a chain of frequent events may be recorded now. Asked before its texts are made, so that what is not
-    /// recorded costs a comparison.
+    /// Decides whether to record a new chain of sampled events. Call it before building the event's strings, so that a dropped event is
+    /// cheap.
     /// </summary>
-    /// <param name="kind">The kind of the beginning; each has a budget of its own.</param>
+    /// <param name="kind">The kind of the first event. Each kind has its own budget.</param>
     public bool TakesSample(EventKind kind)
     {
         var now = _time.GetUtcNow();
@@ -110,17 +106,17 @@ public sealed class NodeEventLog
         }
     }
 
-    /// <summary>A message with this Lamport time was received: whatever is recorded from now on is later.</summary>
+    /// <summary>Advances the Lamport clock past the time of a received message.</summary>
     public void Observe(LamportClock sent)
     {
         lock (_gate)
             _clock = _clock.Receive(sent);
     }
 
-    /// <summary>Copies events in their order.</summary>
-    /// <param name="after">The number of the last event that the reader has; 0 for none.</param>
-    /// <param name="into">Takes as many as there are and fit.</param>
-    /// <returns>How many; the first one's number tells how many were overwritten before they could be read.</returns>
+    /// <summary>Copies events in order.</summary>
+    /// <param name="after">The sequence number of the last event read, or 0.</param>
+    /// <param name="into">The destination buffer.</param>
+    /// <returns>The number copied. A jump in the first sequence number shows how many events were overwritten.</returns>
     public int Read(long after, Span<NodeEvent> into)
     {
         lock (_gate)

@@ -10,17 +10,15 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorDist.Cluster.Faults;
 
-/// <summary>Adds the faults to a node.</summary>
+/// <summary>Adds fault injection to a node.</summary>
 public static class FaultHosting
 {
     /// <summary>
-    /// Adds the table, where faults are enabled, and the typed client, which refuses where they are not. <see cref="ILinkFaults"/> is there
-    /// in either case.
+    /// Registers the fault client and <see cref="ILinkFaults"/>. If faults are disabled, the client rejects all requests.
     /// </summary>
-    /// <param name="services">The node's services: a <see cref="NodeDirectory"/>, a <see cref="NodeClock"/> and, where faults are
-    /// enabled, an <see cref="IFaultPeers"/>.</param>
-    /// <param name="name">The node's name.</param>
-    /// <param name="settings">Whether they are enabled, and bounds.</param>
+    /// <remarks>
+    /// Requires a <see cref="NodeDirectory"/>, a <see cref="NodeClock"/> and, if faults are enabled, an <see cref="IFaultPeers"/>.
+    /// </remarks>
     public static IServiceCollection AddFaults(this IServiceCollection services, string name, FaultSettings settings)
     {
         if (!settings.Enabled)
@@ -38,9 +36,9 @@ public static class FaultHosting
         return services;
     }
 
-    /// <summary>Puts the table under Akka.Remote.</summary>
+    /// <summary>Installs the fault-injecting transport in Akka.Remote.</summary>
     /// <param name="builder">The actor system's builder.</param>
-    /// <param name="faults">The table; null where faults are not enabled.</param>
+    /// <param name="faults">The link rules, or null if faults are disabled.</param>
     public static AkkaConfigurationBuilder AddFaults(this AkkaConfigurationBuilder builder, NodeFaults? faults) => faults is null
         ? builder
         : FaultTransport.Install(builder, new FaultSetup(faults)

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-// What lies under any actor system's links is a library of its own; programs that were built against this one find it there.
+// These types moved to a separate library. Forwarding keeps programs that were compiled against this assembly working.
 [assembly: TypeForwardedTo(typeof(ActorDist.Cluster.Hocon.TypedValues))]
 [assembly: TypeForwardedTo(typeof(ActorDist.Cluster.Faults.FaultRefusedException))]
 [assembly: TypeForwardedTo(typeof(ActorDist.Cluster.Faults.FaultSettings))]

@@ -10,7 +10,9 @@ internal sealed record Assessment(
 {
     public BucketOptions Bucket { get; init; } = new();
 
-    /// <summary>Null if the caller cannot wait for one. The replica count then decides alone.</summary>
+    /// <summary>
+    /// The result of live probe operations, or null if the caller cannot wait for them. The replica count is then used alone.
+    /// </summary>
     public HealthProbe? Probe { get; init; }
 
     public bool HasCutLinks { get; init; }
@@ -69,7 +71,7 @@ internal sealed record Assessment(
             _ => registers,
         };
 
-        // Unless it counts fallbacks, the check describes only the worst key.
+        // Without a sloppy quorum, the check describes only the worst-placed key, so other keys may still work.
         var hasPeers = Nodes.Count(node => node.Answers) > 1;
         var quorum = Passes("quorum-store") ? Available : hasPeers && Replicas.Epoch > 0 && DependsOnKey() ? Partial : Unavailable;
         return
@@ -126,7 +128,9 @@ internal sealed record Assessment(
             yield return same.First() is null ? same.Key : $"{string.Join(", ", same)}: {same.Key}";
     }
 
-    /// <summary>Findings that the replica count does not show. Repair and streams are left out: they follow from any restart, and pass.</summary>
+    /// <summary>
+    /// Findings that the replica count does not show. Repair and stream warnings are omitted, because every restart causes them briefly.
+    /// </summary>
     private IEnumerable<HealthFinding> OtherProblems() => Probe is null ? [] : Findings.Where(finding => finding.Status != HealthStatus.Ok
         && (finding.Check is NodeChecks.Disk or "certificates" or "budgets" or "restore" or "access" or NodeChecks.ReplicaChange
                 or PartitionHealth.Name

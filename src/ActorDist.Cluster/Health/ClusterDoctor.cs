@@ -47,7 +47,9 @@ internal sealed class ClusterDoctor(
         return new Diagnosis(findings.Max(each => each.Status), [.. findings.Distinct()], assessment.Summarize());
     }
 
-    /// <summary>The summary, cheap enough to poll. The failure detector says who answers, and the nodes' reports are reused for 5 s.</summary>
+    /// <summary>
+    /// Returns a summary that is cheap enough to poll. It takes reachability from the failure detector and caches node reports for 5 s.
+    /// </summary>
     public async Task<HealthSummary> SummarizeAsync()
     {
         var probe = local.ProbeAsync();

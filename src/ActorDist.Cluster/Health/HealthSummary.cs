@@ -2,7 +2,9 @@ using System.Text.Json.Serialization;
 
 namespace ActorDist.Cluster.Health;
 
-/// <summary>What works through one node, why, and how to repair the rest. Every status display prints this.</summary>
+/// <summary>
+/// The services available through one node, with the causes of any outage and the repair steps. All status displays use it.
+/// </summary>
 /// <param name="Node">The node whose view this is.</param>
 /// <param name="Status">Critical if a service is unavailable.</param>
 /// <param name="Message">The replica count and <paramref name="Services"/> in words.</param>

@@ -1,6 +1,6 @@
 namespace ActorDist.Cluster.Health;
 
-/// <summary>What the doctor needs from the node that hosts it.</summary>
+/// <summary>The doctor's inputs from its own node.</summary>
 /// <param name="Name">The node's name.</param>
 /// <param name="StartCommand">The command that starts missing nodes, or empty if the node does not know one.</param>
 /// <param name="HasCutLinks">Whether an injected fault cuts a link of this node.</param>

@@ -22,24 +22,26 @@ using Microsoft.Extensions.Hosting;
 
 namespace ActorDist.Cluster.Hosting;
 
-/// <summary>Registers and recipes in an application of your own: a line for its services and one for its actor system.</summary>
+/// <summary>
+/// Embeds registers and recipes in your application. Call AddActorDist on both the services and the actor system builder.
+/// </summary>
 public static class ActorDistHosting
 {
     private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>A frame of replicas may be larger than what Akka.Remote takes where nothing is said. What the application says counts.</summary>
+    /// <summary>Replication frames can exceed Akka.Remote's default limit. The application's own settings override these.</summary>
     private static readonly Config Frames = ConfigurationFactory.ParseString(
         "akka.remote.dot-netty.tcp { maximum-frame-size = 4 MiB, send-buffer-size = 2 MiB, receive-buffer-size = 2 MiB }");
 
     /// <summary>
-    /// Locks the node's folder and adds <see cref="IRegisters"/>, <see cref="ITransactions"/> and <see cref="IRecipes"/>. They read their
-    /// settings from the actor system's HOCON. If the disk fails, the application ends with exit code 1.
+    /// Locks the data directory and registers <see cref="IRegisters"/>, <see cref="ITransactions"/> and <see cref="IRecipes"/>. They read
+    /// their settings from the actor system's HOCON. If the disk fails, the application exits with code 1.
     /// </summary>
     /// <param name="services">The application's services.</param>
-    /// <param name="name">The node's name, for ever: n1, n2 ...</param>
-    /// <param name="folder">What it promised and accepted: its own, on a disk that outlives the process.</param>
-    /// <param name="replicas">How many nodes the cluster is planned for, the same at all of them: a majority of so many has to be there.</param>
-    /// <exception cref="DataDirectoryException">The folder is another node's, in use by a process, damaged, or cannot be written.</exception>
+    /// <param name="name">The node's permanent name, such as n1.</param>
+    /// <param name="folder">The node's own data directory. It holds consensus state, so it must be on persistent storage.</param>
+    /// <param name="replicas">The planned number of replicas, the same on every node. A majority of them must be running.</param>
+    /// <exception cref="DataDirectoryException">The directory belongs to another node, or is in use, damaged or not writable.</exception>
     public static IServiceCollection AddActorDist(this IServiceCollection services, string name, string folder, int replicas = 3)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(replicas, 1);
@@ -68,9 +70,9 @@ public static class ActorDistHosting
             .AddRecipeClient(IdentityOf);
     }
 
-    /// <summary>Starts them with the actor system, and adds the cluster role <c>actordist</c>. Call it after <c>WithClustering</c>.</summary>
-    /// <param name="akka">The actor system's builder.</param>
-    /// <param name="services">The application's services.</param>
+    /// <summary>
+    /// Starts ActorDist with the actor system, and adds the cluster role <c>actordist</c>. Call it after <c>WithClustering</c>.
+    /// </summary>
     public static AkkaConfigurationBuilder AddActorDist(this AkkaConfigurationBuilder akka, IServiceProvider services)
     {
         ArgumentNullException.ThrowIfNull(akka);
@@ -79,7 +81,7 @@ public static class ActorDistHosting
         IReadOnlyList<Address> seeds = [.. config.GetStringList("akka.cluster.seed-nodes", []).Select(Address.Parse)];
         var roles = config.GetStringList("akka.cluster.roles", []).Append(Participants.Role).Select(role => role.ToHocon());
 
-        // A disk that belongs to a cluster founds no other: the node looks for the others' disks and joins those.
+        // A node with existing data must not bootstrap a new cluster. It finds the other replicas and joins them instead.
         var isBound = services.GetRequiredService<NodeFolder>().Directory.Identity.ClusterId is not null;
         if (isBound)
             akka.AddHocon("akka.cluster.seed-nodes = []", HoconAddMode.Prepend);
@@ -96,17 +98,15 @@ public static class ActorDistHosting
                 WarnOfMistakes(system, services.GetRequiredService<EmbeddedConfig>());
                 NodeDirectory.Announce(system, Describe(system, IdentityOf(services)));
 
-                // The last start ended in the middle of the bootstrap.
+                // The previous run stopped in the middle of the bootstrap.
                 if (isBound && !services.BelongsToCluster())
                     Akka.Cluster.Cluster.Get(system).JoinSeedNodes(seeds);
             });
     }
 
     /// <summary>
-    /// Waits until the node can be asked: for the first time when as many nodes have started as were planned for, later when a majority of them has.
+    /// Waits until the node can serve requests. The first start requires all planned replicas, and later starts require a majority.
     /// </summary>
-    /// <param name="host">The started application.</param>
-    /// <param name="cancellation">Ends the wait.</param>
     public static async Task WaitForActorDistAsync(this IHost host, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(host);

@@ -5,7 +5,9 @@ using Microsoft.Extensions.Hosting;
 
 namespace ActorDist.Cluster.Hosting;
 
-/// <summary>A node's folder in an application: open until all that stands on it is gone. When it fails, so does the application.</summary>
+/// <summary>
+/// Keeps an embedded node's data directory open until its dependent services are disposed. A storage failure stops the application.
+/// </summary>
 internal sealed class NodeFolder : BackgroundService
 {
     private readonly TaskCompletionSource<Exception> _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -13,14 +15,16 @@ internal sealed class NodeFolder : BackgroundService
 
     private NodeFolder(DataDirectory directory) => Directory = directory;
 
-    /// <summary>The folder, which no other process has.</summary>
+    /// <summary>The exclusively locked data directory.</summary>
     public DataDirectory Directory { get; }
 
     /// <summary>Locks the folder.</summary>
     /// <exception cref="DataDirectoryException">It is another node's, in use, damaged, or cannot be written.</exception>
     public static NodeFolder Open(string path, string name) => new(DataDirectory.Open(path, name));
 
-    /// <summary>Opens the database and counts the start. This is a second step, because the options come from Akka's configuration.</summary>
+    /// <summary>
+    /// Opens the database and increments the incarnation. This is a separate step, because the options come from Akka's configuration.
+    /// </summary>
     public NodeDisk OpenStorage(NodeStorageOptions options)
     {
         _storage = NodeStorage.Open(Directory.StoragePath, options, Fail);
@@ -28,7 +32,7 @@ internal sealed class NodeFolder : BackgroundService
         return new NodeDisk(Directory, _storage);
     }
 
-    /// <summary>Ends the application; the first failure counts.</summary>
+    /// <summary>Stops the application. Only the first failure is reported.</summary>
     public void Fail(Exception failure) => _failed.TrySetResult(failure);
 
     /// <inheritdoc/>
@@ -45,7 +49,7 @@ internal sealed class NodeFolder : BackgroundService
         var failure = await _failed.Task.WaitAsync(stoppingToken);
         Environment.ExitCode = 1;
 
-        // The host logs it and stops, unless it was told otherwise.
+        // By default, the host logs the exception and stops.
         ExceptionDispatchInfo.Throw(failure);
     }
 }

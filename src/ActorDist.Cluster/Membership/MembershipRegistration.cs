@@ -10,23 +10,21 @@ using Akka.Hosting;
 
 namespace ActorDist.Cluster.Membership;
 
-/// <summary>Registers the membership capability with the actor system.</summary>
+/// <summary>Adds the node directory and the failover optimizations to the actor system.</summary>
 public static class MembershipRegistration
 {
-    /// <summary>Starts the keeper of the node directory.</summary>
-    /// <param name="builder">The actor system's builder.</param>
-    /// <param name="directory">The directory to keep.</param>
+    /// <summary>Starts the actor that maintains the node directory.</summary>
     public static AkkaConfigurationBuilder AddNodeDirectory(
         this AkkaConfigurationBuilder builder, NodeDirectory directory) => builder
         .WithCustomSerializer(
             "membership", [typeof(NodeDirectory.IMessage), typeof(EvidenceMessages.IMessage)], system => new MembershipSerializer(system))
         .WithActors((system, _) => system.ActorOf(NodeDirectory.Keeper.Props(directory), NodeDirectory.Keeper.Name));
 
-    /// <summary>Starts what speeds up a takeover: evidence of crashes, the early end of a minority, and the hurry after a removal.</summary>
-    /// <param name="builder">The actor system's builder, which has a node directory.</param>
-    /// <param name="directory">The directory, which knows where members say hello.</param>
-    /// <param name="settings">What is on.</param>
-    /// <param name="isConnectable">Whether a connection with a node of a name can be made now; false where somebody has cut the link.</param>
+    /// <summary>Starts the failover optimizations: crash detection, early minority shutdown and early retries after a removal.</summary>
+    /// <param name="builder">The actor system's builder, with the node directory already added.</param>
+    /// <param name="directory">Provides the members' hello addresses.</param>
+    /// <param name="settings">Selects the enabled features.</param>
+    /// <param name="isConnectable">Returns false if an injected fault has cut the link to the named node.</param>
     public static AkkaConfigurationBuilder AddTakeover(
         this AkkaConfigurationBuilder builder, NodeDirectory directory, TakeoverSettings settings, Func<string, bool> isConnectable) => builder
         .WithActors((system, _) =>
@@ -44,7 +42,7 @@ public static class MembershipRegistration
             if (settings.Hello is not { } endPoint)
                 return;
             var hello = Listen(endPoint, self, Logging.GetLogger(system, typeof(HelloListener)));
-            // Not before the whole system has ended: a node that hands its shards over must not look dead.
+            // Keep the port open until the actor system terminates, so that a node that is handing off shards does not look crashed.
             system.RegisterOnTermination(hello.Dispose);
             board.Hello = hello.EndPoint;
             system.ActorOf(EvidenceActor.Props(directory, isConnectable, hurries), EvidenceActor.Name);

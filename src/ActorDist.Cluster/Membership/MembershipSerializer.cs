@@ -6,10 +6,10 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Membership;
 
-/// <summary>The membership capability's messages, as <c>membership.proto</c> describes them.</summary>
+/// <summary>Serializes the messages defined in <c>membership.proto</c>.</summary>
 public sealed class MembershipSerializer : ProtobufSerializer
 {
-    /// <summary>Made by Akka.</summary>
+    /// <summary>Created by Akka.</summary>
     public MembershipSerializer(ExtendedActorSystem system)
         : base(system)
     {

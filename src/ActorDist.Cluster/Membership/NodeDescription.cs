@@ -1,13 +1,13 @@
 namespace ActorDist.Cluster.Membership;
 
-/// <summary>A member's name and doors, which gossip does not carry.</summary>
+/// <summary>A member's name and endpoints, which gossip does not carry.</summary>
 /// <param name="Name">The node's name.</param>
-/// <param name="Address">Its address as a member.</param>
-/// <param name="Http">Where its HTTP listens, as host:port.</param>
-/// <param name="Http2">Where its HTTP/2 without TLS listens, as host:port.</param>
-/// <param name="Pbm">Where its command host listens, as host:port.</param>
+/// <param name="Address">Its Akka address.</param>
+/// <param name="Http">Its HTTP endpoint, as host:port.</param>
+/// <param name="Http2">Its cleartext HTTP/2 endpoint, as host:port.</param>
+/// <param name="Pbm">Its command host endpoint, as host:port.</param>
 /// <param name="DiskId">The identity of its data directory.</param>
-/// <param name="Incarnation">How many times it was started on that directory.</param>
+/// <param name="Incarnation">How many times it has started on that directory.</param>
 public sealed record NodeDescription(string Name, string Address, string Http, string Http2, string Pbm, string DiskId, ulong Incarnation)
     : NodeDirectory.IMessage
 {
@@ -17,19 +17,19 @@ public sealed record NodeDescription(string Name, string Address, string Http, s
     /// <summary>Its port for replica streams with TLS, on the host of <see cref="Address"/>. 0 if it accepts none.</summary>
     public int TlsStreamPort { get; init; }
 
-    /// <summary>Which start of its address it is, as gossip has it.</summary>
+    /// <summary>The Akka UID of this incarnation.</summary>
     public long Uid { get; init; }
 
-    /// <summary>The newest format of registers' states that it reads; 0 for a version of the product that does not say so, and reads 1.</summary>
+    /// <summary>The newest register state format that the node reads. Older releases report 0 and read format 1.</summary>
     public int RegisterFormat { get; init; }
 
     /// <summary>
-    /// From this version of the messages between nodes on, a lock's number tells how many transactions commit together in it, and who asks for a vote
-    /// may name transactions to forget.
+    /// From this wire version on, a lock's number encodes how many transactions commit in its group, and a vote request may list finished
+    /// transactions to discard.
     /// </summary>
     public const int WireOfGroupCommit = 2;
 
-    /// <summary>From this version on, a register that is asked for a vote for the first time never says that it has forgotten.</summary>
+    /// <summary>From this version on, a register never answers a transaction's first vote request with "forgotten".</summary>
     public const int WireOfFirstVotes = 3;
 
     /// <summary>From this version on, the fingerprint of a short-lived idempotency key holds its epoch.</summary>
@@ -45,30 +45,30 @@ public sealed record NodeDescription(string Name, string Address, string Http, s
     public const int WireOfGroupNames = 7;
 
     /// <summary>
-    /// The newest version of the messages between nodes that it speaks. It rises with a change that an older node would take for something else;
-    /// messages and fields that are only added need none, since who does not know them leaves them out.
+    /// The newest wire version that the node supports. Raise it for a change that an older node would misinterpret. New messages and fields
+    /// do not need that, because older nodes ignore them.
     /// </summary>
     public int NewestWire { get; init; } = WireOfGroupNames;
 
-    /// <summary>The oldest version of the messages between nodes that it takes.</summary>
+    /// <summary>The oldest wire version that the node accepts.</summary>
     public int OldestWire { get; init; } = 1;
 
-    /// <summary>Where it says hello for as long as its process lives, as host:port; empty when it does not.</summary>
+    /// <summary>The hello port for crash detection, as host:port. Empty if disabled.</summary>
     public string Hello { get; init; } = "";
 
-    /// <summary>What its HTTP speaks: http, or https with TLS.</summary>
+    /// <summary>The URL scheme: http, or https with TLS.</summary>
     public string Scheme { get; init; } = "http";
 
     /// <summary>The settings that must agree in a cluster, one path=value per line. Empty from an older version.</summary>
     internal string SharedSettings { get; init; } = "";
 
-    /// <summary>Why two nodes cannot work together; null where they can.</summary>
+    /// <summary>Returns the reason that two nodes are incompatible, or null if they are compatible.</summary>
     public string? Refusal(NodeDescription other) =>
         other.OldestWire > NewestWire ? $"{other.Name} runs a version that is too new for {Name}: upgrade {Name}"
         : OldestWire > other.NewestWire ? $"{other.Name} runs a version that is too old for {Name}: upgrade {other.Name}"
         : null;
 
-    /// <summary>Its HTTP as a base address.</summary>
+    /// <summary>The base URL of the node's HTTP API.</summary>
     public Uri HttpAddress => new($"{Scheme}://{Http}");
 
     /// <summary>The generated text would include <see cref="HttpAddress"/>, which throws on an embedded node.</summary>

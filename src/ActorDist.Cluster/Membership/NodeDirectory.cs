@@ -6,7 +6,7 @@ using Akka.Event;
 
 namespace ActorDist.Cluster.Membership;
 
-/// <summary>The members that this node knows the doors of; read by the command host, by HTTP and by whoever prints names.</summary>
+/// <summary>The names and endpoints of the members known to this node.</summary>
 public sealed class NodeDirectory : INodeNames
 {
     private const int MostFormer = 100;
@@ -17,19 +17,19 @@ public sealed class NodeDirectory : INodeNames
     private NodeDescription[] _former = [];
     private long _version;
 
-    /// <summary>Crosses nodes; bound to <see cref="MembershipSerializer"/>.</summary>
+    /// <summary>A remote message, serialized by <see cref="MembershipSerializer"/>.</summary>
     public interface IMessage;
 
     /// <summary>The known members, by address.</summary>
     public IEnumerable<NodeDescription> Nodes => Volatile.Read(ref _byAddress).Values;
 
-    /// <summary>The last hundred members that were known and are gone.</summary>
+    /// <summary>The last 100 removed members.</summary>
     public IReadOnlyList<NodeDescription> Former => Volatile.Read(ref _former);
 
     /// <summary>Changes with every change of <see cref="Nodes"/>.</summary>
     public long Version => Volatile.Read(ref _version);
 
-    /// <summary>Whether every known member speaks this version of the messages between nodes.</summary>
+    /// <summary>Whether every known member supports this wire version.</summary>
     public bool AllSpeak(int wire)
     {
         foreach (var node in Volatile.Read(ref _byAddress))
@@ -43,15 +43,13 @@ public sealed class NodeDirectory : INodeNames
 
     IEnumerable<(string Name, string Address)> INodeNames.Addresses => Nodes.Select(node => (node.Name, node.Address));
 
-    /// <summary>A member's node name: from its role "name-n1", which it has from its first gossip on.</summary>
+    /// <summary>Returns a member's name from its role, such as "name-n1", which is available from its first gossip.</summary>
     public static string NameOf(Member member) => MemberNames.FromRole(member) ?? "";
 
     /// <summary>The role that carries a node's name.</summary>
     public static string RoleOf(string name) => MemberNames.RolePrefix + name;
 
-    /// <summary>Tells the keeper where this node listens, once it does; the keeper tells the peers.</summary>
-    /// <param name="system">The actor system.</param>
-    /// <param name="self">This node.</param>
+    /// <summary>Publishes this node's endpoints to its peers. Call it once the listeners are bound.</summary>
     public static void Announce(ActorSystem system, NodeDescription self) =>
         system.ActorSelection("/user/" + Keeper.Name).Tell(self);
 
@@ -75,14 +73,14 @@ public sealed class NodeDirectory : INodeNames
     }
 
     /// <summary>
-    /// Tells every new member about this node, and keeps what members tell. It says so again and again, since what is said to a node that
-    /// has just been started again may be lost on a connection that still stands for its last start.
+    /// Announces this node to other members and stores their announcements. It repeats periodically, because a message to a restarted node
+    /// can be lost on a stale connection to the previous incarnation.
     /// </summary>
     public sealed class Keeper : UntypedActor, IWithTimers
     {
         private static readonly TimeSpan Again = TimeSpan.FromSeconds(2);
 
-        /// <summary>The actor's name under /user, the same on every node: peers are found by it.</summary>
+        /// <summary>The actor's name under /user. Peers address it by this name.</summary>
         public const string Name = "node-directory";
 
         private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
@@ -90,14 +88,13 @@ public sealed class NodeDirectory : INodeNames
         private readonly HashSet<string> _refused = new(StringComparer.Ordinal);
         private NodeDescription? _self;
 
-        /// <summary>Made by <see cref="Props"/>.</summary>
+        /// <summary>Created through <see cref="Props"/>.</summary>
         public Keeper(NodeDirectory directory) => _directory = directory;
 
         /// <inheritdoc />
         public ITimerScheduler Timers { get; set; } = null!;
 
-        /// <summary>The actor's props.</summary>
-        /// <param name="directory">What it keeps up to date.</param>
+        /// <summary>Creates the props of the actor that maintains the given directory.</summary>
         public static Props Props(NodeDirectory directory) => Akka.Actor.Props.Create(() => new Keeper(directory));
 
         /// <inheritdoc />
@@ -131,7 +128,7 @@ public sealed class NodeDirectory : INodeNames
                     IntroduceToAll();
                     break;
                 case NodeDescription node when _self?.Refusal(node) is { } refusal:
-                    // Nothing is asked of a node that is not in the directory. It says who it is every two seconds.
+                    // Removing the node from the directory stops all requests to it. Log once, because it announces itself every 2 s.
                     _directory.Remove(node.Address);
                     if (_refused.Add(refusal))
                         Context.GetLogger().Error("{Refusal}. The nodes are incompatible", refusal);

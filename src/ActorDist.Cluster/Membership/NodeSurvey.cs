@@ -2,14 +2,14 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Membership;
 
-/// <summary>Asks the actors of one name on other nodes.</summary>
+/// <summary>Sends requests to a well-known actor on other nodes.</summary>
 /// <param name="system">The node's actor system.</param>
 /// <param name="actor">The actor's name under /user, the same on every node.</param>
 internal sealed class NodeSurvey(ActorSystem system, string actor)
 {
     private static readonly TimeSpan UsualTimeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>Asks nodes the same; those that do not answer in time are left out.</summary>
+    /// <summary>Sends one request to several nodes, and returns the replies that arrive in time.</summary>
     public async Task<IReadOnlyList<T>> AskAsync<T>(IEnumerable<NodeDescription> nodes, object question, TimeSpan? timeout = null)
         where T : class
     {

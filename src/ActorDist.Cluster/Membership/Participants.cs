@@ -8,7 +8,7 @@ internal static class Participants
     /// <summary>The role of members that call <c>AddActorDist</c>.</summary>
     public const string Role = "actordist";
 
-    /// <summary>Whether the cluster may have plain members. A node without the role takes every member for a participant.</summary>
+    /// <summary>Whether participants are selected by role. If this node lacks the role, it treats every member as a participant.</summary>
     public static bool SelectsByRole(this Akka.Cluster.Cluster cluster) => cluster.SelfRoles.Contains(Role);
 
     /// <summary>Earlier releases have no role. They count once they have introduced themselves to the directory.</summary>

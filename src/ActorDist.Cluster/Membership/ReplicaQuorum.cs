@@ -4,8 +4,8 @@ using Akka.Cluster;
 namespace ActorDist.Cluster.Membership;
 
 /// <summary>
-/// Counts members by their disks. CRDT levels and all downing decisions use it, so a majority means the same to them as to the registers.
-/// A replica that is no longer a member still counts as missing.
+/// Computes quorums over the replica set instead of Akka's membership. CRDT consistency levels and downing decisions use it, so their
+/// majorities match those of the registers. A replica that is no longer a member counts as missing.
 /// </summary>
 /// <param name="replicas">The replica set.</param>
 /// <param name="disks">The disks of the members that have introduced themselves.</param>
@@ -16,7 +16,9 @@ internal sealed class ReplicaQuorum(Configuration replicas, IReadOnlyDictionary<
 
     public Configuration Replicas => replicas;
 
-    /// <summary>A member behind a broken link cannot introduce itself. It is taken for the replica of its name.</summary>
+    /// <summary>
+    /// Returns a member's replica ID. If a broken link prevents its announcement, assumes the replica with the same name.
+    /// </summary>
     public ReplicaId LikelyDiskOf(Akka.Cluster.Member member) => disks.TryGetValue(member.UniqueAddress, out var disk)
         ? disk
         : replicas.Members.FirstOrDefault(replica => replica.Name.Equals(NodeDirectory.NameOf(member), StringComparison.Ordinal)).Id;

@@ -15,10 +15,7 @@ namespace ActorDist.Cluster.Events;
 /// <summary>Adds the event stream to a node.</summary>
 public static class EventRegistration
 {
-    /// <summary>Adds the node's own events, and those that it gathers.</summary>
-    /// <param name="services">The node's services.</param>
-    /// <param name="identity">The node's name and start.</param>
-    /// <param name="settings">Limits.</param>
+    /// <summary>Registers the local event log and the buffer of cluster-wide events.</summary>
     public static IServiceCollection AddEvents(this IServiceCollection services, NodeIdentity identity, EventSettings settings) => services
         .AddSingleton(settings)
         .AddSingleton(new NodeEventLog(identity.Name, identity.Start, settings, TimeProvider.System))

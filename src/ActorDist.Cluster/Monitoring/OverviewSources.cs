@@ -1,10 +1,10 @@
 namespace ActorDist.Cluster.Overview;
 
-/// <summary>What a report needs of capabilities above this one.</summary>
+/// <summary>Metrics that higher layers supply for the node report.</summary>
 /// <param name="RequestsUnderWay">Scaling requests submitted here and not answered yet.</param>
 /// <param name="RequestsAnswered">Scaling requests answered here.</param>
 public sealed record OverviewSources(Func<long> RequestsUnderWay, Func<long> RequestsAnswered)
 {
-    /// <summary>How many shards their entity types have, allocated or not.</summary>
+    /// <summary>The configured number of shards for each entity type.</summary>
     public IReadOnlyDictionary<string, int> ShardCounts { get; init; } = new Dictionary<string, int>(StringComparer.Ordinal);
 }

@@ -3,7 +3,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Events.Watching;
 
-/// <summary>Records when this node learns that the registers have another set of replicas.</summary>
+/// <summary>Records an event when this node learns of a new replica set.</summary>
 internal sealed class ReplicaSetWatch : ReceiveActor, IWithTimers
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);

@@ -9,9 +9,11 @@ public static class StandardPalettes
     /// <summary>The standard palettes, with a log level that cannot be changed.</summary>
     public static IReadOnlyList<CommandPaletteHandler> Create() => Create(log: null);
 
-    /// <summary>New handlers of <c>actor</c>, <c>cluster</c>, <c>cluster-sharding</c>, <c>log</c>, <c>phi</c> and <c>system</c>; one list
-    /// serves one actor system.</summary>
-    /// <param name="log">From which level on the node logs; null where nobody may change it.</param>
+    /// <summary>
+    /// Creates the <c>actor</c>, <c>cluster</c>, <c>cluster-sharding</c>, <c>log</c>, <c>phi</c> and <c>system</c> handlers for one actor
+    /// system.
+    /// </summary>
+    /// <param name="log">Controls the log level. Null if the level cannot be changed.</param>
     public static IReadOnlyList<CommandPaletteHandler> Create(ILogThreshold? log = null) => Create(log, doctor: null);
 
     internal static IReadOnlyList<CommandPaletteHandler> Create(ILogThreshold? log, ClusterDoctor? doctor) =>

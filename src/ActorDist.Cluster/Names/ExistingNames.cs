@@ -6,10 +6,10 @@ using Akka.Cluster.Sharding;
 
 namespace ActorDist.Cluster.Names;
 
-/// <summary>The names that exist: what people can mean where a command takes the name of a register, a lock, a node. For completion, and for who looks for one.</summary>
+/// <summary>Lists the names of existing registers, locks, nodes and other objects, for Tab completion and searching.</summary>
 public sealed class ExistingNames
 {
-    /// <summary>The kind of <c>lock/deploy</c> and <c>register/color</c>: a kind, and a name of it.</summary>
+    /// <summary>The kind for full keys of the form kind/name, such as <c>lock/deploy</c> and <c>register/color</c>.</summary>
     public const string AnyKey = "key";
 
     /// <summary>The order of keys on disk. It differs from the ordinal order above U+FFFF.</summary>
@@ -19,12 +19,12 @@ public sealed class ExistingNames
     private readonly Dictionary<string, NameLister> _listers = new(StringComparer.Ordinal);
     private readonly KeyNames _keys;
 
-    /// <summary>The names of a node.</summary>
-    /// <param name="keys">The keys of replicated state machines.</param>
-    /// <param name="nodes">The members.</param>
-    /// <param name="crdts">The replicated objects.</param>
-    /// <param name="system">Its shard regions.</param>
-    /// <param name="more">What an application has names of.</param>
+    /// <summary>Creates the name index.</summary>
+    /// <param name="keys">Lists registers and recipes.</param>
+    /// <param name="nodes">Lists members.</param>
+    /// <param name="crdts">Lists CRDTs.</param>
+    /// <param name="system">Provides the shard regions.</param>
+    /// <param name="more">The application's additional listers, by kind.</param>
     public ExistingNames(KeyNames keys, NodeDirectory nodes, ICrdts crdts, ActorSystem system, params IEnumerable<KeyValuePair<string, NameLister>> more)
     {
         _keys = keys;
@@ -39,11 +39,11 @@ public sealed class ExistingNames
             _listers[kind] = lister;
     }
 
-    /// <summary>Names of a kind, in order.</summary>
-    /// <param name="kind">The kind; with <c>:OWNER</c> behind it where names are somebody's.</param>
-    /// <param name="begins">What they begin with; empty for all.</param>
-    /// <param name="limit">At most so many.</param>
-    /// <exception cref="FormatException">There is no such kind, or no name can begin so.</exception>
+    /// <summary>Lists the names of one kind in order.</summary>
+    /// <param name="kind">The kind, followed by <c>:OWNER</c> if its names are scoped to an owner.</param>
+    /// <param name="begins">The required prefix, or empty for all names.</param>
+    /// <param name="limit">The maximum number of names.</param>
+    /// <exception cref="FormatException">The kind is unknown or the prefix is invalid.</exception>
     public Task<IReadOnlyList<string>> ListAsync(string kind, string begins, int limit) => ListAsync(kind, begins, after: "", limit);
 
     /// <summary>Continues a list after a name. Fewer names than the limit means that there are no more.</summary>
@@ -81,8 +81,8 @@ public sealed class ExistingNames
     }
 }
 
-/// <summary>Lists names of one kind; those that begin otherwise are left out by who asked.</summary>
-/// <param name="owner">Whose they are, where the kind is one such as <c>policy:acme/web</c>; else empty.</param>
-/// <param name="begins">What they are to begin with.</param>
-/// <param name="limit">At most so many are used.</param>
+/// <summary>Lists names of one kind. It may return names without the prefix, because the caller filters them.</summary>
+/// <param name="owner">The scope in a kind such as <c>policy:acme/web</c>, otherwise empty.</param>
+/// <param name="begins">The requested prefix.</param>
+/// <param name="limit">The maximum number of names that the caller uses.</param>
 public delegate Task<IReadOnlyList<string>> NameLister(string owner, string begins, int limit);

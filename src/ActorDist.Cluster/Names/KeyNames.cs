@@ -7,23 +7,18 @@ using ActorDist.Core.StateMachines.Registers;
 
 namespace ActorDist.Cluster.Names;
 
-/// <summary>Names of registers, locks, queues and whatever else is a key of a replicated state machine.</summary>
-/// <param name="consensus">Lists the keys.</param>
-/// <param name="recipes">Tells those that are there from those that were deleted.</param>
+/// <summary>Lists the names of registers and recipes, excluding deleted ones.</summary>
 public sealed class KeyNames(IConsensus consensus, IRecipes recipes)
 {
     private const int Page = 100;
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
-    /// <summary>The kinds whose names people use.</summary>
+    /// <summary>The kinds that are visible to users.</summary>
     public static IReadOnlyList<string> Kinds { get; } = [RegisterStateMachine.KindName, .. RecipeMachines.All.Select(machine => machine.Kind)];
 
-    /// <summary>The names of a kind that begin so, in order.</summary>
-    /// <param name="kind">The kind.</param>
-    /// <param name="begins">Their first letters.</param>
-    /// <param name="limit">At most so many.</param>
-    /// <exception cref="FormatException">No name can begin so.</exception>
+    /// <summary>Lists up to the given number of names with a prefix, in order.</summary>
+    /// <exception cref="FormatException">The prefix is invalid.</exception>
     /// <exception cref="QuorumUnavailableException">No majority answered.</exception>
     public Task<IReadOnlyList<string>> ListAsync(string kind, string begins, int limit) => ListAsync(kind, begins, after: "", limit);
 
@@ -46,7 +41,7 @@ public sealed class KeyNames(IConsensus consensus, IRecipes recipes)
         return [.. names.Take(limit)];
     }
 
-    /// <summary>A name shortly before all that begin so, since lists go on behind a name.</summary>
+    /// <summary>Returns a cursor that sorts just before the prefix, because listing starts after its cursor.</summary>
     private static string Before(string kind, string begins)
     {
         Rune.DecodeLastFromUtf16(new RegisterKey(kind, begins).Text, out var last, out var length);

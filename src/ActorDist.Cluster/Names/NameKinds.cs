@@ -1,15 +1,12 @@
 namespace ActorDist.Cluster.Names;
 
-/// <summary>What the arguments of commands are names of.</summary>
+/// <summary>Maps command arguments to the kinds of names that complete them.</summary>
 public static class NameKinds
 {
     /// <summary>
-    /// The kind of names that an argument takes, for <see cref="ExistingNames"/>; null where its value is none that exists. In braces
-    /// stands the argument of the same command whose value belongs there.
+    /// Returns the <see cref="ExistingNames"/> kind for an argument, or null if it does not name an existing object. A placeholder in
+    /// braces stands for the value of another argument of the same command.
     /// </summary>
-    /// <param name="palette">The palette.</param>
-    /// <param name="command">The command.</param>
-    /// <param name="argument">The argument.</param>
     public static string? Of(string palette, string command, string argument) => (palette, argument) switch
     {
         ("register" or "txn", "key") => "register",

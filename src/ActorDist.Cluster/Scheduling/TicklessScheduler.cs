@@ -8,8 +8,8 @@ using Akka.Event;
 namespace ActorDist.Cluster.Scheduling;
 
 /// <summary>
-/// Akka's scheduler on a thread that sleeps until something is due. Akka's own wakes the runtime's timer and the thread pool at every tick, which is
-/// a third of what a node costs at rest. Named by <c>akka.scheduler.implementation</c>.
+/// An Akka scheduler whose thread sleeps until the next job is due. The default one wakes a timer and the thread pool on every tick, which
+/// is a third of an idle node's CPU time. Select it with <c>akka.scheduler.implementation</c>.
 /// </summary>
 public sealed class TicklessScheduler : SchedulerBase, IDateTimeOffsetNowTimeProvider, IDisposable
 {
@@ -21,9 +21,7 @@ public sealed class TicklessScheduler : SchedulerBase, IDateTimeOffsetNowTimePro
     private bool _isClosed;
 
     /// <summary>Created by the actor system.</summary>
-    /// <param name="config">The system's settings.</param>
-    /// <param name="log">For what fails.</param>
-    /// <exception cref="ConfigurationException">The tick is not positive.</exception>
+    /// <exception cref="ConfigurationException">The tick duration is not positive.</exception>
     public TicklessScheduler(Config config, ILoggingAdapter log)
         : base(config, log)
     {
@@ -45,7 +43,7 @@ public sealed class TicklessScheduler : SchedulerBase, IDateTimeOffsetNowTimePro
     /// <inheritdoc/>
     protected override DateTimeOffset TimeNow => DateTimeOffset.UtcNow;
 
-    /// <summary>Does once what is still wanted, as Akka counts on, and takes nothing more.</summary>
+    /// <summary>Runs each pending job once, as Akka expects, and rejects new ones.</summary>
     public void Dispose()
     {
         lock (_gate)
@@ -125,7 +123,7 @@ public sealed class TicklessScheduler : SchedulerBase, IDateTimeOffsetNowTimePro
         }
         catch (SchedulerException) when (Volatile.Read(ref _isClosed))
         {
-            // It wanted to come again, and there is no later.
+            // The job tried to schedule more work during shutdown.
         }
         catch (Exception fault)
         {
@@ -143,6 +141,6 @@ public sealed class TicklessScheduler : SchedulerBase, IDateTimeOffsetNowTimePro
         public bool IsCancelled => HasFailed || cancelable is { IsCancellationRequested: true };
     }
 
-    /// <summary>By this mailboxes and telemetry know a scheduler's messages; Akka takes it off.</summary>
+    /// <summary>Marks a scheduled message for mailboxes and telemetry. Akka unwraps it before delivery.</summary>
     private sealed record Scheduled(object Message) : IScheduledTellMsg;
 }

@@ -1,12 +1,9 @@
 namespace ActorDist.Cluster.Scheduling;
 
 /// <summary>
-/// What is due when. Nothing is early; so that much shares one waking, everything is put off to the next tick, and what comes round in whole tenths of a
-/// second to the next tenth, once. What was missed while the process stood still is done once, not made up for.
+/// A queue of timed jobs, which never run early. To batch wake-ups, due times are rounded up to the next tick. Jobs whose interval is a
+/// multiple of 100 ms are aligned once to a 100 ms boundary. After a pause, an overdue periodic job runs once, without catching up.
 /// </summary>
-/// <param name="tick">The finest step.</param>
-/// <param name="isCancelled">Whether something is not wanted any more.</param>
-/// <typeparam name="T">What is to be done.</typeparam>
 internal sealed class Timetable<T>(TimeSpan tick, Func<T, bool> isCancelled)
 {
     private const int LeastBeforeSweep = 1024;
@@ -16,16 +13,13 @@ internal sealed class Timetable<T>(TimeSpan tick, Func<T, bool> isCancelled)
     private long _order;
     private int _sweepAt = LeastBeforeSweep;
 
-    /// <summary>How much it holds, some of it cancelled.</summary>
+    /// <summary>The number of queued jobs, including cancelled ones.</summary>
     public int Count => _queue.Count;
 
-    /// <summary>When the first is due; <see cref="TimeSpan.MaxValue"/> for never.</summary>
+    /// <summary>The earliest due time, or <see cref="TimeSpan.MaxValue"/> if the queue is empty.</summary>
     public TimeSpan NextDue => _queue.TryPeek(out _, out var first) ? first.Due : TimeSpan.MaxValue;
 
-    /// <param name="work">What is to be done.</param>
-    /// <param name="now">The time.</param>
-    /// <param name="delay">Until the first time.</param>
-    /// <param name="interval">From one time to the next; zero for once.</param>
+    /// <summary>Schedules a job after a delay. With an interval of zero, it runs once.</summary>
     public void Add(T work, TimeSpan now, TimeSpan delay, TimeSpan interval)
     {
         if (_queue.Count >= _sweepAt)
@@ -33,7 +27,7 @@ internal sealed class Timetable<T>(TimeSpan tick, Func<T, bool> isCancelled)
         _queue.Enqueue((work, interval), (After(now, delay, tick), _order++));
     }
 
-    /// <summary>What is due, in the order of time and of its adding.</summary>
+    /// <summary>Returns the due jobs by due time and then insertion order, and reschedules the periodic ones.</summary>
     public List<T> TakeDue(TimeSpan now)
     {
         List<T> due = [];
@@ -53,7 +47,7 @@ internal sealed class Timetable<T>(TimeSpan tick, Func<T, bool> isCancelled)
         return due;
     }
 
-    /// <summary>All that is still wanted, whenever it would be due.</summary>
+    /// <summary>Empties the queue and returns all uncancelled jobs, whether or not they are due.</summary>
     public List<T> TakeAll()
     {
         List<T> all = [.. _queue.UnorderedItems.OrderBy(each => each.Priority).Select(each => each.Element.Work).Where(work => !isCancelled(work))];
@@ -65,7 +59,7 @@ internal sealed class Timetable<T>(TimeSpan tick, Func<T, bool> isCancelled)
         ? TimeSpan.MaxValue
         : TimeSpan.FromTicks(((moment + delay).Ticks + step.Ticks - 1) / step.Ticks * step.Ticks);
 
-    /// <summary>Timeouts are cancelled long before they are due.</summary>
+    /// <summary>Removes cancelled jobs. Most timeouts are cancelled long before they are due, and would otherwise pile up.</summary>
     private void Sweep()
     {
         var wanted = _queue.UnorderedItems.Where(each => !isCancelled(each.Element.Work)).ToList();

@@ -6,18 +6,18 @@ using Akka.Serialization;
 namespace ActorDist.Cluster.Serialization;
 
 /// <summary>
-/// Stands in Newtonsoft's place (serializer id 1) and refuses both ways. Akka's own switch, <c>allow-unregistered-types = off</c>,
-/// only guards what is sent; without this class a peer could still have arbitrary JSON types deserialised here.
+/// Replaces the Newtonsoft serializer (ID 1) and rejects everything. Akka's <c>allow-unregistered-types = off</c> covers only outgoing
+/// messages, so a peer could otherwise make this node deserialize arbitrary JSON types.
 /// </summary>
 public sealed class RefusingSerializer : Serializer
 {
-    /// <summary>Made by Akka where the serializer has no settings section.</summary>
+    /// <summary>Called by Akka if the serializer has no settings section.</summary>
     public RefusingSerializer(ExtendedActorSystem system)
         : base(system)
     {
     }
 
-    /// <summary>Made by Akka, whose reference file has a settings section for the serializer named json.</summary>
+    /// <summary>Called by Akka with the json serializer's settings section from its reference configuration.</summary>
     public RefusingSerializer(ExtendedActorSystem system, Config config)
         : base(system)
     {

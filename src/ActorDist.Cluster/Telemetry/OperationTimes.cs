@@ -4,9 +4,9 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Telemetry;
 
-/// <summary>How long a capability's operations take, by what was asked and what is known of them afterwards. Costs a comparison when nobody listens.</summary>
-/// <param name="capability">Its name, as metrics have it: quorum.</param>
-/// <param name="what">What tells its operations apart: operation.</param>
+/// <summary>Records a feature's latency by operation and outcome. Without a listener, it costs one comparison.</summary>
+/// <param name="capability">The feature's name in metrics, such as "quorum".</param>
+/// <param name="what">The name of the tag that distinguishes operations, such as "operation".</param>
 internal sealed class OperationTimes(string capability, string what)
 {
     private readonly string _what = $"actordist.{capability}.{what}";
@@ -14,10 +14,10 @@ internal sealed class OperationTimes(string capability, string what)
     private readonly Histogram<double> _duration = new Meter("ActorDist.Operations").CreateHistogram<double>(
         $"actordist.{capability}.operation.duration", "s", "Operation latency on this node, from submission to reply");
 
-    /// <summary>Hands an answer on, and takes its time.</summary>
-    /// <param name="asked">What was asked: one of a few words.</param>
-    /// <param name="answer">The answer; one that throws has failed.</param>
-    /// <param name="outcomeOf">What is known of it.</param>
+    /// <summary>Awaits an operation and records its latency.</summary>
+    /// <param name="asked">The tag value, from a small fixed set.</param>
+    /// <param name="answer">The operation. An exception counts as failed.</param>
+    /// <param name="outcomeOf">Extracts the outcome from the result.</param>
     public async Task<T> MeasureAsync<T>(string asked, Task<T> answer, Func<T, OutcomeKind> outcomeOf)
     {
         if (!_duration.Enabled)

@@ -1,10 +1,10 @@
 namespace ActorDist.Cluster.Tls;
 
-/// <summary>Where a node's certificate is, and whose certificates it takes for a member's.</summary>
-/// <param name="Certificate">PEM, with the chain up to the authority where there is one, or PKCS #12.</param>
-/// <param name="Key">PEM of the private key; empty where the first file has it too.</param>
-/// <param name="Password">What the key is encrypted with, or empty.</param>
-/// <param name="Authority">PEM of the cluster's own authority; empty for none.</param>
+/// <summary>The files of a node's certificate and trusted CA.</summary>
+/// <param name="Certificate">A PEM file with the certificate and its chain, or a PKCS #12 file.</param>
+/// <param name="Key">A PEM file with the private key. Empty if the certificate file includes it.</param>
+/// <param name="Password">The key's password, or empty.</param>
+/// <param name="Authority">A PEM file with the cluster CA, or empty.</param>
 public sealed record CertificateFiles(string Certificate, string Key = "", string Password = "", string Authority = "")
 {
     /// <summary>The paths without the password, which must not reach a log.</summary>

@@ -4,16 +4,16 @@ using System.Text;
 
 namespace ActorDist.Cluster.Tls;
 
-/// <summary>Reads certificates as people bring them: PEM in any order, key and chain in one file or two, or PKCS #12.</summary>
+/// <summary>Reads certificates from PKCS #12 or PEM. PEM blocks may be in any order, with the key in the same or a separate file.</summary>
 public static class CertificateReader
 {
     private const string PemMark = "-----BEGIN ";
 
-    /// <summary>The certificate that belongs to the key, and the others of its file.</summary>
-    /// <param name="files">For the password.</param>
-    /// <param name="certificate">What is in the certificate's file.</param>
-    /// <param name="key">What is in the key's file.</param>
-    /// <exception cref="CryptographicException">Says in one sentence what is wrong.</exception>
+    /// <summary>Returns the certificate that matches the key, and the other certificates in its file.</summary>
+    /// <param name="files">Supplies the password.</param>
+    /// <param name="certificate">The content of the certificate file.</param>
+    /// <param name="key">The content of the key file.</param>
+    /// <exception cref="CryptographicException">The content is invalid, or the key does not match.</exception>
     public static (X509Certificate2 Own, X509Certificate2Collection Others) Read(CertificateFiles files, byte[] certificate, byte[] key)
     {
         var text = Text(certificate);
@@ -33,7 +33,7 @@ public static class CertificateReader
         return all.Count > 0 ? all : throw new CryptographicException("there is no certificate in PEM (-----BEGIN CERTIFICATE-----) in it");
     }
 
-    /// <summary>An editor on Windows may have put a mark in front, or written UTF-16.</summary>
+    /// <summary>A Windows editor may have added a byte order mark or saved the file as UTF-16.</summary>
     private static string Text(byte[] content)
     {
         using var reader = new StreamReader(new MemoryStream(content), Encoding.UTF8, detectEncodingFromByteOrderMarks: true);
@@ -100,7 +100,7 @@ public static class CertificateReader
         return (own, all);
     }
 
-    /// <summary>Windows speaks TLS only with keys that went through PKCS #12.</summary>
+    /// <summary>On Windows, TLS works only with keys that were imported through PKCS #12.</summary>
     private static X509Certificate2 Usable(X509Certificate2 certificate) => OperatingSystem.IsWindows()
         ? X509CertificateLoader.LoadPkcs12(certificate.Export(X509ContentType.Pkcs12), password: null)
         : certificate;

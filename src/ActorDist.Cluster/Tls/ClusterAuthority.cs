@@ -4,7 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace ActorDist.Cluster.Tls;
 
-/// <summary>A small authority of a cluster's own, whose certificates make members of those who have them.</summary>
+/// <summary>A minimal certificate authority (CA) for a cluster. Any process with a certificate from it can join.</summary>
 public sealed class ClusterAuthority : IDisposable
 {
     private static readonly TimeSpan ClockSlack = TimeSpan.FromHours(1);
@@ -13,10 +13,10 @@ public sealed class ClusterAuthority : IDisposable
 
     private ClusterAuthority(X509Certificate2 root) => _root = root;
 
-    /// <summary>The authority's certificate in PEM, which every node needs and which is no secret.</summary>
+    /// <summary>The CA certificate in PEM. Every node needs it, and it is not secret.</summary>
     public string CertificatePem => _root.ExportCertificatePem();
 
-    /// <summary>The authority's key in PEM: who has it can make members. No node needs it.</summary>
+    /// <summary>The CA's private key in PEM. Keep it secret, because it can issue member certificates. Nodes do not need it.</summary>
     public string KeyPem
     {
         get
@@ -26,10 +26,7 @@ public sealed class ClusterAuthority : IDisposable
         }
     }
 
-    /// <summary>Makes a new authority.</summary>
-    /// <param name="name">What its certificate is called.</param>
-    /// <param name="now">The time from which it is valid.</param>
-    /// <param name="validity">How long it is.</param>
+    /// <summary>Creates a CA with the given common name and validity period.</summary>
     public static ClusterAuthority Create(string name, DateTimeOffset now, TimeSpan validity)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
@@ -40,10 +37,8 @@ public sealed class ClusterAuthority : IDisposable
         return new ClusterAuthority(request.CreateSelfSigned(now - ClockSlack, now + validity));
     }
 
-    /// <summary>An authority that was made before.</summary>
-    /// <param name="certificatePem">Its certificate.</param>
-    /// <param name="keyPem">Its key.</param>
-    /// <exception cref="CryptographicException">They do not belong together.</exception>
+    /// <summary>Loads an existing CA from PEM.</summary>
+    /// <exception cref="CryptographicException">The key does not match the certificate.</exception>
     public static ClusterAuthority Read(string certificatePem, string keyPem)
     {
         try
@@ -56,12 +51,12 @@ public sealed class ClusterAuthority : IDisposable
         }
     }
 
-    /// <summary>Makes a certificate for a node.</summary>
+    /// <summary>Issues a node certificate.</summary>
     /// <param name="name">The node's name.</param>
-    /// <param name="hosts">The names and addresses that it is reached at.</param>
-    /// <param name="now">The time from which it is valid.</param>
-    /// <param name="validity">How long it is; never longer than the authority's.</param>
-    /// <returns>The certificate with the authority's behind it, and its key, in PEM.</returns>
+    /// <param name="hosts">Its DNS names and IP addresses.</param>
+    /// <param name="now">The current time.</param>
+    /// <param name="validity">The lifetime, capped at the CA's expiry.</param>
+    /// <returns>The certificate followed by the CA certificate, and the private key, both in PEM.</returns>
     public (string Certificate, string Key) Issue(string name, IEnumerable<string> hosts, DateTimeOffset now, TimeSpan validity)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);

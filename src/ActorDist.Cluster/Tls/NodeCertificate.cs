@@ -6,8 +6,8 @@ using Akka.Configuration;
 namespace ActorDist.Cluster.Tls;
 
 /// <summary>
-/// A node's certificate with its chain, as its files have it at the moment: whoever starts a handshake gets a renewed one within seconds. A
-/// file that is half written or wrong changes nothing until it is whole; <see cref="Fault"/> then says why.
+/// A node's certificate and chain, reloaded within seconds when its files change. If a file is incomplete or invalid, the previous
+/// certificate stays in use and <see cref="Fault"/> gives the reason.
 /// </summary>
 public sealed class NodeCertificate
 {
@@ -24,19 +24,18 @@ public sealed class NodeCertificate
             paths, content => last = Load(files, content, last), e => IsUnreadable(e) ? Sentence(files, e) : null, time);
     }
 
-    /// <summary>What a server shows, and a client that is asked.</summary>
+    /// <summary>The certificate and chain to present as a server or client.</summary>
     public SslStreamCertificateContext Context => Current.Context;
 
     /// <summary>The certificate itself.</summary>
     public X509Certificate2 Certificate => Current.Context.TargetCertificate;
 
     /// <summary>
-    /// The cluster's trust anchors: the CAs in its file, else the roots in the node's own chain. Empty where the certificate comes from
-    /// a public authority, which the system knows.
+    /// The cluster's trust anchors: the CAs in the CA file, or else the roots in the node's own chain. If empty, the system's CAs apply.
     /// </summary>
     public X509Certificate2Collection Authority => Current.Authority;
 
-    /// <summary>Why the files that are there cannot be used, while an older certificate is; null where all is well.</summary>
+    /// <summary>The error from the last reload, or null. The previous certificate stays in use after an error.</summary>
     public string? Fault => _state?.Fault;
 
     private State Current => _fixed ?? _state!.Value;

@@ -1,6 +1,6 @@
 namespace ActorDist.Cluster.Tls;
 
-/// <summary>Keeps a fault that comes again and again from filling the log: each is news once a minute.</summary>
+/// <summary>Limits the logging of a repeated error to once a minute.</summary>
 internal sealed class RepeatedFault(TimeProvider time)
 {
     private const int MaxRemembered = 256;
@@ -8,14 +8,14 @@ internal sealed class RepeatedFault(TimeProvider time)
 
     private readonly Dictionary<string, long> _said = new(StringComparer.Ordinal);
 
-    /// <summary>Whether a fault was not told within the last minute.</summary>
+    /// <summary>Returns true if the error has not been logged in the last minute.</summary>
     public bool IsNews(string fault)
     {
         lock (_said)
         {
             if (_said.TryGetValue(fault, out var at) && time.GetElapsedTime(at) < Quiet)
                 return false;
-            // Strangers choose what they are refused for: what is remembered of them is bounded.
+            // Bound the memory, because untrusted clients can cause any number of distinct errors.
             if (_said.Count >= MaxRemembered)
                 _said.Clear();
             _said[fault] = time.GetTimestamp();

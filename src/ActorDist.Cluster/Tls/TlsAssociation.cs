@@ -10,7 +10,7 @@ using Google.Protobuf;
 
 namespace ActorDist.Cluster.Tls;
 
-/// <summary>One association: frames with their length in front, little-endian, as the library's own transport writes them.</summary>
+/// <summary>One Akka.Remote association over TLS. Frames have a little-endian length prefix, as in Akka's own transport.</summary>
 internal sealed class TlsAssociation : AssociationHandle
 {
     private const int PrefixBytes = 4;
@@ -18,7 +18,7 @@ internal sealed class TlsAssociation : AssociationHandle
     /// <summary>Small frames go out together, up to this size.</summary>
     private const int BatchBytes = 64 * 1024;
 
-    /// <summary>How long what was written before a close may take to leave.</summary>
+    /// <summary>The time allowed for sending queued frames on close.</summary>
     private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(2);
 
     private readonly Channel<ByteString> _frames = Channel.CreateUnbounded<ByteString>(new UnboundedChannelOptions { SingleReader = true });
@@ -30,16 +30,17 @@ internal sealed class TlsAssociation : AssociationHandle
     private Task _running = Task.CompletedTask;
     private long _queued;
 
-    /// <param name="local">This node.</param>
-    /// <param name="remote">The other one.</param>
-    /// <param name="stream">The connection, its handshake done.</param>
-    /// <param name="largestFrame">Bytes of a frame at most.</param>
-    /// <param name="ended">Told once that it has ended, and what broke it; null for an ordinary end.</param>
+    /// <summary>Wraps an authenticated connection.</summary>
+    /// <param name="local">This node's address.</param>
+    /// <param name="remote">The peer's address.</param>
+    /// <param name="stream">The connection, after its handshake.</param>
+    /// <param name="largestFrame">The maximum frame size in bytes.</param>
+    /// <param name="ended">Called once on close, with the error or null.</param>
     public TlsAssociation(Address local, Address remote, SslStream stream, long largestFrame, Action<TlsAssociation, string?> ended)
         : base(local, remote) =>
         (_stream, _largestFrame, _largestQueue, _ended) = (stream, largestFrame, 2 * largestFrame, ended);
 
-    /// <summary>Begins to send; reading begins with the listener.</summary>
+    /// <summary>Starts sending. Reading starts once Akka registers its listener.</summary>
     public void Start() => _running = RunAsync();
 
     /// <inheritdoc/>
@@ -56,7 +57,7 @@ internal sealed class TlsAssociation : AssociationHandle
     [Obsolete("As the member that it overrides.")]
     public override void Disassociate() => _ = CloseAsync();
 
-    /// <summary>Sends what waits, as long as that does not take too long, and closes the connection.</summary>
+    /// <summary>Sends the queued frames, up to a timeout, and closes the connection.</summary>
     public async Task CloseAsync()
     {
         if (_frames.Writer.TryComplete())
@@ -80,13 +81,13 @@ internal sealed class TlsAssociation : AssociationHandle
             (await ReadHandlerSource.Task).Notify(new Disassociated(DisassociateInfo.Unknown));
     }
 
-    /// <returns>What broke the connection; null where it was ended.</returns>
+    /// <summary>Reads frames until the connection closes. Returns the error, or null after a normal close.</summary>
     private async Task<string?> ReadAllAsync()
     {
         try
         {
             var listener = await ReadHandlerSource.Task.WaitAsync(_ending.Token);
-            await Task.Yield(); // The listener's actor does not read.
+            await Task.Yield(); // Do not run the read loop on the listener actor's thread.
             var reader = PipeReader.Create(_stream, new StreamPipeReaderOptions(bufferSize: BatchBytes, leaveOpen: true));
             while (true)
             {
@@ -126,7 +127,7 @@ internal sealed class TlsAssociation : AssociationHandle
         return true;
     }
 
-    /// <returns>What broke the connection; null where it was ended.</returns>
+    /// <summary>Writes frames until the connection closes. Returns the error, or null after a normal close.</summary>
     private async Task<string?> WriteAllAsync()
     {
         var frames = _frames.Reader;
@@ -146,7 +147,7 @@ internal sealed class TlsAssociation : AssociationHandle
 
                 await _stream.WriteAsync(batch.WrittenMemory, _ending.Token);
                 Interlocked.Add(ref _queued, -taken);
-                // What a large frame took is not kept for small ones.
+                // Release a buffer that a large frame has grown.
                 if (batch.Capacity > 4 * BatchBytes)
                     batch = new ArrayBufferWriter<byte>(BatchBytes);
                 else

@@ -3,12 +3,12 @@ using Akka.Hosting;
 
 namespace ActorDist.Cluster.Tls;
 
-/// <summary>Makes the members of a cluster speak TLS with each other.</summary>
+/// <summary>Enables TLS between cluster members.</summary>
 public static class TlsHosting
 {
-    /// <summary>Puts TLS under Akka.Remote. Before <c>AddFaults</c>, which takes it up.</summary>
+    /// <summary>Installs the TLS transport in Akka.Remote. Call it before <c>AddFaults</c>, which wraps it.</summary>
     /// <param name="builder">The actor system's builder.</param>
-    /// <param name="tls">What the node shows and whom it takes; null for plain TCP.</param>
+    /// <param name="tls">The certificate and trust settings, or null for plain TCP.</param>
     public static AkkaConfigurationBuilder AddTls(this AkkaConfigurationBuilder builder, TlsSetup? tls) => tls is null
         ? builder
         : builder

@@ -4,20 +4,19 @@ using Akka.Actor.Setup;
 
 namespace ActorDist.Cluster.Tls;
 
-/// <summary>Tells the transport, which Akka makes by itself, what it shows and whom it takes.</summary>
-/// <param name="certificate">The node's certificate.</param>
+/// <summary>Passes the certificate and trust settings to the TLS transport, which Akka instantiates.</summary>
 public sealed class TlsSetup(NodeCertificate certificate) : Setup
 {
     /// <summary>The node's certificate.</summary>
     public NodeCertificate Certificate => certificate;
 
-    /// <summary>Whether a peer must show a certificate for the name that it was asked at; else any of the authority will do.</summary>
+    /// <summary>Whether a server's certificate must match its host name. Otherwise any certificate from the CA is accepted.</summary>
     public bool ChecksNames { get; init; }
 
-    /// <summary>Whether peers that open a connection must show a certificate.</summary>
+    /// <summary>Whether connecting peers must present a client certificate.</summary>
     public bool AsksClients { get; init; } = true;
 
-    /// <summary>Whether anybody is let in, whatever the certificate; for trials only.</summary>
+    /// <summary>Disables certificate validation. For testing only.</summary>
     public bool TakesAnybody { get; init; }
 
     /// <summary>Why a peer's certificate is rejected, or null if it is accepted.</summary>

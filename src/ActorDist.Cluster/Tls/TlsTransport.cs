@@ -13,13 +13,12 @@ using AkkaTransport = Akka.Remote.Transport.Transport;
 namespace ActorDist.Cluster.Tls;
 
 /// <summary>
-/// Akka.Remote over TLS with a certificate at both ends. It stands in the place of the library's own transport, whose frames and scheme it
-/// keeps: that one ends the whole actor system when a peer goes away in the middle of a handshake, reads its certificate once, and sends no
-/// chain.
+/// An Akka.Remote transport with mutual TLS, using the same framing and scheme as Akka's own. That one terminates the actor system if a
+/// peer disconnects during a handshake, never reloads its certificate, and sends no chain.
 /// </summary>
 public sealed class TlsTransport : AkkaTransport
 {
-    /// <summary>Connections that are accepted and have not shown who they are; more are closed at once.</summary>
+    /// <summary>The maximum number of concurrent inbound handshakes. Further connections are closed immediately.</summary>
     private const int MaxHandshakes = 256;
 
     private readonly ConcurrentDictionary<TlsAssociation, byte> _associations = new(ReferenceEqualityComparer.Instance);
@@ -32,7 +31,7 @@ public sealed class TlsTransport : AkkaTransport
     private Address _self = null!;
     private int _handshakes;
 
-    /// <summary>Made by Akka.</summary>
+    /// <summary>Created by Akka.</summary>
     /// <param name="system">The actor system, which has a <see cref="TlsSetup"/>.</param>
     /// <param name="config">The section <c>akka.remote.dot-netty.tcp</c>.</param>
     public TlsTransport(ActorSystem system, Config config)
@@ -68,7 +67,7 @@ public sealed class TlsTransport : AkkaTransport
     /// <inheritdoc/>
     public override bool IsResponsibleFor(Address remote) => true;
 
-    /// <summary>Opens an association. Whatever keeps it from being made ends this attempt only, with one sentence.</summary>
+    /// <summary>Opens an association. An error fails only this attempt.</summary>
     public override async Task<AssociationHandle> Associate(Address remoteAddress)
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(_closing.Token);
@@ -156,7 +155,7 @@ public sealed class TlsTransport : AkkaTransport
         }
     }
 
-    /// <returns>Null where accepting failed, e.g. because all file descriptors are in use.</returns>
+    /// <returns>Null if accepting failed, e.g. because all file descriptors are in use.</returns>
     private async Task<Socket?> AcceptAsync(Socket socket)
     {
         try

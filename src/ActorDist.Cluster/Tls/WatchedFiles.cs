@@ -1,10 +1,9 @@
 namespace ActorDist.Cluster.Tls;
 
 /// <summary>
-/// What is made of some files, made again within seconds of a change. Files that are half written or wrong change nothing until they are
-/// whole; <see cref="Fault"/> then says why.
+/// A value loaded from files, and reloaded within seconds when they change. If a file is incomplete or invalid, the previous value stays in
+/// use and <see cref="Fault"/> gives the reason.
 /// </summary>
-/// <typeparam name="T">What is made.</typeparam>
 public sealed class WatchedFiles<T>
 {
     private static readonly TimeSpan Freshness = TimeSpan.FromSeconds(5);
@@ -18,11 +17,11 @@ public sealed class WatchedFiles<T>
     private long _lookedAt;
     private T _value;
 
-    /// <summary>Reads the files for the first time; what that throws is the caller's.</summary>
+    /// <summary>Loads the files. Errors in this first load are thrown to the caller.</summary>
     /// <param name="paths">The files.</param>
-    /// <param name="read">Makes the value of their contents, in the same order.</param>
-    /// <param name="explain">One sentence for what keeps files from being used; null for exceptions that are no fault of theirs.</param>
-    /// <param name="time">For how often the files are looked at.</param>
+    /// <param name="read">Builds the value from their contents, in the same order.</param>
+    /// <param name="explain">Returns the message for an exception caused by the files, or null for any other.</param>
+    /// <param name="time">The clock for the reload interval.</param>
     public WatchedFiles(string[] paths, Func<byte[][], T> read, Func<Exception, string?> explain, TimeProvider time)
     {
         (_paths, _read, _explain, _time, _lookedAt) = (paths, read, explain, time, time.GetTimestamp());
@@ -30,13 +29,13 @@ public sealed class WatchedFiles<T>
         _value = read(_content);
     }
 
-    /// <summary>Why the files that are there cannot be used, while an older value is; null where all is well.</summary>
+    /// <summary>The error from the last reload, or null. The previous value stays in use after an error.</summary>
     public string? Fault { get; private set; }
 
     /// <summary>The number of consecutive reloads that failed. Reloads are at least 5 s apart.</summary>
     public int Failures { get; private set; }
 
-    /// <summary>What the files say at the moment.</summary>
+    /// <summary>The current value. Reading it checks the files at most every 5 s.</summary>
     public T Value
     {
         get

@@ -67,10 +67,10 @@ internal sealed record TraceRow(string From, string? To, string Text, int Sent)
     /// <summary>Milliseconds since the request, by the sender's wall clock. Null if only the receiver recorded it.</summary>
     public double? SentMs { get; init; }
 
-    /// <summary>The same by the receiver's wall clock.</summary>
+    /// <summary>Milliseconds from the request to the message's arrival, by the receiver's wall clock.</summary>
     public double? ReceivedMs { get; init; }
 
-    /// <summary>What went wrong with it, or null.</summary>
+    /// <summary>The delivery problem, or null.</summary>
     public string? Problem { get; init; }
 
     public string Key { get; init; } = "";

@@ -17,7 +17,7 @@ internal sealed class TraceAssembler
             Pair(receive);
     }
 
-    /// <summary>The client's operation: the exchanges that a node began while it was working for that client.</summary>
+    /// <summary>Selects the client's operation: the exchanges that a node started while it was handling that request.</summary>
     public List<TraceRow> Operation(IReadOnlyList<string> subjects)
     {
         var order = CausalOrder();
@@ -44,7 +44,7 @@ internal sealed class TraceAssembler
         bool IsCovered(Event each) => afterRequest.Contains(each) && TraceRecorder.Covers(subjects, each.Step.Message.Subject);
     }
 
-    /// <summary>The first few of some exchanges, all about one key. A key with a failed message is preferred.</summary>
+    /// <summary>Selects the first few of the given exchanges for one key, preferring a key with a failed message.</summary>
     public List<TraceRow> Sample(IReadOnlySet<string> exchanges, int count)
     {
         var order = CausalOrder();
@@ -90,7 +90,7 @@ internal sealed class TraceAssembler
 
     private static bool Same(string left, string right) => string.Equals(left, right, StringComparison.Ordinal);
 
-    /// <summary>The events that a chain of steps and messages leads to from the client's request.</summary>
+    /// <summary>Returns the events that causally follow the client's request.</summary>
     private static HashSet<Event> AfterRequest(List<Event> events)
     {
         var (reached, lanes) = (new HashSet<Event>(), new HashSet<string>(StringComparer.Ordinal));
@@ -123,7 +123,7 @@ internal sealed class TraceAssembler
         var (order, done, changed) = (new List<Event>(), new HashSet<Event>(), new HashSet<string>(StringComparer.Ordinal));
         while (queues.Values.Where(queue => queue.Count > 0).Select(queue => queue.Peek()).MinBy(each => (Delay(each), each.Step.Ticks)) is { } next)
         {
-            // If every lane waits, a copy from before the trace was paired with a later send.
+            // If every node's next step is blocked, a message from before the trace was wrongly paired with a later send. Unpair it.
             if (next is { Step.Kind: StepKind.Receive, Partner: { } send } && !done.Contains(send))
                 send.Partner = next.Partner = null;
             order.Add(queues[next.Node].Dequeue());

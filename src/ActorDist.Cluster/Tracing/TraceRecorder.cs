@@ -22,7 +22,7 @@ internal sealed class TraceRecorder(Func<ulong> tick, TimeProvider time)
 
     public bool IsOn => _open.Length > 0;
 
-    /// <summary>By the kind of a key: turns the key and its content into a few words.</summary>
+    /// <summary>Functions that summarize a key and its content, by kind of key.</summary>
     public ConcurrentDictionary<string, Func<string, object, string>> Describers { get; } = new(StringComparer.Ordinal);
 
     public Func<ReplicaId, string> NameOfDisk { get; set; } = static disk => disk.ToString();

@@ -14,7 +14,7 @@ internal sealed record TraceStep(StepKind Kind, TracedMessage Message, string Pe
         step with { Peer = step.Peer.StartsWith("akka://", StringComparison.Ordinal) ? node : names.GetValueOrDefault(step.Peer, step.Peer) });
 }
 
-/// <summary>The numbers cross nodes.</summary>
+/// <summary>The kind of a trace step. Its numeric values are sent between nodes.</summary>
 internal enum StepKind
 {
     Note,

@@ -6,21 +6,21 @@ using AkkaCluster = Akka.Cluster.Cluster;
 namespace ActorDist.Cluster.Events.Gathering;
 
 /// <summary>
-/// Gathers the events of all nodes while somebody reads them here. It asks every member at an interval, one question at a time each, so
-/// that a busy cluster costs larger answers and not more of them, and a member that is slow or gone holds up nobody.
+/// Polls all members for events while this node has readers. Each member has one outstanding request, so higher load means larger batches,
+/// and a slow or dead member does not delay the others.
 /// </summary>
 public sealed class EventGatherer : ReceiveActor, IWithTimers
 {
     /// <summary>The actor's name under /user.</summary>
     public const string Name = "event-gatherer";
 
-    /// <summary>Time between two questions to a member.</summary>
+    /// <summary>The polling interval.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>Gathering goes on for a moment when the last reader leaves: one that reconnects finds the stream as it was.</summary>
+    /// <summary>Polling continues this long after the last reader leaves, so that a reconnecting reader misses nothing.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(30);
 
-    /// <summary>A question without an answer for this long is asked again: it went to a node that just died.</summary>
+    /// <summary>An unanswered request is repeated after this time, because its node may have crashed.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
     private readonly AkkaCluster _cluster = AkkaCluster.Get(Context.System);
@@ -32,7 +32,7 @@ public sealed class EventGatherer : ReceiveActor, IWithTimers
     private long _ownPlace;
     private long _readAt = long.MinValue;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public EventGatherer(NodeEventLog log, GatheredEvents gathered, TimeProvider time)
     {
         (_log, _gathered, _time) = (log, gathered, time);
@@ -55,7 +55,7 @@ public sealed class EventGatherer : ReceiveActor, IWithTimers
 
     private void Gather()
     {
-        // Before it is Up, a node has not heard of everybody.
+        // A node does not know the full membership until it is Up.
         if (_cluster.SelfMember.Status == MemberStatus.Up)
             _gathered.KnowMembers(_cluster.State.Members.Select(NodeDirectory.NameOf).ToHashSet(StringComparer.Ordinal));
         if (_gathered.Readers > 0)
@@ -75,7 +75,7 @@ public sealed class EventGatherer : ReceiveActor, IWithTimers
                 Ask(source);
         }
 
-        // A name that is no member any more is forgotten: readers know what they have by themselves.
+        // Forget removed members. Readers track their own positions.
         if (_sources.Count > members.Length)
         {
             foreach (var gone in _sources.Keys.Except(members.Select(NodeDirectory.NameOf), StringComparer.Ordinal).ToArray())
@@ -115,7 +115,7 @@ public sealed class EventGatherer : ReceiveActor, IWithTimers
         source.After = news[^1].Id.Sequence;
         _gathered.Append(news);
         if (batch.Events.Count >= EventProtocol.MaxBatch)
-            Ask(source); // there is more
+            Ask(source); // A full batch may be followed by more events.
     }
 
     private sealed class Source

@@ -5,21 +5,17 @@ namespace ActorDist.Cluster.Events.Gathering;
 /// <summary>The messages between a node that gathers events and one that has recorded some.</summary>
 public static class EventProtocol
 {
-    /// <summary>The most events of a batch; cut texts keep it well below a frame.</summary>
+    /// <summary>The maximum number of events per batch. Texts are truncated, so a batch fits easily in a frame.</summary>
     public const int MaxBatch = 256;
 
-    /// <summary>Crosses nodes; bound to <see cref="EventsSerializer"/>.</summary>
+    /// <summary>A remote message, serialized by <see cref="EventsSerializer"/>.</summary>
     public interface IEventMessage;
 
-    /// <summary>Asks a node for its events after one; answered with a <see cref="Batch"/>, which may be empty.</summary>
-    /// <param name="Incarnation">The start of the node that <paramref name="After"/> belongs to.</param>
-    /// <param name="After">The number of the last event that the asker has.</param>
+    /// <summary>Requests a node's newer events. The reply is a <see cref="Batch"/>, which may be empty.</summary>
+    /// <param name="Incarnation">The incarnation that <paramref name="After"/> refers to.</param>
+    /// <param name="After">The sequence number of the last event received.</param>
     public sealed record Pull(long Incarnation, long After) : IEventMessage;
 
-    /// <summary>Events of one node in their order.</summary>
-    /// <param name="Node">The node.</param>
-    /// <param name="Incarnation">Its start.</param>
-    /// <param name="Lamport">Its Lamport time when it sent them.</param>
-    /// <param name="Events">The events.</param>
+    /// <summary>Events of one node incarnation, in order, with the node's Lamport time when it sent them.</summary>
     public sealed record Batch(string Node, long Incarnation, LamportClock Lamport, IReadOnlyList<NodeEvent> Events) : IEventMessage;
 }

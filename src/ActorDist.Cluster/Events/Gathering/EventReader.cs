@@ -1,6 +1,6 @@
 namespace ActorDist.Cluster.Events.Gathering;
 
-/// <summary>Reads the gathered events at its own pace. Not for several threads at once.</summary>
+/// <summary>Reads the gathered events at its own pace. Not thread-safe.</summary>
 public sealed class EventReader : IDisposable
 {
     private readonly GatheredEvents _events;
@@ -18,12 +18,10 @@ public sealed class EventReader : IDisposable
         _ended = _isResumed ? [] : null;
     }
 
-    /// <summary>What the reader has.</summary>
+    /// <summary>The last event read from each node.</summary>
     public EventPosition Position { get; }
 
-    /// <summary>The next events, once there are some or some are missing; none when the patience has ended.</summary>
-    /// <param name="patience">How long to wait.</param>
-    /// <param name="cancellation">Ends the wait with an exception.</param>
+    /// <summary>Waits for the next events or gaps. Returns an empty result on timeout.</summary>
     public async Task<EventsRead> ReadAsync(TimeSpan patience, CancellationToken cancellation)
     {
         while (true)
@@ -63,7 +61,7 @@ public sealed class EventReader : IDisposable
             var last = Position.LastOf(e.Id.Node);
             if (!Position.Take(e.Id, out var missing))
                 continue;
-            // Who begins to read has lost nothing; of a node that came while a reader was away it wants all.
+            // A new reader has missed nothing. A resumed reader expects all events of a node that joined while it was away.
             if (last.IsNone && _isResumed)
                 missing = e.Id.Sequence - 1;
             if (missing > 0 || (!last.IsNone && last.Incarnation != e.Id.Incarnation))
@@ -76,7 +74,7 @@ public sealed class EventReader : IDisposable
         return new EventsRead(events, lost) { Gaps = gaps };
     }
 
-    /// <summary>What nodes that are no members any more may have recorded behind what the reader has: nobody can tell it that.</summary>
+    /// <summary>Reports a possible gap for each newly removed member, whose last events can no longer be fetched.</summary>
     private IReadOnlyList<EventGap> Ended()
     {
         if (_events.Members is not { } members)
@@ -87,21 +85,23 @@ public sealed class EventReader : IDisposable
     }
 }
 
-/// <summary>What a reader got.</summary>
-/// <param name="Events">The events, in each node's order.</param>
-/// <param name="Lost">How many it lost among or before them.</param>
+/// <summary>The result of one read.</summary>
+/// <param name="Events">The events, in order for each node.</param>
+/// <param name="Lost">The number of events missed before or between them.</param>
 public sealed record EventsRead(IReadOnlyList<NodeEvent> Events, long Lost)
 {
-    /// <summary>Where something is missing, or may be.</summary>
+    /// <summary>The ranges in which events are or may be missing.</summary>
     public IReadOnlyList<EventGap> Gaps { get; init; } = [];
 
-    /// <summary>The gaps that matter to somebody who wants events from a time on.</summary>
+    /// <summary>Returns the gaps that may contain events at or after the given time.</summary>
     public IEnumerable<EventGap> GapsSince(DateTimeOffset since) =>
         Gaps.Where(gap => gap.Before.IsNone || Events.Any(e => e.Id == gap.Before && e.Time >= since));
 }
 
-/// <summary>A place in a node's events where a reader lacks some, or may lack some: nobody knows how far a start of a node came that has ended.</summary>
-/// <param name="After">The last event before it; none where the reader has nothing of the node.</param>
-/// <param name="Before">The first one after it; none where the node is no member any more.</param>
-/// <param name="Lost">How many are known to be missing.</param>
+/// <summary>
+/// A range of one node's events that a reader has missed or may have missed. The last event of a stopped incarnation is unknown.
+/// </summary>
+/// <param name="After">The last event before the gap. Empty if the reader has no event from the node.</param>
+/// <param name="Before">The first event after the gap. Empty if the node was removed.</param>
+/// <param name="Lost">The number of events known to be missing.</param>
 public sealed record EventGap(EventId After, EventId Before, long Lost);

@@ -2,13 +2,13 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Events.Gathering;
 
-/// <summary>Answers what other nodes ask for this node's events. It keeps nothing: who asks says where it is.</summary>
+/// <summary>Serves this node's events to other nodes. It is stateless, because each request carries its position.</summary>
 public sealed class EventSource : ReceiveActor
 {
     /// <summary>The actor's name under /user, the same on every node.</summary>
     public const string Name = "event-source";
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public EventSource(NodeEventLog log)
     {
         var buffer = new NodeEvent[EventProtocol.MaxBatch];

@@ -5,10 +5,10 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Events.Gathering;
 
-/// <summary>The events' messages, as <c>events.proto</c> describes them.</summary>
+/// <summary>Serializes the messages defined in <c>events.proto</c>.</summary>
 public sealed class EventsSerializer : ProtobufSerializer
 {
-    /// <summary>Made by Akka.</summary>
+    /// <summary>Created by Akka.</summary>
     public EventsSerializer(ExtendedActorSystem system)
         : base(system)
     {
@@ -44,7 +44,7 @@ public sealed class EventsSerializer : ProtobufSerializer
         return schema;
     }
 
-    /// <summary>A kind that only another version of the product knows is left out; its number is then one that readers miss.</summary>
+    /// <summary>Drops event kinds that this version does not know. Readers see them as gaps.</summary>
     private static EventProtocol.Batch Decode(Schema.Batch batch) => new(
         batch.Node,
         batch.Incarnation,

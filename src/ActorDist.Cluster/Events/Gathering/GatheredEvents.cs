@@ -1,9 +1,8 @@
 namespace ActorDist.Cluster.Events.Gathering;
 
 /// <summary>
-/// The events of all nodes in the order in which they reached this one: a ring that every reader here reads at its own pace. A reader that
-/// falls behind the ring finds the oldest overwritten; nothing is kept for it, so it costs neither memory nor anybody's time. Events come
-/// only while somebody reads.
+/// A ring buffer of all nodes' events in arrival order, filled only while there are readers. A slow reader misses overwritten events, so it
+/// neither holds memory nor delays others.
 /// </summary>
 public class GatheredEvents(EventSettings settings)
 {
@@ -15,18 +14,18 @@ public class GatheredEvents(EventSettings settings)
     private int _readers;
     private long _lost;
 
-    /// <summary>Readers now.</summary>
+    /// <summary>The number of open readers.</summary>
     public int Readers => Volatile.Read(ref _readers);
 
-    /// <summary>Events that readers here have lost, since the start.</summary>
+    /// <summary>The total number of events missed by readers that have since closed.</summary>
     public long Lost => Interlocked.Read(ref _lost);
 
-    /// <summary>The names of the members, whose events come here; null while that is not known.</summary>
+    /// <summary>The names of the current members, or null until they are known.</summary>
     internal IReadOnlySet<string>? Members => Volatile.Read(ref _members);
 
-    /// <summary>Begins to read.</summary>
-    /// <param name="position">What the reader has already.</param>
-    /// <returns>The reader, which is to be disposed of; null when there are as many as are allowed.</returns>
+    /// <summary>Opens a reader, which the caller must dispose.</summary>
+    /// <param name="position">The position to resume after.</param>
+    /// <returns>Null if the reader limit is reached.</returns>
     public virtual EventReader? TryOpen(EventPosition position)
     {
         if (Interlocked.Increment(ref _readers) <= settings.MaxReaders)
@@ -50,7 +49,7 @@ public class GatheredEvents(EventSettings settings)
         Wake();
     }
 
-    /// <summary>Takes note of who is a member; readers that have events of others learn that no more will come.</summary>
+    /// <summary>Updates the membership, so that readers learn that a removed node will send no more events.</summary>
     public void KnowMembers(IReadOnlySet<string> names)
     {
         if (Members?.SetEquals(names) == true)
@@ -59,8 +58,8 @@ public class GatheredEvents(EventSettings settings)
         Wake();
     }
 
-    /// <summary>Copies events from a place in the ring on, or from the oldest one where that was overwritten.</summary>
-    /// <returns>How many, and the place after them; else what to wait for.</returns>
+    /// <summary>Copies events from an offset, or from the oldest retained event if that offset was overwritten.</summary>
+    /// <returns>The count, the next offset, and a task to await if there were no events.</returns>
     internal (int Count, long Place, Task Arrival) Read(long place, Span<NodeEvent> into)
     {
         lock (_gate)
@@ -81,7 +80,7 @@ public class GatheredEvents(EventSettings settings)
         Interlocked.Add(ref _lost, lost);
     }
 
-    /// <summary>Lets readers that wait look again.</summary>
+    /// <summary>Wakes the waiting readers.</summary>
     private void Wake()
     {
         TaskCompletionSource arrival;

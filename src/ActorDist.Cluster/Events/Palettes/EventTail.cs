@@ -24,7 +24,7 @@ internal sealed class EventTail : ReceiveActor
                 client.Tell(new CommandResponse(row.ToText(), final: false, data: row));
             Next();
         });
-        Receive<Status.Failure>(_ => Context.Stop(Self)); // the wait was ended
+        Receive<Status.Failure>(_ => Context.Stop(Self)); // The read was cancelled.
         Receive<Terminated>(_ => Context.Stop(Self));
     }
 

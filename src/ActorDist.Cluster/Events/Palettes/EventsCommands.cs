@@ -3,7 +3,7 @@ using ActorDist.Cluster.Events.Gathering;
 
 namespace ActorDist.Cluster.Events.Palettes;
 
-/// <summary>Serves <see cref="EventsPalette"/>.</summary>
+/// <summary>Handles the commands of <see cref="EventsPalette"/>.</summary>
 internal sealed class EventsCommands : CommandHandlerActor
 {
     private static readonly TimeSpan Oldest = TimeSpan.FromHours(1);
@@ -17,7 +17,7 @@ internal sealed class EventsCommands : CommandHandlerActor
             var kinds = Read(EventKinds.Parse, arguments.ArgumentValue("kinds") ?? "");
             var after = arguments.ArgumentValue("after");
             var position = Read(EventPosition.Parse, after ?? "");
-            // Who says what it has wants all the rest.
+            // A client that resumes from a position gets all later events, regardless of age.
             var since = after is null ? DateTimeOffset.UtcNow - arguments.Duration("since", TimeSpan.Zero, Oldest) : DateTimeOffset.MinValue;
             var reader = gathered.TryOpen(position) ?? throw new CommandRefusedException(
                 $"this node has reached its limit of {gathered.Readers} event readers (actordist.events.max-readers). Use another node");

@@ -4,8 +4,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Events.Palettes;
 
-/// <summary>The palette <c>events</c>: what happens in the whole cluster.</summary>
-/// <param name="gathered">The events of all nodes.</param>
+/// <summary>The <c>events</c> palette, which streams the events of the whole cluster.</summary>
 public sealed class EventsPalette(GatheredEvents gathered) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>events</c>.</summary>

@@ -32,15 +32,17 @@ internal sealed class TracedCommands : ReceiveActor
     public static void Flag(ArgumentDefinitionBuilder argument) =>
         argument.WithName(FlagName).WithDescription("also prints the operation's path through the cluster").WithSwitch("--trace").IsFlag();
 
-    /// <summary>For a command whose trace has a summary.</summary>
+    /// <summary>Defines <c>--trace-all</c>, for commands whose default trace is a summary.</summary>
     public static void AllFlag(ArgumentDefinitionBuilder argument) =>
         argument.WithName(AllFlagName).WithDescription("like --trace, but lists every message").WithSwitch("--trace-all").IsFlag();
 
-    /// <summary>Follows the command's <c>--key</c> in a store.</summary>
+    /// <summary>Wraps a handler so that it traces the key in the command's <c>--key</c> argument, in the given store.</summary>
     public static Props Around(Props handler, string store) =>
         Around(handler, arguments => Task.FromResult<string[]>([$"{store}/{arguments.Required("key")}"]));
 
-    /// <summary>The subjects are computed again after the command, which may have created one.</summary>
+    /// <summary>
+    /// Wraps a handler with a custom selection of keys to trace. It runs again after the command, which may have created a key.
+    /// </summary>
     public static Props Around(Props handler, Func<CommandArguments, Task<string[]>> subjectsOf, Summarize? summarize = null) =>
         Props.Create(() => new TracedCommands(handler, subjectsOf, summarize));
 

@@ -148,6 +148,6 @@ internal sealed class MemberWatch : ReceiveActor
             ? NodeDirectory.NameOf(member)
             : "none";
 
-    /// <summary>The answers to a question that was sent when this many facts were waiting.</summary>
+    /// <summary>The peers' highest Lamport time, and the number of facts that were queued when it was requested.</summary>
     private sealed record PeerClocks(ulong Latest, int Facts) : INoSerializationVerificationNeeded;
 }

@@ -6,10 +6,12 @@ namespace ActorDist.Cluster.Events.Watching;
 /// <summary>A membership event that has no Lamport time yet.</summary>
 internal sealed record MembershipFact(EventKind Kind, string Subject, string? From = null, string? Detail = null)
 {
-    /// <summary>A message from a peer caused it.</summary>
+    /// <summary>Whether this node learned the fact from a peer.</summary>
     public bool IsLearned { get; init; }
 
-    /// <summary>This node observed or decided it, and tells its peers. A decision on their votes is both learned and announced.</summary>
+    /// <summary>
+    /// Whether this node observed or decided the fact and tells its peers. A decision based on their votes is also learned.
+    /// </summary>
     public bool IsAnnounced { get; init; }
 
     /// <summary>The wall time at which this node saw it.</summary>

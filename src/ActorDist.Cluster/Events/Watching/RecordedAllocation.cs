@@ -7,14 +7,12 @@ using AkkaCluster = Akka.Cluster.Cluster;
 namespace ActorDist.Cluster.Events.Watching;
 
 /// <summary>
-/// Akka's own allocation of shards, whose decisions it records at the coordinator, the one place where they are made. A coordinator that
-/// has just taken over knows earlier homes of living nodes only: what a dead one had is then told as allocated, not as recovered.
+/// Wraps Akka's default shard allocation and records its decisions at the coordinator. A new coordinator knows the previous owners only for
+/// live nodes, so it reports a dead node's shards as allocated instead of recovered.
 /// </summary>
-/// <param name="type">The entity type.</param>
-/// <param name="log">Where to record.</param>
 public sealed class RecordedAllocation(string type, NodeEventLog log) : IActorSystemDependentAllocationStrategy
 {
-    /// <summary>With the names that the nodes had as members: one that is gone has none any more.</summary>
+    /// <summary>Each shard's last owner. The name is cached because it cannot be looked up after the member is removed.</summary>
     private readonly Dictionary<string, (Address Address, string Name)> _homes = new(StringComparer.Ordinal);
     private IShardAllocationStrategy _decides = null!;
     private AkkaCluster _cluster = null!;
@@ -64,7 +62,7 @@ public sealed class RecordedAllocation(string type, NodeEventLog log) : IActorSy
                 var home = HomeOf(region);
                 foreach (var shard in shards)
                 {
-                    // A region may be listed for a moment after its member is gone: the name known before stays.
+                    // A region may be listed briefly after its member is removed, so keep the cached name.
                     if (!_homes.TryGetValue(shard, out var before) || !before.Address.Equals(home.Address))
                         _homes[shard] = home;
                 }

@@ -3,17 +3,17 @@ using ActorDist.Cluster.Faults.Processes;
 
 namespace ActorDist.Cluster.Faults.Control;
 
-/// <summary>Refuses: this node was started without faults.</summary>
+/// <summary>Rejects every request, because fault injection is disabled on this node.</summary>
 public sealed class DisabledFaults : IFaults
 {
     private DisabledFaults()
     {
     }
 
-    /// <summary>The only one.</summary>
+    /// <summary>The singleton instance.</summary>
     public static DisabledFaults Instance { get; } = new();
 
-    /// <summary>Why nothing is done.</summary>
+    /// <summary>The error that every method returns.</summary>
     public static FaultRefusedException Refusal { get; } =
         new("faults are not enabled: start the nodes with --set actordist.faults.enabled=on or --profile stage (stop a running cluster first)");
 

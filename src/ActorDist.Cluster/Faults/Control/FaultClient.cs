@@ -5,13 +5,10 @@ using ActorDist.Cluster.Membership;
 
 namespace ActorDist.Cluster.Faults.Control;
 
-/// <summary>The faults of the cluster, made from this node: its own switch at once, those of others through their doors.</summary>
-/// <param name="self">This node's switch.</param>
-/// <param name="peers">The switches of others.</param>
-/// <param name="directory">Where they are.</param>
+/// <summary>Injects faults across the cluster: directly on this node, and over HTTP on the others.</summary>
 public sealed class FaultClient(FaultSwitch self, IFaultPeers peers, NodeDirectory directory) : IFaults
 {
-    /// <summary>Where nodes were last seen. One that was downed meanwhile is still told, in case that it lives.</summary>
+    /// <summary>The last known description of each node. Downed nodes stay listed, because they may still be running.</summary>
     private readonly ConcurrentDictionary<string, NodeDescription> _known = new(StringComparer.Ordinal);
 
     /// <inheritdoc/>
@@ -27,7 +24,7 @@ public sealed class FaultClient(FaultSwitch self, IFaultPeers peers, NodeDirecto
             cancellation);
         var applied = outcomes.Where(node => node.Outcome is FaultOutcome.Applied).Select(node => node.Node)
             .ToHashSet(StringComparer.Ordinal);
-        // Either end makes a cut; what is slow is slowed where it is sent.
+        // Either end can cut a link, but only the sender can slow it.
         return new FaultReport(shape.Name, outcomes, faults, [.. faults.Where(fault =>
             !applied.Contains(fault.Link.From) && !(fault.Rule.IsCut && applied.Contains(fault.Link.To)))]);
     }
@@ -102,7 +99,7 @@ public sealed class FaultClient(FaultSwitch self, IFaultPeers peers, NodeDirecto
         }
     }
 
-    /// <summary>A node that is no member and has ended has no faults left, so nothing is missing where it does not answer.</summary>
+    /// <summary>A removed node that has stopped has no faults left, so failing to reach it is not an error.</summary>
     private bool IsOfInterest(NodeOutcome outcome) =>
         outcome.Outcome is not FaultOutcome.Failed
         || directory.Nodes.Any(node => string.Equals(node.Name, outcome.Node, StringComparison.Ordinal));
@@ -115,7 +112,7 @@ public sealed class FaultClient(FaultSwitch self, IFaultPeers peers, NodeDirecto
             : throw new FaultRefusedException($"there is no node '{name}'. Known nodes: {string.Join(", ", nodes.Keys)}");
     }
 
-    /// <summary>Every node that was ever known, by name, at its last start.</summary>
+    /// <summary>Returns the latest incarnation of every node ever seen, by name.</summary>
     private SortedDictionary<string, NodeDescription> Nodes()
     {
         foreach (var node in directory.Nodes)

@@ -8,31 +8,31 @@ using Microsoft.Extensions.Logging;
 
 namespace ActorDist.Cluster.Faults.Control;
 
-/// <summary>This node's own switch: its links, its clock and its process. Every change is logged.</summary>
+/// <summary>Applies faults to this node's links, clock and process, and logs each change.</summary>
 public sealed partial class FaultSwitch(
     NodeFaults links, NodeClock clock, OwnProcess process, NodeEventLog events, ILogger<FaultSwitch> log)
 {
     /// <summary>This node's name.</summary>
     public string Node => links.Self;
 
-    /// <summary>How long others are waited for.</summary>
+    /// <summary>The timeout for fault requests to other nodes.</summary>
     internal TimeSpan ControlTimeout => links.Settings.ControlTimeout;
 
-    /// <summary>Takes over the rules of the links that begin or end here.</summary>
-    /// <exception cref="FaultRefusedException">There are too many.</exception>
+    /// <summary>Applies the rules for links to or from this node.</summary>
+    /// <exception cref="FaultRefusedException">There are too many rules.</exception>
     public void Apply(IReadOnlyList<LinkFault> faults)
     {
         Applied(Told(() => links.Apply(faults)));
     }
 
-    /// <summary>Ends the faults of its links.</summary>
+    /// <summary>Removes all faults from this node's links.</summary>
     public void Heal()
     {
         Told(links.Heal);
         Healed();
     }
 
-    /// <summary>Sets its clock wrong.</summary>
+    /// <summary>Sets this node's clock skew.</summary>
     /// <exception cref="FaultRefusedException">The skew is out of range.</exception>
     public void Skew(TimeSpan skew)
     {
@@ -45,7 +45,7 @@ public sealed partial class FaultSwitch(
         Skewed(DurationText.Format(skew));
     }
 
-    /// <summary>Has its process killed or paused, a moment later.</summary>
+    /// <summary>Kills or pauses this process after a short delay.</summary>
     public void Break(ProcessFault fault)
     {
         OwnProcess.Check(fault);
@@ -54,14 +54,14 @@ public sealed partial class FaultSwitch(
         process.Begin(fault);
     }
 
-    /// <summary>What it sees.</summary>
+    /// <summary>Returns this node's active faults and traffic counters.</summary>
     public NodeFaultStatus Status() => new(
         links.Self,
         DurationText.Format(clock.Skew),
         [.. links.Rules().Select(LinkRuleText.Of)],
         links.Observe());
 
-    /// <summary>Changes the links and tells what they are then; links that were whole and are whole are nothing to tell of.</summary>
+    /// <summary>Changes the links and records an event, unless they were healthy both before and after.</summary>
     /// <returns>The rules in force.</returns>
     private string Told(Action change)
     {

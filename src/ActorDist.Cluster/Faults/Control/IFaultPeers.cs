@@ -5,23 +5,23 @@ using ActorDist.Cluster.Membership;
 namespace ActorDist.Cluster.Faults.Control;
 
 /// <summary>
-/// The fault switches of other nodes, reached on a way that no fault touches. A call throws <see cref="FaultRefusedException"/> where the
-/// node refused, and <see cref="HttpRequestException"/> where it could not be asked or its answer was lost.
+/// Controls faults on other nodes, over a channel that link faults do not affect. A call throws <see cref="FaultRefusedException"/> if the
+/// node rejects it, and <see cref="HttpRequestException"/> if the request or its reply is lost.
 /// </summary>
 public interface IFaultPeers
 {
-    /// <summary>Has a node take over rules of its links.</summary>
+    /// <summary>Applies link rules on a node.</summary>
     Task ApplyAsync(NodeDescription node, IReadOnlyList<LinkFault> faults, CancellationToken cancellation);
 
-    /// <summary>Has a node end the faults of its links.</summary>
+    /// <summary>Removes all faults from a node's links.</summary>
     Task HealAsync(NodeDescription node, CancellationToken cancellation);
 
-    /// <summary>Sets a node's clock wrong.</summary>
+    /// <summary>Sets a node's clock skew.</summary>
     Task SkewAsync(NodeDescription node, TimeSpan skew, CancellationToken cancellation);
 
-    /// <summary>Has a node's process killed or paused.</summary>
+    /// <summary>Kills or pauses a node's process.</summary>
     Task BreakAsync(NodeDescription node, ProcessFault fault, CancellationToken cancellation);
 
-    /// <summary>What a node sees.</summary>
+    /// <summary>Returns a node's active faults and traffic counters.</summary>
     Task<NodeFaultStatus> StatusAsync(NodeDescription node, CancellationToken cancellation);
 }

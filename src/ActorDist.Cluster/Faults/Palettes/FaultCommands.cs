@@ -7,7 +7,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Faults.Palettes;
 
-/// <summary>Serves <see cref="FaultPalette"/>.</summary>
+/// <summary>Handles the commands of <see cref="FaultPalette"/>.</summary>
 internal sealed class FaultCommands : CommandHandlerActor
 {
     private readonly IFaults _faults;

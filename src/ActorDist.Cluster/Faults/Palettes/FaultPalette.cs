@@ -7,8 +7,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Faults.Palettes;
 
-/// <summary>The palette <c>fault</c>: breaks links of the whole cluster and mends them, from any node.</summary>
-/// <param name="faults">The typed client.</param>
+/// <summary>The <c>fault</c> palette, which injects and removes faults across the cluster.</summary>
 public sealed class FaultPalette(IFaults faults) : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>fault</c>.</summary>

@@ -4,10 +4,10 @@ using ActorDist.Cluster.Faults.Table;
 
 namespace ActorDist.Cluster.Faults.Palettes;
 
-/// <summary>Writes what became of faults, and what was seen of them, as rows.</summary>
+/// <summary>Formats the responses of the <c>fault</c> commands.</summary>
 internal static class FaultRows
 {
-    /// <summary>Whether it is made, then a row a node, then a row a link that is not as asked.</summary>
+    /// <summary>Prints the overall result, one row per node, and one row per link rule that was not applied.</summary>
     public static CommandResponse Report(FaultReport report)
     {
         var links = report.Links.Count > 0 ? $" | {report.Links.Count - report.NotMade.Count} of {report.Links.Count} links" : "";
@@ -26,7 +26,9 @@ internal static class FaultRows
         return report.IsMade ? new CommandResponse(text, data: data) : new ErroredCommandResponse(text, data: data);
     }
 
-    /// <summary>A row a rule, a row a link, channel and end of it, and a row a node that did not answer.</summary>
+    /// <summary>
+    /// Prints the active rules, the traffic counters for each link, channel and observer, and the nodes that did not answer.
+    /// </summary>
     public static CommandResponse Status(FaultStatus status)
     {
         var rules = status.Nodes.SelectMany(node => node.Rules).Distinct()

@@ -4,15 +4,15 @@ using System.Globalization;
 namespace ActorDist.Cluster.Faults.Processes;
 
 /// <summary>
-/// This process as its own victim. A shell sends the signals, a moment later: the answer to whoever asked has left by then, and a process
-/// that stands still cannot wake itself.
+/// Kills or pauses this process after a short delay, so that the reply is sent first. A child shell sends the signals, because a stopped
+/// process cannot resume itself.
 /// </summary>
 public sealed class OwnProcess
 {
     private const string Delay = "0.1";
 
-    /// <summary>Begins it; returns before it happens.</summary>
-    /// <exception cref="FaultRefusedException">A pause on Windows.</exception>
+    /// <summary>Schedules the fault and returns.</summary>
+    /// <exception cref="FaultRefusedException">A pause was requested on Windows.</exception>
     public void Begin(ProcessFault fault)
     {
         Check(fault);

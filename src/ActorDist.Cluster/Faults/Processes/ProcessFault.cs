@@ -2,38 +2,37 @@ using ActorDist.Core;
 
 namespace ActorDist.Cluster.Faults.Processes;
 
-/// <summary>What may become of a node's process.</summary>
+/// <summary>A fault that affects a node's whole process.</summary>
 public abstract record ProcessFault
 {
     private ProcessFault()
     {
     }
 
-    /// <summary>What it is called: <c>kill</c> or <c>pause</c>.</summary>
+    /// <summary>The fault's name: <c>kill</c> or <c>pause</c>.</summary>
     public abstract string Name { get; }
 
     /// <summary>The longest pause.</summary>
     public static TimeSpan MaxPause { get; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>It ends at once, by SIGKILL.</summary>
+    /// <summary>Kills the process with SIGKILL.</summary>
     public sealed record Kill : ProcessFault
     {
         /// <inheritdoc/>
         public override string Name => "kill";
     }
 
-    /// <summary>It stands still, by SIGSTOP, and goes on by itself.</summary>
-    /// <param name="Time">For so long.</param>
+    /// <summary>Pauses the process with SIGSTOP, and resumes it after the given time.</summary>
     public sealed record Pause(TimeSpan Time) : ProcessFault
     {
         /// <inheritdoc/>
         public override string Name => "pause";
     }
 
-    /// <summary>The fault of a name.</summary>
-    /// <param name="name">What it is called.</param>
-    /// <param name="time">For how long, for a pause; null for a kill.</param>
-    /// <exception cref="FaultRefusedException">There is none of that name, or the time is not one for it.</exception>
+    /// <summary>Parses a process fault.</summary>
+    /// <param name="name">The fault's name.</param>
+    /// <param name="time">The duration of a pause, or null for a kill.</param>
+    /// <exception cref="FaultRefusedException">The name or the duration is invalid.</exception>
     public static ProcessFault Of(string name, string? time) => (name, time) switch
     {
         ("kill", null) => new Kill(),

@@ -3,8 +3,7 @@ using System.Net.Sockets;
 
 namespace ActorDist.Cluster.Membership.Discovery;
 
-/// <summary>A name that has the address of every machine, such as that of a headless service of Kubernetes.</summary>
-/// <param name="name">The name.</param>
+/// <summary>Discovers peers from a DNS name that resolves to all machines, such as a Kubernetes headless service.</summary>
 public sealed class DnsPeers(string name) : IPeerList
 {
     /// <inheritdoc/>

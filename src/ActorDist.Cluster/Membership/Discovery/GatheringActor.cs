@@ -9,7 +9,9 @@ using Akka.Event;
 
 namespace ActorDist.Cluster.Membership.Discovery;
 
-/// <summary>Runs <see cref="Gathering"/> on a node until it is a member: looks up where the others are, asks who they are, and joins or founds.</summary>
+/// <summary>
+/// Runs <see cref="Gathering"/> until this node is a member: discovers peers, identifies them, and then joins or bootstraps a cluster.
+/// </summary>
 internal sealed class GatheringActor : ReceiveActor, IWithTimers
 {
     /// <summary>The actor's name under /user.</summary>
@@ -28,7 +30,7 @@ internal sealed class GatheringActor : ReceiveActor, IWithTimers
     private readonly Gathering _gathering;
     private TimeSpan _pause = ShortestPause;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public GatheringActor(PeerSearch search, bool joins)
     {
         (_search, _joins) = (search, joins);
@@ -41,9 +43,9 @@ internal sealed class GatheringActor : ReceiveActor, IWithTimers
     /// <inheritdoc/>
     public ITimerScheduler Timers { get; set; } = null!;
 
-    /// <summary>The actor's props.</summary>
-    /// <param name="search">How the others are found.</param>
-    /// <param name="joins">Whether they are joined; else they are only made known.</param>
+    /// <summary>Creates the actor's props.</summary>
+    /// <param name="search">The discovery settings.</param>
+    /// <param name="joins">True to join the discovered peers, or false to only publish their addresses.</param>
     public static Props Props(PeerSearch search, bool joins) => Akka.Actor.Props.Create(() => new GatheringActor(search, joins)).WithDeploy(Deploy.Local);
 
     /// <inheritdoc/>
@@ -67,7 +69,7 @@ internal sealed class GatheringActor : ReceiveActor, IWithTimers
         var places = listed.Where(address => address.AddressFamily == family).Distinct()
             .Select(address => new IPEndPoint(address, _search.HelloPort));
         var hellos = await Task.WhenAll(places.Select(place => PeerHello.AskAsync(place, stopped)));
-        // Another cluster's node has no part in this one.
+        // Ignore nodes with a different protocol or actor system name.
         return new Listing(
             [.. hellos.OfType<Address>().Where(node => (node.Protocol, node.System) == (_cluster.SelfAddress.Protocol, _cluster.SelfAddress.System))],
             hellos.Count(hello => hello is null));
@@ -84,8 +86,8 @@ internal sealed class GatheringActor : ReceiveActor, IWithTimers
         var step = _gathering.Look(listing.Found.Select(node => node.ToString()), listing.Silent, Stopwatch.GetElapsedTime(_began));
         Address[] seeds = [.. step.Seeds.Select(Address.Parse)];
         _board.Seeds = [.. seeds.Where(seed => !seed.Equals(_cluster.SelfAddress))];
-        // Akka's own way from here: it joins the first that is in a cluster. Where this node stands first it founds one once all others have said that they
-        // are in none, which DiscoveryRegistration's long seed-node-timeout makes the only way.
+        // Akka joins the first seed that is in a cluster. If this node is the first seed, it bootstraps once all others reply that they are
+        // in none. DiscoveryRegistration's long seed-node-timeout prevents it from bootstrapping without those replies.
         if (_joins && seeds.Length > 0)
             _cluster.JoinSeedNodes(seeds);
         Say(!_joins ? $"{seeds.Length} other nodes were discovered" : step.Waits ?? "no other node is in a cluster");

@@ -2,7 +2,7 @@ using System.Net;
 
 namespace ActorDist.Cluster.Membership.Discovery;
 
-/// <summary>A place that knows the addresses of a cluster's machines.</summary>
+/// <summary>A discovery source for the addresses of a cluster's machines.</summary>
 public interface IPeerList
 {
     /// <summary>The addresses that are listed now, this machine's among them.</summary>
@@ -10,5 +10,5 @@ public interface IPeerList
     Task<IReadOnlyList<IPAddress>> ReadAsync(CancellationToken cancellation);
 }
 
-/// <summary>A list of machines cannot be read; the message says why, for people.</summary>
+/// <summary>A discovery source could not be read. The message is suitable for operators.</summary>
 public sealed class PeerListException(string message) : Exception(message);

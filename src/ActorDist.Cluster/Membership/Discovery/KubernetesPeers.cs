@@ -7,20 +7,20 @@ using ActorDist.Cluster.Tls;
 namespace ActorDist.Cluster.Membership.Discovery;
 
 /// <summary>
-/// The pods behind a service, as the API of Kubernetes has them at the moment, where names are known later. The pod's service account must be let
-/// to list endpointslices.
+/// Discovers a service's pods through the Kubernetes API, which is more current than DNS. The pod's service account needs permission to
+/// list endpointslices.
 /// </summary>
 /// <param name="api">The API's address.</param>
 /// <param name="service">The service's name.</param>
 /// <param name="account">The folder of the service account: <c>token</c>, <c>ca.crt</c> and <c>namespace</c>.</param>
 public sealed class KubernetesPeers(Uri api, string service, string account) : IPeerList
 {
-    /// <summary>Where pods have their service account.</summary>
+    /// <summary>The default mount path of a pod's service account.</summary>
     public const string UsualAccount = "/var/run/secrets/kubernetes.io/serviceaccount";
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
-    /// <summary>The API as a pod's environment has it; null outside a pod.</summary>
+    /// <summary>Reads the API address from the pod's environment. Returns null outside a pod.</summary>
     public static Uri? Api() =>
         Environment.GetEnvironmentVariable("KUBERNETES_SERVICE_HOST") is { Length: > 0 } host
             ? new UriBuilder(Uri.UriSchemeHttps, host, int.TryParse(

@@ -6,14 +6,12 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Membership.Discovery;
 
-/// <summary>Asks a machine what the node on it is called by the others, which lists of addresses do not say.</summary>
+/// <summary>Gets a node's Akka address from its hello port, because discovery returns only IP addresses.</summary>
 internal static class PeerHello
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
-    /// <param name="endPoint">Where a node would say hello.</param>
-    /// <param name="cancellation">Ends the wait.</param>
-    /// <returns>Null where no node says hello.</returns>
+    /// <summary>Returns the Akka address of the node at a hello port, or null if none answers.</summary>
     public static async Task<Address?> AskAsync(IPEndPoint endPoint, CancellationToken cancellation) =>
         await IdentifyAsync(endPoint, cancellation) is { } node && ActorPath.TryParseAddress(node.Address, out var address)
             ? address

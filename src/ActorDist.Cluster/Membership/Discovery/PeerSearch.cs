@@ -2,13 +2,13 @@ using System.Net.Sockets;
 
 namespace ActorDist.Cluster.Membership.Discovery;
 
-/// <summary>How a node finds the others where it has no list of them.</summary>
-/// <param name="List">Where their addresses are.</param>
-/// <param name="HelloPort">Where each says what the others know it by, the same port at all.</param>
-/// <param name="Family">Which of a machine's addresses count: those of the kind that this node listens at.</param>
-/// <param name="Enough">How many nodes found a cluster.</param>
+/// <summary>The settings for discovering peers without a seed list.</summary>
+/// <param name="List">The source of their addresses.</param>
+/// <param name="HelloPort">The port on which every node reports its Akka address.</param>
+/// <param name="Family">The IP address family to use, matching this node's listener.</param>
+/// <param name="Enough">The number of nodes required to bootstrap a cluster.</param>
 public sealed record PeerSearch(IPeerList List, int HelloPort, AddressFamily Family, int Enough)
 {
-    /// <summary>How long the same nodes must have been found before one of them founds a cluster.</summary>
+    /// <summary>How long the set of discovered nodes must be stable before one of them bootstraps a cluster.</summary>
     public TimeSpan Settled { get; init; } = TimeSpan.FromSeconds(3);
 }

@@ -25,14 +25,14 @@ internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
     private readonly EarlyMinority _rule;
     private bool _isEnding;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public EarlyMinorityActor(TimeSpan after) => _rule = new EarlyMinority(after, LongestGap);
 
     /// <inheritdoc />
     public ITimerScheduler Timers { get; set; } = null!;
 
-    /// <summary>The actor's props.</summary>
-    /// <param name="after">How long a minority lasts.</param>
+    /// <summary>Creates the actor's props.</summary>
+    /// <param name="after">How long the node stays in a minority before it stops.</param>
     public static Props Props(TimeSpan after) => Akka.Actor.Props.Create(() => new EarlyMinorityActor(after)).WithDeploy(Deploy.Local);
 
     /// <inheritdoc />
@@ -49,7 +49,7 @@ internal sealed class EarlyMinorityActor : UntypedActor, IWithTimers
 
         if (_isEnding)
         {
-            // By itself the cluster would first wait until the others of the minority have seen it, and take up to a second of the margin.
+            // Shut down now. Akka would wait for the rest of the minority to see the Down status, using up to 1 s of the safety margin.
             if (_cluster.SelfMember.Status == MemberStatus.Down)
                 _ = CoordinatedShutdown.Get(Context.System).Run(CoordinatedShutdown.ClusterDowningReason.Instance);
             return;

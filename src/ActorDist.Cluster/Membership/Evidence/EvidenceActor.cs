@@ -11,12 +11,12 @@ using static ActorDist.Cluster.Membership.Evidence.EvidenceMessages;
 namespace ActorDist.Cluster.Membership.Evidence;
 
 /// <summary>
-/// Runs <see cref="CrashEvidence"/> at a member: connections that end and suspicions of the failure detector go in, probes, votes and
-/// downings come out, and what happens is logged with the names of those who refused, vetoed and decided.
+/// Runs <see cref="CrashEvidence"/> on a member. Feeds it closed connections and failure detector events, and carries out its probes, votes
+/// and downing decisions. Logs which nodes voted and decided.
 /// </summary>
 internal sealed class EvidenceActor : UntypedActor, IWithTimers
 {
-    /// <summary>The actor's name under /user, the same on every node: peers are found by it.</summary>
+    /// <summary>The actor's name under /user. Peers address it by this name.</summary>
     public const string Name = "crash-evidence";
 
     private const string WakeKey = "wake";
@@ -36,7 +36,7 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
     private readonly CrashEvidence _evidence;
     private readonly EvidenceLog _rows;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public EvidenceActor(NodeDirectory directory, Func<string, bool> isConnectable, bool hurries)
     {
         (_directory, _isConnectable, _hurries) = (directory, isConnectable, hurries);
@@ -50,14 +50,14 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
 
     private TimeSpan Now => Stopwatch.GetElapsedTime(_startedAt);
 
-    /// <summary>The actor's props.</summary>
-    /// <param name="directory">Knows where members say hello.</param>
-    /// <param name="isConnectable">Whether a connection with a node of a name can be made now.</param>
-    /// <param name="hurries">Whether it sees to the removal of whom it downs.</param>
+    /// <summary>Creates the actor's props.</summary>
+    /// <param name="directory">Provides the members' hello addresses.</param>
+    /// <param name="isConnectable">Whether the link to a named node currently allows connections.</param>
+    /// <param name="hurries">Whether to speed up the removal of members that this actor downs.</param>
     public static Props Props(NodeDirectory directory, Func<string, bool> isConnectable, bool hurries) =>
         Akka.Actor.Props.Create(() => new EvidenceActor(directory, isConnectable, hurries)).WithDeploy(Deploy.Local);
 
-    /// <summary>A member as the evidence knows it.</summary>
+    /// <summary>Converts a unique address to the key used by crash detection.</summary>
     public static MemberKey KeyOf(UniqueAddress address) => new(address.Address.ToString(), address.Uid);
 
     /// <inheritdoc />
@@ -114,7 +114,7 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
                 Sender.Tell(new HereIAm(_self, asked.Round));
                 break;
             case AreYouThere:
-                // Another start of this address is meant, which no longer answers.
+                // The question is for another incarnation at this address, so do not answer.
                 break;
             case HereIAm here:
                 Step(new EvidenceProtocol.LifeSign(here.Member, here.Round));
@@ -251,7 +251,7 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
 
     private void Look(EvidenceProtocol.Probe probe)
     {
-        // On a link that was cut on purpose nothing would come back.
+        // If an injected fault has cut the link, behave as if the probe timed out.
         var look = DescriptionOf(probe.Member) is { } node && _isConnectable(node.Name)
             && (_helloAddresses.GetValueOrDefault(probe.Member) ?? HelloLocator.OnLoopback(probe.Member, node.Hello)) is { } endPoint
             ? HelloProbe.LookAsync(endPoint, probe.Member)
@@ -263,9 +263,9 @@ internal sealed class EvidenceActor : UntypedActor, IWithTimers
     }
 
     /// <summary>
-    /// Down alone would wait for the failure detector: a leader removes only who is Down and unreachable or terminated. The cluster takes
-    /// a quarantined start for terminated at once, as it does itself when a new start joins from the same address. Only the decider
-    /// changes gossip; several at once would have to be merged first.
+    /// Quarantines and downs a crashed member. The leader removes a Down member only if it is also unreachable or terminated, and the
+    /// quarantine marks it terminated without waiting for the failure detector. Akka does the same when a new incarnation joins. Only the
+    /// deciding node changes the gossip, because concurrent versions would have to be merged first.
     /// </summary>
     private void TerminateAndDown(MemberKey key)
     {

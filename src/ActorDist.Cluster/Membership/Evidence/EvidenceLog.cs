@@ -4,20 +4,20 @@ using Akka.Event;
 
 namespace ActorDist.Cluster.Membership.Evidence;
 
-/// <summary>Keeps the board of the evidence, the last closed cases among them, and logs what changes.</summary>
-/// <param name="board">Where it is shown.</param>
-/// <param name="nameOf">A member's name.</param>
-/// <param name="log">Where it is logged.</param>
-/// <param name="changed">Told each row whose state is another one.</param>
+/// <summary>Publishes open and recently closed crash investigations, and logs their state changes.</summary>
+/// <param name="board">Receives the current rows.</param>
+/// <param name="nameOf">Returns a member's name.</param>
+/// <param name="log">The logger.</param>
+/// <param name="changed">Called for each row whose state has changed.</param>
 internal sealed class EvidenceLog(EvidenceBoard board, Func<MemberKey, string> nameOf, ILoggingAdapter log, Action<EvidenceRow> changed)
 {
-    /// <summary>Closed cases that are kept for a look; a case takes a few hundred bytes.</summary>
+    /// <summary>The number of closed cases kept for diagnosis. Each takes a few hundred bytes.</summary>
     private const int MaxClosed = 16;
 
     private readonly Dictionary<MemberKey, Open> _open = [];
     private readonly Queue<EvidenceRow> _closed = new();
 
-    /// <summary>Shows the cases of now.</summary>
+    /// <summary>Publishes the current cases.</summary>
     public void Show(IReadOnlyList<EvidenceReport> reports)
     {
         if (reports.Count == 0 && _open.Count == 0)
@@ -40,7 +40,7 @@ internal sealed class EvidenceLog(EvidenceBoard board, Func<MemberKey, string> n
         var before = open.Row?.State;
         var decidedAfter = open.Row?.DecidedAfterMs
             ?? (report.DecidedBy is null ? null : Math.Round(Stopwatch.GetElapsedTime(open.FirstSign).TotalMilliseconds, 1));
-        // Votes on who was decided on fade; who refused then is what counts.
+        // Votes expire after a decision, so keep showing the ones that it was based on.
         var refusedBy = report.State == EvidenceState.Decided && open.Row is { RefusedBy.Count: > 0 } known && known.RefusedBy.Count > report.RefusedBy.Count
             ? known.RefusedBy
             : [.. report.RefusedBy.Select(nameOf)];

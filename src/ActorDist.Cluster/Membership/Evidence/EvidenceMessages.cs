@@ -3,37 +3,37 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Membership.Evidence;
 
-/// <summary>What the evidence actors of the members say to each other.</summary>
+/// <summary>The messages of the crash detection protocol.</summary>
 public static class EvidenceMessages
 {
-    /// <summary>Crosses nodes; bound to <see cref="MembershipSerializer"/>.</summary>
+    /// <summary>A remote message, serialized by <see cref="MembershipSerializer"/>.</summary>
     public interface IMessage;
 
-    /// <summary>What a member found out about another.</summary>
+    /// <summary>A member's probe result for a suspected member.</summary>
     /// <param name="From">The voter.</param>
-    /// <param name="About">The member voted on.</param>
-    /// <param name="Finding">What was found.</param>
+    /// <param name="About">The suspected member.</param>
+    /// <param name="Finding">The probe result.</param>
     public sealed record Vote(MemberKey From, MemberKey About, Finding Finding) : IMessage;
 
-    /// <summary>Asks a member whether it is there.</summary>
-    /// <param name="Member">The start of it that is meant.</param>
-    /// <param name="Round">Comes back with the answer.</param>
+    /// <summary>A liveness request.</summary>
+    /// <param name="Member">The incarnation that must answer.</param>
+    /// <param name="Round">Echoed in the reply.</param>
     public sealed record AreYouThere(MemberKey Member, int Round) : IMessage;
 
-    /// <summary>It is.</summary>
-    /// <param name="Member">Who answers.</param>
-    /// <param name="Round">As asked.</param>
+    /// <summary>The reply to a liveness request.</summary>
+    /// <param name="Member">The responding incarnation.</param>
+    /// <param name="Round">The round from the request.</param>
     public sealed record HereIAm(MemberKey Member, int Round) : IMessage;
 
-    /// <summary>A member was downed on evidence.</summary>
-    /// <param name="By">Who decided.</param>
-    /// <param name="About">The member that was downed.</param>
+    /// <summary>Announces that a crashed member was downed.</summary>
+    /// <param name="By">The deciding member.</param>
+    /// <param name="About">The downed member.</param>
     public sealed record Decision(MemberKey By, MemberKey About) : IMessage;
 
-    /// <summary>A probe of this node ended.</summary>
+    /// <summary>A probe started by this node has finished.</summary>
     internal sealed record ProbeEnded(MemberKey Member, int Attempt, ProbeResult Result) : INoSerializationVerificationNeeded;
 
-    /// <summary>Time to look what is due.</summary>
+    /// <summary>A timer message that runs any due work.</summary>
     internal sealed class Wake : INoSerializationVerificationNeeded
     {
         private Wake()

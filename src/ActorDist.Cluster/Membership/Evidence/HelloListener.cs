@@ -6,13 +6,16 @@ using Akka.Event;
 namespace ActorDist.Cluster.Membership.Evidence;
 
 /// <summary>
-/// Says hello to whoever connects, for as long as the process lives: the kernel closes the port when the process ends, however it does.
-/// A port of its own, because the one of remoting belongs to the transport, which says nothing to strangers; so a stranger who takes
-/// over the remoting port proves nothing either way. A thread of its own, because the others may be busy when it is asked.
+/// Sends this node's identity to any client that connects. The kernel closes the port however the process exits, so a refused connection
+/// indicates a crash.
 /// </summary>
+/// <remarks>
+/// Akka's remoting port cannot serve this purpose: it sends nothing to unknown clients, so another process on that port would look the
+/// same. The listener has a dedicated thread, because the others may be busy.
+/// </remarks>
 internal sealed class HelloListener : IDisposable
 {
-    /// <summary>Where accepting failed, e.g. because all file descriptors are in use; the port stays open meanwhile.</summary>
+    /// <summary>The delay after a failed accept, for example if file descriptors run out. The port stays open.</summary>
     private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(100);
 
     private readonly ManualResetEventSlim _closing = new();
@@ -20,10 +23,8 @@ internal sealed class HelloListener : IDisposable
     private readonly byte[] _hello;
     private readonly ILoggingAdapter _log;
 
-    /// <param name="endPoint">Where to listen; port 0 takes a free one.</param>
-    /// <param name="self">This start of this node.</param>
-    /// <param name="log">For failures to accept.</param>
-    /// <exception cref="SocketException">The port is taken.</exception>
+    /// <summary>Starts listening. Port 0 selects a free port.</summary>
+    /// <exception cref="SocketException">The port is in use.</exception>
     public HelloListener(IPEndPoint endPoint, MemberKey self, ILoggingAdapter log)
     {
         (_hello, _log) = (HelloText.Encode(self), log);
@@ -36,7 +37,7 @@ internal sealed class HelloListener : IDisposable
         new Thread(Accept) { IsBackground = true, Name = "hello" }.Start();
     }
 
-    /// <summary>Where it listens.</summary>
+    /// <summary>The bound address.</summary>
     public IPEndPoint EndPoint { get; }
 
     /// <inheritdoc />

@@ -4,14 +4,13 @@ using ActorDist.Core.Membership;
 
 namespace ActorDist.Cluster.Membership.Evidence;
 
-/// <summary>Connects once to where a member says hello, and says how that ended.</summary>
+/// <summary>Connects once to a member's hello port and classifies the result.</summary>
 internal static class HelloProbe
 {
-    /// <summary>A connection on a network that works is made in far less; a process that runs answers in far less, even on a busy machine.</summary>
+    /// <summary>Far longer than a healthy network and a live process need, even on a busy machine.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromMilliseconds(150);
 
-    /// <param name="endPoint">Where the member said that it says hello.</param>
-    /// <param name="member">The start of it that is looked for.</param>
+    /// <summary>Checks whether the given incarnation answers at its hello address.</summary>
     public static async Task<ProbeResult> LookAsync(IPEndPoint endPoint, MemberKey member)
     {
         using var bound = new CancellationTokenSource(Timeout);
@@ -20,7 +19,7 @@ internal static class HelloProbe
         {
             Refusals.ReportAtOnce(socket);
             await socket.ConnectAsync(endPoint, bound.Token);
-            // A free port may be given to this very connection as its own, which then reaches itself.
+            // TCP self-connect: the OS may pick the free target port as this socket's source port.
             if (Equals(socket.LocalEndPoint, socket.RemoteEndPoint))
                 return ProbeResult.Ambiguous;
         }
@@ -60,7 +59,7 @@ internal static class HelloProbe
         return speaker is null ? ProbeResult.Ambiguous : speaker == member ? ProbeResult.Hello : ProbeResult.OtherIncarnation;
     }
 
-    /// <summary>What is said up to the end of the line, of the connection or of the longest hello.</summary>
+    /// <summary>Reads until a newline, the end of the stream or the size limit.</summary>
     private static async Task<ReadOnlyMemory<byte>> ReadLineAsync(Socket socket, CancellationToken cancellation)
     {
         var buffer = new byte[HelloText.MaxBytes];

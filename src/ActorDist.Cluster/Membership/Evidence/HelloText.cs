@@ -5,19 +5,19 @@ using ActorDist.Core.Membership;
 namespace ActorDist.Cluster.Membership.Evidence;
 
 /// <summary>
-/// What a process says to whoever connects to its hello port: one line with the address and the uid of this very start. It says nothing
-/// that gossip does not say, and takes nothing in, so it needs no token.
+/// The hello port's reply: one line with the incarnation's address and UID. It needs no authentication, because it reveals no more than
+/// gossip and the port reads no input.
 /// </summary>
 internal static class HelloText
 {
-    /// <summary>The longest hello; whoever says more is somebody else.</summary>
+    /// <summary>The maximum length. A longer reply is not from an ActorDist node.</summary>
     public const int MaxBytes = 512;
 
     private const string Greeting = "actordist-hello/1";
 
     public static byte[] Encode(MemberKey self) => Encoding.UTF8.GetBytes($"{Greeting} {self.Address} {self.Uid}\n");
 
-    /// <summary>Who says hello; null where it is no hello of a node.</summary>
+    /// <summary>Returns the sender's identity, or null if the line is not a valid hello.</summary>
     public static MemberKey? Decode(ReadOnlySpan<byte> line)
     {
         var words = Encoding.UTF8.GetString(line).TrimEnd('\n').Split(' ');

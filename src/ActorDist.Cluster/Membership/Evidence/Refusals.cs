@@ -3,8 +3,8 @@ using System.Net.Sockets;
 namespace ActorDist.Cluster.Membership.Evidence;
 
 /// <summary>
-/// Tells who refused a connection. A port that nobody listens at answers with a segment of TCP (RST); a firewall that rejects answers by ICMP,
-/// and the socket's error is the same. Only the first says that the process is gone.
+/// Distinguishes a closed port (TCP RST) from a firewall rejection (ICMP). Both give the same socket error, but only the first shows that
+/// the process is gone.
 /// </summary>
 internal static class Refusals
 {
@@ -12,7 +12,7 @@ internal static class Refusals
     private const int Tcp = 6;
     private const int TcpInfo = 11;
 
-    /// <summary>Where struct tcp_info has tcpi_segs_in, the segments that came in; Linux has it since 4.2.</summary>
+    /// <summary>The offset of tcpi_segs_in (segments received) in struct tcp_info. Available since Linux 4.2.</summary>
     private const int SegmentsIn = 140;
 
     /// <summary>Windows repeats a refused SYN for about 2 s before it reports the refusal, which is far longer than a probe waits.</summary>
@@ -31,8 +31,9 @@ internal static class Refusals
         }
     }
 
-    /// <summary>Whether the refusal of a connection came from the machine's own TCP. Elsewhere than on Linux nothing tells, and it is taken for that.</summary>
-    /// <param name="socket">The socket, whose asynchronous connection was refused just now; a synchronous one leaves no trace.</param>
+    /// <summary>Whether a TCP RST caused the refusal. Only Linux exposes this, so other systems assume true.</summary>
+    /// <param name="socket">A socket whose asynchronous connect was just refused. A synchronous connect does not retain the
+    /// counters.</param>
     public static bool IsByTcp(Socket socket)
     {
         if (!OperatingSystem.IsLinux())

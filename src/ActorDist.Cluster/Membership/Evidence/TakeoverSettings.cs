@@ -4,16 +4,16 @@ using Akka.Configuration;
 
 namespace ActorDist.Cluster.Membership.Evidence;
 
-/// <summary>The section <c>actordist.takeover</c> of the configuration, which says what each value means.</summary>
-/// <param name="Hello">Where this process says hello, port 0 takes a free one; null where crash evidence is off.</param>
-/// <param name="EarlyMinorityAfter">How long a minority lasts before it ends by itself; null where that is off.</param>
+/// <summary>The failover settings in <c>actordist.takeover</c>.</summary>
+/// <param name="Hello">The hello listener's address, or null if crash detection is off. Port 0 selects a free port.</param>
+/// <param name="EarlyMinorityAfter">How long a node stays in a minority before it stops itself, or null if disabled.</param>
 public sealed record TakeoverSettings(IPEndPoint? Hello, TimeSpan? EarlyMinorityAfter)
 {
-    /// <summary>Whether Akka's rounds are brought forward after a proven crash and after a removal.</summary>
+    /// <summary>Whether to trigger Akka's periodic tasks early after a proven crash and after a removal.</summary>
     public bool Hurries { get; init; }
 
     /// <summary>Reads the settings.</summary>
-    /// <exception cref="ConfigurationException">A value is not what its setting takes; the message names both.</exception>
+    /// <exception cref="ConfigurationException">A setting has an invalid value.</exception>
     public static TakeoverSettings From(Config root) => new(HelloFrom(root), MinorityFrom(root)) { Hurries = IsOn(root, "actordist.takeover.hurry") };
 
     private static IPEndPoint? HelloFrom(Config root)
@@ -23,7 +23,7 @@ public sealed record TakeoverSettings(IPEndPoint? Hello, TimeSpan? EarlyMinority
             throw new ConfigurationException($"actordist.takeover.hello-port must be from 0 to {IPEndPoint.MaxPort}; it is {port}.");
         if (!IsOn(root, "actordist.takeover.evidence"))
             return null;
-        // NodeSettings has taken "localhost" and any address; a name would say hello who knows where.
+        // NodeSettings accepts "localhost" and IP addresses. Reject other names, because they could resolve to any interface.
         return IPAddress.TryParse(string.Equals(host, "localhost", StringComparison.Ordinal) ? "127.0.0.1" : host, out var address)
             ? new IPEndPoint(address, port)
             : throw new ConfigurationException(

@@ -5,35 +5,35 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Membership.Hurry;
 
 /// <summary>
-/// What Akka.NET 1.5.74 sends itself when one of its timers is due. One that comes early does what a shorter interval would do, at no cost while nothing
-/// happens. Akka keeps the types internal, so they are bound by name.
+/// The timer messages of Akka.NET 1.5.74. Sending one early has the effect of a shorter interval without its idle cost. The types are
+/// internal to Akka, so they are bound by name.
 /// </summary>
 internal static class AkkaTicks
 {
     private static readonly Type SendGossipTo = Find("Akka.Cluster.InternalClusterAction+SendGossipTo, Akka.Cluster");
 
-    /// <summary>For the cluster's core: a leader that sees convergence removes who is Down.</summary>
+    /// <summary>Makes the cluster leader remove Down members if gossip has converged.</summary>
     public static object LeaderActions { get; } = InstanceOf("Akka.Cluster.InternalClusterAction+LeaderActionsTick, Akka.Cluster");
 
-    /// <summary>For a shard region: it registers with its coordinator, unless it has.</summary>
+    /// <summary>Makes an unregistered shard region register with its coordinator.</summary>
     public static object RegisterRetry { get; } = InstanceOf("Akka.Cluster.Sharding.ShardRegion+RegisterRetry, Akka.Cluster.Sharding");
 
-    /// <summary>For a shard region: it registers, or asks again for the homes of shards that it holds messages for.</summary>
+    /// <summary>Makes a shard region register, or request the locations of shards with buffered messages again.</summary>
     public static object RegionRetry { get; } = InstanceOf("Akka.Cluster.Sharding.ShardRegion+Retry, Akka.Cluster.Sharding");
 
     /// <summary>
-    /// For a coordinator that has just read its state: it begins to answer. By itself it waits half a second for regions that may turn out to be dead,
-    /// though it has given up those of removed members already. At any other time it does nothing.
+    /// Makes a coordinator that has just loaded its state start serving. It would otherwise wait 500 ms to detect dead regions, although it
+    /// has already dropped those of removed members. Ignored at any other time.
     /// </summary>
     public static object CoordinatorReady { get; } = InstanceOf("Akka.Cluster.Sharding.ShardCoordinator+StateInitialized, Akka.Cluster.Sharding");
 
-    /// <summary>The cluster's event that says who has seen this node's version of the gossip.</summary>
+    /// <summary>The cluster event that lists the members that have seen this node's gossip version.</summary>
     public static Type SeenChanged { get; } = Find("Akka.Cluster.ClusterEvent+SeenChanged, Akka.Cluster");
 
-    /// <summary>For the cluster's core: it gossips to one member, who answers with what it has then.</summary>
+    /// <summary>Makes the cluster daemon gossip to one member, which replies with its own state.</summary>
     public static object GossipTo(Address member) => Activator.CreateInstance(SendGossipTo, member)!;
 
-    /// <summary>What an event of the type <see cref="SeenChanged"/> says.</summary>
+    /// <summary>Reads the fields of a <see cref="SeenChanged"/> event.</summary>
     public static (bool IsConverged, IReadOnlySet<Address> SeenBy) Seen(object changed) =>
         ((bool)ValueOf(SeenChanged, "Convergence", changed), (IReadOnlySet<Address>)ValueOf(SeenChanged, "SeenBy", changed));
 

@@ -4,12 +4,13 @@ using Akka.Cluster;
 namespace ActorDist.Cluster.Membership.Hurry;
 
 /// <summary>
-/// Takes a member that this node has downed for a proven crash to its removal in three round trips, instead of several rounds of gossip and a round of
-/// the leader: tells all, lets the leader act once all have seen it, and tells all again. Not for the resolver's downings, whose margin those rounds are part of.
+/// Removes a member downed for a proven crash in three round trips, instead of several gossip and leader intervals. It gossips to all
+/// members, triggers the leader after convergence, and gossips again. Do not use it for split-brain decisions, whose safety margin includes
+/// those intervals.
 /// </summary>
 internal sealed class RemovalHurry(UniqueAddress crashed) : UntypedActor, IWithTimers
 {
-    /// <summary>Where somebody has not answered by then, Akka's own rounds go on alone.</summary>
+    /// <summary>After this time the actor stops, and Akka's regular gossip finishes the removal.</summary>
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(5);
 
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
@@ -57,7 +58,7 @@ internal sealed class RemovalHurry(UniqueAddress crashed) : UntypedActor, IWithT
 
     private void Follow((bool IsConverged, IReadOnlySet<Address> SeenBy) gossip)
     {
-        // Fewer have seen it where another change has made a new version.
+        // If the seen set shrank, another change has created a new gossip version that must be spread.
         if (gossip.IsConverged)
             _core.Tell(AkkaTicks.LeaderActions);
         else if (!gossip.SeenBy.IsSupersetOf(_seenBy))
@@ -65,7 +66,7 @@ internal sealed class RemovalHurry(UniqueAddress crashed) : UntypedActor, IWithT
         _seenBy = gossip.SeenBy;
     }
 
-    /// <summary>The core passes over this node, and who is unreachable.</summary>
+    /// <summary>The cluster daemon skips this node and unreachable members.</summary>
     private void GossipToAll()
     {
         foreach (var member in _cluster.State.Members)

@@ -2,20 +2,22 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Membership.Hurry;
 
-/// <summary>Tells whoever waits for an entity's answer that a member is gone: what was on its way there is lost, and is worth sending again at once.</summary>
+/// <summary>Signals member removals to callers that await an entity's reply, so that they can resend lost requests immediately.</summary>
 public sealed class Removals : IExtension
 {
     private TaskCompletionSource _next = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Ends when that is worth it next, a few times after each removal; never with <c>actordist.takeover.hurry = off</c>.</summary>
+    /// <summary>
+    /// Completes at the next resend signal. There are a few after each removal, and none with <c>actordist.takeover.hurry = off</c>.
+    /// </summary>
     public Task Next => Volatile.Read(ref _next).Task;
 
-    /// <summary>Those that a node sees.</summary>
+    /// <summary>Returns the actor system's instance.</summary>
     public static Removals Get(ActorSystem system) => system.WithExtension<Removals, Provider>();
 
     internal void Announce() => Interlocked.Exchange(ref _next, new(TaskCreationOptions.RunContinuationsAsynchronously)).SetResult();
 
-    /// <summary>Makes those of a system.</summary>
+    /// <summary>Creates the extension.</summary>
     public sealed class Provider : ExtensionIdProvider<Removals>
     {
         /// <inheritdoc />

@@ -5,12 +5,12 @@ using Akka.Cluster.Sharding;
 namespace ActorDist.Cluster.Membership.Hurry;
 
 /// <summary>
-/// After a member's removal, has this node's shard regions and coordinators try again soon and then ever more seldom. Each of them learns of the removal
-/// by itself, and what comes too early for one of them is dropped until the next <c>retry-interval</c>.
+/// After a member's removal, makes local shard regions and coordinators retry with exponential backoff. Each learns of the removal
+/// independently, and a message that arrives too early would otherwise wait for the next <c>retry-interval</c>.
 /// </summary>
 internal sealed class ShardHurry : UntypedActor, IWithTimers
 {
-    /// <summary>The last one comes 1.4 s after the removal.</summary>
+    /// <summary>The number of retries. The last is 1.4 s after the removal.</summary>
     private const int Nudges = 10;
 
     private const double Growth = 1.4;
@@ -38,9 +38,9 @@ internal sealed class ShardHurry : UntypedActor, IWithTimers
                 Schedule(0);
                 break;
             case Nudge { Number: var number }:
-                // Asking for homes again costs a message for each shard.
+                // Request shard locations only every other time, because it costs one message per shard.
                 TellSharding(number % 2 == 0 ? AkkaTicks.RegisterRetry : AkkaTicks.RegionRetry);
-                // More than once: a region or a coordinator that does not know yet sends it to the same dead member.
+                // Signal several times, because a region or coordinator with a stale view routes the resend to the dead member again.
                 if (number % 4 == 1)
                     Removals.Get(Context.System).Announce();
                 if (number + 1 < Nudges)

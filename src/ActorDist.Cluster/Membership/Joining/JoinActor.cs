@@ -6,15 +6,15 @@ using Akka.Remote;
 namespace ActorDist.Cluster.Membership.Joining;
 
 /// <summary>
-/// Asks the seeds again until this node is a member, after a pause that grows: seeds that are just starting are found at once, and a node
-/// that waits for days for a machine that is down neither floods its log nor the network. Akka's own retry has one pause for ever.
+/// Retries the seeds with exponential backoff until this node is a member. It finds starting seeds quickly, and does not flood the log or
+/// network during a long outage. Akka's own retry uses a fixed interval.
 /// </summary>
 internal sealed class JoinActor : ReceiveActor, IWithTimers
 {
     /// <summary>The actor's name under /user.</summary>
     public const string Name = "joining";
 
-    /// <summary>Where the pause ends to grow.</summary>
+    /// <summary>The maximum retry delay.</summary>
     public static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(15);
 
     private const double Growth = 1.5;
@@ -25,7 +25,7 @@ internal sealed class JoinActor : ReceiveActor, IWithTimers
     private readonly bool _asks;
     private TimeSpan _pause;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public JoinActor(IReadOnlyList<Address> seeds, TimeSpan pause, bool asks)
     {
         (_seeds, _pause, _asks) = (seeds, pause, asks);
@@ -37,14 +37,14 @@ internal sealed class JoinActor : ReceiveActor, IWithTimers
     /// <inheritdoc/>
     public ITimerScheduler Timers { get; set; } = null!;
 
-    /// <summary>The actor's props.</summary>
-    /// <param name="seeds">Whom to join through; Akka has asked them once.</param>
-    /// <param name="pause">The first pause.</param>
-    /// <param name="asks">Whether they are asked here. The first seed asks by itself, and is only watched here.</param>
+    /// <summary>Creates the actor's props.</summary>
+    /// <param name="seeds">The seed nodes, which Akka has already tried once.</param>
+    /// <param name="pause">The initial retry delay.</param>
+    /// <param name="asks">Whether to retry. If false, the actor only records errors, as on the first seed, for which Akka retries.</param>
     public static Props Props(IReadOnlyList<Address> seeds, TimeSpan pause, bool asks) =>
         Akka.Actor.Props.Create(() => new JoinActor(seeds, pause, asks)).WithDeploy(Deploy.Local);
 
-    /// <summary>The pause that follows one.</summary>
+    /// <summary>Returns the next retry delay.</summary>
     public static TimeSpan After(TimeSpan pause) => pause * Growth < LongestPause ? pause * Growth : LongestPause;
 
     /// <inheritdoc/>

@@ -3,7 +3,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Membership.Joining;
 
-/// <summary>What keeps this node from joining, for people who ask why it is not ready.</summary>
+/// <summary>Records why this node has not joined yet, for readiness messages.</summary>
 public sealed class JoinBoard : IExtension
 {
     private readonly ConcurrentDictionary<Address, string> _faults = new();
@@ -11,22 +11,22 @@ public sealed class JoinBoard : IExtension
     /// <summary>The members that this node joins through.</summary>
     public IReadOnlyList<Address> Seeds { get; internal set; } = [];
 
-    /// <summary>What a node waits for whose disk belongs to a cluster; null for one that founds or joins its first.</summary>
+    /// <summary>The condition that a node with existing data is waiting for. Null for a new node.</summary>
     public string? Waits { get; internal set; }
 
-    /// <summary>Where this node looks for the others, and what it waits for there; null where it has a list of seeds.</summary>
+    /// <summary>The discovery source and its status. Null if the node uses a seed list.</summary>
     public string? Search { get; internal set; }
 
     /// <summary>Describes another running cluster that this node should have joined, or is null.</summary>
     internal string? Conflict { get; set; }
 
-    /// <summary>The name of a node of an existing cluster that this empty node belongs to, or null.</summary>
+    /// <summary>If this empty node has found an existing cluster to join, the name of one of its nodes. Otherwise null.</summary>
     internal string? Existing { get; set; }
 
     /// <summary>The board of an actor system.</summary>
     public static JoinBoard Get(ActorSystem system) => system.WithExtension<JoinBoard, Provider>();
 
-    /// <summary>One sentence for a node that is no member yet.</summary>
+    /// <summary>Explains why the node is not a member yet.</summary>
     public string Describe()
     {
         var others = Seeds.Select(seed => $"{seed.Host}:{seed.Port}{(_faults.TryGetValue(seed, out var fault) ? $" ({fault})" : "")}");
@@ -37,7 +37,7 @@ public sealed class JoinBoard : IExtension
             : $"The node has not joined a cluster yet. Waiting for a reply from {string.Join(" or ", others)}.";
     }
 
-    /// <summary>Notes why a seed cannot be reached; the last reason counts.</summary>
+    /// <summary>Records the latest connection error for a seed.</summary>
     internal void Note(Address seed, string fault)
     {
         if (Seeds.Contains(seed))

@@ -8,17 +8,17 @@ namespace ActorDist.Cluster.Membership.Joining;
 /// <summary>Lets a node join a cluster.</summary>
 public static class JoinRegistration
 {
-    /// <summary>Joins through seeds, and goes on trying.</summary>
+    /// <summary>Joins through seed nodes, retrying until it succeeds.</summary>
     /// <param name="builder">The actor system's builder.</param>
-    /// <param name="self">What peers know this node by.</param>
-    /// <param name="seeds">The members to join through. Where the first is this node, it founds a cluster if no other answers.</param>
-    /// <param name="pause">The pause before the second attempt.</param>
+    /// <param name="self">This node's advertised address.</param>
+    /// <param name="seeds">The seed nodes. If this node is first, it bootstraps a cluster when no other answers.</param>
+    /// <param name="pause">The delay before the second attempt.</param>
     /// <param name="roles">The roles of this node.</param>
     public static AkkaConfigurationBuilder AddJoining(
         this AkkaConfigurationBuilder builder, Address self, IReadOnlyList<Address> seeds, TimeSpan pause, params string[] roles)
     {
         builder.WithClustering(new ClusterOptions { Roles = roles, SeedNodes = [.. seeds.Select(seed => seed.ToString())] });
-        // The first seed waits seed-node-timeout for the others before it forms a cluster of its own, so for it the value stays what it is.
+        // Leave the timeout unchanged on the first seed, which waits that long before it forms a new cluster.
         if (!seeds[0].Equals(self))
         {
             builder.AddHocon(
@@ -31,7 +31,7 @@ public static class JoinRegistration
 
     /// <summary>Restarts the node if the others remove it before its join completes, or never learn of its join.</summary>
     /// <param name="builder">The actor system's builder.</param>
-    /// <param name="onFatal">Told a <see cref="StartAgainException"/> then.</param>
+    /// <param name="onFatal">Called with a <see cref="StartAgainException"/> to request the restart.</param>
     public static AkkaConfigurationBuilder AddStartAfterQuarantine(this AkkaConfigurationBuilder builder, Action<Exception> onFatal) =>
         builder.WithActors((system, _) =>
         {
@@ -39,9 +39,11 @@ public static class JoinRegistration
             system.ActorOf(LostJoinActor.Props(onFatal), LostJoinActor.Name);
         });
 
-    /// <summary>Leaves it to the node's disk, which belongs to a cluster, whom to join and when, so that it never founds another one.</summary>
+    /// <summary>
+    /// Configures a node with existing data. Its stored replica set decides which cluster to join, so it never bootstraps a new one.
+    /// </summary>
     /// <param name="builder">The actor system's builder.</param>
-    /// <param name="peers">Where the others may be.</param>
+    /// <param name="peers">Candidate peer addresses.</param>
     /// <param name="roles">The roles of this node.</param>
     public static AkkaConfigurationBuilder AddReturning(this AkkaConfigurationBuilder builder, IReadOnlyList<Address> peers, params string[] roles) => builder
         .WithClustering(new ClusterOptions { Roles = roles })

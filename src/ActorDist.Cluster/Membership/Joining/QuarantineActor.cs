@@ -6,15 +6,15 @@ using Akka.Remote;
 namespace ActorDist.Cluster.Membership.Joining;
 
 /// <summary>
-/// Has a node start again that is quarantined before it knows of a membership. The others took it in, their welcome was lost or late, and they removed it
-/// as unreachable: they take no connection of this start any more, and nothing of Akka ends a node that is in no cluster.
+/// Restarts a node that is quarantined before its join completes. This happens if the Welcome message is lost or late and the others remove
+/// the node as unreachable. They then reject this incarnation, but Akka does not stop a node that never joined.
 /// </summary>
 internal sealed class QuarantineActor : ReceiveActor
 {
     /// <summary>The actor's name under /user.</summary>
     public const string Name = "quarantine";
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Created through <see cref="Props"/>.</summary>
     public QuarantineActor(Action<Exception> onFatal)
     {
         Receive<ClusterEvent.IMemberEvent>(_ => Context.Stop(Self));
@@ -27,8 +27,8 @@ internal sealed class QuarantineActor : ReceiveActor
         });
     }
 
-    /// <summary>The actor's props.</summary>
-    /// <param name="onFatal">Lets the node start again.</param>
+    /// <summary>Creates the actor's props.</summary>
+    /// <param name="onFatal">Restarts the node.</param>
     public static Props Props(Action<Exception> onFatal) => Akka.Actor.Props.Create(() => new QuarantineActor(onFatal)).WithDeploy(Deploy.Local);
 
     /// <inheritdoc/>

@@ -1,5 +1,4 @@
 namespace ActorDist.Cluster.Membership.Joining;
 
-/// <summary>The node is to leave and to start again in the same process: only a new start can do what the message says.</summary>
-/// <param name="message">Why, for people.</param>
+/// <summary>Requests that the node leave and restart within the same process. The message gives the reason.</summary>
 public sealed class StartAgainException(string message) : Exception(message);

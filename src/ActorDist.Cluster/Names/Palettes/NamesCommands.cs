@@ -4,7 +4,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Names.Palettes;
 
-/// <summary>Serves <see cref="NamesPalette"/>.</summary>
+/// <summary>Handles the commands of <see cref="NamesPalette"/>.</summary>
 internal sealed class NamesCommands : CommandHandlerActor
 {
     private readonly ExistingNames _names;

@@ -3,11 +3,10 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Names.Palettes;
 
-/// <summary>The palette <c>names</c>: what exists, by name.</summary>
-/// <param name="names">The names.</param>
+/// <summary>The <c>names</c> palette, which lists existing objects by name.</summary>
 public sealed class NamesPalette(ExistingNames names) : CommandPaletteHandler(Definition)
 {
-    /// <summary>The most names that are shown at once.</summary>
+    /// <summary>The maximum page size.</summary>
     public const int MaxNames = 1000;
 
     /// <summary>The commands of <c>names</c>.</summary>
