@@ -5,9 +5,7 @@ namespace ActorDist.Core;
 /// <summary>Durations as people write them: <c>250ms</c>, <c>5s</c>, <c>1.5m</c>, <c>2h</c>, <c>-5s</c>; a bare number is seconds.</summary>
 public static class DurationText
 {
-    /// <summary>Reads one.</summary>
-    /// <param name="text">The text.</param>
-    /// <param name="duration">What it says.</param>
+    /// <summary>Parses a duration.</summary>
     public static bool TryParse(string text, out TimeSpan duration)
     {
         duration = default;
@@ -30,7 +28,7 @@ public static class DurationText
         return true;
     }
 
-    /// <summary>Writes one in the form that <see cref="TryParse"/> reads: in milliseconds below a second, else in seconds.</summary>
+    /// <summary>Formats a duration for <see cref="TryParse"/>: in milliseconds below one second, otherwise in seconds.</summary>
     public static string Format(TimeSpan duration) => duration.Duration() < TimeSpan.FromSeconds(1) && duration != TimeSpan.Zero
         ? string.Create(CultureInfo.InvariantCulture, $"{duration.TotalMilliseconds:0.####}ms")
         : string.Create(CultureInfo.InvariantCulture, $"{duration.TotalSeconds:0.#######}s");

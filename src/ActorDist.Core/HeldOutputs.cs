@@ -1,7 +1,6 @@
 namespace ActorDist.Core;
 
-/// <summary>What must not leave before a commit is durable, in order within each commit.</summary>
-/// <typeparam name="T">What leaves.</typeparam>
+/// <summary>Holds outputs until their commit is durable, preserving their order within each commit.</summary>
 internal sealed class HeldOutputs<T>
 {
     private readonly Dictionary<long, List<T>> _byCommit = [];
@@ -31,7 +30,7 @@ internal sealed class HeldOutputs<T>
         _released = Math.Max(_released, commit);
     }
 
-    /// <summary>What has not left never will.</summary>
+    /// <summary>Discards the held outputs that match a predicate.</summary>
     public void Forget(Predicate<T> which)
     {
         foreach (var list in _byCommit.Values)

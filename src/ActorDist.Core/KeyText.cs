@@ -16,7 +16,7 @@ internal static class KeyText
         var slash = text.IndexOf('/', StringComparison.Ordinal);
         if (slash <= 0 || slash == text.Length - 1)
             return $"key '{text}' is not of the form {form}";
-        // Printable ASCII, as most keys are, needs no look at each character.
+        // Most keys are printable ASCII and can skip the per-character check.
         var units = text.AsSpan().ContainsAnyExceptInRange(' ', '~') ? text.AsSpan() : [];
         while (!units.IsEmpty)
         {

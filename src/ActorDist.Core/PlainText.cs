@@ -5,13 +5,13 @@ using System.Text.Unicode;
 namespace ActorDist.Core;
 
 /// <summary>
-/// The text of a file that somebody wrote, in whatever an editor on any system saves: UTF-8, or what a byte-order mark says; the mark is no part of it.
-/// Anything else is refused, since letters that are guessed are wrong without a word.
+/// Decodes a user's text file as UTF-8, or as indicated by a byte-order mark, which is stripped. Other encodings are rejected, because
+/// guessing would silently corrupt the text.
 /// </summary>
 public static class PlainText
 {
-    /// <summary>The text.</summary>
-    /// <exception cref="FormatException">It is no text in UTF-8; the message says where not.</exception>
+    /// <summary>Decodes a file's content.</summary>
+    /// <exception cref="FormatException">The content is binary or is not valid UTF-8.</exception>
     public static string Decode(ReadOnlySpan<byte> content)
     {
         var text = content switch

@@ -2,12 +2,12 @@ using ActorDist.Core.Clocks;
 
 namespace ActorDist.Core.Broadcast;
 
-/// <summary>A state, so that what led to it need not be kept.</summary>
-/// <param name="Delivered">The operations that are part of it.</param>
-/// <param name="Floor">Those of them that the log holds no more.</param>
-/// <param name="State">What <see cref="IDelivery.Encode"/> gave; null before any.</param>
+/// <summary>A saved state that lets the log drop the operations that produced it.</summary>
+/// <param name="Delivered">The operations included in the state.</param>
+/// <param name="Floor">The operations that have been removed from the log.</param>
+/// <param name="State">The output of <see cref="IDelivery.Encode"/>, or null before the first checkpoint.</param>
 public sealed record BroadcastCheckpoint(VectorClock Delivered, VectorClock Floor, ReadOnlyMemory<byte>? State)
 {
-    /// <summary>Of a new disk.</summary>
+    /// <summary>The empty checkpoint of a new replica.</summary>
     public static BroadcastCheckpoint None { get; } = new(VectorClock.Empty, VectorClock.Empty, State: null);
 }

@@ -3,28 +3,27 @@ using ActorDist.Core.Clocks;
 
 namespace ActorDist.Core.Broadcast;
 
-/// <summary>What members of a causal broadcast tell each other. Any of them may be lost, come twice or come late.</summary>
+/// <summary>A message between members of a causal broadcast. It may be lost, duplicated or delayed.</summary>
 public abstract record BroadcastMessage
 {
     private BroadcastMessage()
     {
     }
 
-    /// <summary>Operations, new or asked for.</summary>
+    /// <summary>A batch of new or requested operations.</summary>
     /// <param name="Items">At most <see cref="BroadcastOptions.MaxBatch"/>.</param>
     public sealed record Operations(ImmutableArray<Operation> Items) : BroadcastMessage;
 
-    /// <summary>What the sender has delivered and will not forget: an acknowledgement, and an offer to who has less.</summary>
-    /// <param name="Epoch">The configuration that it is in; in another one it is only an offer.</param>
-    /// <param name="Delivered">Its operations.</param>
+    /// <summary>Acknowledges the operations that the sender has stored durably. A receiver that lacks some of them requests them.</summary>
+    /// <param name="Epoch">The sender's configuration epoch. The acknowledgement counts only in that epoch.</param>
+    /// <param name="Delivered">The sender's delivered operations.</param>
     public sealed record Have(long Epoch, VectorClock Delivered) : BroadcastMessage;
 
-    /// <summary>Asks for what the sender is missing.</summary>
-    /// <param name="Delivered">What it is not missing.</param>
+    /// <summary>Requests the operations that the sender has not delivered yet.</summary>
     public sealed record Want(VectorClock Delivered) : BroadcastMessage;
 
-    /// <summary>All of the sender's state, where operations that were asked for are compacted.</summary>
-    /// <param name="Delivered">The operations that are part of it.</param>
-    /// <param name="State">What <see cref="IDelivery.Encode"/> gave.</param>
+    /// <summary>The sender's full state, sent if the requested operations have been compacted.</summary>
+    /// <param name="Delivered">The operations included in the state.</param>
+    /// <param name="State">The output of <see cref="IDelivery.Encode"/>.</param>
     public sealed record Snapshot(VectorClock Delivered, ReadOnlyMemory<byte> State) : BroadcastMessage;
 }

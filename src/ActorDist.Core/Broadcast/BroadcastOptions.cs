@@ -1,15 +1,13 @@
 namespace ActorDist.Core.Broadcast;
 
-/// <summary>Bounds of a causal broadcast.</summary>
-/// <param name="MaxUnstable">
-/// Most operations of one replica that not all members have: past it the replica refuses new ones, so that the log is never longer than
-/// this for each member.
-/// </param>
-/// <param name="MaxPending">Most operations that wait for one before them; what comes past it is asked for again later.</param>
-/// <param name="MaxBatch">Most operations in one message.</param>
-/// <param name="MaxPayload">Most bytes of one operation.</param>
-/// <param name="MaxBatchBytes">Bytes of payload after which a message takes no further operation.</param>
-/// <param name="CompactEvery">Stable operations that a checkpoint is worth.</param>
+/// <summary>Limits of a causal broadcast.</summary>
+/// <param name="MaxUnstable">Maximum number of a replica's operations that have not reached all members. At the limit it rejects new ones,
+/// which bounds the log.</param>
+/// <param name="MaxPending">Maximum number of operations waiting for a dependency. Others are dropped and requested later.</param>
+/// <param name="MaxBatch">Maximum operations per message.</param>
+/// <param name="MaxPayload">Maximum bytes per operation.</param>
+/// <param name="MaxBatchBytes">Payload bytes at which a message is full.</param>
+/// <param name="CompactEvery">Number of stable operations that triggers a checkpoint.</param>
 public sealed record BroadcastOptions(
     int MaxUnstable = 16 * 1024,
     int MaxPending = 4096,

@@ -1,12 +1,12 @@
 namespace ActorDist.Core.Broadcast;
 
-/// <summary>Why an operation was certainly not made.</summary>
+/// <summary>Why an operation was rejected without effect.</summary>
 public enum BroadcastRefusal
 {
-    /// <summary>It was made.</summary>
+    /// <summary>The operation was accepted.</summary>
     None,
 
-    /// <summary>This replica is no member of the configuration, or leaves it or comes into it just now.</summary>
+    /// <summary>This replica is outside the configuration, or is joining or leaving it.</summary>
     NotAMember,
 
     /// <summary><see cref="BroadcastOptions.MaxUnstable"/> operations of this replica have not reached all members.</summary>

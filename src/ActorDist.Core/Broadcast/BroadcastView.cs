@@ -4,19 +4,18 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Core.Broadcast;
 
 /// <summary>
-/// Who takes part, as the consensus over the configuration decided it. Who was evicted holds no compaction up; who comes back is sent
-/// what is missing, or a snapshot. A member may be evicted only once those who came in before have caught up
-/// (<see cref="CausalBroadcast.IsCaughtUp"/>), as with any change of a configuration: else what was compacted with the evicted one's
-/// consent may be nowhere.
+/// The broadcast's members, as decided by consensus. An evicted member no longer blocks compaction, and a returning one receives the
+/// missing operations or a snapshot. Evict a member only after earlier joiners have caught up (<see cref="CausalBroadcast.IsCaughtUp"/>),
+/// or compacted operations may be lost with it.
 /// </summary>
 /// <param name="Epoch">Rises with each change.</param>
-/// <param name="Members">At most <see cref="Configuration.MaxMembers"/>, by their disks: a wiped member is another one.</param>
+/// <param name="Members">At most <see cref="Configuration.MaxMembers"/> replicas. A wiped node is a new replica.</param>
 public sealed record BroadcastView(long Epoch, ImmutableSortedSet<ReplicaId> Members)
 {
-    /// <summary>Before anything was learned: nobody.</summary>
+    /// <summary>The empty view, used until a configuration is known.</summary>
     public static BroadcastView None { get; } = new(0, []);
 
-    /// <summary>The sets of members of which each has a majority of its own; more than one while a configuration is joint.</summary>
+    /// <summary>The member sets that each require a majority. A joint configuration has two.</summary>
     public ImmutableArray<ImmutableSortedSet<ReplicaId>> Sets { get; init; } = [Members];
 
     /// <summary>The members of a configuration. While it is joint all of both sets take part.</summary>
@@ -29,8 +28,8 @@ public sealed record BroadcastView(long Epoch, ImmutableSortedSet<ReplicaId> Mem
     }
 
     /// <summary>
-    /// Whether a member may make operations. One that leaves makes none, so that those who stay can have all of its own before it goes; nor
-    /// does one that comes, unless nobody stays, since the change may be called off.
+    /// Whether a member may create operations. A leaving member may not, so that the others can receive all of its operations first. A
+    /// joining member may only if no old member stays, because the change can still be aborted.
     /// </summary>
     public bool MayMake(ReplicaId replica) =>
         Sets.All(set => set.Contains(replica)) || Sets[^1].Contains(replica) && !Members.Any(member => Sets.All(set => set.Contains(member)));

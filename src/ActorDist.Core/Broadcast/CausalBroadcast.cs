@@ -5,15 +5,14 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Core.Broadcast;
 
 /// <summary>
-/// Delivers every operation of every member to a replicated type exactly once, and after all that its maker had seen. The network below
-/// may lose, repeat and reorder: a dot deduplicates, the clock that each operation carries orders (Birman, Schiper and Stephenson 1991),
-/// and what a member reports to have tells the others what to ask for. An operation that all members have is causally stable (Baquero,
-/// Almeida and Shoker, "Making Operation-based CRDTs Operation-based", 2014, section 5), so the log forgets it; who asks for it
-/// nevertheless, because it was evicted or is new, is given a snapshot and puts on top what only it has.
+/// Delivers each member's operations to a CRDT exactly once and in causal order, over a network that may lose, duplicate and reorder
+/// messages. Dots deduplicate operations and vector clocks order them (Birman, Schiper and Stephenson 1991). An operation that all members
+/// have is causally stable (Baquero, Almeida and Shoker, "Making Operation-based CRDTs Operation-based", 2014, section 5) and is removed
+/// from the log. A new or returning member that needs it installs a snapshot and reapplies any operations that the snapshot lacks.
 /// </summary>
 /// <remarks>
-/// Nothing leaves before all that it tells of is durable: else a crash could lose an operation that others have, and its dot would be
-/// given to another one. Deterministic; time comes as <see cref="Tick"/>.
+/// Messages are held until the operations they mention are durable. Otherwise a crash could lose an operation that other members have, and
+/// its dot would be reused. The class is deterministic: <see cref="Tick"/> drives its timers.
 /// </remarks>
 public sealed class CausalBroadcast
 {
@@ -29,14 +28,14 @@ public sealed class CausalBroadcast
     private VectorClock _floor;
     private long _commit;
 
-    /// <summary>Goes on where the disk stopped.</summary>
-    /// <param name="origin">Whose operations this replica makes: its disk, in an epoch that it uses as long as it has its log.</param>
-    /// <param name="options">The bounds.</param>
-    /// <param name="type">What operations are delivered to, still empty.</param>
-    /// <param name="store">The log, from now on.</param>
-    /// <param name="port">Takes what leaves.</param>
-    /// <param name="checkpoint">The last one on the disk.</param>
-    /// <param name="log">The log on the disk, in its order.</param>
+    /// <summary>Recovers from the stored checkpoint and log.</summary>
+    /// <param name="origin">This replica's origin. It must stay the same for the lifetime of the log.</param>
+    /// <param name="options">The limits.</param>
+    /// <param name="type">The CRDT that receives operations. It must be empty.</param>
+    /// <param name="store">Stores new log entries.</param>
+    /// <param name="port">Receives outgoing messages and acknowledgements.</param>
+    /// <param name="checkpoint">The last stored checkpoint.</param>
+    /// <param name="log">The stored log, in order.</param>
     /// <exception cref="FormatException">The checkpoint or the log is damaged.</exception>
     public CausalBroadcast(
         Origin origin,
@@ -66,19 +65,19 @@ public sealed class CausalBroadcast
         }
     }
 
-    /// <summary>Whose operations this replica makes.</summary>
+    /// <summary>The origin of the operations that this replica creates.</summary>
     public Origin Origin { get; }
 
-    /// <summary>The operations that the type has.</summary>
+    /// <summary>The operations delivered to the CRDT so far.</summary>
     public VectorClock Delivered { get; private set; }
 
     /// <summary>The configuration in force.</summary>
     public BroadcastView View { get; private set; } = BroadcastView.None;
 
-    /// <summary>Operations in the log: those that are not known to be stable, and stable ones that no checkpoint was worth yet.</summary>
+    /// <summary>Number of operations in the log, including stable ones that have not been compacted yet.</summary>
     public int LogLength => _log.Count;
 
-    /// <summary>Operations that wait for one before them.</summary>
+    /// <summary>Number of operations waiting for a causal dependency.</summary>
     public int Pending => _pending.Count;
 
     /// <summary>Whether this replica is a member.</summary>
@@ -100,15 +99,17 @@ public sealed class CausalBroadcast
         }
     }
 
-    /// <summary>Whether this replica has heard of every other member in this configuration, and has all that they had then, durably.</summary>
+    /// <summary>
+    /// Whether every other member has reported its operations in this configuration, and this replica has stored them all durably.
+    /// </summary>
     public bool IsCaughtUp => IsMember && _commit <= _store.DurableCommit && View.Members.All(member =>
         member == Origin.Replica || _acknowledged.TryGetValue(member, out var theirs) && Delivered.Descends(theirs));
 
-    /// <summary>Makes an operation of this replica. It is delivered here at once, and acknowledged once it is durable.</summary>
-    /// <param name="prepare">The payload in the present state; asked only where the operation will be made.</param>
-    /// <param name="dot">Its identity.</param>
-    /// <returns>Why it was certainly not made, or none.</returns>
-    /// <exception cref="ArgumentException">The payload is longer than its limit.</exception>
+    /// <summary>Broadcasts a new operation. It is delivered locally at once and acknowledged when durable.</summary>
+    /// <param name="prepare">Builds the payload from the current state. Not called if the operation is rejected.</param>
+    /// <param name="dot">The operation's ID.</param>
+    /// <returns>The reason for rejection, if any.</returns>
+    /// <exception cref="ArgumentException">The payload exceeds the limit.</exception>
     public BroadcastRefusal Broadcast(Func<byte[]> prepare, out Dot dot)
     {
         ArgumentNullException.ThrowIfNull(prepare);
@@ -133,10 +134,8 @@ public sealed class CausalBroadcast
         return BroadcastRefusal.None;
     }
 
-    /// <summary>Takes a message. Messages from outside the configuration are passed over, and so is everything while this replica is outside.</summary>
-    /// <exception cref="FormatException">
-    /// No replica can have sent it; what came before the malformed part is taken, the malformed part changed nothing.
-    /// </exception>
+    /// <summary>Handles a message. It is ignored unless both the sender and this replica are members.</summary>
+    /// <exception cref="FormatException">The message is malformed. Operations before the malformed one remain applied.</exception>
     public void Receive(ReplicaId from, BroadcastMessage message)
     {
         if (!IsMember || from == Origin.Replica || !View.Members.Contains(from))
@@ -146,7 +145,7 @@ public sealed class CausalBroadcast
             case BroadcastMessage.Operations operations:
                 var before = Delivered;
                 Take(operations.Items);
-                // An answer that did not bring everything: the rest is asked for without waiting for the next tick.
+                // The batch was incomplete, so request the rest without waiting for the next tick.
                 if (operations.Items.Length > 1 && Delivered != before && !Delivered.Descends(_acknowledged.GetValueOrDefault(from)))
                     Send(from, new BroadcastMessage.Want(Delivered));
                 break;
@@ -166,7 +165,7 @@ public sealed class CausalBroadcast
         }
     }
 
-    /// <summary>Time for everyone to say what they have, and to ask again.</summary>
+    /// <summary>Announces the delivered operations to all members and allows missing ones to be requested again.</summary>
     public void Tick()
     {
         _asked.Clear();
@@ -193,7 +192,7 @@ public sealed class CausalBroadcast
     /// <summary>The store's commits up to this one are durable.</summary>
     public void Durable(long commit) => _held.Release(commit, static leave => leave());
 
-    /// <summary>The configuration changed. An epoch that is not higher is passed over.</summary>
+    /// <summary>Installs a new view. It is ignored unless its epoch is higher.</summary>
     /// <exception cref="ArgumentException">It has more members than <see cref="Configuration.MaxMembers"/>.</exception>
     public void Change(BroadcastView view)
     {
@@ -203,7 +202,7 @@ public sealed class CausalBroadcast
         if (view.Epoch <= View.Epoch)
             return;
         View = view;
-        // What was heard in an older configuration does not tell what a member brings into this one.
+        // Acknowledgements from the old configuration may understate what a member holds now.
         _acknowledged.Clear();
         Tick();
         Compact();
@@ -276,7 +275,7 @@ public sealed class CausalBroadcast
         _type.Check(operation.Payload.Span);
     }
 
-    /// <summary>Only the next of each origin can be due, so each round looks at one for each origin.</summary>
+    /// <summary>Only the next operation of each origin can be deliverable, so each round checks one per origin.</summary>
     private void DeliverPending()
     {
         for (var progress = _pending.Count > 0; progress;)
@@ -323,10 +322,10 @@ public sealed class CausalBroadcast
             Send(to, new BroadcastMessage.Operations(items.ToImmutable()));
     }
 
-    /// <summary>The other's state takes the place of this one, and what only this replica has is done again on top of it.</summary>
+    /// <summary>Installs a peer's snapshot, then reapplies the logged operations that it lacks.</summary>
     private void Take(BroadcastMessage.Snapshot snapshot)
     {
-        // Without what was compacted here it would be a step back: then the other one is in want, and will ask.
+        // A snapshot that lacks locally compacted operations would lose them. Its sender is behind and will request them.
         if (Delivered.Descends(snapshot.Delivered) || !snapshot.Delivered.Descends(_floor))
             return;
         BranchProbe.Reached(RareBranch.OperationSnapshotInstalled);

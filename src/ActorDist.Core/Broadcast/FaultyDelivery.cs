@@ -4,19 +4,18 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Core.Broadcast;
 
 /// <summary>
-/// The laboratory's switch above the deduplication: of each so many operations of others one is delivered twice, or not at all. What
-/// the network duplicates or drops below the broadcast does no harm; here nothing is left that could notice it, which is why
-/// operation-based types need exactly-once delivery (Shapiro et al. 2011, section 2.3).
+/// Injects faults above the deduplication layer by dropping or duplicating every nth remote operation. The broadcast cannot mask these
+/// faults, which shows why operation-based CRDTs need exactly-once delivery (Shapiro et al. 2011, section 2.3).
 /// </summary>
-/// <param name="type">The type that suffers it.</param>
-/// <param name="self">Whose own operations are spared: they do not come over a network.</param>
-/// <param name="times">How often it is delivered: 0 or 2.</param>
-/// <param name="every">One of so many.</param>
+/// <param name="type">The wrapped CRDT.</param>
+/// <param name="self">The local replica. Its operations do not cross the network and are unaffected.</param>
+/// <param name="times">How often an affected operation is delivered: 0 or 2.</param>
+/// <param name="every">One in this many remote operations is affected.</param>
 public sealed class FaultyDelivery(IDelivery type, ReplicaId self, int times, int every) : IDelivery
 {
     private int _seen;
 
-    /// <summary>How many operations suffered it.</summary>
+    /// <summary>Number of operations dropped or duplicated.</summary>
     public int Suffered { get; private set; }
 
     /// <inheritdoc/>

@@ -3,12 +3,12 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Core.Broadcast;
 
-/// <summary>Where a <see cref="CausalBroadcast"/> puts what it has to say.</summary>
+/// <summary>Receives the output of a <see cref="CausalBroadcast"/>.</summary>
 public interface IBroadcastPort
 {
-    /// <summary>To another member; may be lost.</summary>
+    /// <summary>Sends a message to another member. It may be lost.</summary>
     void Send(ReplicaId to, BroadcastMessage message);
 
-    /// <summary>An operation of this replica is durable here, so that it will reach every member that lives on.</summary>
+    /// <summary>Reports that a local operation is durable, so it will reach every surviving member.</summary>
     void Acknowledge(Dot dot);
 }

@@ -2,21 +2,21 @@ using ActorDist.Core.Clocks;
 
 namespace ActorDist.Core.Broadcast;
 
-/// <summary>What operations are delivered to: a replicated type that changes by them. It belongs to one thread.</summary>
+/// <summary>An operation-based CRDT that receives broadcast operations. Not thread-safe.</summary>
 public interface IDelivery
 {
-    /// <summary>Refuses what no replica of the type can have prepared. Changes nothing.</summary>
+    /// <summary>Validates a payload without applying it.</summary>
     /// <exception cref="FormatException">The payload is malformed.</exception>
     void Check(ReadOnlySpan<byte> payload);
 
-    /// <summary>The effect of an operation: each exactly once, and after all that its maker had seen.</summary>
-    /// <exception cref="FormatException">No replica can have made it in the state that it claims to have seen; nothing changed.</exception>
+    /// <summary>Applies an operation. Called exactly once per operation, in causal order.</summary>
+    /// <exception cref="FormatException">The operation is invalid for its causal context. The state is unchanged.</exception>
     void Deliver(Dot dot, ReadOnlySpan<byte> payload);
 
-    /// <summary>All of the state. Equal states give equal bytes.</summary>
+    /// <summary>Encodes the full state. Equal states give equal bytes.</summary>
     byte[] Encode();
 
-    /// <summary>Takes the place of what was there.</summary>
+    /// <summary>Replaces the state with an encoded one.</summary>
     /// <exception cref="FormatException">It is malformed; nothing changed.</exception>
     void Install(ReadOnlySpan<byte> state);
 }

@@ -1,6 +1,6 @@
 namespace ActorDist.Core.Clocks;
 
-/// <summary>How one history stands to another.</summary>
+/// <summary>The causal order of two histories.</summary>
 public enum Causality
 {
     /// <summary>The same events.</summary>

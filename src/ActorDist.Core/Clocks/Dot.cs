@@ -3,9 +3,9 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Core.Clocks;
 
-/// <summary>One event: the counter-th of its origin. As an entry of a <see cref="VectorClock"/>: all events of the origin up to it.</summary>
-/// <param name="Origin">Who counted it.</param>
-/// <param name="Counter">Its number, from 1.</param>
+/// <summary>The ID of one event. As an entry of a <see cref="VectorClock"/>, it also covers the origin's earlier events.</summary>
+/// <param name="Origin">The event's source.</param>
+/// <param name="Counter">The sequence number at that origin, from 1.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct Dot(Origin Origin, ulong Counter) : IComparable<Dot>
 {

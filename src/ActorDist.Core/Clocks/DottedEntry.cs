@@ -3,15 +3,15 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Core.Clocks;
 
-/// <summary>What a <see cref="DottedVersionVectorSet{T}"/> knows of one origin.</summary>
-/// <typeparam name="T">The values.</typeparam>
-/// <param name="Origin">Who counted.</param>
+/// <summary>One origin's entry in a <see cref="DottedVersionVectorSet{T}"/>.</summary>
+/// <typeparam name="T">The value type.</typeparam>
+/// <param name="Origin">The source of the events.</param>
 /// <param name="Counter">All events up to this one are known.</param>
-/// <param name="Values">Values not yet replaced, newest first: the one at index i has the dot <c>Counter - i</c>.</param>
+/// <param name="Values">Values not yet replaced, newest first. The value at index i has the dot <c>Counter - i</c>.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct DottedEntry<T>(Origin Origin, ulong Counter, ImmutableArray<T> Values)
 {
-    /// <summary>Values of lower dots than this are replaced.</summary>
+    /// <summary>Values with counters up to this one have been replaced.</summary>
     internal ulong Replaced => Counter - (ulong)Values.Length;
 
     /// <summary>Drops all but the newest values.</summary>

@@ -2,9 +2,6 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Core.Clocks;
 
-/// <summary>A value and the event that wrote it.</summary>
-/// <typeparam name="T">The value.</typeparam>
-/// <param name="Dot">The event; null for a value that no server has taken in yet.</param>
-/// <param name="Value">The value.</param>
+/// <summary>A value and the dot of its write. The dot is null until a server assigns one.</summary>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct DottedValue<T>(Dot? Dot, T Value);

@@ -26,13 +26,13 @@ public sealed class DottedVersionVectorSet<T> : IEquatable<DottedVersionVectorSe
     /// <summary>No values and no history.</summary>
     public static DottedVersionVectorSet<T> Empty { get; } = new([], []);
 
-    /// <summary>What is known of each origin, in the order of origins.</summary>
+    /// <summary>One entry per origin, sorted by origin.</summary>
     public ImmutableArray<DottedEntry<T>> Entries { get; }
 
     /// <summary>Values that no server has tagged yet.</summary>
     public ImmutableArray<T> Anonymous { get; }
 
-    /// <summary>The whole history: what a client gets with the values and gives back with what replaces them.</summary>
+    /// <summary>The causal history. A client receives it with a read and passes it to the write that replaces these values.</summary>
     public VectorClock Context { get; }
 
     /// <summary>Number of values.</summary>
@@ -53,13 +53,13 @@ public sealed class DottedVersionVectorSet<T> : IEquatable<DottedVersionVectorSe
         }
     }
 
-    /// <summary>A value without history, as a client sends it that has read nothing.</summary>
+    /// <summary>Creates a value without history, for a blind write.</summary>
     public static DottedVersionVectorSet<T> New(T value) => new([], [value]);
 
     /// <summary>A value that replaces what its writer saw.</summary>
     public static DottedVersionVectorSet<T> New(VectorClock context, T value) => new(History(context), [value]);
 
-    /// <summary>From its parts, in any order.</summary>
+    /// <summary>Creates a set from entries in any order.</summary>
     /// <exception cref="FormatException">An origin occurs twice or has more values than events.</exception>
     public static DottedVersionVectorSet<T> Of(IEnumerable<DottedEntry<T>> entries, IEnumerable<T> anonymous)
     {
@@ -74,7 +74,9 @@ public sealed class DottedVersionVectorSet<T> : IEquatable<DottedVersionVectorSe
         return new DottedVersionVectorSet<T>(sorted, [.. anonymous]);
     }
 
-    /// <summary>Both histories, and the values that neither side saw replaced. Commutative, associative and idempotent.</summary>
+    /// <summary>
+    /// Merges both histories and keeps the values that neither side has replaced. Commutative, associative and idempotent.
+    /// </summary>
     public DottedVersionVectorSet<T> Sync(DottedVersionVectorSet<T> other)
     {
         var entries = ImmutableArray.CreateBuilder<DottedEntry<T>>(Entries.Length + other.Entries.Length);
@@ -99,10 +101,10 @@ public sealed class DottedVersionVectorSet<T> : IEquatable<DottedVersionVectorSe
         return new DottedVersionVectorSet<T>(entries.DrainToImmutable(), anonymous);
     }
 
-    /// <summary>This server's state after a write: values that the context saw are gone, all others stay.</summary>
-    /// <param name="context">What the writer had read; empty for a blind write, which replaces nothing.</param>
+    /// <summary>Applies a write. It replaces the values covered by the context and keeps all others.</summary>
+    /// <param name="context">The context of the writer's read. Empty for a blind write, which replaces nothing.</param>
     /// <param name="value">The value written.</param>
-    /// <param name="origin">The server's count. It must be durable that this event is used before anybody learns of it.</param>
+    /// <param name="origin">The server's origin. The new dot must be durable before it is sent anywhere.</param>
     public DottedVersionVectorSet<T> Update(VectorClock context, T value, Origin origin)
     {
         var seen = context.Count == 0 ? this : Sync(new DottedVersionVectorSet<T>(History(context), []));
@@ -116,7 +118,7 @@ public sealed class DottedVersionVectorSet<T> : IEquatable<DottedVersionVectorSe
         return new DottedVersionVectorSet<T>(entries, seen.Anonymous);
     }
 
-    /// <summary>How its history stands to another's.</summary>
+    /// <summary>Compares the causal histories of two sets.</summary>
     public Causality Compare(DottedVersionVectorSet<T> other) => Context.Compare(other.Context);
 
     /// <summary>The value that comes last.</summary>
@@ -125,7 +127,7 @@ public sealed class DottedVersionVectorSet<T> : IEquatable<DottedVersionVectorSe
     public T Last(IComparer<T> order) => Values.Select(each => each.Value).Max(order)
         ?? throw new InvalidOperationException("there are no values");
 
-    /// <summary>Only the value that comes last. It takes over the newest dot of its origin.</summary>
+    /// <summary>Keeps only the greatest value, which takes the newest dot of its origin.</summary>
     /// <param name="order">The order of values.</param>
     public DottedVersionVectorSet<T> KeepLast(IComparer<T> order)
     {
@@ -136,7 +138,7 @@ public sealed class DottedVersionVectorSet<T> : IEquatable<DottedVersionVectorSe
             : new DottedVersionVectorSet<T>(History(Context), [last.Value]);
     }
 
-    /// <summary>All values made one, which has no dot until a server takes it in.</summary>
+    /// <summary>Combines all values into one, which has no dot until a server assigns one.</summary>
     public DottedVersionVectorSet<T> Reconcile(Func<IEnumerable<T>, T> reconcile) =>
         new(History(Context), [reconcile(Values.Select(each => each.Value))]);
 
@@ -169,7 +171,7 @@ public sealed class DottedVersionVectorSet<T> : IEquatable<DottedVersionVectorSe
         return entries.MoveToImmutable();
     }
 
-    /// <summary>The newer count wins, and of its values those that the other has not seen replaced.</summary>
+    /// <summary>Takes the entry with the higher counter and drops the values that the other entry has replaced.</summary>
     private static DottedEntry<T> Sync(DottedEntry<T> left, DottedEntry<T> right)
     {
         var (newer, older) = left.Counter >= right.Counter ? (left, right) : (right, left);

@@ -1,30 +1,28 @@
 namespace ActorDist.Core.Clocks;
 
 /// <summary>
-/// A clock that keeps the order of cause and effect and stays near physical time (Kulkarni, Demirbas, Madappa, Avva and Leone, "Logical
-/// Physical Clocks", 2014). For last-write-wins and for people's eyes, never for safety: how near it is to the time of others hangs
-/// on their physical clocks. Immutable; physical time is an input.
+/// A clock that preserves causal order and stays close to physical time (Kulkarni, Demirbas, Madappa, Avva and Leone, "Logical Physical
+/// Clocks", 2014). Use it for last-write-wins and display, never for safety, because its accuracy depends on the nodes' physical clocks.
+/// Immutable: the caller supplies physical time.
 /// </summary>
-/// <param name="Last">The last time given or received.</param>
-/// <param name="Ceiling">
-/// High-water mark: no time above it is given before a higher one is durable. A clock that starts again starts from it, so its times
-/// go forward through a kill even if the physical clock was set back meanwhile.
-/// </param>
-/// <param name="MaxSkew">Milliseconds that a received time may be ahead of this node's physical clock.</param>
-/// <param name="Lease">Milliseconds by which the ceiling is raised ahead, so that it is not saved with each time given.</param>
+/// <param name="Last">The last timestamp issued or received.</param>
+/// <param name="Ceiling">A durable upper bound on issued timestamps. A restarted clock begins here, so it stays monotonic even if the
+/// physical clock was set back.</param>
+/// <param name="MaxSkew">Milliseconds that a received timestamp may be ahead of the local physical clock.</param>
+/// <param name="Lease">Milliseconds by which the ceiling is raised in advance, to avoid a disk write per timestamp.</param>
 public sealed record HybridLogicalClock(HybridTimestamp Last, HybridTimestamp Ceiling, long MaxSkew, long Lease)
 {
-    /// <summary>The clock after a start.</summary>
-    /// <param name="ceiling">What was durable; default on a new disk.</param>
-    /// <param name="maxSkew">Milliseconds that a received time may be ahead of this node's physical clock.</param>
-    /// <param name="lease">Milliseconds by which the ceiling is raised ahead.</param>
+    /// <summary>Creates the clock at start-up.</summary>
+    /// <param name="ceiling">The stored ceiling, or the default on a new disk.</param>
+    /// <param name="maxSkew">Milliseconds that a received timestamp may be ahead of the local physical clock.</param>
+    /// <param name="lease">Milliseconds by which the ceiling is raised in advance.</param>
     public static HybridLogicalClock Start(HybridTimestamp ceiling, long maxSkew, long lease) => new(ceiling, ceiling, maxSkew, lease);
 
-    /// <summary>The time of an event of its own.</summary>
+    /// <summary>Timestamps a local event.</summary>
     /// <param name="physical">Unix milliseconds of this node's physical clock.</param>
     public HybridReading Send(long physical) => At(HybridTimestamp.Max(Last.Next(), new HybridTimestamp(physical, 0)));
 
-    /// <summary>The time of the receipt of a message; null when the message's time is too far ahead to be believed.</summary>
+    /// <summary>Timestamps the arrival of a message. Returns null if the message's timestamp exceeds the allowed skew.</summary>
     /// <param name="sent">The time that the message carries.</param>
     /// <param name="physical">Unix milliseconds of this node's physical clock.</param>
     public HybridReading? Receive(HybridTimestamp sent, long physical) => IsTooFarAhead(sent, physical)

@@ -1,9 +1,7 @@
 namespace ActorDist.Core.Clocks;
 
-/// <summary>A time, and the clock after it was given.</summary>
-/// <param name="Timestamp">The time: above all that this clock gave or received.</param>
-/// <param name="Clock">The clock from now on.</param>
-/// <param name="RaisesCeiling">
-/// The clock's <see cref="HybridLogicalClock.Ceiling"/> has changed and must be durable before anybody learns of the time.
-/// </param>
+/// <summary>A new timestamp and the updated clock.</summary>
+/// <param name="Timestamp">Greater than every timestamp that the clock has issued or received.</param>
+/// <param name="Clock">The updated clock.</param>
+/// <param name="RaisesCeiling">If true, store the new <see cref="HybridLogicalClock.Ceiling"/> durably before using the timestamp.</param>
 public sealed record HybridReading(HybridTimestamp Timestamp, HybridLogicalClock Clock, bool RaisesCeiling);

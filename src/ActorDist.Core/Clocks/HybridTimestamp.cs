@@ -9,20 +9,18 @@ public readonly record struct HybridTimestamp(ulong Packed) : IComparable<Hybrid
     /// <summary>Highest number of milliseconds (the year 10889).</summary>
     public const long MaxMilliseconds = (1L << 48) - 1;
 
-    /// <summary>From its parts.</summary>
-    /// <param name="milliseconds">Unix milliseconds; 48 bits.</param>
-    /// <param name="counter">The counter within them.</param>
+    /// <summary>Creates a timestamp from 48 bits of Unix milliseconds and a logical counter.</summary>
     public HybridTimestamp(long milliseconds, ushort counter)
         : this((ulong)milliseconds << 16 | counter) =>
         ArgumentOutOfRangeException.ThrowIfGreaterThan((ulong)milliseconds, (ulong)MaxMilliseconds, nameof(milliseconds));
 
-    /// <summary>Unix milliseconds; ahead of the physical clock when another's was.</summary>
+    /// <summary>Unix milliseconds. May be ahead of the local physical clock if a peer's clock is ahead.</summary>
     public long Milliseconds => (long)(Packed >> 16);
 
     /// <summary>The counter within the millisecond.</summary>
     public ushort Counter => (ushort)Packed;
 
-    /// <summary>The next time: of the next millisecond when the counter is used up.</summary>
+    /// <summary>The next timestamp. A counter overflow carries into the milliseconds.</summary>
     public HybridTimestamp Next() => new(checked(Packed + 1));
 
     /// <inheritdoc/>

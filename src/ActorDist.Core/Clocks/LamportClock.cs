@@ -9,7 +9,7 @@ namespace ActorDist.Core.Clocks;
 /// <param name="Time">Time of the last event; 0 before the first.</param>
 public readonly record struct LamportClock(ulong Time) : IComparable<LamportClock>
 {
-    /// <summary>The clock at an event of its own, among them the sending of a message, which carries this time.</summary>
+    /// <summary>Advances the clock for a local event, such as sending a message.</summary>
     public LamportClock Tick() => new(checked(Time + 1));
 
     /// <summary>The clock at the receipt of a message.</summary>

@@ -5,12 +5,11 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Core.Clocks;
 
 /// <summary>
-/// Who counts events: a replica's disk and an epoch of it. A replica that cannot know how far it had counted for a key, because it
-/// holds nothing of that key any more, goes on in an epoch it has never used, so no dot is ever used twice. (What Riak calls an actor,
-/// which here would be taken for one of Akka's.)
+/// The source of a sequence of dots: a replica and an epoch. A replica that no longer stores a key does not know its last counter, so it
+/// switches to a new epoch to avoid reusing a dot. Riak calls this an actor.
 /// </summary>
-/// <param name="Replica">The disk.</param>
-/// <param name="Epoch">Which count on that disk, from 1.</param>
+/// <param name="Replica">The replica.</param>
+/// <param name="Epoch">The number of the sequence on that replica, from 1.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct Origin(ReplicaId Replica, ulong Epoch) : IComparable<Origin>
 {

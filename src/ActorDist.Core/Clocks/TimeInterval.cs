@@ -17,13 +17,13 @@ public readonly record struct TimeInterval
         Latest = latest;
     }
 
-    /// <summary>Unix milliseconds that have certainly been reached.</summary>
+    /// <summary>The lower bound of true time, in Unix milliseconds.</summary>
     public long Earliest { get; }
 
-    /// <summary>Unix milliseconds that are certainly not passed.</summary>
+    /// <summary>The upper bound of true time, in Unix milliseconds.</summary>
     public long Latest { get; }
 
-    /// <summary>Around a reading.</summary>
+    /// <summary>Creates the interval around a clock reading.</summary>
     /// <param name="reading">Unix milliseconds.</param>
     /// <param name="uncertainty">Milliseconds that the clock may be wrong by, either way.</param>
     public static TimeInterval Around(long reading, long uncertainty)
@@ -38,16 +38,13 @@ public readonly record struct TimeInterval
     /// <summary>Whether a time is certainly still to come.</summary>
     public bool IsBefore(long time) => Latest < time;
 
-    /// <summary>Whether all of it lies before all of another: only then is the order of the two readings known.</summary>
+    /// <summary>Whether this interval ends before the other starts, so that their order is certain.</summary>
     public bool IsBefore(TimeInterval other) => Latest < other.Earliest;
 
     /// <summary>Whether the order of two readings is unknown.</summary>
     public bool Overlaps(TimeInterval other) => !IsBefore(other) && !other.IsBefore(this);
 
-    /// <summary>
-    /// Milliseconds to wait until a time has certainly passed, as Spanner does before it shows what it committed at that time; 0 when
-    /// it has.
-    /// </summary>
+    /// <summary>Milliseconds until a time has certainly passed, or 0 if it has. This is Spanner's commit wait.</summary>
     public long CommitWait(long time) => IsAfter(time) ? 0 : checked(time - Earliest + 1);
 
     /// <summary><c>[earliest, latest]</c>.</summary>

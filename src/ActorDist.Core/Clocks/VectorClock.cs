@@ -3,14 +3,12 @@ using System.Globalization;
 namespace ActorDist.Core.Clocks;
 
 /// <summary>
-/// A version vector: for each origin, how many of its events are part of a history (Parker et al., "Detection of Mutual Inconsistency
-/// in Distributed Systems", 1983). Immutable; entries are in the order of their origins. It is never pruned, since a clock that forgets
-/// calls concurrent what is not, and siblings come back.
+/// A version vector, which counts the events of each origin (Parker et al., "Detection of Mutual Inconsistency in Distributed Systems",
+/// 1983). Immutable and sorted by origin. It is never pruned, because pruning makes ordered writes look concurrent and resurrects siblings.
 /// </summary>
 /// <remarks>
-/// <c>Akka.DistributedData.VersionVector</c> cannot stand in for it: its increment takes the next value of a counter shared by the whole
-/// process, which begins at 1 again with each start. Under the identity of a durable replica that count would go backwards, and what
-/// was written after a restart would pass for old.
+/// <c>Akka.DistributedData.VersionVector</c> is unsuitable because it uses a process-wide counter that restarts at 1. With a durable
+/// replica ID, writes after a restart would look older than earlier ones.
 /// </remarks>
 public readonly struct VectorClock : IEquatable<VectorClock>
 {
@@ -27,7 +25,7 @@ public readonly struct VectorClock : IEquatable<VectorClock>
     /// <summary>The last event of each origin, in the order of origins.</summary>
     public ReadOnlySpan<Dot> Entries => _entries;
 
-    /// <summary>How many events of an origin are part of it.</summary>
+    /// <summary>The counter of an origin, or 0 if it has no entry.</summary>
     public ulong this[Origin origin]
     {
         get
@@ -42,7 +40,7 @@ public readonly struct VectorClock : IEquatable<VectorClock>
         }
     }
 
-    /// <summary>From the last event of each origin, in any order.</summary>
+    /// <summary>Creates a clock from one entry per origin, in any order.</summary>
     /// <exception cref="FormatException">An origin occurs twice, or a counter is 0.</exception>
     public static VectorClock Of(params ReadOnlySpan<Dot> entries)
     {
@@ -59,17 +57,17 @@ public readonly struct VectorClock : IEquatable<VectorClock>
         return new VectorClock(sorted);
     }
 
-    /// <summary>From entries that are known to be in order, each origin once.</summary>
+    /// <summary>Wraps entries that are already sorted and have distinct origins.</summary>
     internal static VectorClock OfSorted(Dot[] entries) => new(entries);
 
     /// <summary>The history with one more event of an origin.</summary>
     public VectorClock Increment(Origin origin) => With(new Dot(origin, checked(this[origin] + 1)));
 
-    /// <summary>The history without an origin, which must never be counted again.</summary>
+    /// <summary>Removes an origin's entry. That origin must never create another event.</summary>
     public VectorClock Without(Origin origin) =>
         this[origin] == 0 ? this : new VectorClock([.. Entries.ToArray().Where(entry => entry.Origin != origin)]);
 
-    /// <summary>The history with an event of an origin and all before it.</summary>
+    /// <summary>Raises the origin's counter to include the dot.</summary>
     public VectorClock With(Dot dot)
     {
         var entries = Entries;
@@ -86,10 +84,10 @@ public readonly struct VectorClock : IEquatable<VectorClock>
         return new VectorClock(result);
     }
 
-    /// <summary>Whether an event is part of it.</summary>
+    /// <summary>Whether the clock includes an event.</summary>
     public bool Contains(Dot dot) => this[dot.Origin] >= dot.Counter;
 
-    /// <summary>How it stands to another. Allocates nothing.</summary>
+    /// <summary>Compares two clocks causally, without allocating.</summary>
     public Causality Compare(VectorClock other)
     {
         var left = Entries;
@@ -141,7 +139,7 @@ public readonly struct VectorClock : IEquatable<VectorClock>
     /// <summary>Whether it has all events of the other and more.</summary>
     public bool Dominates(VectorClock other) => Compare(other) == Causality.After;
 
-    /// <summary>The events of both. One of the two themselves where it has all of them; only concurrent ones make a new clock.</summary>
+    /// <summary>The pointwise maximum of two clocks. Allocates only if they are concurrent.</summary>
     public VectorClock Merge(VectorClock other)
     {
         switch (Compare(other))
@@ -168,10 +166,10 @@ public readonly struct VectorClock : IEquatable<VectorClock>
         return new VectorClock(result);
     }
 
-    /// <summary>Writes the events of both into a buffer, in the order of origins. Allocates nothing.</summary>
+    /// <summary>Writes the merged entries into a buffer, sorted by origin, without allocating.</summary>
     /// <param name="other">The other clock.</param>
-    /// <param name="destination">As long as both together is always enough.</param>
-    /// <returns>How many entries were written.</returns>
+    /// <param name="destination">The buffer. The sum of both clocks' lengths is always enough.</param>
+    /// <returns>The number of entries written.</returns>
     public int MergeInto(VectorClock other, Span<Dot> destination)
     {
         var left = Entries;
@@ -220,21 +218,20 @@ public readonly struct VectorClock : IEquatable<VectorClock>
         return hash.ToHashCode();
     }
 
-    /// <summary>As people write it, <c>{n1:3, n2:1}</c>.</summary>
-    /// <param name="name">What people call an origin.</param>
+    /// <summary>Formats the clock with display names for the origins, such as <c>{n1:3, n2:1}</c>.</summary>
     public string ToString(Func<Origin, string> name) =>
         $"{{{string.Join(", ", Entries.ToArray().Select(entry => $"{name(entry.Origin)}:{entry.Counter.ToString(CultureInfo.InvariantCulture)}"))}}}";
 
-    /// <summary>With the identities of the origins in full.</summary>
+    /// <summary>Formats the clock with full origin IDs.</summary>
     public override string ToString() => ToString(origin => origin.ToString());
 
-    /// <summary>The same events.</summary>
+    /// <summary>Whether the clocks are equal.</summary>
     public static bool operator ==(VectorClock left, VectorClock right) => left.Equals(right);
 
-    /// <summary>Other events.</summary>
+    /// <summary>Whether the clocks differ.</summary>
     public static bool operator !=(VectorClock left, VectorClock right) => !left.Equals(right);
 
-    /// <summary>Equality without branches, for the loops that hang on it.</summary>
+    /// <summary>Branch-free equality for the hot loops.</summary>
     private static bool IsSame(in Origin left, in Origin right) =>
         (left.Replica.High ^ right.Replica.High | left.Replica.Low ^ right.Replica.Low | left.Epoch ^ right.Epoch) == 0;
 }

@@ -3,10 +3,10 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Core.Clocks;
 
-/// <summary>Binary form of a clock: number of entries, then for each the disk's two words, the epoch and the counter.</summary>
+/// <summary>Encodes a clock as the entry count, followed by each entry's 128-bit replica ID, epoch and counter.</summary>
 public static class VectorClockEncoding
 {
-    /// <summary>Most entries that are read; a clock has one for each disk and epoch that ever wrote a key.</summary>
+    /// <summary>The maximum entry count when decoding. A clock has an entry for each replica and epoch that ever wrote the key.</summary>
     public const int MaxEntries = 4096;
 
     /// <summary>Bytes of an origin.</summary>

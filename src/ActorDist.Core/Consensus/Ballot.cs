@@ -2,13 +2,12 @@ using System.Runtime.InteropServices;
 namespace ActorDist.Core.Consensus;
 
 /// <summary>
-/// Number of one attempt to agree on a register's next state (Lamport, "Paxos Made Simple"; Rystsov, "CASPaxos", arXiv 1802.07000).
-/// Ordered by counter, then replica, then incarnation. No two attempts share one: the counter rises within an incarnation, and the
-/// incarnation is raised on disk at every start of a node before anything is sent.
+/// The unique number of a consensus attempt (Lamport, "Paxos Made Simple"; Rystsov, "CASPaxos", arXiv 1802.07000). Ordered by counter, then
+/// replica, then incarnation.
 /// </summary>
-/// <param name="Counter">Rises with every attempt; 0 only in <see cref="None"/>.</param>
+/// <param name="Counter">Rises with every attempt of an incarnation. It is 0 only in <see cref="None"/>.</param>
 /// <param name="Replica">The proposer.</param>
-/// <param name="Incarnation">The proposer's start, counted.</param>
+/// <param name="Incarnation">The proposer's start count, incremented on disk before the node sends anything.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct Ballot(long Counter, ReplicaId Replica, long Incarnation) : IComparable<Ballot>
 {

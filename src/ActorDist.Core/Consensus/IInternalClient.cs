@@ -1,8 +1,8 @@
 namespace ActorDist.Core.Consensus;
 
-/// <summary>A role that asks its own replica's proposer; it is the tag of those requests.</summary>
+/// <summary>A component that submits requests to its own replica's proposer, with itself as the request tag.</summary>
 internal interface IInternalClient
 {
-    /// <summary>A request of this role ended.</summary>
+    /// <summary>Called when one of this component's requests completes.</summary>
     void Completed(RegisterRequest request, in Outcome outcome);
 }

@@ -1,6 +1,6 @@
 namespace ActorDist.Core.Consensus;
 
-/// <summary>What the roles of a replica (proposer, copy, reconfiguration, collection) need of the replica around them.</summary>
+/// <summary>The services that a replica provides to its components: proposer, state copy, reconfiguration and collection.</summary>
 internal interface IReplicaPort
 {
     /// <summary>Time of the step under way, in milliseconds of the owner's clock.</summary>
@@ -9,19 +9,19 @@ internal interface IReplicaPort
     /// <summary>The configuration in force.</summary>
     Configuration Configuration { get; }
 
-    /// <summary>Sends to the members whose bits are set; this replica itself is one of them like any other.</summary>
-    /// <param name="members">Who gets it.</param>
+    /// <summary>Sends a message to a set of members, which may include this replica.</summary>
+    /// <param name="members">The recipients, as bits by position.</param>
     /// <param name="message">The message.</param>
-    /// <param name="spare">For whom of them it may wait (<see cref="Envelope.MayWait"/>).</param>
+    /// <param name="spare">Recipients whose copy may be delayed (<see cref="Envelope.MayWait"/>).</param>
     void Send(uint members, RegisterProtocol.Message message, uint spare = 0);
 
     /// <summary>Answers a request.</summary>
     void Complete(RegisterRequest request, in Outcome outcome);
 
-    /// <summary>What this replica's own acceptor holds, durable or not.</summary>
+    /// <summary>The local acceptor's record, which may not be durable yet.</summary>
     RegisterRecord Peek(RegisterKey key);
 
-    /// <summary>Has this replica's own acceptor promise a ballot at once; nobody is told.</summary>
+    /// <summary>Makes the local acceptor promise a ballot, without sending any message.</summary>
     void Promise(RegisterKey key, Ballot ballot);
 
     /// <summary>A ballot became known to be chosen.</summary>
@@ -30,12 +30,12 @@ internal interface IReplicaPort
     /// <param name="isNew">It was chosen just now, so the others do not know yet.</param>
     void Chosen(RegisterKey key, Ballot ballot, bool isNew);
 
-    /// <summary>Has this replica's own proposer work on a request; its answer goes to the role, not to the owner.</summary>
+    /// <summary>Submits an internal request to the local proposer. The outcome goes to the requesting component.</summary>
     void Submit(RegisterRequest request);
 
-    /// <summary>Takes over a configuration that consensus decided, if it is newer.</summary>
+    /// <summary>Adopts a configuration decided by consensus, if it is newer.</summary>
     void Learn(Configuration configuration);
 
-    /// <summary>Saves what is kept beside the registers; no answer to another replica leaves before it is durable.</summary>
+    /// <summary>Saves the metadata. Replies to other replicas are held until it is durable.</summary>
     void SaveMeta(ReplicaMeta meta);
 }

@@ -1,20 +1,22 @@
 namespace ActorDist.Core.Consensus;
 
-/// <summary>Why an operation that a client named was neither applied nor recalled.</summary>
+/// <summary>Why an operation with an idempotency key was neither applied nor answered with its earlier result.</summary>
 public enum NameVerdict
 {
-    /// <summary>It was applied or recalled, or no client named it.</summary>
+    /// <summary>The operation was applied, was recognized as a duplicate, or has no idempotency key.</summary>
     None,
 
-    /// <summary>Its receipt may have been written: look for it, then present it again (<see cref="StateMachines.Evaluation.LookAgain"/>).</summary>
+    /// <summary>An idempotency record may exist. Look it up, then resubmit (<see cref="StateMachines.Evaluation.LookAgain"/>).</summary>
     LookAgain,
 
-    /// <summary>The register must let go of others first; there is room again soon.</summary>
+    /// <summary>The register holds too many operations with idempotency keys. Retry shortly.</summary>
     NoRoom,
 
-    /// <summary>The name was given to another request.</summary>
+    /// <summary>The idempotency key belongs to a different request.</summary>
     Reused,
 
-    /// <summary>Named or not: a transaction over several registers holds the register (<see cref="StateMachines.Evaluation.Locked"/>).</summary>
+    /// <summary>
+    /// A transaction has locked the register (<see cref="StateMachines.Evaluation.Locked"/>). This also applies without an idempotency key.
+    /// </summary>
     Locked,
 }

@@ -1,8 +1,8 @@
 namespace ActorDist.Core.Consensus;
 
 /// <summary>
-/// What a replica wants done after a step, in order. The owner sends the messages and hands out the completions, both at once (what
-/// must wait for the disk is held back inside the replica), and clears the box before the next step.
+/// The output of one replica step. The caller sends the messages, delivers the completions and clears the outbox before the next step. None
+/// of it needs to wait for the disk, because the replica holds back such output itself.
 /// </summary>
 public sealed class Outbox
 {

@@ -2,31 +2,33 @@ using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Core.Consensus;
 
-/// <summary>How a request ended.</summary>
-/// <param name="Kind">What is known about its effect.</param>
-/// <param name="Version">
-/// Done: version of the register right after it, null when no replica holds one because it was never written or was collected.
-/// Unknown: a version current before it was first presented.
-/// </param>
-/// <param name="Reply">Done: the state machine's answer.</param>
-/// <param name="Reason">Failed or unknown: why, for people.</param>
+/// <summary>The result of a request.</summary>
+/// <param name="Kind">Whether it took effect.</param>
+/// <param name="Version">If done, the register's version after the request, or null if it was never written or was collected. If unknown, a
+/// version from before the first submission.</param>
+/// <param name="Reply">The state machine's reply, if done.</param>
+/// <param name="Reason">A human-readable reason, if failed or unknown.</param>
 public readonly record struct Outcome(OutcomeKind Kind, long? Version, ReadOnlyMemory<byte> Reply, string? Reason)
 {
-    /// <summary>Ballot of the chosen state that the answer rests on.</summary>
+    /// <summary>The ballot of the chosen state that the reply is based on.</summary>
     public Ballot Ballot { get; init; }
 
-    /// <summary>The state that the answer rests on, with all that shared the round. Null where this replica knows of none, or did not decide it.</summary>
+    /// <summary>
+    /// The state after the whole batch that contained the request. Null if this replica knows no state or did not run the round.
+    /// </summary>
     public RegisterState? State { get; init; }
 
     /// <summary>
-    /// Stale read: when the state was last known to be current, in milliseconds of the caller's clock; null if not since the start.
+    /// For a stale read, when the state was last confirmed as current, in milliseconds of the caller's clock. Null if unknown.
     /// </summary>
     public long? KnownCurrentAt { get; init; }
 
-    /// <summary>Of an operation that a client named: why it was neither applied nor recalled.</summary>
+    /// <summary>Why an operation with an idempotency key was rejected.</summary>
     public NameVerdict Name { get; init; }
 
-    /// <summary>With <see cref="NameVerdict.LookAgain"/>: what to present it with (<see cref="Command.Releases"/>) if there is no receipt.</summary>
+    /// <summary>
+    /// With <see cref="NameVerdict.LookAgain"/>, the <see cref="Command.Releases"/> to resubmit with if no idempotency record exists.
+    /// </summary>
     public long Releases { get; init; }
 
     /// <summary>
@@ -38,7 +40,7 @@ public readonly record struct Outcome(OutcomeKind Kind, long? Version, ReadOnlyM
     /// <summary>Whether it failed because the request is malformed or over a limit, so that no attempt can have succeeded.</summary>
     public bool IsInvalid { get; init; }
 
-    /// <summary>The name of an operation was given to another request.</summary>
+    /// <summary>The outcome for an idempotency key that belongs to a different request.</summary>
     public static Outcome NameReused { get; } =
         Failed("the idempotency key names another request; nothing was done") with { Name = NameVerdict.Reused };
 

@@ -9,6 +9,6 @@ public enum OutcomeKind
     /// <summary>Certainly had no effect and never will.</summary>
     Failed,
 
-    /// <summary>May or may not have taken effect, or may yet. Presenting it again with the same operation ID is safe.</summary>
+    /// <summary>May have taken effect, or may still do so. Retrying with the same operation ID is safe.</summary>
     Unknown,
 }

@@ -3,8 +3,8 @@ using static ActorDist.Core.Consensus.RegisterProtocol;
 namespace ActorDist.Core.Consensus;
 
 /// <summary>
-/// Everything that leaves a replica: at once where nothing durable stands behind it, else when its commit is durable. What a replica sends
-/// to itself stays inside and is handled before the step ends.
+/// Holds a replica's output until the commit that it depends on is durable. Messages to the replica itself are queued and handled within
+/// the same step.
 /// </summary>
 internal sealed class Outgoing(ReplicaOptions options, IAcceptorStore store)
 {
@@ -12,19 +12,19 @@ internal sealed class Outgoing(ReplicaOptions options, IAcceptorStore store)
     private readonly Queue<Envelope> _toSelf = new();
     private long _metaCommit;
 
-    /// <summary>Where the step under way puts what leaves.</summary>
+    /// <summary>The outbox of the current step.</summary>
     public Outbox Box { get; set; } = new();
 
     /// <summary>
-    /// Saves what is kept beside the registers. No answer to another replica leaves before it is durable: one given under a configuration,
-    /// a floor or a copy must not outlive a crash that takes those back.
+    /// Saves the metadata and holds replies to other replicas until it is durable. Otherwise a crash could undo the configuration, floor or
+    /// copy progress that a reply relied on.
     /// </summary>
     public void SaveMeta(ReplicaMeta meta) => _metaCommit = store.SaveMeta(meta);
 
     /// <summary>Sends without waiting for the disk.</summary>
     public void Send(ReplicaId to, Message message, bool mayWait = false) => Send(Enclose(to, message) with { MayWait = mayWait });
 
-    /// <summary>Answers another replica when what the answer rests on is durable.</summary>
+    /// <summary>Replies to another replica once the reply's commit and the metadata are durable.</summary>
     public void Reply(ReplicaId to, in AcceptorReply reply)
     {
         var after = Math.Max(reply.After, _metaCommit);
@@ -35,10 +35,10 @@ internal sealed class Outgoing(ReplicaOptions options, IAcceptorStore store)
             _held.Add(after, new Held(envelope, default));
     }
 
-    /// <summary>Answers another replica with what rests on nothing but what is kept beside the registers.</summary>
+    /// <summary>Replies to another replica once the metadata is durable.</summary>
     public void Reply(ReplicaId to, Message message) => Reply(to, new AcceptorReply(message, 0));
 
-    /// <summary>Answers a request when what the answer rests on is durable.</summary>
+    /// <summary>Completes a request once the given commit is durable.</summary>
     public void Complete(in Completion completion, long after)
     {
         if (after <= store.DurableCommit)
@@ -47,10 +47,10 @@ internal sealed class Outgoing(ReplicaOptions options, IAcceptorStore store)
             _held.Add(after, new Held(default, completion));
     }
 
-    /// <summary>A commit is durable.</summary>
+    /// <summary>Releases the output that was waiting for this commit.</summary>
     public void Release(long commit) => _held.Release(commit, Leave);
 
-    /// <summary>What was said as a member of a configuration long left must not be said any more.</summary>
+    /// <summary>Drops held messages, which a replica that is added again may still have from its earlier membership.</summary>
     public void ForgetHeldMessages() => _held.Forget(held => held.Completion.Request is null);
 
     /// <summary>The next message to this replica itself.</summary>

@@ -10,10 +10,10 @@ public readonly struct RegisterKey : IEquatable<RegisterKey>, IComparable<Regist
 
     private readonly string _text;
 
-    /// <summary>One operation looks its key up a dozen times at each replica.</summary>
+    /// <summary>Cached because one operation looks up its key about a dozen times per replica.</summary>
     private readonly int _hash;
 
-    /// <summary>From its text.</summary>
+    /// <summary>Parses a key.</summary>
     /// <exception cref="FormatException">The text is not a key; the message says why.</exception>
     public RegisterKey(string text)
     {
@@ -22,7 +22,7 @@ public readonly struct RegisterKey : IEquatable<RegisterKey>, IComparable<Regist
         (_text, _hash) = (text, string.GetHashCode(text, StringComparison.Ordinal));
     }
 
-    /// <summary>From its two parts.</summary>
+    /// <summary>Creates a key from a kind and a name.</summary>
     /// <exception cref="FormatException">The parts do not make a key; the message says why.</exception>
     public RegisterKey(string kind, string name)
         : this($"{kind}/{name}")
@@ -58,10 +58,10 @@ public readonly struct RegisterKey : IEquatable<RegisterKey>, IComparable<Regist
     /// <summary>The whole text.</summary>
     public override string ToString() => Text;
 
-    /// <summary>Same text.</summary>
+    /// <summary>Whether the keys are equal.</summary>
     public static bool operator ==(RegisterKey left, RegisterKey right) => left.Equals(right);
 
-    /// <summary>Other text.</summary>
+    /// <summary>Whether the keys differ.</summary>
     public static bool operator !=(RegisterKey left, RegisterKey right) => !left.Equals(right);
 
     /// <summary>Earlier in byte order.</summary>

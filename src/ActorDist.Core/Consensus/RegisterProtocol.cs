@@ -4,10 +4,10 @@ namespace ActorDist.Core.Consensus;
 /// <summary>The messages that replicas exchange.</summary>
 public static class RegisterProtocol
 {
-    /// <summary>Any of them.</summary>
+    /// <summary>The base type of all protocol messages.</summary>
     public abstract record Message;
 
-    /// <summary>First round: take part in no lower ballot, and say what you have accepted.</summary>
+    /// <summary>Paxos phase 1. Asks an acceptor to refuse lower ballots and report its accepted state.</summary>
     public sealed record Prepare(RegisterKey Key, Ballot Ballot) : Message;
 
     /// <summary>Answer to <see cref="Prepare"/>; durable before it is sent.</summary>
@@ -20,11 +20,12 @@ public static class RegisterProtocol
     public sealed record Promise(
         RegisterKey Key, Ballot Ballot, Ballot Previous, Ballot Accepted, ReadOnlyMemory<byte> State, long FloorVersion) : Message;
 
-    /// <summary>Second round: accept this state.</summary>
+    /// <summary>Paxos phase 2. Asks an acceptor to accept a state.</summary>
     /// <param name="Key">Which register.</param>
     /// <param name="Ballot">The ballot that a quorum promised.</param>
     /// <param name="State">The state proposed.</param>
-    /// <param name="Chosen">A ballot the proposer knows to be chosen, which lets the acceptor show that state to reads, linearizable ones too.</param>
+    /// <param name="Chosen">A ballot the proposer knows to be chosen, which lets the acceptor show that state to reads, linearizable ones
+    /// too.</param>
     public sealed record Accept(RegisterKey Key, Ballot Ballot, ReadOnlyMemory<byte> State, Ballot Chosen) : Message;
 
     /// <summary>Answer to <see cref="Accept"/>: accepted, and the next ballot promised with it; durable before it is sent.</summary>
@@ -36,15 +37,15 @@ public static class RegisterProtocol
     /// <param name="Promised">The ballot to beat.</param>
     public sealed record Refused(RegisterKey Key, Ballot Ballot, Ballot Promised) : Message;
 
-    /// <summary>What have you accepted? Changes nothing.</summary>
+    /// <summary>Asks an acceptor for its accepted state, without changing it.</summary>
     /// <param name="Key">Which register.</param>
     /// <param name="Round">Matches the answer to the question.</param>
     /// <param name="Known">The reader holds the state of this ballot and does not need it sent.</param>
     public sealed record Read(RegisterKey Key, long Round, Ballot Known) : Message
     {
         /// <summary>
-        /// Whoever knows a state to be chosen at this ballot or a higher one may answer with a <see cref="ChosenSample"/>; <see cref="Ballot.None"/> where
-        /// nobody may.
+        /// An acceptor that knows a chosen state at or above this ballot may reply with a <see cref="ChosenSample"/>.
+        /// <see cref="Ballot.None"/> disables this.
         /// </summary>
         public Ballot Enough { get; init; }
     }
@@ -59,39 +60,41 @@ public static class RegisterProtocol
     public sealed record Sample(
         RegisterKey Key, long Round, Ballot Promised, Ballot Accepted, ReadOnlyMemory<byte> State, long FloorVersion) : Message;
 
-    /// <summary>Answer to a <see cref="Read"/> that names what is <see cref="Read.Enough"/>: this state is chosen.</summary>
+    /// <summary>Answers a <see cref="Read"/> with a chosen state at or above <see cref="Read.Enough"/>.</summary>
     /// <param name="Key">Which register.</param>
     /// <param name="Round">The question's number.</param>
     /// <param name="Chosen">The state's ballot.</param>
     /// <param name="State">The state; empty when the reader knows it.</param>
     public sealed record ChosenSample(RegisterKey Key, long Round, Ballot Chosen, ReadOnlyMemory<byte> State) : Message;
 
-    /// <summary>These states are chosen. Linearizable reads believe it, so it must be true; losing it only makes reads slower or, stale ones, older.</summary>
+    /// <summary>
+    /// Announces chosen ballots. Linearizable reads rely on it being true. Losing it only makes reads slower or stale reads older.
+    /// </summary>
     public sealed record ChosenNotice(IReadOnlyList<ChosenBallot> Registers) : Message;
 
-    /// <summary>The receiver of a message answers that its configuration is another one.</summary>
+    /// <summary>Rejects a message from another epoch and reports the replica's own configuration.</summary>
     public sealed record Fenced(Configuration Configuration) : Message;
 
     /// <summary>A configuration decided by consensus, to be kept on disk.</summary>
     public sealed record Install(Configuration Configuration) : Message;
 
-    /// <summary>Answer to <see cref="Install"/>: on disk.</summary>
+    /// <summary>Confirms that an <see cref="Install"/> is durable.</summary>
     public sealed record Installed(long Epoch) : Message;
 
     /// <summary>Asks a replica of the old set for a page of its registers.</summary>
-    /// <param name="After">Keys after this one; null for the first page.</param>
-    /// <param name="Limit">At most so many.</param>
+    /// <param name="After">The exclusive start key, or null for the first page.</param>
+    /// <param name="Limit">The maximum number of registers.</param>
     public sealed record Fetch(RegisterKey? After, int Limit) : Message;
 
-    /// <summary>Answer to <see cref="Fetch"/>; everything in it is durable before it is sent.</summary>
-    /// <param name="After">The question's cursor.</param>
-    /// <param name="Registers">In key order.</param>
-    /// <param name="Through">The page tells of all keys up to this one; null when of all there are.</param>
-    /// <param name="Floor">The replica's bound left by garbage collection.</param>
+    /// <summary>The reply to <see cref="Fetch"/>, sent once its contents are durable.</summary>
+    /// <param name="After">The request's cursor.</param>
+    /// <param name="Registers">The registers, in key order.</param>
+    /// <param name="Through">The last key that the page covers, or null on the final page.</param>
+    /// <param name="Floor">The replica's garbage collection floor.</param>
     public sealed record Page(
         RegisterKey? After, IReadOnlyList<PagedRegister> Registers, RegisterKey? Through, Floor Floor) : Message;
 
-    /// <summary>How far is your copy?</summary>
+    /// <summary>Asks a replica for the progress of its state copy.</summary>
     public sealed record AskCopy : Message;
 
     /// <summary>Answer to <see cref="AskCopy"/>; what it reports is durable.</summary>
@@ -100,13 +103,13 @@ public static class RegisterProtocol
     /// <summary>Raise the bound of garbage collection.</summary>
     public sealed record RaiseFloor(Floor Floor) : Message;
 
-    /// <summary>Answer to <see cref="RaiseFloor"/>: on disk.</summary>
+    /// <summary>Confirms that a <see cref="RaiseFloor"/> is durable.</summary>
     public sealed record FloorRaised(Floor Floor) : Message;
 
-    /// <summary>Remove these tombstones if they are still the very ones.</summary>
+    /// <summary>Removes these tombstones if their ballots are unchanged.</summary>
     public sealed record Drop(IReadOnlyList<ChosenBallot> Tombstones) : Message;
 
-    /// <summary>A register and a ballot of it.</summary>
+    /// <summary>A register and its chosen ballot.</summary>
     public readonly record struct ChosenBallot(RegisterKey Key, Ballot Ballot);
 
     /// <summary>A register as an acceptor holds it.</summary>

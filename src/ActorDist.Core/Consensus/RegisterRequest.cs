@@ -2,15 +2,15 @@ using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Core.Consensus;
 
-/// <summary>One request to a replica; answered exactly once by a <see cref="Completion"/>, unless the process dies.</summary>
-/// <param name="Key">Which register.</param>
-/// <param name="Purpose">What is asked.</param>
+/// <summary>A request to a replica. It gets exactly one <see cref="Completion"/>, unless the process dies.</summary>
+/// <param name="Key">The register.</param>
+/// <param name="Purpose">The kind of request.</param>
 /// <param name="Command">The command, for <see cref="RequestPurpose.Command"/> and <see cref="RequestPurpose.StaleRead"/>.</param>
-/// <param name="Deadline">Milliseconds of the caller's clock at which an answer comes anyway: failed or unknown.</param>
-/// <param name="Tag">Given back with the completion, never looked at.</param>
+/// <param name="Deadline">When it times out as failed or unknown, in milliseconds of the caller's clock.</param>
+/// <param name="Tag">Caller state, returned with the completion.</param>
 public sealed record RegisterRequest(RegisterKey Key, RequestPurpose Purpose, Command? Command, long Deadline, object? Tag)
 {
-    /// <summary>The replica that handed it over and waits for the answer, if another did. Only speed hangs on it.</summary>
+    /// <summary>The replica that forwarded the request, if any. It affects only performance.</summary>
     public ReplicaId? HandedOverBy { get; init; }
 
     /// <summary>
@@ -25,7 +25,9 @@ public sealed record RegisterRequest(RegisterKey Key, RequestPurpose Purpose, Co
     /// <summary>For <see cref="RequestPurpose.Restore"/>: the state.</summary>
     public RegisterState? Restored { get; init; }
 
-    /// <summary>For <see cref="RequestPurpose.Restore"/>: whether the state is one of this very cluster, whose versions compare.</summary>
+    /// <summary>
+    /// For <see cref="RequestPurpose.Restore"/>: whether the backup came from this cluster, so that versions are comparable.
+    /// </summary>
     public bool IsOfThisCluster { get; init; }
 
     /// <summary>

@@ -2,44 +2,43 @@ using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Core.Consensus;
 
-/// <summary>What a replica is made of and its bounds.</summary>
-/// <param name="Self">Identity of the disk it runs on.</param>
-/// <param name="Incarnation">Count of starts on that disk, raised and made durable before this replica is made.</param>
-/// <param name="Cluster">Messages of other clusters are dropped.</param>
-/// <param name="Machines">State machines by kind, beside those of consensus itself.</param>
-/// <param name="Backoff">Wait after a conflict.</param>
+/// <summary>A replica's identity, dependencies and limits.</summary>
+/// <param name="Self">The ID of its disk.</param>
+/// <param name="Incarnation">The disk's start count, incremented durably before the replica is created.</param>
+/// <param name="Cluster">Messages from other clusters are dropped.</param>
+/// <param name="Machines">The state machines by kind, in addition to the built-in ones.</param>
+/// <param name="Backoff">The delay after a conflict.</param>
 public sealed record ReplicaOptions(ReplicaId Self, long Incarnation, string Cluster, StateMachineSet Machines, IBackoff Backoff)
 {
-    /// <summary>What a quorum is.</summary>
+    /// <summary>The quorum rule.</summary>
     public IQuorumRule Quorums { get; init; } = new MajorityQuorum();
 
-    /// <summary>When a read needs no write-back.</summary>
+    /// <summary>Decides whether a read needs a write-back.</summary>
     public IReadRule Reads { get; init; } = new UnanimousRead();
 
     /// <summary>
-    /// Whether the disk must prove first that it has forgotten nothing: until <see cref="Replica.Trust"/> the replica learns, but neither votes
-    /// nor proposes.
+    /// Whether the disk must pass the rollback check first. Until <see cref="Replica.Trust"/>, the replica neither votes nor proposes.
     /// </summary>
     public bool IsReturning { get; init; }
 
     /// <summary>
-    /// Whether other stores live on the same replicas: then a change of the set waits in <see cref="ReconfigurationPhase.HandingOver"/> until
-    /// <see cref="Replica.HandedOver"/> says that the new replicas have what the old ones kept.
+    /// Whether other stores share the replica set. If so, a change waits in <see cref="ReconfigurationPhase.HandingOver"/> until
+    /// <see cref="Replica.HandedOver"/> is called.
     /// </summary>
     public bool HasOtherStores { get; init; }
 
-    /// <summary>Milliseconds until silent replicas are asked again; after each silence twice as many.</summary>
+    /// <summary>Milliseconds before a request is resent. The delay doubles after each timeout.</summary>
     public long ResendAfter { get; init; } = 100;
 
-    /// <summary>Milliseconds until a read asks the replicas it had spared.</summary>
+    /// <summary>Milliseconds before a read also asks the replicas outside its initial quorum.</summary>
     public long WidenReadAfter { get; init; } = 20;
 
     /// <summary>One-round reads tried before a register whose replicas disagree is written back.</summary>
     public int ReadAttempts { get; init; } = 2;
 
     /// <summary>
-    /// Most commands combined into one round of a register. Half of what a register remembers, so that two rounds in a row do not push
-    /// each other's operations out.
+    /// Maximum commands per round. The default is half of a register's deduplication capacity, so that a round does not evict the previous
+    /// round's records.
     /// </summary>
     public int MaxBatch { get; init; } = RegisterState.MaxOperations / 2;
 
@@ -49,24 +48,24 @@ public sealed record ReplicaOptions(ReplicaId Self, long Incarnation, string Clu
     /// <summary>Milliseconds for which the next round of a busy register may wait for the clients that the last one has answered; null for never.</summary>
     public long? GatherFor { get; init; }
 
-    /// <summary>Idle registers for which the next ballot is already promised and the state is kept in memory.</summary>
+    /// <summary>Maximum number of idle registers whose state and prepared ballot are cached.</summary>
     public int PreparedRegisters { get; init; } = 32 * 1024;
 
-    /// <summary>Bytes of state kept for those idle registers.</summary>
+    /// <summary>Maximum bytes of state in that cache.</summary>
     public long PreparedBytes { get; init; } = 16 * 1024 * 1024;
 
     /// <summary>Most requests that wait for the round of one register; more are refused.</summary>
     public int MaxWaiting { get; init; } = 4 * 1024;
 
-    /// <summary>Registers whose currency is remembered for stale reads.</summary>
+    /// <summary>Maximum number of registers whose chosen ballot is cached for stale reads.</summary>
     public int ChosenMarks { get; init; } = 128 * 1024;
 
-    /// <summary>Milliseconds without a change after which a register's record says that its state is chosen; null leaves that to the next stale read.</summary>
+    /// <summary>Idle milliseconds after which a register's chosen ballot is persisted. If null, the next stale read persists it.</summary>
     public long? SaveChosenAfter { get; init; }
 
     /// <summary>
-    /// Milliseconds for which a register that was known to be current counts as that; after any other stale read a quorum is asked, for the next one.
-    /// Null for never.
+    /// A stale read triggers a background quorum read unless the state was confirmed within this many milliseconds. Null disables read
+    /// repair.
     /// </summary>
     public long? RepairAfter { get; init; }
 

@@ -3,7 +3,7 @@ using ActorDist.Core.Transactions;
 
 namespace ActorDist.Core.Consensus;
 
-/// <summary>Refuses requests that make no sense before anything is done for them.</summary>
+/// <summary>Validates requests before they are processed.</summary>
 internal static class RequestCheck
 {
     /// <summary>Why a request is refused, or null.</summary>

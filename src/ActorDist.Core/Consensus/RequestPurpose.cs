@@ -1,6 +1,6 @@
 namespace ActorDist.Core.Consensus;
 
-/// <summary>What is asked of a replica's proposer.</summary>
+/// <summary>The kind of a request to a replica.</summary>
 public enum RequestPurpose
 {
     /// <summary>Apply a command; a read answers a chosen value.</summary>
@@ -12,15 +12,15 @@ public enum RequestPurpose
     /// <summary>The same, but every replica of the configuration must accept: the first step of garbage collection.</summary>
     WriteBackToAll,
 
-    /// <summary>Let go of operations that clients named and whose receipts are written.</summary>
+    /// <summary>Drop the register's entries for operations whose idempotency records have been written.</summary>
     Release,
 
-    /// <summary>Answer from this replica's own copy of a chosen state, without asking anybody.</summary>
+    /// <summary>Read this replica's copy of a chosen state, without contacting other replicas.</summary>
     StaleRead,
 
-    /// <summary>Answer the chosen state as it is.</summary>
+    /// <summary>Return the raw chosen state.</summary>
     Inspect,
 
-    /// <summary>Take over the state of a backup, unless the register knows better.</summary>
+    /// <summary>Restore a state from a backup, unless the register's own state takes precedence.</summary>
     Restore,
 }

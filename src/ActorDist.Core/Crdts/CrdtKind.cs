@@ -1,6 +1,6 @@
 namespace ActorDist.Core.Crdts;
 
-/// <summary>The state-based types, by the number that stands for each in an encoding.</summary>
+/// <summary>The type tags of the state-based CRDTs in their binary encoding.</summary>
 public enum CrdtKind : byte
 {
     /// <summary>None.</summary>

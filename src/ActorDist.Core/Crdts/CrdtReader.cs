@@ -6,8 +6,8 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Core.Crdts;
 
 /// <summary>
-/// Reads what <see cref="CrdtWriter"/> wrote and nothing else: what is out of order, twice or longer than its limit is refused with a
-/// <see cref="FormatException"/> that names the field, so that a decoded state encodes to the same bytes.
+/// Reads the canonical output of <see cref="CrdtWriter"/>. Unsorted, duplicate or oversized data throws a <see cref="FormatException"/>
+/// that names the field, so a decoded state always re-encodes to the same bytes.
 /// </summary>
 public ref struct CrdtReader
 {
@@ -39,14 +39,14 @@ public ref struct CrdtReader
     /// <summary>Zig-zag LEB128.</summary>
     public long Signed(string field) => _reader.Signed(field);
 
-    /// <summary>A number of things, each of which takes at least a byte.</summary>
+    /// <summary>Reads an item count. Each item takes at least a byte, so the count cannot exceed the remaining bytes.</summary>
     public int Count(string field)
     {
         var count = _reader.Unsigned(field);
         return count <= (ulong)_reader.Remaining ? (int)count : throw new FormatException($"{field}: {count} of them in {_reader.Remaining} bytes");
     }
 
-    /// <summary>A length and UTF-8.</summary>
+    /// <summary>Reads a length-prefixed UTF-8 string.</summary>
     public string Text(string field)
     {
         try
@@ -59,7 +59,7 @@ public ref struct CrdtReader
         }
     }
 
-    /// <summary>A length and bytes.</summary>
+    /// <summary>Reads length-prefixed bytes.</summary>
     public ReadOnlySpan<byte> Bytes(string field, int limit) => _buffer[_reader.Bytes(field, limit)];
 
     /// <summary>An origin.</summary>
@@ -68,14 +68,14 @@ public ref struct CrdtReader
     /// <summary>A clock.</summary>
     public VectorClock Clock() => VectorClockEncoding.Read(ref _reader);
 
-    /// <summary>An event.</summary>
+    /// <summary>Reads a dot.</summary>
     public Dot Dot(string field)
     {
         var dot = new Dot(Origin(field), Unsigned(field));
         return dot.Counter > 0 ? dot : throw new FormatException($"{field}: counter 0; counters start at 1");
     }
 
-    /// <summary>Values in their order, each once.</summary>
+    /// <summary>Reads a sorted set of distinct values.</summary>
     public ImmutableSortedSet<T> Values<T>(string field)
         where T : ICrdtValue<T>
     {
@@ -92,14 +92,14 @@ public ref struct CrdtReader
         return [.. values];
     }
 
-    /// <summary>Goes one map deeper.</summary>
+    /// <summary>Enters a nested map and checks the depth limit.</summary>
     public void Enter()
     {
         if (++_depth > MaxDepth)
             throw new FormatException($"map: nested deeper than {MaxDepth}");
     }
 
-    /// <summary>Comes out of a map.</summary>
+    /// <summary>Leaves a nested map.</summary>
     public void Leave() => _depth--;
 
     /// <summary>Fails unless everything was read.</summary>

@@ -12,7 +12,7 @@ public sealed class CrdtWriter
 
     private readonly ArrayBufferWriter<byte> _buffer = new();
 
-    /// <summary>What was written.</summary>
+    /// <summary>Returns the bytes written so far.</summary>
     public byte[] ToArray() => _buffer.WrittenSpan.ToArray();
 
     /// <summary>One byte.</summary>
@@ -33,7 +33,7 @@ public sealed class CrdtWriter
     /// <summary>Zig-zag LEB128.</summary>
     public void Signed(long value) => Unsigned(SpanWriter.ZigZag(value));
 
-    /// <summary>A length and UTF-8.</summary>
+    /// <summary>Writes a length-prefixed UTF-8 string.</summary>
     /// <exception cref="ArgumentException">The text has a lone surrogate or is longer than <see cref="CrdtReader.MaxText"/>.</exception>
     public void Text(string value)
     {
@@ -44,7 +44,7 @@ public sealed class CrdtWriter
         _buffer.Advance(Utf8.GetBytes(value, _buffer.GetSpan(length)));
     }
 
-    /// <summary>A length and bytes.</summary>
+    /// <summary>Writes length-prefixed bytes.</summary>
     public void Bytes(ReadOnlySpan<byte> value)
     {
         Unsigned((ulong)value.Length);
@@ -67,14 +67,14 @@ public sealed class CrdtWriter
         _buffer.Advance(writer.Length);
     }
 
-    /// <summary>An event.</summary>
+    /// <summary>Writes a dot.</summary>
     public void Dot(Dot value)
     {
         Origin(value.Origin);
         Unsigned(value.Counter);
     }
 
-    /// <summary>Values in their order.</summary>
+    /// <summary>Writes a count and the values, which must be sorted.</summary>
     public void Values<T>(IReadOnlyCollection<T> values)
         where T : ICrdtValue<T>
     {

@@ -1,6 +1,6 @@
 namespace ActorDist.Core.Crdts;
 
-/// <summary>A text as element, key or value, in the order of its UTF-16 units.</summary>
+/// <summary>A string used as an element, key or value. Compared ordinally.</summary>
 /// <param name="Text">At most <see cref="CrdtReader.MaxText"/> bytes of UTF-8, without lone surrogates.</param>
 public readonly record struct Element(string Text) : ICrdtValue<Element>
 {

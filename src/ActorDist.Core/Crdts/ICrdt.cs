@@ -3,38 +3,38 @@ using ActorDist.Core.Clocks;
 namespace ActorDist.Core.Crdts;
 
 /// <summary>
-/// A state-based (convergent) replicated type: its states form a join semilattice (Shapiro, Preguiça, Baquero and Zawirski, "A
-/// comprehensive study of Convergent and Commutative Replicated Data Types", 2011). Immutable. Every change is a function of the state
-/// that gives a delta, a small state of the same type; <c>state.Merge(delta)</c> is the state after it (Almeida, Shoker and Baquero,
-/// "Delta State Replicated Data Types", 2018), and whoever merges the deltas, in any order and any number of times, has the same state.
+/// An immutable state-based CRDT, whose states form a join semilattice (Shapiro, Preguiça, Baquero and Zawirski, "A comprehensive study of
+/// Convergent and Commutative Replicated Data Types", 2011). Each update returns a delta, a small state of the same type, which
+/// <c>state.Merge(delta)</c> applies (Almeida, Shoker and Baquero, "Delta State Replicated Data Types", 2018). Replicas that merge the same
+/// deltas converge, regardless of order and duplicates.
 /// </summary>
-/// <typeparam name="TSelf">The type itself.</typeparam>
+/// <typeparam name="TSelf">The implementing type.</typeparam>
 /// <remarks>
-/// Who changes it is an <see cref="Origin"/>: a disk and an epoch of it. A count that may be lost must not go on under the same
-/// origin: a replica whose state is not durable takes a new epoch at every start.
+/// Updates are attributed to an <see cref="Origin"/>. A replica whose state is not durable must use a new origin epoch at every start,
+/// because it may have lost its counters.
 /// </remarks>
 public interface ICrdt<TSelf>
     where TSelf : ICrdt<TSelf>
 {
-    /// <summary>What it is called in an encoding.</summary>
+    /// <summary>The type's tag in the binary encoding.</summary>
     static abstract CrdtKind Kind { get; }
 
-    /// <summary>The state before every change.</summary>
+    /// <summary>The initial state.</summary>
     static abstract TSelf Empty { get; }
 
-    /// <summary>The least state above both. Commutative, associative and idempotent.</summary>
+    /// <summary>The least upper bound of two states. Commutative, associative and idempotent.</summary>
     TSelf Merge(TSelf other);
 
-    /// <summary>Whether it can be told without a walk through both that they are not the same. Where it can't, false.</summary>
+    /// <summary>A cheap inequality test. True means that the states differ, and false is inconclusive.</summary>
     bool DiffersAtSight(TSelf other) => false;
 
     /// <summary>
-    /// Without a removed origin, so that a state does not grow with every origin there ever was. What it did becomes another's, in the one
-    /// place that decides it; everywhere else it is forgotten, because the others get it under the new name. Both only once every
-    /// replica has all that the removed origin did. The state itself where the type does not keep origins.
+    /// Removes a retired origin, so that the state does not grow with every origin ever used. One replica reassigns the origin's updates.
+    /// The others drop them and receive the reassigned ones by merging. Prune only after every replica has all of the origin's updates.
+    /// Types that do not track origins return the state unchanged.
     /// </summary>
-    /// <param name="removed">The origin that will do nothing any more.</param>
-    /// <param name="collapseInto">Whose its changes become; null to forget them.</param>
+    /// <param name="removed">An origin that will make no more updates.</param>
+    /// <param name="collapseInto">The origin that takes over its updates, or null to drop them.</param>
     TSelf Prune(Origin removed, Origin? collapseInto) => (TSelf)this;
 
     /// <summary>Writes its binary form.</summary>

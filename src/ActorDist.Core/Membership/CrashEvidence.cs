@@ -3,23 +3,17 @@ using static ActorDist.Core.Membership.EvidenceProtocol;
 namespace ActorDist.Core.Membership;
 
 /// <summary>
-/// Tells a crash from a pause, a slow network and a partition. The kernel closes the sockets of a process that was killed, so its
-/// connections end at once and its port refuses new ones; one that stands still keeps its port, and what is cut off is silent. Whoever
-/// loses a connection looks several times, and votes; a majority of refusals that nobody contradicts is evidence, on which the first
-/// member that is not suspected downs the one that crashed. Everything else is left to the split-brain resolver, so evidence only ever
-/// speeds up what that one would decide anyway.
-/// <para>
-/// The majority is of the <see cref="Voters"/>, with the suspects in the denominator: two sides can never both have one.
-/// One vote of life or of an open port vetoes. A single success proves nothing unless the member itself speaks, because a process that
-/// ends closes its connections before its listener; a single refusal proves nothing either.
-/// </para>
-/// <para>
-/// It presumes that a veto arrives within <see cref="EvidenceOptions.Patience"/> of the majority. Where one takes longer, a member that
-/// refuses a majority and lives may be downed; what it does afterwards is refused by the registers' fencing, as after any wrong suspicion.
-/// </para>
+/// Distinguishes a crash from a pause, a slow network or a partition. A killed process's connections close at once and its port refuses new
+/// ones. A paused process keeps its port open, and a partitioned one is silent. A member that loses a connection probes the port several
+/// times and votes. If a majority sees refusals and no member vetoes, the first unsuspected member downs the crashed one. All other cases
+/// are left to the split-brain resolver, so this only speeds up its decision. <para>The majority is counted over all <see cref="Voters"/>,
+/// including suspects, so two sides cannot both have one. One report of a reply or an open port is a veto. A single successful connection
+/// without a reply proves nothing, because an exiting process closes its connections before its listener. A single refusal proves nothing
+/// either.</para> <para>A veto is assumed to arrive within <see cref="EvidenceOptions.Patience"/> of the majority. If it is later, a live
+/// member may be downed. The registers' fencing then rejects its actions, as after any false suspicion.</para>
 /// </summary>
 /// <param name="self">This member.</param>
-/// <param name="options">The waits.</param>
+/// <param name="options">The timing settings.</param>
 public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
 {
     private readonly Dictionary<MemberKey, EvidenceCase> _cases = [];
@@ -35,7 +29,7 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
     internal Func<IReadOnlyList<MemberKey>, IReadOnlySet<MemberKey>, IReadOnlyList<MemberKey>> Voters { get; init; } =
         static (members, _) => members;
 
-    /// <summary>When the next <see cref="Tick"/> is due; null while there is nothing to look at.</summary>
+    /// <summary>When the next <see cref="Tick"/> is due, or null if no timer is pending.</summary>
     public TimeSpan? NextTick
     {
         get
@@ -47,20 +41,18 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
                 next = Earlier(next, open.ActedAt is { } acted ? acted + options.RetryAfter : open.MajoritySince + options.Patience);
             }
 
-            // A wait that is over already waits for something else: a decision of somebody, a member's return.
+            // An expired timer means that the case awaits another event, such as a peer's decision, so poll instead of spinning.
             return next is { } at && at <= _now ? _now + options.RefusalPause : next;
         }
     }
 
-    /// <summary>What this node knows of the members that it has a reason to look at, in the order of their addresses.</summary>
+    /// <summary>The evidence on each member that this node is probing, in address order.</summary>
     public IReadOnlyList<EvidenceReport> Reports =>
     [
         .. _counted.Where(member => _cases.GetValueOrDefault(member.Key)?.Reason is not null).Select(member => Report(member.Key, _cases[member.Key])),
     ];
 
-    /// <summary>Takes one input and says what is to be done, in this order.</summary>
-    /// <param name="input">What happened.</param>
-    /// <param name="now">The time on a clock that does not go backwards.</param>
+    /// <summary>Handles one input and returns the actions to perform, in order. The time must come from a monotonic clock.</summary>
     public IReadOnlyList<Output> Step(Input input, TimeSpan now)
     {
         _outputs.Clear();
@@ -179,7 +171,7 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
 
     private void EndRound(MemberKey member, EvidenceCase open, Finding? found)
     {
-        // The member answered a message of this very round: whatever refuses for it, it lives.
+        // A reply in this round proves that the member is alive, even if its port refused the probe.
         var own = open.LifeRound == open.Round ? Finding.Alive : found;
         var rest = options.Rests[Math.Min(open.Round, options.Rests.Count) - 1];
         open.EndRound(own, _now, _now + rest);
@@ -211,7 +203,7 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
             Suspect(vote.About, "its port refused another member");
     }
 
-    /// <summary>Somebody takes this member for dead: it says to all that it lives, at most once in a pause.</summary>
+    /// <summary>Answers a vote that this member has crashed by announcing that it is alive, at most once per refusal pause.</summary>
     private void SpeakUp(Finding finding)
     {
         if (finding != Finding.Refused || _now - _spokeUpAt < options.RefusalPause)
@@ -253,13 +245,13 @@ public sealed class CrashEvidence(MemberKey self, EvidenceOptions options)
         open.MajoritySince ??= _now;
         if (_now - open.ActedAt < options.RetryAfter)
             return;
-        // Suspects are waited for too: one that is refused here by a lie may be the only one that talks to the member.
+        // Wait for suspects' votes too. A wrongly suspected node may be the only one that can reach the member.
         if (_now - open.MajoritySince < options.Patience && _counted.Any(other => other.Key != member && !HasVoted(other.Key)))
             return;
         var decider = _counted.First(other => other.Key != member && !IsSuspect(other.Key)).Key;
         if (decider != self)
         {
-            // It may stand still or have died before anybody learned of its decision: whether it is to be suspected needs a look.
+            // The decider may be paused, or may have crashed before announcing its decision, so probe it too.
             if (_now - open.MajoritySince >= options.RetryAfter && _cases.GetValueOrDefault(decider)?.Reason is null)
                 Suspect(decider, "it has not decided on the evidence of another crash");
             return;

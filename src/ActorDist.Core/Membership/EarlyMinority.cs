@@ -3,28 +3,23 @@ using System.Runtime.InteropServices;
 namespace ActorDist.Core.Membership;
 
 /// <summary>
-/// Ends a member that has heard for a while from no more than a minority, before the split-brain resolver of the majority acts. The wait
-/// between the two is the margin in which nothing of the minority may still run when its shards start elsewhere; the resolver's own
-/// margin (<c>down-removal-margin</c>) would be paid after every crash too, because it cannot depend on the reason of a downing.
-/// <para>
-/// It judges by this node's own failure detector alone, not by gossip: where only the link between two members is cut, each still hears
-/// the others and nobody is a minority, whereas gossip lists both as unreachable. Of two equal halves, the one without the lowest address
-/// is the minority, as keep-majority has it.
-/// </para>
+/// Shuts down a member that hears only a minority, before the majority's split-brain resolver acts. This leaves a margin in which the
+/// minority stops before its shards start elsewhere. Akka's <c>down-removal-margin</c> would do the same, but it would also delay every
+/// failover after a crash. <para>Only the local failure detector is used, because gossip marks both ends of a single broken link as
+/// unreachable. In an even split, the half without the lowest address loses, as in keep-majority.</para>
 /// </summary>
-/// <param name="after">How long a minority lasts before it ends.</param>
-/// <param name="longestGap">
-/// Looks further apart than this begin anew: the process stood still, and its failure detector has yet to hear from anybody.
-/// </param>
+/// <param name="after">How long the member may be in a minority before it shuts down.</param>
+/// <param name="longestGap">A longer gap between checks resets the timer, because the process was paused and its failure detector is
+/// stale.</param>
 public sealed class EarlyMinority(TimeSpan after, TimeSpan longestGap)
 {
-    /// <summary>A node that joins has no shards to give up, and is at its slowest.</summary>
+    /// <summary>Extra time for a joining node, which hosts no shards and is still warming up.</summary>
     private static readonly TimeSpan JoiningGrace = TimeSpan.FromSeconds(5);
 
     private TimeSpan? _since;
     private TimeSpan _lastLook;
 
-    /// <summary>Since when this member has been a minority; null while it is none.</summary>
+    /// <summary>When this member entered the minority, or null if it is not in one.</summary>
     public TimeSpan? Since => _since;
 
     /// <summary>
@@ -34,14 +29,14 @@ public sealed class EarlyMinority(TimeSpan after, TimeSpan longestGap)
     /// </summary>
     public static bool Counts(bool isUpOrLeaving, bool isDown, bool isHeard) => isUpOrLeaving || (isDown && !isHeard);
 
-    /// <summary>Looks; true where this member must end now.</summary>
-    /// <param name="members">The members that count towards a majority, in the order of their addresses, each with whether it is heard; this one is.</param>
-    /// <param name="now">The time on a clock that does not go backwards.</param>
+    /// <summary>Returns true if this member must shut down now.</summary>
+    /// <param name="members">The members that count towards a majority, in address order. This node counts as heard.</param>
+    /// <param name="now">The time on a monotonic clock.</param>
     public bool Look(IReadOnlyList<Hearing> members, TimeSpan now) => HasLasted(IsMinority(members), isJoining: false, now);
 
     /// <summary>
-    /// The same for a node that is none of the members yet. Akka's resolver does nothing there, so it would stay for ever in a membership that has removed it,
-    /// and nodes that come back would try to join that one.
+    /// The same check for a node that is still joining. Akka's resolver ignores such a node, so it would stay in a defunct cluster forever,
+    /// and restarting nodes would try to join it.
     /// </summary>
     public bool LookWhileJoining(IReadOnlyList<Hearing> members, TimeSpan now) => HasLasted(IsMinority(members), isJoining: true, now);
 
@@ -67,8 +62,6 @@ public sealed class EarlyMinority(TimeSpan after, TimeSpan longestGap)
     }
 }
 
-/// <summary>Whether a member is heard.</summary>
-/// <param name="Member">The member.</param>
-/// <param name="IsHeard">This node's failure detector takes it for available; a node hears itself.</param>
+/// <summary>Whether the local failure detector considers a member available. Always true for this node.</summary>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct Hearing(MemberKey Member, bool IsHeard);

@@ -2,17 +2,17 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Core.Membership;
 
-/// <summary>One member under <see cref="CrashEvidence"/>: the votes on it, and this node's own look at it once it has a reason to look.</summary>
+/// <summary>The <see cref="CrashEvidence"/> on one member: the votes received and the state of this node's probes.</summary>
 internal sealed class EvidenceCase
 {
     private readonly Dictionary<MemberKey, Vote> _votes = [];
 
-    /// <summary>Why this node looks; null while only others voted.</summary>
+    /// <summary>Why this node is probing the member, or null if it has only received votes.</summary>
     public string? Reason { get; set; }
 
     public int Round { get; private set; }
 
-    /// <summary>Numbers the probes; the answer to an older one is no answer.</summary>
+    /// <summary>The current probe's number. Results of older probes are ignored.</summary>
     public int Attempt { get; set; }
 
     public bool IsInRound { get; private set; }
@@ -23,7 +23,7 @@ internal sealed class EvidenceCase
 
     public int Resets { get; set; }
 
-    /// <summary>The last round that the member answered a message of.</summary>
+    /// <summary>The last round in which the member answered a liveness request.</summary>
     public int LifeRound { get; set; }
 
     /// <summary>When the next probe is due; null while one is under way.</summary>
@@ -31,7 +31,7 @@ internal sealed class EvidenceCase
 
     public TimeSpan RoundEnded { get; private set; }
 
-    /// <summary>The last round's finding; null before the first ended and where that found nothing.</summary>
+    /// <summary>The last round's finding. Null if no round has ended or it was inconclusive.</summary>
     public Finding? Own { get; private set; }
 
     public bool HasFinishedARound { get; private set; }
@@ -47,7 +47,7 @@ internal sealed class EvidenceCase
 
     public IEnumerable<KeyValuePair<MemberKey, Vote>> Votes => _votes;
 
-    /// <summary>A finished look that gave no sign of life: not trusted to decide.</summary>
+    /// <summary>Whether the last round found no sign of life. A suspect cannot be the decider.</summary>
     public bool IsSuspect => HasFinishedARound && Own != Finding.Alive;
 
     public void Note(MemberKey from, Finding finding, TimeSpan now) => _votes[from] = new Vote(finding, now);
@@ -75,7 +75,7 @@ internal sealed class EvidenceCase
         NextProbe = next;
     }
 
-    /// <summary>A sign of life outside of a round's own end.</summary>
+    /// <summary>Marks the member as alive without waiting for the round to end.</summary>
     public void Revive() => (Own, HasFinishedARound) = (Finding.Alive, true);
 
     [StructLayout(LayoutKind.Auto)]

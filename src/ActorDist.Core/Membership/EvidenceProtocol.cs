@@ -1,12 +1,12 @@
 namespace ActorDist.Core.Membership;
 
-/// <summary>What goes into <see cref="CrashEvidence"/> and what comes out of it.</summary>
+/// <summary>The inputs and outputs of <see cref="CrashEvidence"/>.</summary>
 public static class EvidenceProtocol
 {
-    /// <summary>Something happened.</summary>
+    /// <summary>The base type of input events.</summary>
     public abstract record Input;
 
-    /// <summary>The members as gossip has them now.</summary>
+    /// <summary>The membership in gossip changed.</summary>
     /// <param name="Members">All members, this one among them, in the order of their addresses, which is the same on every node.</param>
     public sealed record MembersChanged(IReadOnlyList<MemberStanding> Members) : Input;
 
@@ -37,29 +37,23 @@ public static class EvidenceProtocol
     /// <param name="About">The member that it downed.</param>
     public sealed record DecisionReceived(MemberKey By, MemberKey About) : Input;
 
-    /// <summary>Time passed; due at <see cref="CrashEvidence.NextTick"/>, harmless at any time.</summary>
+    /// <summary>A timer tick, due at <see cref="CrashEvidence.NextTick"/>. Extra ticks are harmless.</summary>
     public sealed record Tick : Input
     {
-        /// <summary>The only one.</summary>
+        /// <summary>The singleton instance.</summary>
         public static Tick Instance { get; } = new();
     }
 
-    /// <summary>Something to do.</summary>
+    /// <summary>The base type of actions for the caller to perform.</summary>
     public abstract record Output;
 
-    /// <summary>Connect once to where the member says hello; answer with <see cref="Probed"/> in any case.</summary>
-    /// <param name="Member">The member.</param>
-    /// <param name="Attempt">Names the attempt.</param>
+    /// <summary>Connect once to the member's probe port. Always reply with <see cref="Probed"/> and the same attempt number.</summary>
     public sealed record Probe(MemberKey Member, int Attempt) : Output;
 
-    /// <summary>Ask the member itself, by a message, whether it is there; an answer comes back as <see cref="LifeSign"/>.</summary>
-    /// <param name="Member">The member.</param>
-    /// <param name="Round">Comes back with the answer.</param>
+    /// <summary>Send the member a liveness request. Its reply arrives as a <see cref="LifeSign"/> with the same round.</summary>
     public sealed record AskForLife(MemberKey Member, int Round) : Output;
 
-    /// <summary>Tell all other members what was found.</summary>
-    /// <param name="About">The member voted on.</param>
-    /// <param name="Finding">What was found.</param>
+    /// <summary>Send a finding about a member to all other members.</summary>
     public sealed record CastVote(MemberKey About, Finding Finding) : Output;
 
     /// <summary>Mark the member terminated and down it, on this node alone, and tell the others.</summary>

@@ -1,12 +1,12 @@
 namespace ActorDist.Core.Membership;
 
-/// <summary>What a node knows of a member that may have crashed.</summary>
+/// <summary>A node's evidence on a member that may have crashed.</summary>
 /// <param name="Member">The member.</param>
-/// <param name="State">Where it stands.</param>
-/// <param name="Reason">Why it is looked at.</param>
-/// <param name="RefusedBy">Who found its port refused, of the votes that count now.</param>
-/// <param name="VetoedBy">Who found it alive or its port open.</param>
-/// <param name="DecidedBy">Who downed it, as far as this node was told.</param>
+/// <param name="State">The current conclusion.</param>
+/// <param name="Reason">Why it is being probed.</param>
+/// <param name="RefusedBy">Members whose current vote reports a refused port.</param>
+/// <param name="VetoedBy">Members that found it alive or its port open.</param>
+/// <param name="DecidedBy">The member that downed it, if known.</param>
 public sealed record EvidenceReport(
     MemberKey Member,
     EvidenceState State,

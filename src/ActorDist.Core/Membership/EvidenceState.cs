@@ -1,18 +1,18 @@
 namespace ActorDist.Core.Membership;
 
-/// <summary>Where the evidence about a member stands at this node.</summary>
+/// <summary>A node's current conclusion about a possibly crashed member.</summary>
 public enum EvidenceState
 {
-    /// <summary>It is being looked at; nothing is found yet.</summary>
+    /// <summary>Probes are running and have no result yet.</summary>
     Probing,
 
-    /// <summary>The look gave neither a sign of death nor of life: the split-brain resolver decides.</summary>
+    /// <summary>The probes were inconclusive, so the split-brain resolver decides.</summary>
     Ambiguous,
 
     /// <summary>Its port refuses; more votes are needed or awaited.</summary>
     Refused,
 
-    /// <summary>Somebody found it alive or its port open: the split-brain resolver decides.</summary>
+    /// <summary>A member found it alive or its port open, so the split-brain resolver decides.</summary>
     Vetoed,
 
     /// <summary>A majority found its port refused and nobody had a veto: it was downed.</summary>

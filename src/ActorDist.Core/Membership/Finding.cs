@@ -1,14 +1,14 @@
 namespace ActorDist.Core.Membership;
 
-/// <summary>What a member found out about another one, and tells all: a vote.</summary>
+/// <summary>The result of probing a member, broadcast as a vote.</summary>
 public enum Finding
 {
-    /// <summary>Nothing listens where the other's hello came from, or another start of it does: its process has ended.</summary>
+    /// <summary>Its process has ended: the probe port is closed or belongs to another incarnation.</summary>
     Refused,
 
-    /// <summary>Its port takes connections and says nothing, as a process that stands still does. A veto.</summary>
+    /// <summary>Its port accepts connections but sends nothing, as with a paused process. This is a veto.</summary>
     Open,
 
-    /// <summary>It answered: a hello of its own on the probe connection, or a message. A veto.</summary>
+    /// <summary>It replied to the probe or to a message. This is a veto.</summary>
     Alive,
 }

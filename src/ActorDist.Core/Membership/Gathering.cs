@@ -1,22 +1,22 @@
 namespace ActorDist.Core.Membership;
 
 /// <summary>
-/// How nodes come together that have no list of each other, but a place that lists where they are. Whoever is found is asked to let this node
-/// join. A cluster is founded by one node only: the first by address of all that are listed, once every one of them answers, enough are
-/// there and the list has stood still. While one is silent it may be in a cluster already, so nobody founds another.
+/// Forms a cluster from service discovery instead of a seed list. The node tries to join every discovered node. Only the lowest address may
+/// bootstrap, once enough nodes are listed, all of them answer and the list is stable. A silent node blocks bootstrap because it may
+/// already be in a cluster.
 /// </summary>
-/// <param name="self">What the others know this node by.</param>
-/// <param name="enough">How many nodes are needed to found a cluster.</param>
-/// <param name="settled">How long the same nodes must have been found: lists reach some later than others.</param>
+/// <param name="self">This node's advertised address.</param>
+/// <param name="enough">The number of nodes required to bootstrap.</param>
+/// <param name="settled">How long the list must be unchanged, because nodes see discovery updates at different times.</param>
 public sealed class Gathering(string self, int enough, TimeSpan settled)
 {
     private string[] _found = [];
     private TimeSpan _since;
 
-    /// <summary>Takes in what a look at the list gave.</summary>
-    /// <param name="found">The nodes that answer, each by what the others know it by; this one is among them where it is listed.</param>
-    /// <param name="silent">How many places are listed at which nobody answers.</param>
-    /// <param name="now">The time on a clock that does not go backwards.</param>
+    /// <summary>Decides the next step from a discovery result.</summary>
+    /// <param name="found">The advertised addresses of the nodes that answered, including this one if it is listed.</param>
+    /// <param name="silent">The number of listed addresses that did not answer.</param>
+    /// <param name="now">The time on a monotonic clock.</param>
     public GatheringStep Look(IEnumerable<string> found, int silent, TimeSpan now)
     {
         string[] all = [.. found.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
@@ -33,7 +33,7 @@ public sealed class Gathering(string self, int enough, TimeSpan settled)
     }
 }
 
-/// <summary>What a node does next to be in a cluster.</summary>
-/// <param name="Seeds">Whom to ask, in this order; where this node is the first it founds a cluster if all others say that they are in none.</param>
-/// <param name="Waits">Why it founds none itself; null where it does.</param>
+/// <summary>A node's next step in joining or forming a cluster.</summary>
+/// <param name="Seeds">The seed nodes, in order. If this node is first, it bootstraps unless another seed is in a cluster.</param>
+/// <param name="Waits">Why this node may not bootstrap, or null if it may.</param>
 public sealed record GatheringStep(IReadOnlyList<string> Seeds, string? Waits);

@@ -1,6 +1,6 @@
 namespace ActorDist.Core.Membership;
 
-/// <summary>One start of a member: who comes back at the same address is another one.</summary>
+/// <summary>One incarnation of a member. A restart at the same address gives a different key.</summary>
 /// <param name="Address">The address that peers reach it at.</param>
 /// <param name="Uid">Drawn anew at each start.</param>
 public readonly record struct MemberKey(string Address, long Uid)

@@ -1,23 +1,23 @@
 namespace ActorDist.Core.Membership;
 
-/// <summary>How one attempt ended to connect to the port where a member says hello.</summary>
+/// <summary>The result of one connection attempt to a member's probe port.</summary>
 public enum ProbeResult
 {
     /// <summary>The connection was refused: nothing listens there.</summary>
     Refused,
 
-    /// <summary>The member said hello.</summary>
+    /// <summary>The member sent its greeting.</summary>
     Hello,
 
-    /// <summary>Another start of a member said hello: the port is no longer held by the one that was looked for.</summary>
+    /// <summary>Another incarnation answered, so the probed one no longer holds the port.</summary>
     OtherIncarnation,
 
-    /// <summary>The connection was taken and nothing was said: the process stands still, or somebody else holds the port.</summary>
+    /// <summary>The connection was accepted but no greeting came. The process is paused, or another program holds the port.</summary>
     Silent,
 
-    /// <summary>The connection was taken and reset, as a process does that is just ending: look again.</summary>
+    /// <summary>The connection was accepted and then reset, as by an exiting process. Probe again.</summary>
     Reset,
 
-    /// <summary>A time-out, a stranger's words, a connection to itself, an unknown port: neither a sign of death nor of life.</summary>
+    /// <summary>Inconclusive: a timeout, an unrecognized greeting, a self-connection or an unknown port.</summary>
     Ambiguous,
 }

@@ -30,25 +30,27 @@ public sealed record BucketOptions
     /// <summary>Fallbacks stand in for primaries that cannot be reached.</summary>
     public bool Sloppy { get; init; } = true;
 
-    /// <summary>A replica that holds nothing counts as a reply to a get.</summary>
+    /// <summary>Whether a "not found" reply counts towards a get's quorum.</summary>
     public bool NotFoundOk { get; init; } = true;
 
-    /// <summary>Where holding nothing does not count as a reply: a get gives up when a majority says so, not only when r cannot be met.</summary>
+    /// <summary>
+    /// If "not found" replies do not count, a get ends once a majority reports it, instead of waiting until r cannot be met.
+    /// </summary>
     public bool BasicQuorum { get; init; }
 
     /// <summary>
-    /// A get answers only when enough replicas hold what it shows that no later get with the same r can show less: n - r + 1. With strict
-    /// quorums this makes gets monotonic; without it a write that reached a minority can be seen and then not be seen.
+    /// Whether a get waits until n - r + 1 replicas hold its result. With strict quorums, this makes gets with the same r monotonic.
+    /// Without it, a write on a minority of replicas can appear and then disappear.
     /// </summary>
     public bool BlockingRepair { get; init; }
 
-    /// <summary>Milliseconds until a request is answered anyway.</summary>
+    /// <summary>The request timeout in milliseconds.</summary>
     public long Timeout { get; init; } = 60_000;
 
     /// <summary>A put that leaves more siblings than this is answered with a warning.</summary>
     public int SiblingWarning { get; init; } = 25;
 
-    /// <summary>A put that adds to more siblings than this is refused.</summary>
+    /// <summary>A put that would raise the sibling count above this is rejected.</summary>
     public int SiblingLimit { get; init; } = 100;
 
     /// <summary>Longest value, in bytes.</summary>
@@ -57,6 +59,6 @@ public sealed record BucketOptions
     /// <summary>A put that leaves an object of more bytes than this, all siblings together, is answered with a warning.</summary>
     public int ObjectWarning { get; init; } = 256 * 1024;
 
-    /// <summary>A put that adds to an object of more bytes than this, all siblings together, is refused.</summary>
+    /// <summary>A put that would grow the total bytes of all siblings above this is rejected.</summary>
     public int ObjectLimit { get; init; } = 1024 * 1024;
 }

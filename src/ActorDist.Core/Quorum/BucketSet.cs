@@ -6,7 +6,7 @@ public sealed class BucketSet
     private readonly BucketOptions _others;
     private readonly Dictionary<string, BucketOptions> _byName;
 
-    /// <summary>From the buckets that have options of their own.</summary>
+    /// <summary>Creates the set from default and per-bucket options.</summary>
     /// <param name="others">The options of all buckets that are not named.</param>
     /// <param name="named">Options by name.</param>
     /// <exception cref="FormatException">An option is out of range; the message names the bucket and the option.</exception>

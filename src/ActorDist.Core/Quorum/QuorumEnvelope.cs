@@ -3,7 +3,7 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Core.Quorum;
 
-/// <summary>A message between replicas, with what every message carries.</summary>
+/// <summary>A message between replicas, with its header.</summary>
 /// <param name="From">The sending replica.</param>
 /// <param name="To">The replica meant; another disk under the same name is another replica.</param>
 /// <param name="Cluster">The sender's cluster; messages of another cluster are dropped.</param>
@@ -11,6 +11,6 @@ namespace ActorDist.Core.Quorum;
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct QuorumEnvelope(ReplicaId From, ReplicaId To, string Cluster, QuorumProtocol.Message Message)
 {
-    /// <summary>Of the replicas that the sender goes by; 0 where it does not say.</summary>
+    /// <summary>The sender's placement epoch, or 0 if unspecified.</summary>
     public long Epoch { get; init; }
 }

@@ -14,7 +14,7 @@ public readonly struct QuorumKey : IEquatable<QuorumKey>, IComparable<QuorumKey>
     private const string Form = "bucket/name";
     private readonly string _text;
 
-    /// <summary>From its text.</summary>
+    /// <summary>Parses a key.</summary>
     /// <exception cref="FormatException">The text is not a key; the message says why.</exception>
     public QuorumKey(string text)
     {
@@ -24,7 +24,7 @@ public readonly struct QuorumKey : IEquatable<QuorumKey>, IComparable<QuorumKey>
         Hash = StableHash.Of(text);
     }
 
-    /// <summary>From its two parts.</summary>
+    /// <summary>Creates a key from a bucket and a name.</summary>
     /// <exception cref="FormatException">The parts do not make a key; the message says why.</exception>
     public QuorumKey(string bucket, string name)
         : this($"{bucket}/{name}")
@@ -34,7 +34,7 @@ public readonly struct QuorumKey : IEquatable<QuorumKey>, IComparable<QuorumKey>
     /// <summary>The whole text.</summary>
     public string Text => _text ?? "";
 
-    /// <summary>Where it lies among all keys; the same in every process and version.</summary>
+    /// <summary>The hash that orders keys. It is stable across processes and versions.</summary>
     public ulong Hash { get; }
 
     /// <summary>The part before the first slash.</summary>
@@ -67,10 +67,10 @@ public readonly struct QuorumKey : IEquatable<QuorumKey>, IComparable<QuorumKey>
     /// <summary>The whole text.</summary>
     public override string ToString() => Text;
 
-    /// <summary>Same text.</summary>
+    /// <summary>Whether the keys are equal.</summary>
     public static bool operator ==(QuorumKey left, QuorumKey right) => left.Equals(right);
 
-    /// <summary>Other text.</summary>
+    /// <summary>Whether the keys differ.</summary>
     public static bool operator !=(QuorumKey left, QuorumKey right) => !left.Equals(right);
 
     /// <summary>Earlier in the order of hashes.</summary>

@@ -3,25 +3,22 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Core.Quorum;
 
-/// <summary>Something worth seeing that a replica did in a step.</summary>
-/// <param name="Kind">What.</param>
-/// <param name="Key">The object.</param>
-/// <param name="Replica">The other replica.</param>
+/// <summary>A monitoring event about one key and one peer replica.</summary>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct QuorumNotice(QuorumNoticeKind Kind, QuorumKey Key, ReplicaId Replica);
 
-/// <summary>What a replica did.</summary>
+/// <summary>The kind of a monitoring event.</summary>
 public enum QuorumNoticeKind : byte
 {
-    /// <summary>It keeps an object for the other one, which could not be reached.</summary>
+    /// <summary>A hint was stored for the unreachable peer.</summary>
     HintStored,
 
-    /// <summary>The other one has on its disk what was kept for it.</summary>
+    /// <summary>The peer has durably stored a hinted write.</summary>
     HintDelivered,
 
-    /// <summary>A get found the other one behind: it was sent what it lacked.</summary>
+    /// <summary>A get found the peer's copy stale and sent it a repair.</summary>
     ReadRepaired,
 
-    /// <summary>Anti-entropy with the other one brought news of the object.</summary>
+    /// <summary>Anti-entropy with the peer updated the local copy.</summary>
     Exchanged,
 }

@@ -1,14 +1,14 @@
 namespace ActorDist.Core.Quorum;
 
-/// <summary>What is asked of an object.</summary>
+/// <summary>An operation on the quorum store.</summary>
 public enum QuorumOperation
 {
-    /// <summary>Its values and the context that replaces them.</summary>
+    /// <summary>Reads the values and their context.</summary>
     Get,
 
-    /// <summary>A value in place of what the context saw; without a context it is added and replaces nothing.</summary>
+    /// <summary>Replaces the values covered by the context. Without a context, it replaces nothing.</summary>
     Put,
 
-    /// <summary>Nothing in place of what the context saw; needs a context.</summary>
+    /// <summary>Deletes the values covered by the context, which is required.</summary>
     Delete,
 }

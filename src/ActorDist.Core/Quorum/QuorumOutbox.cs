@@ -1,18 +1,18 @@
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// What a replica wants done after a step, in order. The owner sends the messages and hands out the completions, both at once (what
-/// must wait for the disk is held back inside the replica), and clears the box before the next step.
+/// The output of one replica step. The caller sends the messages, delivers the completions and clears the outbox before the next step. None
+/// of it needs to wait for the disk, because the replica holds back such output itself.
 /// </summary>
 public sealed class QuorumOutbox
 {
-    /// <summary>Messages to other replicas. Losing or reordering them does no harm, and doubling them none but a wasted message.</summary>
+    /// <summary>Messages to other replicas. The protocol tolerates loss, duplication and reordering.</summary>
     public IList<QuorumEnvelope> Messages { get; } = [];
 
     /// <summary>Answers to requests.</summary>
     public IList<QuorumCompletion> Completions { get; } = [];
 
-    /// <summary>What was done that is worth seeing.</summary>
+    /// <summary>Monitoring events.</summary>
     public IList<QuorumNotice> Notices { get; } = [];
 
     /// <summary>Empties the box for the next step.</summary>

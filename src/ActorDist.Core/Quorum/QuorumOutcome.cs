@@ -11,31 +11,31 @@ namespace ActorDist.Core.Quorum;
 /// <param name="Reason">Failed or unknown: why, for people.</param>
 public sealed record QuorumOutcome(OutcomeKind Kind, string? Reason)
 {
-    /// <summary>Get, or put with its body asked for: the values, without deletions. None: nothing is there.</summary>
+    /// <summary>The live values, for a get or a put that requested the body. Empty if there are none.</summary>
     public IReadOnlyList<Sibling> Siblings { get; init; } = [];
 
     /// <summary>
-    /// Goes with the values. Also there when the object is deleted. Null when no replica holds anything, and after a put unless its body
-    /// was asked for: a writer has not seen what was written beside it.
+    /// The context of the returned values, also set for a deleted object. Null if no replica has the key. Also null for a put that did not
+    /// request the body, because that writer has not seen concurrent values.
     /// </summary>
     public ContextToken? Context { get; init; }
 
-    /// <summary>Done, in a session: what its next request for this key is to give.</summary>
+    /// <summary>The token for the session's next request on this key. Set if a session request succeeded.</summary>
     public SessionToken? Session { get; init; }
 
-    /// <summary>Goes with the values: their history, for people.</summary>
+    /// <summary>The vector clock of the returned values, for display.</summary>
     public VectorClock Clock { get; init; }
 
-    /// <summary>Put and delete: the event that wrote it.</summary>
+    /// <summary>The dot assigned to a put or delete.</summary>
     public Dot? Dot { get; init; }
 
     /// <summary>Which replicas were asked, and what they had answered by then.</summary>
     public IReadOnlyList<ReplicaAnswer> Answers { get; init; } = [];
 
-    /// <summary>A limit is near.</summary>
+    /// <summary>A warning that the object is close to a size limit.</summary>
     public string? Warning { get; init; }
 
-    /// <summary>Failed because the request makes no sense, whatever the replicas hold and whichever of them are up.</summary>
+    /// <summary>Whether the request failed validation, regardless of the replicas' data or availability.</summary>
     public bool IsInvalid { get; init; }
 
     internal static QuorumOutcome Failed(string reason) => new(OutcomeKind.Failed, reason);

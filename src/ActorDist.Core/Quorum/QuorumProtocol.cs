@@ -6,39 +6,36 @@ namespace ActorDist.Core.Quorum;
 /// <summary>The messages that replicas exchange. Whatever an answer reports is durable before it is sent.</summary>
 public static class QuorumProtocol
 {
-    /// <summary>Any of them.</summary>
+    /// <summary>The base type of all protocol messages.</summary>
     public abstract record Message;
 
-    /// <summary>What do you hold?</summary>
-    /// <param name="Request">The coordinator's number of the request, never used twice.</param>
-    /// <param name="Key">Which object.</param>
-    /// <param name="StandsFor">The primary whose hints count too; null for a primary.</param>
+    /// <summary>Asks a replica for its copy of an object.</summary>
+    /// <param name="Request">The coordinator's unique request number.</param>
+    /// <param name="Key">The object's key.</param>
+    /// <param name="StandsFor">For a fallback, the primary whose hints it must also read. Otherwise null.</param>
     public sealed record Read(long Request, QuorumKey Key, ReplicaId? StandsFor) : Message;
 
-    /// <summary>Answer to <see cref="Read"/>.</summary>
-    /// <param name="Request">The question's number.</param>
-    /// <param name="Object">What is held; null for nothing.</param>
+    /// <summary>The reply to <see cref="Read"/>. The object is null if the replica has none.</summary>
     public sealed record Holding(long Request, VersionedObject? Object) : Message;
 
-    /// <summary>Take in a write and give it its dot.</summary>
-    /// <param name="Request">The coordinator's number of the request; the same number again is the same write.</param>
-    /// <param name="Key">Which object.</param>
-    /// <param name="Context">What the writer has seen.</param>
-    /// <param name="Content">What it writes.</param>
-    /// <param name="StandsFor">The primary for which a fallback keeps it; null for a primary.</param>
+    /// <summary>Asks a replica to assign a dot to a write and store it.</summary>
+    /// <param name="Request">The coordinator's request number, used for deduplication.</param>
+    /// <param name="Key">The object's key.</param>
+    /// <param name="Context">The writer's context.</param>
+    /// <param name="Content">The value or tombstone.</param>
+    /// <param name="StandsFor">For a fallback, the primary that the hint is for. Otherwise null.</param>
     public sealed record Mint(long Request, QuorumKey Key, CausalContext Context, Content Content, ReplicaId? StandsFor) : Message;
 
-    /// <summary>Answer to <see cref="Mint"/>.</summary>
-    /// <param name="Request">The question's number.</param>
-    /// <param name="Object">All that the replica holds, the write in it.</param>
-    /// <param name="Dot">The event that wrote it; null in modes whose clocks do not know.</param>
+    /// <summary>
+    /// The reply to <see cref="Mint"/>: the replica's object after the write, and the write's dot if the mode assigns one.
+    /// </summary>
     public sealed record Minted(long Request, VersionedObject Object, Dot? Dot) : Message
     {
-        /// <summary>The replica may not have it on its disk yet. Only in what a node answers itself, so never on the wire.</summary>
+        /// <summary>Whether the write may not be durable yet. Only set in local replies, so it is never serialized.</summary>
         internal bool IsEarly { get; init; }
     }
 
-    /// <summary>Add this to what you hold.</summary>
+    /// <summary>Asks a replica to merge an object into its copy.</summary>
     /// <param name="Request">The coordinator's number of the request.</param>
     /// <param name="Key">Which object.</param>
     /// <param name="Object">What to add.</param>
@@ -48,12 +45,10 @@ public static class QuorumProtocol
     /// <summary>Answer to <see cref="Store"/>.</summary>
     public sealed record Stored(long Request) : Message;
 
-    /// <summary>Answer to <see cref="Mint"/> or <see cref="Store"/>: no, and nothing was changed.</summary>
-    /// <param name="Request">The question's number.</param>
-    /// <param name="Reason">Why, for people.</param>
+    /// <summary>The replica rejected the request and changed nothing.</summary>
     public sealed record Refused(long Request, string Reason) : Message;
 
-    /// <summary>What a fallback kept for this primary.</summary>
+    /// <summary>A batch of hints from a fallback to their primary.</summary>
     /// <param name="Batch">The fallback's number of the batch.</param>
     /// <param name="Objects">The objects.</param>
     public sealed record HandOff(long Batch, IReadOnlyList<KeyedObject> Objects) : Message;
@@ -75,32 +70,32 @@ public static class QuorumProtocol
     /// <summary>Answer to <see cref="CompareLeaves"/>: leaves that differ.</summary>
     public sealed record LeavesDiffer(long Exchange, IReadOnlyList<int> Leaves) : Message;
 
-    /// <summary>Anti-entropy: what the sender holds in a leaf, by digest.</summary>
-    /// <param name="Exchange">The exchange's number.</param>
-    /// <param name="Leaf">The leaf, or the first of several.</param>
-    /// <param name="After">Keys after this one; null for the first page.</param>
-    /// <param name="Through">The page tells of all keys up to this one; null when of all to the end.</param>
-    /// <param name="Keys">The keys of the page.</param>
+    /// <summary>Anti-entropy: a page of the sender's keys and digests.</summary>
+    /// <param name="Exchange">The request's number.</param>
+    /// <param name="Leaf">The first leaf of the range.</param>
+    /// <param name="After">The exclusive start key, or null for the first page.</param>
+    /// <param name="Through">The last key that the page covers, or null on the final page.</param>
+    /// <param name="Keys">The keys and their digests.</param>
     public sealed record CompareKeys(
         long Exchange, int Leaf, QuorumKey? After, QuorumKey? Through, IReadOnlyList<KeyDigest> Keys) : Message
     {
-        /// <summary>The last leaf of those that are compared together; not above <see cref="Leaf"/> where it is only one.</summary>
+        /// <summary>The last leaf of the range. If it is not above <see cref="Leaf"/>, the range is a single leaf.</summary>
         public int LastLeaf { get; init; }
     }
 
-    /// <summary>Answer to <see cref="CompareKeys"/>.</summary>
-    /// <param name="Exchange">The exchange's number.</param>
-    /// <param name="Objects">What the other side lacks or holds differently.</param>
-    /// <param name="Wanted">Keys that this side lacks or holds differently.</param>
-    /// <param name="IsPartial">There was no room for all of it: keys after the last object are still to be compared.</param>
+    /// <summary>The reply to <see cref="CompareKeys"/>.</summary>
+    /// <param name="Exchange">The request's number.</param>
+    /// <param name="Objects">Objects that are missing or different on the initiator.</param>
+    /// <param name="Wanted">Keys that are missing or different on the responder.</param>
+    /// <param name="IsPartial">Whether the batch filled up, so that keys after the last object remain to be compared.</param>
     public sealed record KeysDiffer(
         long Exchange, IReadOnlyList<KeyedObject> Objects, IReadOnlyList<QuorumKey> Wanted, bool IsPartial) : Message
     {
-        /// <summary>The last leaf that was compared; 0 from a replica that knows of one at a time only.</summary>
+        /// <summary>The last leaf compared, or 0 from a replica that supports only one leaf per request.</summary>
         public int LastLeaf { get; init; }
     }
 
-    /// <summary>Anti-entropy: objects that the other side asked for. Not answered; what gets lost differs again next time.</summary>
+    /// <summary>Anti-entropy: the objects that the peer requested. There is no reply, because the next exchange detects a loss.</summary>
     public sealed record Absorb(IReadOnlyList<KeyedObject> Objects) : Message;
 
     /// <summary>An object with its key.</summary>

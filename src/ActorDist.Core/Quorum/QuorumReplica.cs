@@ -4,15 +4,14 @@ using static ActorDist.Core.Quorum.QuorumProtocol;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// One node's part in the quorum store: replica, coordinator, hinted hand-off and anti-entropy, as one state machine without I/O, clock
-/// or randomness (DeCandia et al., "Dynamo", SOSP 2007, with dotted version vectors for its clocks). Its owner calls one method at a time,
-/// then sends and hands out what the <see cref="QuorumOutbox"/> holds. Answers that rest on changes not yet durable stay inside until
-/// <see cref="Durable"/>.
+/// A node's quorum store state machine: replica, coordinator, hinted handoff and anti-entropy (DeCandia et al., "Dynamo", SOSP 2007, with
+/// dotted version vectors). It has no I/O, clock or randomness. Call one method at a time, then drain the <see cref="QuorumOutbox"/>.
+/// Replies that depend on unsynced changes are held until <see cref="Durable"/>.
 /// </summary>
 /// <remarks>
-/// What a quorum promises here: if r + w is above n and quorums are strict, a get sees every put that was acknowledged before it began,
-/// or what replaced it. It is no linearizable register: a put that was not acknowledged may be seen by one get, not by the next, and
-/// be seen again, unless gets use blocking repair; and a sloppy quorum promises nothing to a get until its hints are handed off.
+/// If r + w exceeds n and quorums are strict, a get sees every put acknowledged before it began, or a value that replaced it. The store is
+/// not linearizable: without blocking repair, an unacknowledged put can appear, disappear and reappear. A sloppy quorum gives no read
+/// guarantee until its hints are delivered.
 /// </remarks>
 public sealed class QuorumReplica : IQuorumPort
 {
@@ -47,7 +46,7 @@ public sealed class QuorumReplica : IQuorumPort
         _handOver = new HandOver(this, options.Self, store, _trees, _antiEntropy, _handOff);
     }
 
-    /// <summary>The replicas that keys are placed on; while they change, those of before.</summary>
+    /// <summary>The current ring. During a change, this is the old one.</summary>
     public ReplicaRing Ring => _placement.Old;
 
     /// <summary>If set, a <see cref="QuorumCoordinator"/> runs this node's requests, and the replies to it leave through the outbox.</summary>
@@ -56,10 +55,10 @@ public sealed class QuorumReplica : IQuorumPort
     /// <summary>Where keys are placed, on two rings while the replicas change.</summary>
     public Placement Placement => _placement;
 
-    /// <summary>Every request of this node that has no answer yet goes by the replicas of this epoch or of a later one.</summary>
+    /// <summary>The oldest placement epoch that this node or any of its unanswered requests uses.</summary>
     public long FollowedEpoch => Math.Min(_placement.Epoch, _coordinator.OldestEpoch ?? long.MaxValue);
 
-    /// <summary>What this replica still has to take or give before the old replicas may go; null when nothing is left or none was begun.</summary>
+    /// <summary>A description of the remaining handover work, or null if the handover is complete or has not started.</summary>
     public string? OwedBeforeLeave => _handOver.Owed;
 
     /// <summary>When <see cref="Tick"/> is due, in elapsed milliseconds; <see cref="long.MaxValue"/> when nothing waits for time to pass.</summary>
@@ -71,7 +70,7 @@ public sealed class QuorumReplica : IQuorumPort
     public IEnumerable<(QuorumRequest Request, IReadOnlyList<ReplicaAnswer> Answers)> Requests =>
         _coordinator.Requests.Select(each => (each.Request, (IReadOnlyList<ReplicaAnswer>)each.Answers()));
 
-    /// <summary>What it is doing and has done.</summary>
+    /// <summary>Current activity and counters.</summary>
     public QuorumStatistics Statistics => new(
         _coordinator.Count,
         _coordinator.Repairs,
@@ -81,12 +80,12 @@ public sealed class QuorumReplica : IQuorumPort
         _trees.IsBuilt,
         _antiEntropy.IsUnderWay);
 
-    /// <summary>Takes over a set of replicas, the same on every node. Objects whose primaries have changed begin to move.</summary>
+    /// <summary>Installs a ring, which must be the same on every node. Objects whose primaries changed start to move.</summary>
     public void Install(Moment now, ReplicaRing ring, QuorumOutbox outbox) => Install(now, new Placement(0, ring), outbox);
 
     /// <summary>
-    /// Takes over where keys are placed. From one ring to another it goes through both: the new one alone may be installed anywhere only when
-    /// every node follows both and every replica that can be reached has handed over.
+    /// Installs a placement. A ring change must pass through a joint placement. Install the new ring alone only after every node uses both
+    /// rings and every reachable replica has finished its handover.
     /// </summary>
     public void Install(Moment now, Placement placement, QuorumOutbox outbox)
     {
@@ -99,7 +98,7 @@ public sealed class QuorumReplica : IQuorumPort
         End();
     }
 
-    /// <summary>Takes note of whether a replica is believed to be up. Only speed and sloppy quorums hang on it.</summary>
+    /// <summary>Records whether a replica is reachable. This affects only performance and sloppy quorums.</summary>
     public void Reachable(Moment now, ReplicaId replica, bool isReachable, QuorumOutbox outbox)
     {
         Begin(now, outbox);
@@ -111,8 +110,8 @@ public sealed class QuorumReplica : IQuorumPort
     }
 
     /// <summary>
-    /// Begins to take what this replica is to have from each other one, and to give away what it keeps for others; called when every node
-    /// follows the placement (<see cref="FollowedEpoch"/>). Follow it with <see cref="OwedBeforeLeave"/>.
+    /// Starts fetching this replica's objects from its peers and delivering its hints. Call it once every node has adopted the placement
+    /// (<see cref="FollowedEpoch"/>). <see cref="OwedBeforeLeave"/> reports progress.
     /// </summary>
     public void BeginHandOver(Moment now, QuorumOutbox outbox)
     {
@@ -121,7 +120,7 @@ public sealed class QuorumReplica : IQuorumPort
         End();
     }
 
-    /// <summary>Takes a request. One that makes no sense, or cannot be met, fails at once with the reason.</summary>
+    /// <summary>Submits a request. It fails immediately if it is invalid or too few replicas are reachable.</summary>
     public void Submit(Moment now, QuorumRequest request, QuorumOutbox outbox)
     {
         Begin(now, outbox);
@@ -129,7 +128,7 @@ public sealed class QuorumReplica : IQuorumPort
         End();
     }
 
-    /// <summary>Takes a message from another replica.</summary>
+    /// <summary>Handles a message from another replica.</summary>
     public void Receive(Moment now, in QuorumEnvelope envelope, QuorumOutbox outbox)
     {
         Begin(now, outbox);
@@ -137,7 +136,7 @@ public sealed class QuorumReplica : IQuorumPort
         End();
     }
 
-    /// <summary>Everything saved up to a commit is durable; answers that waited for it leave.</summary>
+    /// <summary>Reports that a commit is durable, which releases the replies that waited for it.</summary>
     public void Durable(Moment now, long commit, QuorumOutbox outbox)
     {
         Begin(now, outbox);
@@ -145,7 +144,7 @@ public sealed class QuorumReplica : IQuorumPort
         End();
     }
 
-    /// <summary>Time has passed; call it when <see cref="NextWake"/> is due, or at any other time.</summary>
+    /// <summary>Runs the timers. Call it when <see cref="NextWake"/> is due. Extra calls are harmless.</summary>
     public void Tick(Moment now, QuorumOutbox outbox)
     {
         Begin(now, outbox);
@@ -165,9 +164,7 @@ public sealed class QuorumReplica : IQuorumPort
         End();
     }
 
-    /// <summary>
-    /// Builds the hash trees anew from the disk, which finds what the disk has lost since; the next exchanges bring it back.
-    /// </summary>
+    /// <summary>Rebuilds the hash trees from disk, so that the next exchanges restore any objects that the disk has lost.</summary>
     public void RebuildTrees(Moment now, QuorumOutbox outbox)
     {
         Begin(now, outbox);
@@ -175,11 +172,8 @@ public sealed class QuorumReplica : IQuorumPort
         End();
     }
 
-    /// <summary>
-    /// Takes in an object of a backup. It is kept like a hint for each of those who are its primaries now, and merges
-    /// there: what has seen it stays as it is.
-    /// </summary>
-    /// <returns>Why it is not taken; null where it is.</returns>
+    /// <summary>Restores an object from a backup as hints for its current primaries. They merge it, so newer versions survive.</summary>
+    /// <returns>The reason for rejection, or null.</returns>
     public string? Restore(Moment now, QuorumKey key, VersionedObject value, QuorumOutbox outbox)
     {
         Begin(now, outbox);
@@ -200,7 +194,7 @@ public sealed class QuorumReplica : IQuorumPort
 
     bool ICoordinatorPort.IsReachable(ReplicaId replica) => !_unreachable.Contains(replica);
 
-    /// <summary>The incarnation is in it: an answer to a request of an earlier life must not pass for one to a request of this.</summary>
+    /// <summary>The number includes the incarnation, so that a reply from before a restart cannot match a new request.</summary>
     long ICoordinatorPort.NextNumber() => _options.Incarnation << 40 | ++_numbers;
 
     void ICoordinatorPort.Send(ReplicaId to, Message message) => Send(Enclose(to, message));
@@ -263,8 +257,7 @@ public sealed class QuorumReplica : IQuorumPort
     }
 
     /// <summary>
-    /// Whether its sender goes by replicas from before the last change, of which a change of its own is not done yet: a node that stood
-    /// still all the while. What it wrote there might be on none of those that are read now.
+    /// Whether the sender is more than one epoch behind, as after a long pause. Its writes could miss all current replicas.
     /// </summary>
     private bool IsOutdated(in QuorumEnvelope envelope) => envelope.Epoch > 0 && envelope.Epoch < _placement.Epoch - 1;
 

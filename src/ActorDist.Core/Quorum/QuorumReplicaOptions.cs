@@ -2,7 +2,7 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Core.Quorum;
 
-/// <summary>What a quorum replica is made of and its bounds.</summary>
+/// <summary>A quorum replica's identity and limits.</summary>
 /// <param name="Self">Identity of the disk it runs on.</param>
 /// <param name="Incarnation">Count of starts on that disk, raised and made durable before this replica is made.</param>
 /// <param name="Cluster">Messages of other clusters are dropped.</param>
@@ -15,22 +15,26 @@ public sealed record QuorumReplicaOptions(ReplicaId Self, long Incarnation, stri
     /// <summary>Longest wait between asking a silent replica again, in milliseconds.</summary>
     public long MaxResendAfter { get; init; } = 2000;
 
-    /// <summary>Milliseconds until a sloppy request takes a fallback in place of a silent primary, and a put another replica to take it in.</summary>
+    /// <summary>
+    /// Milliseconds before a silent replica is replaced: by a fallback in a sloppy quorum, or by another replica to assign a put's dot.
+    /// </summary>
     public long FallbackAfter { get; init; } = 250;
 
-    /// <summary>Milliseconds that an answered request goes on for: late answers to repair by, writes to the replicas it did not wait for.</summary>
+    /// <summary>
+    /// Milliseconds that an answered request stays active, to collect late replies for read repair and finish replicating a write.
+    /// </summary>
     public long LingerAfter { get; init; } = 1000;
 
-    /// <summary>Most requests under way, answered ones that linger among them; more are refused.</summary>
+    /// <summary>Maximum active requests, including answered ones that linger. Further requests are rejected.</summary>
     public int MaxRequests { get; init; } = 16 * 1024;
 
-    /// <summary>Writes taken in that are remembered, so that the same message again is not another write.</summary>
+    /// <summary>The number of recent writes remembered for deduplication.</summary>
     public int RememberedMints { get; init; } = 16 * 1024;
 
-    /// <summary>Epochs made usable with one write to the disk, ahead of use. Riak's lease.</summary>
+    /// <summary>The number of origin epochs reserved with one disk write, like Riak's lease.</summary>
     public ulong EpochLease { get; init; } = 10_000;
 
-    /// <summary>Milliseconds that another's time may be ahead of this node's clock, where the last write wins.</summary>
+    /// <summary>Milliseconds that a last-write-wins timestamp may be ahead of this node's clock.</summary>
     public long MaxClockSkew { get; init; } = 500;
 
     /// <summary>Milliseconds by which the clock's high-water mark is raised ahead.</summary>
@@ -39,7 +43,7 @@ public sealed record QuorumReplicaOptions(ReplicaId Self, long Incarnation, stri
     /// <summary>Most hints kept for others; more are refused.</summary>
     public long MaxHints { get; init; } = 1_000_000;
 
-    /// <summary>Milliseconds between looks for hints to hand off.</summary>
+    /// <summary>Milliseconds between hinted handoff passes.</summary>
     public long HandOffEvery { get; init; } = 1000;
 
     /// <summary>Most objects in a batch of hints or repairs.</summary>
@@ -51,7 +55,7 @@ public sealed record QuorumReplicaOptions(ReplicaId Self, long Incarnation, stri
     /// <summary>Milliseconds between exchanges of anti-entropy, each with one other replica.</summary>
     public long ExchangeEvery { get; init; } = 15_000;
 
-    /// <summary>Leaves of a hash tree: 2 to this power, an even number from 2 to 20. 8 bytes each, for each other replica.</summary>
+    /// <summary>The base-2 logarithm of a hash tree's leaf count, an even number from 2 to 20. Each leaf takes 8 bytes per peer.</summary>
     public int TreeBits { get; init; } = 16;
 
     /// <summary>Most objects looked at in one step while the trees are built.</summary>

@@ -1,18 +1,17 @@
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// One request to a replica; answered exactly once by a <see cref="QuorumCompletion"/>, unless the process dies. What is left out is as
-/// the bucket says.
+/// A client request. It gets exactly one <see cref="QuorumCompletion"/>, unless the process dies. Unset options use the bucket's defaults.
 /// </summary>
-/// <param name="Key">Which object.</param>
-/// <param name="Operation">What is asked.</param>
-/// <param name="Tag">Given back with the completion, never looked at.</param>
+/// <param name="Key">The object's key.</param>
+/// <param name="Operation">The operation.</param>
+/// <param name="Tag">Caller state, returned with the completion.</param>
 public sealed record QuorumRequest(QuorumKey Key, QuorumOperation Operation, object? Tag)
 {
     /// <summary>Put: the value.</summary>
     public ReadOnlyMemory<byte> Value { get; init; }
 
-    /// <summary>Put and delete: what a get gave with the values that this replaces.</summary>
+    /// <summary>Put and delete: the context from the get whose values this replaces.</summary>
     public ContextToken? Context { get; init; }
 
     /// <summary>The session that it belongs to; null for none.</summary>
@@ -42,12 +41,12 @@ public sealed record QuorumRequest(QuorumKey Key, QuorumOperation Operation, obj
     /// <summary>Get: whether it gives up when a majority holds nothing.</summary>
     public bool? BasicQuorum { get; init; }
 
-    /// <summary>Get: whether it answers only when what it shows cannot be missed by a later one.</summary>
+    /// <summary>Get: whether to write the result back before returning, so that a later get cannot miss it.</summary>
     public bool? BlockingRepair { get; init; }
 
-    /// <summary>Put and delete: answer with the values and the context after it, as the replica that took it in holds them.</summary>
+    /// <summary>Put and delete: whether to return the resulting values and context from the first replica that stored the write.</summary>
     public bool ReturnBody { get; init; }
 
-    /// <summary>Milliseconds until it is answered anyway.</summary>
+    /// <summary>The timeout in milliseconds.</summary>
     public long? Timeout { get; init; }
 }

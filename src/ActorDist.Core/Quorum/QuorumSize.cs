@@ -3,7 +3,9 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Core.Quorum;
 
-/// <summary>How many replicas must answer: a number, or one of Riak's words for it. The default value means the bucket's.</summary>
+/// <summary>
+/// A required number of replies, as a count or one of Riak's symbolic values. The default value uses the bucket's setting.
+/// </summary>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct QuorumSize
 {
@@ -15,22 +17,22 @@ public readonly record struct QuorumSize
 
     private QuorumSize(int code) => _code = code;
 
-    /// <summary>What the bucket says.</summary>
+    /// <summary>Uses the bucket's setting.</summary>
     public static QuorumSize Default => new(DefaultCode);
 
-    /// <summary>None, which turns a condition off.</summary>
+    /// <summary>Zero replies, which disables the requirement.</summary>
     public static QuorumSize None => new(NoneCode);
 
-    /// <summary>One.</summary>
+    /// <summary>One replica.</summary>
     public static QuorumSize One => new(1);
 
     /// <summary>More than half.</summary>
     public static QuorumSize Quorum => new(QuorumCode);
 
-    /// <summary>All.</summary>
+    /// <summary>All n replicas.</summary>
     public static QuorumSize All => new(AllCode);
 
-    /// <summary>A number from 0.</summary>
+    /// <summary>An explicit, non-negative count.</summary>
     public static QuorumSize Of(int count)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(count);
@@ -50,9 +52,7 @@ public readonly record struct QuorumSize
             : throw new FormatException($"'{text}' is neither a number nor one of: one, quorum, all, default"),
     };
 
-    /// <summary>The number it comes to.</summary>
-    /// <param name="n">Number of replicas of a key.</param>
-    /// <param name="bucket">What the bucket says.</param>
+    /// <summary>Resolves the size to a count, given n and the bucket's setting.</summary>
     public int Resolve(int n, QuorumSize bucket) => _code switch
     {
         DefaultCode => bucket._code == DefaultCode ? n / 2 + 1 : bucket.Resolve(n, bucket),
@@ -62,7 +62,7 @@ public readonly record struct QuorumSize
         _ => _code,
     };
 
-    /// <summary>As it is written.</summary>
+    /// <summary>The number or keyword.</summary>
     public override string ToString() => _code switch
     {
         DefaultCode => "default",

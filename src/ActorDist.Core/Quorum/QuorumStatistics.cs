@@ -1,12 +1,12 @@
 namespace ActorDist.Core.Quorum;
 
-/// <summary>What a quorum replica is doing, and has done since its start.</summary>
-/// <param name="Requests">Requests under way, answered ones that linger among them.</param>
-/// <param name="Repairs">Objects sent to replicas that a get found behind.</param>
-/// <param name="HandedOff">Hints given to their primaries.</param>
-/// <param name="Exchanges">Exchanges of anti-entropy begun here that came to their end.</param>
-/// <param name="Exchanged">Objects received in exchanges that were news here.</param>
-/// <param name="IsTreeBuilt">Whether the hash trees count every object; before that there are no exchanges.</param>
-/// <param name="IsExchanging">Whether an exchange begun here is under way.</param>
+/// <summary>A quorum replica's current activity and its counters since start-up.</summary>
+/// <param name="Requests">Active requests, including answered ones that linger.</param>
+/// <param name="Repairs">Read repairs sent.</param>
+/// <param name="HandedOff">Hints delivered.</param>
+/// <param name="Exchanges">Completed anti-entropy exchanges started by this replica.</param>
+/// <param name="Exchanged">Local objects changed by exchanges.</param>
+/// <param name="IsTreeBuilt">Whether the hash trees are complete. Exchanges wait for this.</param>
+/// <param name="IsExchanging">Whether an exchange started by this replica is in progress.</param>
 public sealed record QuorumStatistics(
     int Requests, long Repairs, long HandedOff, long Exchanges, long Exchanged, bool IsTreeBuilt, bool IsExchanging);

@@ -3,7 +3,7 @@ namespace ActorDist.Core.Quorum;
 /// <summary>What a replica answered.</summary>
 public enum ReplicaAnswerKind
 {
-    /// <summary>Nothing yet.</summary>
+    /// <summary>No reply yet.</summary>
     Waiting,
 
     /// <summary>Get: it holds the object.</summary>
@@ -15,6 +15,6 @@ public enum ReplicaAnswerKind
     /// <summary>Put and delete: the write is on its disk.</summary>
     Stored,
 
-    /// <summary>It would not.</summary>
+    /// <summary>The replica rejected the request.</summary>
     Refused,
 }

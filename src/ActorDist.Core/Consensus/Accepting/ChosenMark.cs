@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 namespace ActorDist.Core.Consensus;
 
-/// <summary>What a replica learned about a register being current.</summary>
+/// <summary>Records that a register's ballot was chosen.</summary>
 /// <param name="Ballot">Known to be chosen.</param>
 /// <param name="At">When that was learned, in milliseconds of the caller's clock.</param>
 [StructLayout(LayoutKind.Auto)]

@@ -12,7 +12,7 @@ internal sealed class ChosenMarks(int capacity)
     public ChosenMark Find(RegisterKey key) =>
         _young.TryGetValue(key, out var mark) || _old.TryGetValue(key, out mark) ? mark : default;
 
-    /// <summary>Notes that a ballot is chosen; false where that, or a higher one, was known.</summary>
+    /// <summary>Records that a ballot is chosen. Returns false if this or a higher ballot was already recorded.</summary>
     public bool Add(RegisterKey key, Ballot ballot, long now)
     {
         var known = Find(key).Ballot;

@@ -3,8 +3,8 @@ using static ActorDist.Core.Consensus.RegisterProtocol;
 namespace ActorDist.Core.Consensus;
 
 /// <summary>
-/// Tells the other replicas what was chosen, for their stale reads: many registers in one message, soon rather than at once, because the
-/// next accept of a busy register says it anyway.
+/// Notifies other replicas of chosen ballots to keep their stale reads fresh. Notices are delayed and batched, because the next accept of a
+/// busy register carries the same information.
 /// </summary>
 internal sealed class ChosenNotices(IReplicaPort port, ReplicaOptions options)
 {

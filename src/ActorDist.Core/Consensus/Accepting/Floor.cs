@@ -2,15 +2,15 @@ using System.Runtime.InteropServices;
 namespace ActorDist.Core.Consensus;
 
 /// <summary>
-/// Bound left by garbage collection: registers that an acceptor does not hold take part only above the ballot, and start above the
-/// version, so a late message can neither revive a deleted register nor restart its versions.
+/// A lower bound left by garbage collection. For a register without a record, the acceptor accepts only higher ballots and starts above
+/// this version. A late message therefore cannot revive a deleted register or reuse its versions.
 /// </summary>
 /// <param name="Ballot">Above every ballot used on a collected tombstone.</param>
 /// <param name="Version">Not below the version of any collected tombstone.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct Floor(Ballot Ballot, long Version)
 {
-    /// <summary>The bound that holds when both do.</summary>
+    /// <summary>The component-wise maximum of two floors.</summary>
     public static Floor Max(Floor left, Floor right) =>
         new(Ballot.Max(left.Ballot, right.Ballot), Math.Max(left.Version, right.Version));
 }

@@ -1,19 +1,19 @@
 namespace ActorDist.Core.Consensus;
 
 /// <summary>
-/// Storage as a replica sees it: it reads what was last saved, durable or not, and learns with which group commit a change becomes
-/// durable. Commits are numbered from 1 and become durable in order. The owner of the store makes them durable (one synced batch for
-/// many changes) and then calls <see cref="Replica.Durable"/>. If a commit fails the node must stop: nothing is known about the disk.
+/// A replica's storage. Reads return the last saved value, even if it is not durable yet. Writes return the number of their group commit.
+/// Commits are numbered from 1 and become durable in order. The store's owner syncs them and then calls <see cref="Replica.Durable"/>. If a
+/// commit fails, the node must stop, because the disk's state is unknown.
 /// </summary>
 public interface IAcceptorStore
 {
     /// <summary>Number of the last commit that is durable.</summary>
     long DurableCommit { get; }
 
-    /// <summary>What is kept beside the registers, as last saved.</summary>
+    /// <summary>The replica's metadata, as last saved.</summary>
     ReplicaMeta Meta { get; }
 
-    /// <summary>Whether there is no room: nothing is saved then that nobody waits for.</summary>
+    /// <summary>Whether the disk is full. If so, optional background writes are skipped.</summary>
     bool IsFull => false;
 
     /// <summary>Reads a register as last saved.</summary>
@@ -26,17 +26,17 @@ public interface IAcceptorStore
     /// <returns>The commit that will make the change durable.</returns>
     long Save(RegisterKey key, RegisterRecord? record);
 
-    /// <summary>Removes all registers, and keeps what is beside them.</summary>
+    /// <summary>Removes all registers and keeps the metadata.</summary>
     /// <returns>The commit that will make the change durable.</returns>
     long Clear();
 
-    /// <summary>Saves what is kept beside the registers.</summary>
+    /// <summary>Saves the replica's metadata.</summary>
     /// <returns>The commit that will make the change durable.</returns>
     long SaveMeta(ReplicaMeta meta);
 
     /// <summary>Reads registers as last saved, in key order.</summary>
-    /// <param name="after">Only keys after this one; null for the start.</param>
-    /// <param name="limit">At most so many.</param>
+    /// <param name="after">The exclusive start key, or null to start at the beginning.</param>
+    /// <param name="limit">The maximum number of registers.</param>
     /// <param name="commit">The commit that makes all of them durable.</param>
     IReadOnlyList<KeyValuePair<RegisterKey, RegisterRecord>> Scan(RegisterKey? after, int limit, out long commit);
 

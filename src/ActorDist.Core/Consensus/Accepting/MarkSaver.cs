@@ -1,24 +1,27 @@
 namespace ActorDist.Core.Consensus;
 
 /// <summary>
-/// Saves with a register's record that its state is chosen, once the register has come to rest. The next accept would say so, and a mark says so until
-/// the node ends or has too many; without either, stale reads show the state before. The record gets rid of that one, too.
+/// Persists the fact that an idle register's state is chosen. Until the next accept, that fact is otherwise only in memory, and stale reads
+/// would return the previous state after a restart or eviction. Saving also drops the previous state from the record.
 /// </summary>
 internal sealed class MarkSaver(IAcceptorStore store, ReplicaOptions options)
 {
-    /// <summary>Where more wait, the oldest goes.</summary>
+    /// <summary>The queue limit. Beyond it, the oldest entry is dropped.</summary>
     private const int MostWaiting = 64 * 1024;
 
-    /// <summary>So many share a sync, less one for each change since the last: a busy replica saves none. So many milliseconds lie between two.</summary>
+    /// <summary>
+    /// The batch size and the milliseconds between batches. Each change since the last batch reduces the size by one, so a busy replica
+    /// saves nothing.
+    /// </summary>
     private const int AtOnce = 256, Pause = 250;
 
-    /// <summary>The whole record is written again: a register counts once more for so many bytes.</summary>
+    /// <summary>Saving rewrites the whole record, so a register uses one extra batch slot per this many bytes.</summary>
     private const int BytesOfOne = 4096;
 
-    /// <summary>The last word about each register that waits.</summary>
+    /// <summary>The latest chosen ballot of each queued register.</summary>
     private readonly Dictionary<RegisterKey, ChosenMark> _waiting = [];
 
-    /// <summary>Each of them once, by when it has rested unless it changed meanwhile.</summary>
+    /// <summary>The queued registers, ordered by the time at which they become idle if they do not change again.</summary>
     private readonly PriorityQueue<RegisterKey, long> _due = new();
 
     private long _notBefore = long.MinValue;

@@ -1,24 +1,26 @@
 namespace ActorDist.Core.Consensus;
 
 /// <summary>
-/// Has a quorum read a register after a stale read that rested on nothing recent, so that the next one is current: a replica that missed the last change of a
-/// register, or the word that it is chosen, is never told again.
+/// Starts a quorum read after a stale read of a state that was not confirmed recently, so that the next stale read is current. A missed
+/// accept or chosen notice is not resent.
 /// </summary>
 internal sealed class ReadRepair(IReplicaPort port, Acceptor acceptor, IAcceptorStore store, ReplicaOptions options) : IInternalClient
 {
-    /// <summary>So many registers are asked for within so many milliseconds, each once.</summary>
+    /// <summary>The rate limit: distinct registers per period, and the period in milliseconds.</summary>
     private const int AtMost = 100, Period = 1000;
 
     private readonly HashSet<RegisterKey> _asked = [];
     private long _periodEnds = long.MinValue;
 
-    /// <summary>A replica that copies gets its registers that way, and a node that is none keeps none.</summary>
+    /// <summary>
+    /// Repair is skipped during a reconfiguration, which copies the registers anyway, and on nodes that are not replicas.
+    /// </summary>
     private bool MayRepair => !port.Configuration.IsJoint && port.Configuration.IndexOf(options.Self) >= 0 && !store.IsFull;
 
-    /// <summary>A stale read was answered.</summary>
+    /// <summary>Starts a repair if a stale read needs one.</summary>
     /// <param name="key">The register.</param>
-    /// <param name="shown">Ballot of the state that it showed.</param>
-    /// <param name="mark">What was last learned about the register.</param>
+    /// <param name="shown">The ballot of the state that the read returned.</param>
+    /// <param name="mark">The latest ballot known to be chosen.</param>
     public void After(RegisterKey key, Ballot shown, ChosenMark mark)
     {
         var now = port.Now;
@@ -34,7 +36,7 @@ internal sealed class ReadRepair(IReplicaPort port, Acceptor acceptor, IAcceptor
             port.Submit(new RegisterRequest(key, RequestPurpose.Inspect, Command: null, now + Period, this));
     }
 
-    /// <summary>What is chosen is taken as its proposer's accept, come late: a promise or the floor refuses it as it would that one.</summary>
+    /// <summary>Applies the chosen state as a late accept, so a higher promise or the floor can still refuse it.</summary>
     public void Completed(RegisterRequest request, in Outcome outcome)
     {
         if (outcome is not { Kind: OutcomeKind.Done, State: { } state } || !MayRepair)

@@ -1,11 +1,11 @@
 namespace ActorDist.Core.Consensus;
 
-/// <summary>What an acceptor keeps on disk for one register. Immutable.</summary>
-/// <param name="Promised">No attempt below this ballot is taken part in.</param>
-/// <param name="Accepted">Ballot of the state accepted last; <see cref="Ballot.None"/> when none was.</param>
-/// <param name="State">That state, encoded (<see cref="StateMachines.RegisterState"/>).</param>
-/// <param name="Chosen">Highest ballot that this replica knows to be chosen.</param>
-/// <param name="ChosenState">The state chosen with it, encoded; empty when it is the accepted one.</param>
+/// <summary>An acceptor's stored record of one register. Immutable.</summary>
+/// <param name="Promised">Lower ballots are refused.</param>
+/// <param name="Accepted">The last accepted ballot, or <see cref="Ballot.None"/>.</param>
+/// <param name="State">The accepted <see cref="StateMachines.RegisterState"/>, encoded.</param>
+/// <param name="Chosen">The highest ballot that this replica knows to be chosen.</param>
+/// <param name="ChosenState">The chosen state, encoded. Empty if it is the accepted state.</param>
 public sealed record RegisterRecord(
     Ballot Promised, Ballot Accepted, ReadOnlyMemory<byte> State, Ballot Chosen, ReadOnlyMemory<byte> ChosenState)
 {

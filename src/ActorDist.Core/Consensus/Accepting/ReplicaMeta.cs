@@ -1,9 +1,9 @@
 namespace ActorDist.Core.Consensus;
 
-/// <summary>What a replica keeps on disk beside its registers.</summary>
-/// <param name="Configuration">The newest configuration it has learned.</param>
-/// <param name="Floor">Bound left by garbage collection.</param>
-/// <param name="Copy">How far the copy that a joint configuration asks of it has come.</param>
+/// <summary>A replica's stored metadata.</summary>
+/// <param name="Configuration">The newest known configuration.</param>
+/// <param name="Floor">The bound left by garbage collection.</param>
+/// <param name="Copy">Progress of the register copy for a joint configuration.</param>
 public sealed record ReplicaMeta(Configuration Configuration, Floor Floor, CopyProgress Copy)
 {
     /// <summary>A replica on a new disk.</summary>

@@ -3,12 +3,12 @@ using ActorDist.Core.StateMachines;
 namespace ActorDist.Core.Consensus;
 
 /// <summary>
-/// Answers from the newest state that this replica knows to be chosen, without asking anybody. That it is chosen is saved before the
-/// answer leaves: after a crash a later stale read must not go back behind it.
+/// Serves reads locally from the newest state known to be chosen. The chosen ballot is persisted before replying, so that stale reads stay
+/// monotonic across a crash.
 /// </summary>
 internal static class StaleReads
 {
-    /// <summary>Reads; the outcome may leave once the commit is durable.</summary>
+    /// <summary>Reads a register. Hold the outcome until the returned commit is durable.</summary>
     public static (Outcome Outcome, long Commit) Read(
         RegisterKey key, Command command, IStateMachine machine, IAcceptorStore store, ChosenMark mark)
     {

@@ -1,9 +1,9 @@
 namespace ActorDist.Core.Consensus;
 
-/// <summary>Where a garbage collection stands.</summary>
+/// <summary>The phase of a tombstone collection.</summary>
 public enum CollectionPhase
 {
-    /// <summary>None was asked of this replica.</summary>
+    /// <summary>No collection has been requested on this replica.</summary>
     Idle,
 
     /// <summary>Every replica accepts each tombstone under one ballot.</summary>
@@ -12,9 +12,9 @@ public enum CollectionPhase
     /// <summary>Every replica raises the floor.</summary>
     RaisingFloor,
 
-    /// <summary>The tombstones may go; every replica has been told.</summary>
+    /// <summary>Every replica has been told to drop the tombstones.</summary>
     Done,
 
-    /// <summary>A replica was away, or the configuration changed. Nothing was removed.</summary>
+    /// <summary>A replica was unreachable or the configuration changed. Nothing was removed.</summary>
     GaveUp,
 }

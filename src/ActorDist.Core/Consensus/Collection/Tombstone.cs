@@ -2,13 +2,13 @@ using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Core.Consensus;
 
-/// <summary>The mark of a deleted register as somebody saw it. It is another once the register was changed, or has answered an operation that it remembers.</summary>
-/// <param name="Key">Which register.</param>
+/// <summary>Identifies an observed tombstone. It no longer matches once the register changes or records another operation.</summary>
+/// <param name="Key">The register.</param>
 /// <param name="Version">Its version.</param>
-/// <param name="Last">The operation that it remembered last.</param>
+/// <param name="Last">The last operation that the register recorded.</param>
 public readonly record struct Tombstone(RegisterKey Key, long Version, OpId Last)
 {
-    /// <summary>That of a state; null where the state is none.</summary>
+    /// <summary>Returns the state's tombstone, or null if the state is not a tombstone.</summary>
     public static Tombstone? Of(RegisterKey key, RegisterState state) =>
         state.IsTombstone ? new Tombstone(key, state.Version, state.Operations.Span is [.., var last] ? last.Id : OpId.None) : null;
 

@@ -31,10 +31,10 @@ internal sealed class TombstoneCollection(IReplicaPort port, Proposer proposer) 
     /// <summary>When <see cref="Wake"/> is due: the deadline.</summary>
     public long NextWake { get; private set; } = long.MaxValue;
 
-    /// <summary>Calls off a collection that is under way.</summary>
-    /// <param name="keys">The registers.</param>
-    /// <param name="seen">The only tombstones that may go; null for any.</param>
-    /// <param name="deadline">When it gives up.</param>
+    /// <summary>Starts a collection and abandons any that is in progress.</summary>
+    /// <param name="keys">The candidate registers.</param>
+    /// <param name="seen">The tombstones that may be removed, or null to allow any.</param>
+    /// <param name="deadline">When to give up.</param>
     public void Begin(IReadOnlyList<RegisterKey> keys, HashSet<Tombstone>? seen, long deadline)
     {
         (_seen, _survey, _surveyed) = (seen, null, 0);
@@ -60,7 +60,7 @@ internal sealed class TombstoneCollection(IReplicaPort port, Proposer proposer) 
             GiveUp();
     }
 
-    /// <summary>What all replicas of one configuration confirmed says nothing about another one.</summary>
+    /// <summary>Abandons the collection, because confirmations are valid only within one configuration.</summary>
     public void ConfigurationChanged()
     {
         if (_phase is CollectionPhase.Confirming or CollectionPhase.RaisingFloor)
@@ -75,7 +75,7 @@ internal sealed class TombstoneCollection(IReplicaPort port, Proposer proposer) 
         if (outcome is { Kind: OutcomeKind.Done, State: { } state } && MayGo(request.Key, state))
         {
             _confirmed.Add(new ChosenBallot(request.Key, outcome.Ballot));
-            // Above 0 if it was ever used: a register made anew must know that it may have had a life before.
+            // Keep the version above 0 if the register was ever used, so that a recreated one knows that it may have existed before.
             _floor = Floor.Max(_floor, new Floor(outcome.Ballot.Next(), Math.Max(state.Version, state.IsTombstone ? 1 : 0)));
         }
 
@@ -118,7 +118,7 @@ internal sealed class TombstoneCollection(IReplicaPort port, Proposer proposer) 
         NextWake = long.MaxValue;
     }
 
-    /// <summary>Writing back a register that was never written gives it the floor's version, which is no use of it.</summary>
+    /// <summary>A write-back gives a never-written register the floor's version. That does not count as a change.</summary>
     private bool MayGo(RegisterKey key, RegisterState state) => _seen is null
         ? state.IsTombstone
         : Tombstone.OfUnused(key, state) is { } tombstone

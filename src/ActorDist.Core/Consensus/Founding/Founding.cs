@@ -4,20 +4,18 @@ using System.Globalization;
 namespace ActorDist.Core.Consensus;
 
 /// <summary>
-/// How a new cluster gets its first configuration, once and for all. One node, the first seed, founds it: when it has heard every member
-/// and none knows a configuration, it has all of them bind their disks to a cluster named after its own disk, and only when all have done
-/// so durably does it decide. A founder that comes back with a wiped disk finds the others bound or configured and cannot found a second
-/// one, as long as one of the members that it was founded with is there. Pure: what the node itself knows is durable and given with each input.
+/// Bootstraps a cluster's first configuration exactly once. The first seed waits until every member reports that it has no configuration.
+/// It asks them to bind their disks to a cluster named after its replica ID, and decides only when all have done so durably. If it returns
+/// with a wiped disk, any original member that is present prevents a second bootstrap. This class does no I/O: each call receives the
+/// node's durable state.
 /// </summary>
-/// <param name="isFounder">Whether this node is the one that founds.</param>
-/// <param name="replicas">How many replicas the cluster is planned for.</param>
+/// <param name="isFounder">Whether this node is the first seed.</param>
+/// <param name="replicas">The planned number of replicas.</param>
 public sealed class Founding(bool isFounder, int replicas)
 {
     private readonly Dictionary<ReplicaId, Standing> _heard = [];
 
-    /// <summary>
-    /// Where nodes have no list of which one is the first: whether this one has been a member for longer than all others. Null where there is a list.
-    /// </summary>
+    /// <summary>Whether this node is the oldest member. Null if a seed list determines the bootstrapping node.</summary>
     public bool? IsOldest { get; set; }
 
     /// <summary>The operator says that the cluster exists. An empty disk cannot tell a first start from a partition.</summary>
@@ -26,16 +24,14 @@ public sealed class Founding(bool isFounder, int replicas)
     /// <summary>Why this node must not bootstrap now even if enough empty members are present, or null.</summary>
     internal string? Obstacle { get; set; }
 
-    /// <summary>Another node asks this one's disk to belong to a cluster; a disk that belongs to one stays there.</summary>
+    /// <summary>Handles a request to bind this disk to a cluster. An existing binding never changes.</summary>
     public static FoundingStep Join(Standing self, string cluster)
     {
         ArgumentNullException.ThrowIfNull(self);
         return self.Cluster is null ? new FoundingStep { Bind = cluster } : FoundingStep.Nothing;
     }
 
-    /// <summary>Another node tells what it knows.</summary>
-    /// <param name="self">What this node knows.</param>
-    /// <param name="other">What the other one knows.</param>
+    /// <summary>Handles another node's report of its bootstrap state.</summary>
     public FoundingStep Hear(Standing self, Standing other)
     {
         ArgumentNullException.ThrowIfNull(self);
@@ -55,10 +51,10 @@ public sealed class Founding(bool isFounder, int replicas)
         return new FoundingStep { Bind = other.Cluster, Install = other.Configuration };
     }
 
-    /// <summary>Time has passed.</summary>
-    /// <param name="self">What this node knows.</param>
-    /// <param name="members">How many members the cluster has now, this one too.</param>
-    /// <param name="others">The disks of the other members, as far as they are known.</param>
+    /// <summary>Decides the next bootstrap step. Called periodically.</summary>
+    /// <param name="self">This node's durable state.</param>
+    /// <param name="members">The current member count, including this node.</param>
+    /// <param name="others">The known replica IDs of the other members.</param>
     public FoundingStep Look(Standing self, int members, IReadOnlyCollection<ReplicaId> others)
     {
         ArgumentNullException.ThrowIfNull(self);

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace ActorDist.Core.Consensus;
 
-/// <summary>What a node does next so that the cluster gets its first configuration; the parts are done in the order they stand in.</summary>
+/// <summary>A node's next bootstrap actions. Perform them in the order of the properties.</summary>
 public sealed record FoundingStep
 {
     /// <summary>Nothing is left to do.</summary>
@@ -11,7 +11,7 @@ public sealed record FoundingStep
     /// <summary>Bind this node's disk to this cluster, durably.</summary>
     public string? Bind { get; init; }
 
-    /// <summary>Take over this configuration, durably.</summary>
+    /// <summary>Install this configuration durably.</summary>
     public Configuration? Install { get; init; }
 
     /// <summary>Ask these disks to bind themselves to <see cref="Cluster"/>.</summary>
@@ -23,6 +23,6 @@ public sealed record FoundingStep
     /// <summary>The configuration has just been decided: tell every node.</summary>
     public bool Announce { get; init; }
 
-    /// <summary>What the node waits for, or what stands in the way, for people to read; null when nothing does.</summary>
+    /// <summary>A human-readable reason why bootstrap is blocked, or null.</summary>
     public string? Waits { get; init; }
 }

@@ -1,6 +1,6 @@
 namespace ActorDist.Core.Consensus;
 
-/// <summary>How long a proposer waits after another one got in its way.</summary>
+/// <summary>The delay after a conflict with another proposer.</summary>
 public interface IBackoff
 {
     /// <summary>Milliseconds before the next attempt.</summary>

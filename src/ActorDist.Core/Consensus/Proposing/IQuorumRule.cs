@@ -1,6 +1,6 @@
 namespace ActorDist.Core.Consensus;
 
-/// <summary>When votes are enough.</summary>
+/// <summary>Decides whether votes form a quorum.</summary>
 public interface IQuorumRule
 {
     /// <summary>Whether these votes make a quorum of the configuration.</summary>

@@ -1,15 +1,13 @@
 namespace ActorDist.Core.Consensus;
 
-/// <summary>When what a quorum reported may be answered to a client without writing it back.</summary>
+/// <summary>Decides whether a quorum read can return without a write-back.</summary>
 public interface IReadRule
 {
     /// <summary>Whether the value with the highest accepted ballot is known to be chosen.</summary>
-    /// <param name="configuration">The configuration in force.</param>
-    /// <param name="quorums">What a quorum is.</param>
-    /// <param name="heard">Replicas that reported.</param>
-    /// <param name="agreeing">
-    /// Those of them that reported the highest accepted ballot and no attempt begun after it, other than the one that was promised
-    /// along with accepting it.
-    /// </param>
+    /// <param name="configuration">The current configuration.</param>
+    /// <param name="quorums">The quorum rule.</param>
+    /// <param name="heard">Replicas that replied.</param>
+    /// <param name="agreeing">Replicas that reported the highest accepted ballot and no later promise, except the one implied by that
+    /// accept.</param>
     bool IsChosen(Configuration configuration, IQuorumRule quorums, uint heard, uint agreeing);
 }

@@ -1,20 +1,20 @@
 namespace ActorDist.Core.Consensus;
 
 /// <summary>
-/// Finds in this replica's own record of a register that the next ballot is promised, so that a change takes one round however many registers
-/// there are. Whoever accepts a ballot promises the next, and the own acceptor hears every prepare and accept of its proposer within the step that
-/// sends it. So a record that still holds just that promise shows a ballot that is unused; and a quorum has promised it, unless the accept
-/// was given up or the configuration has changed since.
+/// Recovers a prepared ballot from the local acceptor's record, so that a write takes one round trip even if the register is not cached.
+/// Accepting a ballot also promises the next one, and the local acceptor handles its proposer's messages in the step that sends them. If
+/// the record holds exactly that promise, the next ballot is unused. A quorum has promised it, unless the accept was abandoned or the
+/// configuration changed.
 /// </summary>
 internal sealed class KeptPromises(IReplicaPort port, ReplicaOptions options)
 {
     private long _void;
 
-    /// <summary>The record whose accepted state is chosen and whose promise a quorum has given; null where that is not certain.</summary>
+    /// <summary>Returns the record if its state is certainly chosen and a quorum has promised its next ballot. Otherwise null.</summary>
     /// <param name="key">A register with no accept under way here.</param>
     public RegisterRecord? Find(RegisterKey key)
     {
-        // A replica that copies has records which it did not accept itself.
+        // During a state copy, records may have been adopted instead of accepted.
         if (port.Configuration.IsJoint)
             return null;
         var record = port.Peek(key);
@@ -23,13 +23,13 @@ internal sealed class KeptPromises(IReplicaPort port, ReplicaOptions options)
         return isOwn && accepted.Counter > _void && record.Promised == accepted.Next() ? record : null;
     }
 
-    /// <summary>Nobody waits any more for a quorum to accept: a higher promise keeps the record from being found.</summary>
+    /// <summary>Marks an accept as abandoned by raising the promise, so that the record no longer counts as prepared.</summary>
     public void GiveUp(RegisterKey key)
     {
         if (Find(key) is { } record)
             port.Promise(key, record.Promised.Next());
     }
 
-    /// <summary>The ballots up to this counter were promised by quorums of another configuration.</summary>
+    /// <summary>Invalidates ballots up to this counter, which were promised under an older configuration.</summary>
     public void Void(long counter) => _void = counter;
 }

@@ -1,6 +1,6 @@
 namespace ActorDist.Core.Consensus;
 
-/// <summary>A majority of every active set of the configuration; who is reachable at the moment has no say.</summary>
+/// <summary>Requires a majority of every active set of the configuration, regardless of which members are reachable.</summary>
 public sealed class MajorityQuorum : IQuorumRule
 {
     /// <inheritdoc/>

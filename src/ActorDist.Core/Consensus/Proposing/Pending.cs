@@ -9,7 +9,7 @@ internal sealed class Pending(RegisterRequest request, bool isRead)
 
     public bool IsRead { get; } = isRead;
 
-    /// <summary>An accept with its effect has left: from here on it may take effect even if nobody hears of it.</summary>
+    /// <summary>Whether an accept containing the request was sent. If so, it may take effect even if no reply arrives.</summary>
     public bool AcceptSent { get; set; }
 
     public long? Since { get; set; } = request.Command?.Since;

@@ -4,14 +4,13 @@ using static ActorDist.Core.Consensus.RegisterProtocol;
 namespace ActorDist.Core.Consensus;
 
 /// <summary>
-/// A node's proposer: the rounds of all registers that are busy here, the bounded memory of registers whose next ballot is already
-/// promised, the ballot counter and the timers.
+/// A node's proposer. It owns the active rounds, a bounded cache of prepared registers, the ballot counter and the timers.
 /// </summary>
 internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
 {
     private const int ReadsPerIncarnationBits = 40;
 
-    /// <summary>How many rounds the usual time of a quorum's answer remembers.</summary>
+    /// <summary>The smoothing window of the average quorum latency, in rounds.</summary>
     private const int Remembered = 8;
 
     private readonly Dictionary<RegisterKey, RegisterRound> _rounds = [];
@@ -29,12 +28,12 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
     public long NextWake => _timers.TryPeek(out _, out var at) ? at : long.MaxValue;
 
     /// <summary>
-    /// How long an answer is waited for before it is asked for again: over slow links twice as long as a quorum usually takes, for an answer to what was
-    /// asked before counts no more.
+    /// The retry timeout in milliseconds. It is at least twice the average quorum latency, because a retry invalidates replies to the
+    /// earlier attempt.
     /// </summary>
     public long Patience => Math.Max(options.ResendAfter, (long)(2 * _usualAnswer));
 
-    /// <summary>Members that are worth waiting for: all but those that were not heard since they let a wait run out.</summary>
+    /// <summary>The responsive members. A member is excluded from a timeout until its next message.</summary>
     public uint Answering => ~_silent;
 
     /// <summary>The promises of registers that are not in memory.</summary>
@@ -112,8 +111,7 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
         }
     }
 
-    /// <summary>A quorum has answered.</summary>
-    /// <param name="after">Milliseconds after it was asked.</param>
+    /// <summary>Records a quorum's response time in milliseconds.</summary>
     public void Answered(long after) => _usualAnswer += (after - _usualAnswer) / Remembered;
 
     /// <summary>A ballot never used before by this replica, above what is known to be promised.</summary>
@@ -126,30 +124,25 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
     /// <summary>Reserves a ballot that an acceptor promises along with accepting.</summary>
     public void Use(Ballot ballot) => _counter = Math.Max(_counter, ballot.Counter);
 
-    /// <summary>
-    /// A number for a read's round that no earlier life of this replica used: a sample taken for a read of before the crash is too old
-    /// for one of after it.
-    /// </summary>
+    /// <summary>A read ID that is unique across restarts, so that a reply from before a crash cannot satisfy a later read.</summary>
     public long NextRead() => ++_reads;
 
     /// <summary>These members did not answer in time; they are not among the <see cref="Answering"/> until they are heard again.</summary>
     public void Silent(uint members) => _silent |= members;
 
-    /// <summary>
-    /// The fewest members that make a quorum: this replica first, then those that answer, in turn so that reads spread.
-    /// </summary>
+    /// <summary>A minimal read quorum: this replica, then responsive members in rotation to spread the load.</summary>
     public uint ReadTargets() => Quorum(++_turn, [Answering, uint.MaxValue]);
 
-    /// <summary>These were the first to accept something.</summary>
+    /// <summary>Records the quorum that answered the last accept first.</summary>
     public void AcceptedBy(uint members) => _lastQuorum = members;
 
     /// <summary>
-    /// The fewest members that make a quorum for an accept: this replica, the one that waits for the answer and is woken anyway, then those that were first
-    /// last time. So a member that has died or become slow holds up one round, until the others have got the accept too.
+    /// A minimal write quorum: this replica, the replica that forwarded the request and must wake for the reply anyway, then the last
+    /// round's fastest members. A dead or slow member delays only one round, until the others receive the accept.
     /// </summary>
     public uint WriteTargets(ReplicaId? handedOverBy) => Quorum(turn: 0, [handedOverBy is { } waiting ? BitOf(waiting) : 0, _lastQuorum, uint.MaxValue]);
 
-    /// <summary>This replica, and as many of each choice, one choice after the other, as a quorum still lacks.</summary>
+    /// <summary>Builds a quorum from this replica and the candidate sets, in order of preference.</summary>
     private uint Quorum(uint turn, ReadOnlySpan<uint> choices)
     {
         var configuration = port.Configuration;
@@ -168,7 +161,7 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
 
     private RegisterRound? Find(RegisterKey key) => _rounds.GetValueOrDefault(key);
 
-    /// <summary>After a step of a round: its timer, and whether it may be forgotten.</summary>
+    /// <summary>Updates a round's timer after a step, and caches or evicts the round if it is idle.</summary>
     private void Settle(RegisterRound round)
     {
         if (round.WakeAt < round.TimerAt)

@@ -3,13 +3,16 @@ using System.Runtime.InteropServices;
 namespace ActorDist.Core.Consensus;
 
 /// <summary>
-/// The clients of a busy register that ask again as soon as they are answered. Left alone they fall into groups that wait for each other's rounds; waited for, all
-/// share one. Whether there are such clients is learnt by trying: where waiting runs out more often than one time in three, it is left for a while.
+/// Decides whether a busy register's next round waits for clients that resubmit as soon as they get a reply. Waiting lets them share one
+/// round instead of alternating in groups. It is suspended for a while if more than one wait in three times out.
 /// </summary>
 [StructLayout(LayoutKind.Auto)]
 internal struct Regulars
 {
-    /// <summary>Two are too often there by chance, unless the state machine has foretold them.</summary>
+    /// <summary>
+    /// The smallest batch worth waiting for. Two requests often coincide by accident, so two suffice only if the state machine predicts
+    /// them.
+    /// </summary>
     private const int Fewest = 3;
 
     private const int MostCredit = 8;
@@ -19,14 +22,14 @@ internal struct Regulars
     private int _credit;
     private int _roundsLeft;
 
-    /// <summary>How many requests make the next round complete, since <see cref="AreAwaited"/> said so.</summary>
+    /// <summary>The batch size to wait for, as set by <see cref="AreAwaited"/>.</summary>
     public int Expected { get; private set; }
 
-    /// <summary>A round has ended: whether the next one waits for those that it has answered.</summary>
-    /// <param name="sequels">Requests that are likely to follow its answers.</param>
-    /// <param name="areForetold">Whether the state machine says so.</param>
-    /// <param name="waiting">Requests that wait for the next.</param>
-    /// <param name="limit">Most requests of a round.</param>
+    /// <summary>Whether the next round should wait for follow-up requests from the clients of the last one.</summary>
+    /// <param name="sequels">The expected number of follow-up requests.</param>
+    /// <param name="areForetold">Whether the state machine predicted that number.</param>
+    /// <param name="waiting">Requests already queued.</param>
+    /// <param name="limit">The maximum batch size.</param>
     public bool AreAwaited(int sequels, bool areForetold, int waiting, int limit)
     {
         if (_roundsLeft > 0)
@@ -39,9 +42,9 @@ internal struct Regulars
         return Expected >= (areForetold ? 2 : Fewest) && waiting < Expected;
     }
 
-    /// <summary>All came in time.</summary>
+    /// <summary>Records that all expected requests arrived in time.</summary>
     public void Came() => _credit = Math.Min(_credit + 1, MostCredit);
 
-    /// <summary>The wait ran out.</summary>
+    /// <summary>Records that the wait timed out.</summary>
     public void Missed() => (_credit, _roundsLeft) = _credit >= CostOfMiss ? (_credit - CostOfMiss, 0) : (0, RoundsWithout);
 }

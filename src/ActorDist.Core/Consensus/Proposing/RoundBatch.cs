@@ -22,13 +22,13 @@ internal sealed class RoundBatch(int remembered)
     /// <summary>Whether every replica must accept, not just a quorum.</summary>
     public bool NeedsAll => _items.Exists(item => item.Request.Purpose == RequestPurpose.WriteBackToAll);
 
-    /// <summary>Who handed the first request over, if another replica did.</summary>
+    /// <summary>The replica that forwarded the first request, if any.</summary>
     public ReplicaId? HandedOverBy => _items[0].Request.HandedOverBy;
 
-    /// <summary>How many requests are likely to follow the answers at once.</summary>
+    /// <summary>The expected number of immediate follow-up requests.</summary>
     public int Sequels => _items.Sum(item => item.Result.Sequels ?? 1);
 
-    /// <summary>Whether the state machine has a say in <see cref="Sequels"/>.</summary>
+    /// <summary>Whether <see cref="Sequels"/> includes a prediction by the state machine.</summary>
     public bool AreSequelsForetold => _items.Exists(item => item.Result.Sequels is not null);
 
     public long EarliestDeadline => Earliest(_items);
@@ -53,7 +53,7 @@ internal sealed class RoundBatch(int remembered)
         return earliest;
     }
 
-    /// <summary>Takes the first requests of a waiting line, as far as the limit allows.</summary>
+    /// <summary>Moves requests from the front of the queue into the batch, up to the limit.</summary>
     public void Fill(List<Pending> waiting, int limit)
     {
         var room = Math.Min(limit - _items.Count, waiting.Count);
@@ -64,8 +64,8 @@ internal sealed class RoundBatch(int remembered)
     }
 
     /// <summary>
-    /// Applies everything, reads last: whoever shares a round has not been answered yet, so any order will do, and each reply then tells of the very
-    /// state that goes with it. A reader looks there for the lock of a transaction, which another one of the round may just have ended.
+    /// Applies the writes, then the reads. Any order is valid because the requests are concurrent. Reading last makes each read's reply
+    /// match the returned state, which the reader checks for a transaction lock that this batch may have released.
     /// </summary>
     public StateEvaluation Evaluate(RegisterState state, IStateMachine machine, long inheritedVersion)
     {
@@ -82,7 +82,7 @@ internal sealed class RoundBatch(int remembered)
         return evaluation;
     }
 
-    /// <summary>An accept leaves that holds the effects just evaluated.</summary>
+    /// <summary>Records that the evaluated requests are being sent in an accept.</summary>
     public void MarkProposed(long baseVersion, bool isBaseChosen)
     {
         foreach (var item in _items)
@@ -104,7 +104,7 @@ internal sealed class RoundBatch(int remembered)
         }
     }
 
-    /// <summary>Answers everything from a chosen state.</summary>
+    /// <summary>Completes all requests from a chosen state.</summary>
     public void Finish(IReplicaPort port, Ballot chosen, RegisterState state)
     {
         foreach (var item in _items)
@@ -116,7 +116,7 @@ internal sealed class RoundBatch(int remembered)
         _items.Clear();
     }
 
-    /// <summary>Answers what is past its deadline: certainly without effect if it was never proposed.</summary>
+    /// <summary>Completes the requests that are past their deadline. Those never proposed fail definitely.</summary>
     public static void Expire(List<Pending> items, IReplicaPort port, long now)
     {
         for (var i = items.Count - 1; i >= 0; i--)

@@ -2,7 +2,7 @@ using System.Numerics;
 
 namespace ActorDist.Core.Consensus;
 
-/// <summary>Where a register's round stands, for people who ask why it does not end.</summary>
+/// <summary>Diagnostics for a register's current round.</summary>
 /// <param name="Key">Which register.</param>
 /// <param name="Phase">What it waits for.</param>
 /// <param name="Ballot">Ballot of the attempt.</param>
@@ -14,7 +14,7 @@ namespace ActorDist.Core.Consensus;
 public readonly record struct RoundStatus(
     RegisterKey Key, string Phase, Ballot Ballot, uint Heard, uint Refused, int Requests, int Waiting, int Conflicts)
 {
-    /// <summary>One line for people.</summary>
+    /// <summary>A one-line summary.</summary>
     public override string ToString() =>
         $"{Key} {Phase} ballot {Ballot}: {BitOperations.PopCount(Heard)} for, {BitOperations.PopCount(Refused)} against, "
         + $"{Requests} in the round, {Waiting} waiting, {Conflicts} conflicts";

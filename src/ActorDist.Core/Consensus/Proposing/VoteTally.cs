@@ -9,22 +9,22 @@ internal struct VoteTally
     /// <summary>Replicas that refused.</summary>
     public uint Refused;
 
-    /// <summary>Of those heard: reported <see cref="Best"/> and no attempt begun after it.</summary>
+    /// <summary>Replicas that reported <see cref="Best"/> and no later attempt.</summary>
     public uint Agreeing;
 
     /// <summary>Highest accepted ballot reported.</summary>
     public Ballot Best;
 
-    /// <summary>State accepted with it; empty where the reader holds it.</summary>
+    /// <summary>The state accepted with the highest ballot.</summary>
     public ReadOnlyMemory<byte> BestState;
 
-    /// <summary>Highest ballot reported of anything that was accepted or begun.</summary>
+    /// <summary>The highest reported ballot that was accepted or prepared.</summary>
     public Ballot LastAttempt;
 
-    /// <summary>Highest bound reported below which versions must not restart.</summary>
+    /// <summary>The highest reported version floor.</summary>
     public long FloorVersion;
 
-    /// <summary>Counts what a replica holds.</summary>
+    /// <summary>Adds one replica's reply.</summary>
     public void AddReport(uint vote, Ballot promised, Ballot accepted, ReadOnlyMemory<byte> state, long floorVersion)
     {
         Heard |= vote;
@@ -36,8 +36,8 @@ internal struct VoteTally
             Agreeing = 0;
         }
 
-        // A promise that came along with accepting does not show an attempt; any other one above it does, and what that attempt left
-        // on a minority must not surface after a reader was told otherwise.
+        // The promise implied by an accept is not an attempt, but any other higher promise is. That attempt may have left a value on a
+        // minority, which must not surface after this read returns the older one.
         var attempt = promised == accepted.Next() ? accepted : Ballot.Max(promised, accepted);
         LastAttempt = Ballot.Max(LastAttempt, attempt);
         if (accepted == Best && attempt == accepted)

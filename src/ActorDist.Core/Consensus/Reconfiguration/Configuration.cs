@@ -28,7 +28,7 @@ public sealed class Configuration
         _new = newSet;
     }
 
-    /// <summary>Before anything was learned: no members, epoch 0. No quorum is possible in it.</summary>
+    /// <summary>The empty configuration with epoch 0, used before bootstrap. It has no quorum.</summary>
     public static Configuration None { get; } = new(0, [], 0, 0);
 
     /// <summary>Rises by one with each change; messages of another epoch are refused.</summary>
@@ -43,17 +43,17 @@ public sealed class Configuration
     /// <summary>Every member's bit.</summary>
     public uint All => _old | _new;
 
-    /// <summary>The set left behind; in a stable configuration the only one.</summary>
+    /// <summary>The outgoing set, or the only set of a stable configuration.</summary>
     public IEnumerable<Member> Old => Select(_old);
 
-    /// <summary>The set to come; in a stable configuration the only one.</summary>
+    /// <summary>The incoming set, or the only set of a stable configuration.</summary>
     public IEnumerable<Member> New => Select(_new);
 
     /// <summary>Whether two sets have the same replicas, in whatever order.</summary>
     public static bool AreSame(IEnumerable<Member> left, IEnumerable<Member> right) =>
         left.Select(member => member.Id).ToHashSet().SetEquals(right.Select(member => member.Id));
 
-    /// <summary>One set of replicas.</summary>
+    /// <summary>Creates a stable configuration.</summary>
     public static Configuration Stable(long epoch, IEnumerable<Member> members)
     {
         var ordered = Order(members);
@@ -61,7 +61,7 @@ public sealed class Configuration
         return new Configuration(epoch, ordered, all, all);
     }
 
-    /// <summary>The way from one set of replicas to another.</summary>
+    /// <summary>Creates a joint configuration for the transition between two replica sets.</summary>
     public static Configuration Joint(long epoch, IEnumerable<Member> from, IEnumerable<Member> to)
     {
         var (left, right) = (from.ToArray(), to.ToArray());
@@ -91,9 +91,8 @@ public sealed class Configuration
     public bool IsNewMajority(uint votes) => IsMajority(votes, _new);
 
     /// <summary>
-    /// Replicas of the new set that must hold a copy of every register before the old set may go. Replicas that only the new set
-    /// has always do. When a majority of the new set is smaller than one of the old, it can miss every replica that accepted a
-    /// value, and then all of the new set must copy.
+    /// The replicas that must copy every register before the old set is retired. Added replicas always must. If the new majority is smaller
+    /// than the old one, it could miss every replica that accepted a value, so the whole new set must copy.
     /// </summary>
     public uint MustCopy() => !IsJoint ? 0
         : MajorityOf(_new) < MajorityOf(_old) ? _new
@@ -102,7 +101,7 @@ public sealed class Configuration
     /// <summary>Whether the replica belongs to the old set.</summary>
     public bool IsInOld(ReplicaId replica) => IndexOf(replica) is >= 0 and var index && (_old >> index & 1) != 0;
 
-    /// <summary>For people: epoch and names.</summary>
+    /// <summary>The epoch and the member names.</summary>
     public override string ToString() => IsJoint
         ? $"epoch {Epoch}: {Names(Old)} -> {Names(New)}"
         : $"epoch {Epoch}: {Names(New)}";

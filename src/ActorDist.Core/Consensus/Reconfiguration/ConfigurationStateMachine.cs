@@ -22,9 +22,9 @@ public sealed class ConfigurationStateMachine : IStateMachine
     /// <summary>Reads the configuration.</summary>
     public static byte[] Get() => [Format, GetOperation];
 
-    /// <summary>Replaces one configuration by its successor.</summary>
-    /// <param name="from">What it must be, unless the register was never written.</param>
-    /// <param name="to">What follows; its epoch is the next one.</param>
+    /// <summary>Encodes a command that replaces a configuration with its successor.</summary>
+    /// <param name="from">The expected configuration. Not checked if the register was never written.</param>
+    /// <param name="to">The successor, with the next epoch.</param>
     public static byte[] Advance(Configuration from, Configuration to)
     {
         var (left, right) = (ConfigurationEncoding.Encode(from), ConfigurationEncoding.Encode(to));
@@ -37,7 +37,7 @@ public sealed class ConfigurationStateMachine : IStateMachine
         return buffer;
     }
 
-    /// <summary>The reply of either command: the configuration after it, whether it was the one asked for or not.</summary>
+    /// <summary>Decodes the current configuration from either command's reply. It may differ from the requested one.</summary>
     /// <exception cref="FormatException">The bytes are not a configuration.</exception>
     public static Configuration? DecodeReply(ReadOnlyMemory<byte> reply) =>
         reply.IsEmpty ? null : ConfigurationEncoding.Decode(reply.Span);

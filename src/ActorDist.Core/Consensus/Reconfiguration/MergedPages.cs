@@ -2,7 +2,9 @@ using static ActorDist.Core.Consensus.RegisterProtocol;
 
 namespace ActorDist.Core.Consensus;
 
-/// <summary>The highest state of each register in the pages of several replicas, as far as all of the pages reach.</summary>
+/// <summary>
+/// Merges pages from several replicas into the highest accepted state of each register, over the key range that all pages cover.
+/// </summary>
 internal sealed class MergedPages
 {
     private readonly Dictionary<RegisterKey, (PagedRegister Register, uint Holders)> _highest = [];

@@ -6,10 +6,9 @@ using static ActorDist.Core.Consensus.RegisterProtocol;
 namespace ActorDist.Core.Consensus;
 
 /// <summary>
-/// Drives the configuration from one stable set of replicas to another: decide the joint configuration in the configuration's own
-/// register, have majorities of both sets keep it on disk, wait until the replicas that must copy have done so and the other stores on
-/// them have handed over, decide the stable one, have a majority of the new set keep it. Each step may be repeated by any replica, so after
-/// a crash another one can take over.
+/// Drives a change of the replica set. It decides the joint configuration, installs it on majorities of both sets, and waits for the
+/// register copy and the other stores' handover. It then decides the stable configuration and installs it on a majority of the new set.
+/// Every step is idempotent, so another replica can resume after a crash.
 /// </summary>
 internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options) : IInternalClient
 {
@@ -60,7 +59,7 @@ internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options)
             Continue();
     }
 
-    /// <summary>The other stores have brought what the old set of this joint configuration kept to the new one.</summary>
+    /// <summary>Records that the other stores have transferred their data to the new set of this joint epoch.</summary>
     public void OnHandedOver(long epoch)
     {
         _handedOver = epoch;
@@ -88,7 +87,7 @@ internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options)
         Continue();
     }
 
-    /// <summary>Does the next step that the configuration in force asks for; every step may be done twice.</summary>
+    /// <summary>Runs the next step for the current configuration. Steps are idempotent.</summary>
     private void Continue()
     {
         NextWake = port.Now + options.ResendAfter;

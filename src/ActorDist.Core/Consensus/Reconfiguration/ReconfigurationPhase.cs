@@ -1,9 +1,9 @@
 namespace ActorDist.Core.Consensus;
 
-/// <summary>Where a change of the configuration stands.</summary>
+/// <summary>The phase of a replica set change.</summary>
 public enum ReconfigurationPhase
 {
-    /// <summary>None was asked of this replica.</summary>
+    /// <summary>No change has been requested on this replica.</summary>
     Idle,
 
     /// <summary>The joint configuration is being decided.</summary>
@@ -27,8 +27,6 @@ public enum ReconfigurationPhase
     /// <summary>The change did not take place.</summary>
     Failed,
 
-    /// <summary>
-    /// After <see cref="Copying"/>: what other stores keep on the same replicas is brought to the new ones, before the old ones may go.
-    /// </summary>
+    /// <summary>The other stores transfer their data to the new replicas. Follows <see cref="Copying"/>.</summary>
     HandingOver,
 }

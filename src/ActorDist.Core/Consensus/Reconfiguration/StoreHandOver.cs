@@ -4,13 +4,13 @@ using System.Globalization;
 namespace ActorDist.Core.Consensus;
 
 /// <summary>
-/// Decides, at the node that drives a change of the replicas, when the old ones may go as far as the other stores on them are concerned.
-/// First every node that can be reached goes by both sets, so that nothing more is written to old replicas alone; then each of them hands
-/// over what it has. Nodes that appear meanwhile go through the same, and all others once more. Replicas that do not answer are waited for
-/// if they are to stay or are members still, but only for a while: what they alone have comes when they are back.
+/// Decides when the stores other than the registers are ready for the old replicas to leave. First, every reachable node adopts the joint
+/// configuration, so that no write goes only to old replicas. Then each node hands over its data. If another node appears, all repeat the
+/// handover. Unreachable replicas that are in the new set or are still members are awaited until a timeout. Data that only they hold
+/// arrives when they return.
 /// </summary>
 /// <param name="joint">The joint configuration.</param>
-/// <param name="patience">Milliseconds that a replica which does not answer is waited for.</param>
+/// <param name="patience">The timeout for unreachable replicas, in milliseconds.</param>
 public sealed class StoreHandOver(Configuration joint, long patience)
 {
     private readonly Dictionary<ReplicaId, StoreReport> _reports = [];
@@ -21,13 +21,13 @@ public sealed class StoreHandOver(Configuration joint, long patience)
     /// <summary>The joint configuration.</summary>
     public Configuration Joint => joint;
 
-    /// <summary>A node tells how its stores stand.</summary>
+    /// <summary>Records a node's handover progress.</summary>
     public void Hear(ReplicaId node, StoreReport report) => _reports[node] = report;
 
-    /// <summary>What is to be done now.</summary>
-    /// <param name="now">The time, in milliseconds of a clock that does not go backwards.</param>
-    /// <param name="reachable">The nodes that can be reached, replicas or not, with their names.</param>
-    /// <param name="silent">Disks of members that cannot be reached now; who has left is none.</param>
+    /// <summary>Decides the next step.</summary>
+    /// <param name="now">Milliseconds of a monotonic clock.</param>
+    /// <param name="reachable">The IDs and names of all reachable nodes, including those that are not replicas.</param>
+    /// <param name="silent">The IDs of unreachable nodes that are still members.</param>
     public HandOverStep Look(long now, IReadOnlyDictionary<ReplicaId, string> reachable, IReadOnlyCollection<ReplicaId> silent)
     {
         ArgumentNullException.ThrowIfNull(reachable);
@@ -66,27 +66,27 @@ public sealed class StoreHandOver(Configuration joint, long patience)
     private static string Names(IEnumerable<string> names) => string.Join(", ", names.Order(StringComparer.Ordinal));
 }
 
-/// <summary>How a node's stores stand in a change of the replicas.</summary>
-/// <param name="FollowedEpoch">All that the node does with them goes by the replicas of this epoch or of a later one.</param>
-/// <param name="Round">The round of handing over that it has begun last under that epoch; 0 for none.</param>
-/// <param name="Owed">What it still has to take or to give, for people; null for nothing.</param>
+/// <summary>A node's handover progress during a replica set change.</summary>
+/// <param name="FollowedEpoch">All of the node's stores use this epoch or a later one.</param>
+/// <param name="Round">The last handover round started in that epoch, or 0.</param>
+/// <param name="Owed">A description of the outstanding transfers, or null.</param>
 public sealed record StoreReport(long FollowedEpoch, long Round, string? Owed);
 
-/// <summary>What the driver of a change does next about the other stores.</summary>
+/// <summary>The coordinator's next step in the store handover.</summary>
 public sealed record HandOverStep
 {
-    /// <summary>Every node is to begin this round of handing over, if it has not yet; 0 for none.</summary>
+    /// <summary>The handover round that every node must start, or 0 for none.</summary>
     public long Round { get; init; }
 
     /// <summary>Whether the old replicas may go.</summary>
     public bool IsDone { get; init; }
 
-    /// <summary>Nodes that do not go by the joint configuration yet: they are to be told of it.</summary>
+    /// <summary>Nodes that have not adopted the joint configuration and must be sent it.</summary>
     public ImmutableArray<ReplicaId> Behind { get; init; } = [];
 
     /// <summary>The unreachable replicas of both sets, except disks that are replaced under the same name.</summary>
     public ImmutableArray<string> PassedOver { get; init; } = [];
 
-    /// <summary>What is waited for, for people; null when nothing is.</summary>
+    /// <summary>A human-readable reason why the handover is waiting, or null.</summary>
     public string? WaitsFor { get; init; }
 }

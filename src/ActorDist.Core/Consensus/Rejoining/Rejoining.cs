@@ -1,18 +1,17 @@
 namespace ActorDist.Core.Consensus;
 
 /// <summary>
-/// How a node whose disk belongs to a cluster comes back to it. Where one of the cluster's nodes is in a membership, that is joined. Where none
-/// is, as after all were stopped, one of those that wait begins a new one, but only when a majority of the replicas waits and follows it: one
-/// that is cut off can't know whether the others go on without it. Two memberships can come about all the same, when a minority lived on, or
-/// when a new disk began for itself under a replica's name; the one without a majority gives way. Pure: what the node itself knows is given with
-/// each input.
+/// Decides how a restarted node rejoins its cluster. It joins a running Akka cluster if it finds one. Otherwise one node forms a new one,
+/// but only with the support of a majority of the replicas, because a partitioned node cannot tell whether the others are running. Two Akka
+/// clusters can still arise, if a minority survived or a wiped node started alone. The one without a majority then restarts. This class
+/// does no I/O: each call receives the node's state.
 /// </summary>
 public sealed class Rejoining
 {
-    /// <summary>How long what a node said of itself counts.</summary>
+    /// <summary>Milliseconds for which a peer's report stays valid.</summary>
     public const long Fresh = 5_000;
 
-    /// <summary>How long the replicas that have not been heard are waited for: one of them may be in a membership.</summary>
+    /// <summary>Milliseconds to wait for silent replicas, in case one of them is in a running cluster.</summary>
     public const long Settle = 3_000;
 
     /// <summary>A node asks for a missing peer at least once a minute, so this spans two requests.</summary>
@@ -26,8 +25,8 @@ public sealed class Rejoining
     private long? _followedSince;
     private long? _apartSince;
 
-    /// <summary>Another node says where it is.</summary>
-    /// <returns>Whether that is news, which the others should have an answer to.</returns>
+    /// <summary>Records a peer's membership report.</summary>
+    /// <returns>Whether the report is new or changed, so that this node should respond.</returns>
     public bool Hear(Whereabouts other, long now)
     {
         ArgumentNullException.ThrowIfNull(other);
@@ -40,11 +39,11 @@ public sealed class Rejoining
     /// <summary>Notes that a disk's node is one of this node's seeds. A node with an empty disk belongs to the cluster of its seeds.</summary>
     public void AddSeed(ReplicaId disk) => _seeds.Add(disk);
 
-    /// <summary>Time has passed, or somebody was heard.</summary>
-    /// <param name="self">What this node's disk knows.</param>
-    /// <param name="isMember">Whether it is in a membership.</param>
-    /// <param name="together">The disks of the others in that membership.</param>
-    /// <param name="now">In milliseconds.</param>
+    /// <summary>Decides the next step. Called periodically and after a peer's report.</summary>
+    /// <param name="self">This node's durable state.</param>
+    /// <param name="isMember">Whether this node is in an Akka cluster.</param>
+    /// <param name="together">The replica IDs of that cluster's other members.</param>
+    /// <param name="now">The time in milliseconds.</param>
     public RejoiningStep Look(Standing self, bool isMember, IReadOnlyCollection<ReplicaId> together, long now)
     {
         ArgumentNullException.ThrowIfNull(self);
@@ -130,7 +129,7 @@ public sealed class Rejoining
         var here = configuration.Members.Where(member => member.Id == self.Self.Id || others.Exists(other => other.Standing.Self.Id == member.Id)).ToList();
         var says = new Whereabouts(self, IsMember: false, IsMajority(configuration, here.Select(member => member.Id)), Follows: null);
 
-        // Nodes may hear different others; who follows one does not follow another, so at most one has a majority behind it.
+        // Nodes may see different peers, but each supports only one candidate, so at most one candidate gets a majority.
         var leader = here.Cast<Member?>().FirstOrDefault(member =>
             member!.Value.Id == self.Self.Id ? says.HasMajority : others.Exists(other => other.Standing.Self.Id == member.Value.Id && other.HasMajority));
         var step = new RejoiningStep(says with { Follows = leader?.Id });

@@ -1,18 +1,18 @@
 namespace ActorDist.Core.Consensus;
 
-/// <summary>What a node does next to be with the others of its cluster; at most one of the parts, and nothing where all are absent.</summary>
-/// <param name="Says">What it tells the others.</param>
+/// <summary>A node's next action to rejoin its cluster. At most one action is set.</summary>
+/// <param name="Says">The report to send to its peers.</param>
 public sealed record RejoiningStep(Whereabouts Says)
 {
-    /// <summary>Join the membership that this disk's node is in.</summary>
+    /// <summary>Join the Akka cluster of this replica.</summary>
     public ReplicaId? Join { get; init; }
 
-    /// <summary>Begin a membership, which the others that wait join.</summary>
+    /// <summary>Form a new Akka cluster for the waiting nodes to join.</summary>
     public bool Begin { get; init; }
 
-    /// <summary>Leave the membership and start again, to join the others; why, for people to read.</summary>
+    /// <summary>If set, leave the Akka cluster and restart to join the others. The text gives the reason.</summary>
     public string? StartAgain { get; init; }
 
-    /// <summary>What the node waits for, for people to read.</summary>
+    /// <summary>A human-readable reason why the node is waiting.</summary>
     public string? Waits { get; init; }
 }

@@ -1,8 +1,8 @@
 namespace ActorDist.Core.Consensus;
 
-/// <summary>What a node tells those of its cluster whom it does not see as members.</summary>
-/// <param name="Standing">What its disk knows.</param>
-/// <param name="IsMember">Whether it is in a membership.</param>
-/// <param name="HasMajority">Whether a majority of the replicas is with it: in that membership, or waiting as it does.</param>
-/// <param name="Follows">The one that it would let begin a new membership; null for nobody.</param>
+/// <summary>The report that a node sends to peers outside its Akka cluster.</summary>
+/// <param name="Standing">Its durable state.</param>
+/// <param name="IsMember">Whether it is in an Akka cluster.</param>
+/// <param name="HasMajority">Whether a majority of the replicas is in that cluster, or is waiting with this node.</param>
+/// <param name="Follows">The node that it supports for forming a new Akka cluster, or null.</param>
 public sealed record Whereabouts(Standing Standing, bool IsMember, bool HasMajority, ReplicaId? Follows);

@@ -10,7 +10,9 @@ internal sealed class PeerComparison(RegisterDigest own)
     /// <summary>A write in flight explains one mismatch of a bucket, but hardly this many in a row.</summary>
     private const int MismatchesTolerated = 2;
 
-    /// <summary>In registers, and in comparisons.</summary>
+    /// <summary>
+    /// The register deficit above which a peer counts as catching up, and the maximum number of comparisons for which it does.
+    /// </summary>
     private const int FarBehind = 1000, LongestCatchUp = 60;
 
     private readonly long[] _coveredAt = [.. Enumerable.Repeat(Never, own.Buckets.Count)];

@@ -12,7 +12,7 @@ internal sealed class ReplicaRepair(
     /// <summary>Milliseconds between two pages while the digest is built.</summary>
     private const int BuildPause = 5;
 
-    /// <summary>In comparison intervals.</summary>
+    /// <summary>The peer timeout and the longest pause between scans, both in comparison intervals.</summary>
     private const int SilentAfter = 5, LongestRest = 30;
 
     private readonly RepairPages _disk = new(store, options);

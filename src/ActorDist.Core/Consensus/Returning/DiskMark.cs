@@ -2,16 +2,16 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Core.Consensus;
 
-/// <summary>How far a disk was, as its node told.</summary>
-/// <param name="Incarnation">How often the node was started on it.</param>
-/// <param name="Start">A random number of that start: the same count with another one is another life.</param>
-/// <param name="Synced">Rises with every change that is on the disk.</param>
+/// <summary>A disk's reported progress, used to detect a rollback.</summary>
+/// <param name="Incarnation">The node's start count on this disk.</param>
+/// <param name="Start">A random ID that distinguishes two starts with the same count.</param>
+/// <param name="Synced">Rises with every durable change.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct DiskMark(long Incarnation, ulong Start, ulong Synced)
 {
     /// <summary>
-    /// Why a disk that comes back with this mark has forgotten something, if it was known with another one before; null when it has not. Else it
-    /// would vote with a memory that it has not got, or give ballots and dots away a second time.
+    /// Describes how this disk is behind its previously known progress, or returns null. A rolled-back disk could break promises and reuse
+    /// ballots and dots.
     /// </summary>
     public string? Lacks(DiskMark known) => this switch
     {

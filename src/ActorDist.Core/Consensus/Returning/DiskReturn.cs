@@ -1,22 +1,21 @@
 namespace ActorDist.Core.Consensus;
 
 /// <summary>
-/// A node has started and does not know whether its disk is the one that it left: it may have been put back from a copy. It takes part once a
-/// majority of the replicas, itself among them, has compared what it remembers of the disk and found nothing missing. Whoever knows that
-/// something is missing ends it.
+/// Checks at start-up that a disk was not rolled back to an older copy. The node takes part once a majority of the replicas, including
+/// itself, finds nothing missing. A single report of missing data fails the check.
 /// </summary>
 /// <param name="self">The disk.</param>
 public sealed class DiskReturn(ReplicaId self)
 {
     private readonly HashSet<ReplicaId> _agreeing = [self];
 
-    /// <summary>What is missing, as somebody remembers it; null while nobody has said so.</summary>
+    /// <summary>A peer's description of the missing data, or null if none was reported.</summary>
     public string? Lacks { get; private set; }
 
-    /// <summary>Another node has compared.</summary>
-    /// <param name="node">Its disk.</param>
-    /// <param name="name">Its name.</param>
-    /// <param name="lacks">What is missing; null for nothing.</param>
+    /// <summary>Records a peer's result.</summary>
+    /// <param name="node">The peer's replica ID.</param>
+    /// <param name="name">The peer's name.</param>
+    /// <param name="lacks">A description of the missing data, or null.</param>
     public void Hear(ReplicaId node, string name, string? lacks)
     {
         if (lacks is null)
@@ -25,8 +24,7 @@ public sealed class DiskReturn(ReplicaId self)
             Lacks ??= $"{lacks}, according to {name}";
     }
 
-    /// <summary>Whether it may take part.</summary>
-    /// <param name="configuration">The replicas that it knows.</param>
+    /// <summary>Whether the check has passed for this configuration.</summary>
     public bool IsTrusted(Configuration configuration)
     {
         ArgumentNullException.ThrowIfNull(configuration);

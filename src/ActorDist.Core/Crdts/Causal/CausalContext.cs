@@ -4,9 +4,9 @@ using ActorDist.Core.Clocks;
 namespace ActorDist.Core.Crdts.Causal;
 
 /// <summary>
-/// The events that are known of: a clock, and beside it the events after a gap, which are there only while a delta is missing (Almeida,
-/// Shoker and Baquero 2018, section 7.1). A dot that is in a context but in no dot store was removed, so a removed element needs no
-/// tombstone. Always in its shortest form: equal contexts have equal parts.
+/// The set of observed events: a vector clock plus any dots beyond a gap left by a missing delta (Almeida, Shoker and Baquero 2018, section
+/// 7.1). A dot that is in the context but not in the store was removed, so no tombstones are needed. The context is kept compacted, so
+/// equal contexts have equal representations.
 /// </summary>
 public sealed class CausalContext
 {
@@ -15,22 +15,22 @@ public sealed class CausalContext
     /// <summary>No events.</summary>
     public static CausalContext Empty { get; } = new(VectorClock.Empty, []);
 
-    /// <summary>Events without gaps.</summary>
+    /// <summary>The contiguous prefix of each origin's events.</summary>
     public VectorClock Clock { get; }
 
     /// <summary>Events after a gap.</summary>
     public ImmutableSortedSet<Dot> Cloud { get; }
 
-    /// <summary>Exactly these events.</summary>
+    /// <summary>Creates a context with exactly these events.</summary>
     public static CausalContext Of(IEnumerable<Dot> dots) => Shortest(VectorClock.Empty, [.. dots]);
 
-    /// <summary>Whether an event is known of.</summary>
+    /// <summary>Whether an event has been observed.</summary>
     public bool Contains(Dot dot) => Clock.Contains(dot) || Cloud.Contains(dot);
 
-    /// <summary>Whether no event is known of to both.</summary>
+    /// <summary>Whether the contexts have no event in common.</summary>
     public bool IsDisjointFrom(CausalContext other)
     {
-        // A clock knows of an origin's first event if it knows of any of that origin.
+        // Two clocks with an entry for the same origin share that origin's first event.
         foreach (var entry in other.Clock.Entries)
         {
             if (Clock[entry.Origin] > 0)
@@ -40,17 +40,17 @@ public sealed class CausalContext
         return !other.Cloud.Any(Contains) && !Cloud.Any(other.Contains);
     }
 
-    /// <summary>The next event of an origin; only the origin itself may ask.</summary>
+    /// <summary>The next dot of an origin. Valid only on that origin's own replica.</summary>
     public Dot Next(Origin origin) => new(origin, checked(Clock[origin] + 1));
 
-    /// <summary>The events of both.</summary>
+    /// <summary>The union of two contexts.</summary>
     public CausalContext Merge(CausalContext other)
     {
         var clock = Clock.Merge(other.Clock);
         return Cloud.IsEmpty && other.Cloud.IsEmpty ? new CausalContext(clock, []) : Shortest(clock, Cloud.Union(other.Cloud));
     }
 
-    /// <summary>Without the events of an origin.</summary>
+    /// <summary>Removes an origin's events.</summary>
     public CausalContext Without(Origin origin)
     {
         if (Clock[origin] == 0 && !Cloud.Any(dot => dot.Origin == origin))
@@ -80,7 +80,7 @@ public sealed class CausalContext
     /// <summary>Whether the clocks differ, or the numbers of events after a gap.</summary>
     internal bool DiffersAtSight(CausalContext other) => Clock != other.Clock || Cloud.Count != other.Cloud.Count;
 
-    /// <summary>All its events; null where they are more than so many.</summary>
+    /// <summary>Lists all events, or returns null if there are more than the limit.</summary>
     internal List<Dot>? EventsUpTo(int most)
     {
         if (Cloud.Count > most)
@@ -116,7 +116,7 @@ public sealed class CausalContext
     private static CausalContext Shortest(VectorClock clock, ImmutableSortedSet<Dot> dots)
     {
         var cloud = dots.ToBuilder();
-        // In the order of dots each origin's come in the order of their numbers, so one pass closes every gap that can be closed.
+        // Dots are sorted by origin and counter, so one pass closes every gap that can be closed.
         foreach (var dot in dots)
         {
             var known = clock[dot.Origin];

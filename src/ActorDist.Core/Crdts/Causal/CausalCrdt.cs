@@ -2,7 +2,7 @@ using ActorDist.Core.Clocks;
 
 namespace ActorDist.Core.Crdts.Causal;
 
-/// <summary>A replicated type whose state is a dot store with its context: what all of them do alike.</summary>
+/// <summary>The base class of CRDTs whose state is a dot store and a causal context.</summary>
 /// <typeparam name="TSelf">The type itself.</typeparam>
 /// <typeparam name="TStore">Its store.</typeparam>
 public abstract class CausalCrdt<TSelf, TStore>
@@ -11,21 +11,21 @@ public abstract class CausalCrdt<TSelf, TStore>
 {
     private protected CausalCrdt(CausalState<TStore> state) => State = state;
 
-    /// <summary>The events that are known of.</summary>
+    /// <summary>The observed events.</summary>
     public CausalContext Context => State.Context;
 
-    /// <summary>What is there, with its events.</summary>
+    /// <summary>The live content, tagged with its dots.</summary>
     public TStore Store => State.Store;
 
     private protected CausalState<TStore> State { get; }
 
-    /// <summary>The least state above both.</summary>
+    /// <summary>The least upper bound of two states.</summary>
     public TSelf Merge(TSelf other) => State.Merge(other.State) is var merged && ReferenceEquals(merged, State) ? (TSelf)this : From(merged);
 
-    /// <summary>Whether not the same events are known of.</summary>
+    /// <summary>A cheap inequality test that compares only the causal contexts.</summary>
     public bool DiffersAtSight(TSelf other) => Context.DiffersAtSight(other.Context);
 
-    /// <summary>Without a removed origin; see <see cref="ICrdt{TSelf}.Prune"/>.</summary>
+    /// <summary>Prunes a removed origin. See <see cref="ICrdt{TSelf}.Prune"/>.</summary>
     public TSelf Prune(Origin removed, Origin? collapseInto) => From(State.Prune(removed, collapseInto));
 
     /// <summary>Writes its binary form.</summary>

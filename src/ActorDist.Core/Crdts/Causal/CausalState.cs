@@ -2,39 +2,38 @@ using ActorDist.Core.Clocks;
 
 namespace ActorDist.Core.Crdts.Causal;
 
-/// <summary>A dot store with the events that are known of (Almeida, Shoker and Baquero 2018, section 7.3).</summary>
+/// <summary>A dot store and its causal context (Almeida, Shoker and Baquero 2018, section 7.3).</summary>
 /// <typeparam name="TStore">The store.</typeparam>
 public sealed class CausalState<TStore>
     where TStore : class, IDotStore<TStore>
 {
     private CausalState(TStore store, CausalContext context) => (Store, Context) = (store, context);
 
-    /// <summary>Nothing there and nothing known.</summary>
+    /// <summary>The initial state.</summary>
     public static CausalState<TStore> Empty { get; } = new(TStore.Empty, CausalContext.Empty);
 
-    /// <summary>What is there.</summary>
+    /// <summary>The live content.</summary>
     public TStore Store { get; }
 
-    /// <summary>What is known of.</summary>
+    /// <summary>The observed events.</summary>
     public CausalContext Context { get; }
 
-    /// <summary>A change: what it puts there, and what it replaces or removes because it has seen it.</summary>
+    /// <summary>Creates a delta that adds the store's content and removes the seen dots.</summary>
     public static CausalState<TStore> Delta(TStore store, IEnumerable<Dot> seen) => new(store, CausalContext.Of(seen.Concat(store.Dots)));
 
-    /// <summary>The join of both; this very one where the other has nothing new.</summary>
+    /// <summary>Joins two states. May return this instance if the other adds nothing.</summary>
     public CausalState<TStore> Merge(CausalState<TStore> other)
     {
         if (ReferenceEquals(this, other))
             return this;
         var (store, context) = (Store.Join(Context, other.Store, other.Context), Context.Merge(other.Context));
 
-        // A context only grows: with the same clock and as many events beside it, it is the same.
+        // A context only grows, so it is unchanged if its clock and cloud size are unchanged.
         return ReferenceEquals(store, Store) && !context.DiffersAtSight(Context) ? this : new CausalState<TStore>(store, context);
     }
 
     /// <summary>
-    /// Without a removed origin: what it put there gets the next events of another, in the same order, or goes. An event that is only
-    /// known of is forgotten.
+    /// Prunes a removed origin. Its live dots become the next dots of the target origin, in order, or are dropped if there is no target.
     /// </summary>
     public CausalState<TStore> Prune(Origin removed, Origin? collapseInto)
     {

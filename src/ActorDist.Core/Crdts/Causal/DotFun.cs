@@ -3,7 +3,7 @@ using ActorDist.Core.Clocks;
 
 namespace ActorDist.Core.Crdts.Causal;
 
-/// <summary>Events with what each wrote. An event writes once, so the values of one on two sides are the same.</summary>
+/// <summary>A map from dots to values. A dot is written once, so it has the same value on every replica.</summary>
 /// <typeparam name="T">The values.</typeparam>
 public sealed class DotFun<T> : IDotStore<DotFun<T>>
     where T : ICrdtValue<T>

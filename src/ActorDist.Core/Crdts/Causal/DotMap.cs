@@ -3,22 +3,27 @@ using ActorDist.Core.Clocks;
 
 namespace ActorDist.Core.Crdts.Causal;
 
-/// <summary>A store for each key; a key is there while its store has events.</summary>
+/// <summary>A map from keys to dot stores. A key is present while its store is not empty.</summary>
 /// <typeparam name="TKey">The keys.</typeparam>
 /// <typeparam name="TStore">The stores.</typeparam>
 public sealed class DotMap<TKey, TStore> : IDotStore<DotMap<TKey, TStore>>
     where TKey : struct, ICrdtValue<TKey>
     where TStore : class, IDotStore<TStore>
 {
-    /// <summary>Looking one event up costs as much as walking along so many keys.</summary>
+    /// <summary>The cost of one dot lookup, measured in keys scanned.</summary>
     private const int KeysPerLookUp = 16;
 
     private static readonly Comparer<Entry> ByKey = Comparer<Entry>.Create(static (left, right) => left.Key.CompareTo(right.Key));
 
-    /// <summary>In the order of the keys. A balanced tree as a sorted dictionary is, but one that is made of sorted entries without a search for each.</summary>
+    /// <summary>
+    /// Sorted by key. Like a sorted dictionary this is a balanced tree, but it can be built from sorted entries without searching.
+    /// </summary>
     private readonly ImmutableList<Entry> _stores;
 
-    /// <summary>The keys that may have an event. Made when a delta first replaces or removes something, and handed on from delta to delta.</summary>
+    /// <summary>
+    /// An index from dots to the keys that may hold them. Built when a delta first replaces or removes a dot, then maintained
+    /// incrementally.
+    /// </summary>
     private ImmutableDictionary<Dot, TKey[]>? _keysOf;
 
     private DotMap(ImmutableList<Entry> stores) => _stores = stores;
@@ -35,10 +40,10 @@ public sealed class DotMap<TKey, TStore> : IDotStore<DotMap<TKey, TStore>>
     /// <summary>The keys in their order.</summary>
     public IEnumerable<TKey> Keys => _stores.Select(entry => entry.Key);
 
-    /// <summary>The store of a key; without events where the key is not there.</summary>
+    /// <summary>The store of a key, or an empty store if the key is absent.</summary>
     public TStore this[TKey key] => PlaceOf(key) is >= 0 and var place ? _stores[place].Store : TStore.Empty;
 
-    /// <summary>With the store of one more key. A store without events is no key.</summary>
+    /// <summary>Sets a key's store. An empty store removes the key.</summary>
     public DotMap<TKey, TStore> With(TKey key, TStore store) => (PlaceOf(key), store.IsEmpty) switch
     {
         ( < 0, true) => this,
@@ -57,7 +62,8 @@ public sealed class DotMap<TKey, TStore> : IDotStore<DotMap<TKey, TStore>>
         var isDisjoint = context.IsDisjointFrom(otherContext);
         if ((!isDisjoint || _keysOf is not null) && otherContext.EventsUpTo(_stores.Count / KeysPerLookUp) is { } events)
         {
-            // A delta changes its own keys, and those with an event that it knows of. Such an event stays only where the delta has it.
+            // A delta affects only its own keys and those holding a dot in its context. Such a dot survives only if the delta also stores
+            // it.
             var keysOf = _keysOf ??= ImmutableDictionary.CreateRange(KeysOfEvents());
             foreach (var key in other.Keys.Union(events.SelectMany(dot => keysOf.GetValueOrDefault(dot, []))))
                 JoinAt(key, this[key], other[key]);
@@ -66,7 +72,7 @@ public sealed class DotMap<TKey, TStore> : IDotStore<DotMap<TKey, TStore>>
             return result;
         }
 
-        // A side that knows of nothing this side knows of can take nothing from it.
+        // With disjoint contexts, the other side cannot remove anything.
         if (isDisjoint)
         {
             foreach (var (key, store) in other._stores)
@@ -74,7 +80,7 @@ public sealed class DotMap<TKey, TStore> : IDotStore<DotMap<TKey, TStore>>
             return result;
         }
 
-        // Anti-entropy brings whole states that differ in a few keys: one walk along both, and only what differs is searched for.
+        // Anti-entropy sends full states that differ in few keys, so scan both in order and search only for the keys that change.
         using var theirs = other._stores.GetEnumerator();
         var hasTheirs = theirs.MoveNext();
         foreach (var (key, store) in _stores)
@@ -141,7 +147,7 @@ public sealed class DotMap<TKey, TStore> : IDotStore<DotMap<TKey, TStore>>
         .SelectMany(entry => entry.Store.Dots, (entry, dot) => (Dot: dot, entry.Key))
         .GroupBy(one => one.Dot, one => one.Key, (dot, keys) => KeyValuePair.Create(dot, keys.ToArray()));
 
-    /// <summary>Where a key is; else the complement of where it would be.</summary>
+    /// <summary>The index of a key, or the bitwise complement of its insertion point.</summary>
     private int PlaceOf(TKey key) => _stores.BinarySearch(new Entry(key, TStore.Empty), ByKey);
 
     private readonly record struct Entry(TKey Key, TStore Store);

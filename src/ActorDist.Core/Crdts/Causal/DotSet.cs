@@ -4,11 +4,11 @@ using ActorDist.Core.Clocks;
 
 namespace ActorDist.Core.Crdts.Causal;
 
-/// <summary>A set of events: something that is there because of them.</summary>
+/// <summary>The dots that keep an element present.</summary>
 [SuppressMessage("Naming", "CA1711:Identifiers should not have incorrect suffix", Justification = "The structure's name in the field.")]
 public sealed class DotSet : IDotStore<DotSet>
 {
-    /// <summary>In their order. Nearly always one, and at most one of each origin that wrote concurrently.</summary>
+    /// <summary>Sorted. Usually a single dot, and at most one per concurrently writing origin.</summary>
     private readonly ImmutableArray<Dot> _dots;
 
     private DotSet(ImmutableArray<Dot> dots) => _dots = dots;
@@ -22,7 +22,7 @@ public sealed class DotSet : IDotStore<DotSet>
     /// <inheritdoc/>
     public IEnumerable<Dot> Dots => _dots;
 
-    /// <summary>One event.</summary>
+    /// <summary>Creates a set with one dot.</summary>
     public static DotSet Of(Dot dot) => new([dot]);
 
     /// <inheritdoc/>

@@ -2,12 +2,12 @@ using ActorDist.Core.Clocks;
 
 namespace ActorDist.Core.Crdts.Causal;
 
-/// <summary>What is there, each part with the events that put it there (Almeida, Shoker and Baquero 2018, section 7.2).</summary>
+/// <summary>A CRDT's live content, tagged with the dots that wrote it (Almeida, Shoker and Baquero 2018, section 7.2).</summary>
 /// <typeparam name="TSelf">The type itself.</typeparam>
 public interface IDotStore<TSelf>
     where TSelf : IDotStore<TSelf>
 {
-    /// <summary>Without events.</summary>
+    /// <summary>The empty store.</summary>
     static abstract TSelf Empty { get; }
 
     /// <summary>Whether it has no events.</summary>
@@ -16,14 +16,13 @@ public interface IDotStore<TSelf>
     /// <summary>All its events.</summary>
     IEnumerable<Dot> Dots { get; }
 
-    /// <summary>What is in both, and of the rest what the other side has not seen, since it would still have it.</summary>
-    /// <param name="context">What this side knows of.</param>
-    /// <param name="other">The other store.</param>
-    /// <param name="otherContext">What the other side knows of.</param>
+    /// <summary>
+    /// Joins two stores. A dot that only one side holds is dropped if the other's context contains it, because that side removed it.
+    /// </summary>
     TSelf Join(CausalContext context, TSelf other, CausalContext otherContext);
 
-    /// <summary>The same with other names for its events; those without a name are taken out.</summary>
-    /// <param name="name">The new name of an event, the same for the same event; two never get the same.</param>
+    /// <summary>Replaces the store's dots.</summary>
+    /// <param name="name">A one-to-one mapping from old to new dots. Null drops the dot.</param>
     TSelf Rename(Func<Dot, Dot?> name);
 
     /// <summary>Writes its binary form.</summary>

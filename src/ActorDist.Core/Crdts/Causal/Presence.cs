@@ -2,11 +2,10 @@ using ActorDist.Core.Clocks;
 
 namespace ActorDist.Core.Crdts.Causal;
 
-/// <summary>What an event said of something where removals win: that it is there, or that it is not.</summary>
-/// <param name="IsThere">Which.</param>
+/// <summary>Marks a dot as an add or a remove in a remove-wins CRDT.</summary>
 public readonly record struct Presence(bool IsThere) : ICrdtValue<Presence>
 {
-    /// <summary>Said by an event.</summary>
+    /// <summary>Creates a store that holds this marker under one dot.</summary>
     public DotMap<Presence, DotSet> By(Dot dot) => DotMap<Presence, DotSet>.Empty.With(this, DotSet.Of(dot));
 
     /// <inheritdoc/>
@@ -23,7 +22,7 @@ public readonly record struct Presence(bool IsThere) : ICrdtValue<Presence>
         var other => throw new FormatException($"presence: {other}, not 0 or 1"),
     };
 
-    /// <summary>Whether it is there: said by somebody, and gainsaid by nobody who had not seen it said anew.</summary>
+    /// <summary>Whether the element is present: the store has a live add and no live remove.</summary>
     public static bool Of(DotMap<Presence, DotSet> store) =>
         store.Contains(new Presence(IsThere: true)) && !store.Contains(new Presence(IsThere: false));
 

@@ -4,9 +4,9 @@ using ActorDist.Core.Clocks;
 namespace ActorDist.Core.Crdts.Counters;
 
 /// <summary>
-/// A counter that never falls below 0, on any replica and after any merge (Balegas et al., "Extending Eventually Consistent Cloud
-/// Databases for Enforcing Numeric Invariants", 2015). To subtract takes rights: who adds gets as many, who subtracts uses them up, and
-/// an origin can hand on what it has. They are held in escrow, so no subtraction needs to ask anybody.
+/// A counter that never falls below 0 on any replica (Balegas et al., "Extending Eventually Consistent Cloud Databases for Enforcing
+/// Numeric Invariants", 2015). An increment gives its origin that many rights, a decrement consumes them, and origins can transfer them.
+/// This escrow lets decrements proceed without coordination.
 /// </summary>
 public sealed class BoundedCounter : ICrdt<BoundedCounter>
 {
@@ -18,7 +18,7 @@ public sealed class BoundedCounter : ICrdt<BoundedCounter>
     /// <inheritdoc/>
     public static BoundedCounter Empty { get; } = new(ImmutableSortedDictionary<Origin, VectorClock>.Empty, default);
 
-    /// <summary>The rights that each origin has ever given to each: to itself by adding, to others by handing on.</summary>
+    /// <summary>The total rights granted, by giver and recipient. An increment is a grant to the giver itself.</summary>
     public ImmutableSortedDictionary<Origin, VectorClock> Granted { get; }
 
     /// <summary>The rights that each origin has ever used up by subtracting.</summary>
@@ -55,13 +55,13 @@ public sealed class BoundedCounter : ICrdt<BoundedCounter>
     /// <exception cref="OverflowException">The origin would have counted past 64 bits.</exception>
     public BoundedCounter Increment(Origin origin, ulong by) => Grant(origin, origin, by);
 
-    /// <summary>Subtracts.</summary>
-    /// <returns>The delta; null where the origin has not the rights: another may have them and can hand them on.</returns>
+    /// <summary>Subtracts an amount.</summary>
+    /// <returns>The delta, or null if this origin has too few rights. Another origin may be able to transfer some.</returns>
     public BoundedCounter? Decrement(Origin origin, ulong by) =>
         Rights(origin) >= by ? new BoundedCounter(Empty.Granted, Used.Plus(origin, by)) : null;
 
-    /// <summary>Hands on rights.</summary>
-    /// <returns>The delta; null where the giver has not as many.</returns>
+    /// <summary>Transfers rights to another origin.</summary>
+    /// <returns>The delta, or null if the giver has too few.</returns>
     public BoundedCounter? Transfer(Origin from, Origin to, ulong amount) =>
         from == to ? Empty : Rights(from) >= amount ? Grant(from, to, amount) : null;
 
@@ -74,8 +74,8 @@ public sealed class BoundedCounter : ICrdt<BoundedCounter>
         return new BoundedCounter(granted.ToImmutable(), Used.Merge(other.Used));
     }
 
+    /// <remarks>Transfers between the two origins cancel out.</remarks>
     /// <inheritdoc/>
-    /// <remarks>Rights that the two had handed to each other are between them no more.</remarks>
     public BoundedCounter Prune(Origin removed, Origin? collapseInto)
     {
         var granted = Empty.Granted.ToBuilder();

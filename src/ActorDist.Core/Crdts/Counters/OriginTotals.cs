@@ -2,20 +2,20 @@ using ActorDist.Core.Clocks;
 
 namespace ActorDist.Core.Crdts.Counters;
 
-/// <summary>Totals an origin, which only grow: a clock whose events are units counted, so that its merge is the counter's.</summary>
+/// <summary>Grow-only totals per origin. They are stored as a vector clock, which merges in the same way.</summary>
 internal static class OriginTotals
 {
-    /// <summary>The total of an origin after it counted more; alone, as a delta.</summary>
+    /// <summary>A delta that holds only the origin's increased total.</summary>
     public static VectorClock Plus(this VectorClock totals, Origin origin, ulong by) =>
         by == 0 ? VectorClock.Empty : VectorClock.Of(new Dot(origin, checked(totals[origin] + by)));
 
-    /// <summary>The totals with a removed origin's as another's, or without them.</summary>
+    /// <summary>Adds a removed origin's total to the target's, or drops it if there is no target.</summary>
     public static VectorClock Prune(this VectorClock totals, Origin removed, Origin? collapseInto) =>
         collapseInto is { } into && totals[removed] > 0
             ? totals.Without(removed).With(new Dot(into, checked(totals[into] + totals[removed])))
             : totals.Without(removed);
 
-    /// <summary>The sum of what is above a floor, counted only where it is above.</summary>
+    /// <summary>Sums the amounts by which each origin's total exceeds its floor.</summary>
     public static Int128 Above(this VectorClock totals, VectorClock floor)
     {
         Int128 sum = 0;

@@ -3,8 +3,8 @@ using ActorDist.Core.Clocks;
 namespace ActorDist.Core.Crdts.Counters;
 
 /// <summary>
-/// A counter that can be set back to 0. A reset takes away exactly what it has seen: for each origin the totals at the time of the
-/// highest reset are kept beside the totals, and a count concurrent with a reset stays whole.
+/// A counter that can be reset to 0. A reset records the totals that it observed for each origin and cancels only those, so concurrent
+/// updates survive.
 /// </summary>
 public sealed class ResettableCounter : ICrdt<ResettableCounter>
 {
@@ -17,16 +17,16 @@ public sealed class ResettableCounter : ICrdt<ResettableCounter>
     /// <inheritdoc/>
     public static ResettableCounter Empty { get; } = new(default, default, default, default);
 
-    /// <summary>What each origin has ever added.</summary>
+    /// <summary>The total increments of each origin.</summary>
     public VectorClock Added { get; }
 
-    /// <summary>What each origin has ever subtracted.</summary>
+    /// <summary>The total decrements of each origin.</summary>
     public VectorClock Subtracted { get; }
 
-    /// <summary>How much of what was added is reset.</summary>
+    /// <summary>The increments cancelled by resets.</summary>
     public VectorClock AddedReset { get; }
 
-    /// <summary>How much of what was subtracted is reset.</summary>
+    /// <summary>The decrements cancelled by resets.</summary>
     public VectorClock SubtractedReset { get; }
 
     /// <summary>The value.</summary>
@@ -42,7 +42,7 @@ public sealed class ResettableCounter : ICrdt<ResettableCounter>
     /// <exception cref="OverflowException">The origin would have counted past 64 bits.</exception>
     public ResettableCounter Decrement(Origin origin, ulong by) => new(default, Subtracted.Plus(origin, by), default, default);
 
-    /// <summary>Takes away all that this replica has seen.</summary>
+    /// <summary>Cancels all updates that this replica has observed.</summary>
     /// <returns>The delta.</returns>
     public ResettableCounter Reset() => new(Added, Subtracted, Added, Subtracted);
 
@@ -53,11 +53,11 @@ public sealed class ResettableCounter : ICrdt<ResettableCounter>
         AddedReset.Merge(other.AddedReset),
         SubtractedReset.Merge(other.SubtractedReset));
 
-    /// <inheritdoc/>
     /// <remarks>
-    /// What was reset of the removed origin is left out with it, so that the other's reset, which counts from its own first unit, does not
-    /// take what the removed one had that stands.
+    /// Only the part of the removed origin's totals that was not reset moves to the target. Resets count from the target's first unit, so
+    /// moving the reset part too would cancel the wrong updates.
     /// </remarks>
+    /// <inheritdoc/>
     public ResettableCounter Prune(Origin removed, Origin? collapseInto)
     {
         var (added, subtracted) = (Standing(Added, AddedReset), Standing(Subtracted, SubtractedReset));

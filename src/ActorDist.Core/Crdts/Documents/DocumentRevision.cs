@@ -3,16 +3,16 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Core.Crdts.Documents;
 
-/// <summary>Which text somebody has seen: how often it has changed at one node since somebody opened it there.</summary>
-/// <param name="Epoch">The opening, which no other one shares, of whatever node.</param>
-/// <param name="Number">Changes since then.</param>
+/// <summary>Identifies a version of a document's text on one node.</summary>
+/// <param name="Epoch">A cluster-wide unique ID, assigned when the node opens the document.</param>
+/// <param name="Number">The number of changes since then.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct DocumentRevision(ulong Epoch, long Number)
 {
-    /// <summary>The one after the next change.</summary>
+    /// <summary>The next revision.</summary>
     public DocumentRevision Next => this with { Number = Number + 1 };
 
-    /// <summary>Reads what <see cref="ToString"/> wrote; null where it is something else.</summary>
+    /// <summary>Parses the output of <see cref="ToString"/>. Returns null if the text is invalid.</summary>
     public static DocumentRevision? TryParse(string text)
     {
         ArgumentNullException.ThrowIfNull(text);

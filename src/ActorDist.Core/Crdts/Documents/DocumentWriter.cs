@@ -1,8 +1,8 @@
 namespace ActorDist.Core.Crdts.Documents;
 
-/// <summary>Somebody who has a document open.</summary>
-/// <param name="Session">The open page, which no other one shares.</param>
-/// <param name="Name">What the person is called.</param>
+/// <summary>A user who has a document open.</summary>
+/// <param name="Session">The unique ID of the browser page.</param>
+/// <param name="Name">The user's display name.</param>
 /// <param name="Node">The node that serves the page.</param>
-/// <param name="Index">UTF-16 units before the cursor.</param>
+/// <param name="Index">The cursor position, in UTF-16 units.</param>
 public sealed record DocumentWriter(string Session, string Name, string Node, int Index);

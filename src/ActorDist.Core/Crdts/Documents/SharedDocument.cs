@@ -4,16 +4,16 @@ using ActorDist.Core.Crdts.Text;
 namespace ActorDist.Core.Crdts.Documents;
 
 /// <summary>
-/// A replicated text as those see it who edit it at one node: one text after the other, with a number each. Who has seen a revision needs
-/// only the changes after it; who has not seen the last one may not edit, since positions count in a text.
+/// Presents a replicated text to one node's editors as a sequence of numbered revisions. A client catches up by fetching the changes after
+/// its revision. It must have the latest revision to edit, because edits use positions.
 /// </summary>
-/// <param name="epoch">A number that no other opening has.</param>
+/// <param name="epoch">A unique ID for this opening of the document.</param>
 public sealed class SharedDocument(ulong epoch)
 {
-    /// <summary>Most changes that are kept for those who come back.</summary>
+    /// <summary>Maximum number of changes kept for reconnecting clients.</summary>
     public const int MaxKept = 256;
 
-    /// <summary>Most UTF-16 units in all of them; each splice counts as a few more.</summary>
+    /// <summary>Maximum total size of the kept changes, in UTF-16 units plus an overhead per splice.</summary>
     public const int MaxKeptUnits = 256 * 1024;
 
     private readonly TextDocument _document = new(default);
@@ -29,11 +29,11 @@ public sealed class SharedDocument(ulong epoch)
     /// <summary>The operations that the text is made of.</summary>
     public VectorClock Version => _document.Version;
 
-    /// <summary>Takes what a replica knows and this one does not.</summary>
+    /// <summary>Applies the new operations from a replica's state.</summary>
     /// <param name="state">The replica's state.</param>
-    /// <param name="session">Who wrote it where that was somebody at this node, or null.</param>
-    /// <param name="by">The nodes that it was written at.</param>
-    /// <returns>The change of the text; null where it is as it was.</returns>
+    /// <param name="session">The author's session if it is local, or null.</param>
+    /// <param name="by">The nodes on which the operations were written.</param>
+    /// <returns>The change, or null if the text is unchanged.</returns>
     public DocumentChange? Take(TextState state, string? session, IReadOnlyList<string> by)
     {
         ArgumentNullException.ThrowIfNull(state);
@@ -50,7 +50,9 @@ public sealed class SharedDocument(ulong epoch)
         return change;
     }
 
-    /// <summary>The changes after a revision; null where they are not kept any more or it is none of this opening: give the text then.</summary>
+    /// <summary>
+    /// The changes after a revision. Returns null if the revision is too old or unknown, in which case the client needs the full text.
+    /// </summary>
     public IReadOnlyList<DocumentChange>? After(DocumentRevision seen)
     {
         if (seen.Epoch != Revision.Epoch || seen.Number > Revision.Number || seen.Number < Revision.Number - _kept.Count)

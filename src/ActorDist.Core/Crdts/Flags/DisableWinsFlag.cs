@@ -4,7 +4,7 @@ using ActorDist.Core.Crdts.Causal;
 
 namespace ActorDist.Core.Crdts.Flags;
 
-/// <summary>A flag, off at first; concurrently enabled and disabled it is off.</summary>
+/// <summary>A flag that starts off. A disable wins over a concurrent enable.</summary>
 [SuppressMessage("Naming", "CA1711:Identifiers should not have incorrect suffix", Justification = "The type's name in the field.")]
 public sealed class DisableWinsFlag : CausalCrdt<DisableWinsFlag, DotMap<Presence, DotSet>>, ICrdt<DisableWinsFlag>
 {

@@ -4,7 +4,7 @@ using ActorDist.Core.Crdts.Causal;
 
 namespace ActorDist.Core.Crdts.Flags;
 
-/// <summary>A flag, off at first; concurrently enabled and disabled it is on.</summary>
+/// <summary>A flag that starts off. An enable wins over a concurrent disable.</summary>
 [SuppressMessage("Naming", "CA1711:Identifiers should not have incorrect suffix", Justification = "The type's name in the field.")]
 public sealed class EnableWinsFlag : CausalCrdt<EnableWinsFlag, DotSet>, ICrdt<EnableWinsFlag>
 {
@@ -26,7 +26,7 @@ public sealed class EnableWinsFlag : CausalCrdt<EnableWinsFlag, DotSet>, ICrdt<E
     /// <returns>The delta.</returns>
     public EnableWinsFlag Enable(Origin origin) => Delta(DotSet.Of(Context.Next(origin)), Store.Dots);
 
-    /// <summary>Turns it off, as far as this replica has seen it turned on.</summary>
+    /// <summary>Turns the flag off by cancelling the enables that this replica has observed.</summary>
     /// <returns>The delta.</returns>
     public EnableWinsFlag Disable() => Delta(DotSet.Empty, Store.Dots);
 

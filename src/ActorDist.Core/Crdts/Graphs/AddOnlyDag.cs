@@ -5,9 +5,8 @@ namespace ActorDist.Core.Crdts.Graphs;
 
 /// <summary>
 /// A monotonic directed acyclic graph (Shapiro et al. 2011, specification 17). It starts as one edge from <see cref="First"/> to
-/// <see cref="Last"/>; a vertex is added between two that are already in order, and an edge only where a path already leads the same
-/// way. So no change ever makes new order between vertices that are there, and no merge can close a cycle. That takes vertices of which no
-/// two replicas add the same in two places, so the origin is part of a vertex.
+/// <see cref="Last"/>. Vertices and edges can be added only along an existing path, so no merge can create a cycle. A vertex name includes
+/// its origin, so that two replicas cannot add the same vertex in different places.
 /// </summary>
 public sealed class AddOnlyDag : ICrdt<AddOnlyDag>
 {
@@ -28,18 +27,18 @@ public sealed class AddOnlyDag : ICrdt<AddOnlyDag>
     /// <summary>The vertices and edges.</summary>
     public ImmutableSortedSet<GraphItem> Items { get; }
 
-    /// <summary>The vertices in their order as texts.</summary>
+    /// <summary>The vertices, sorted by name.</summary>
     public IEnumerable<string> Vertices => Items.Where(item => item.To is null).Select(item => item.From);
 
-    /// <summary>The edges in their order as texts.</summary>
+    /// <summary>The edges, sorted by vertex names.</summary>
     public IEnumerable<GraphItem> Edges => Items.Where(item => item.To is not null);
 
     /// <summary>Adds an edge.</summary>
-    /// <returns>The delta; null where no path leads from the one to the other yet.</returns>
+    /// <returns>The delta, or null if no path connects the vertices in that direction.</returns>
     public AddOnlyDag? AddEdge(string from, string to) => HasPath(from, to) ? new AddOnlyDag([new GraphItem(from, to)]) : null;
 
     /// <summary>Adds the vertex <see cref="VertexOf"/> between two others.</summary>
-    /// <returns>The delta; null where no path leads from the one to the other, or the vertex is there.</returns>
+    /// <returns>The delta, or null if no path connects them or the vertex exists.</returns>
     public AddOnlyDag? AddBetween(Origin origin, string from, string name, string to)
     {
         var vertex = VertexOf(origin, name);
@@ -51,7 +50,7 @@ public sealed class AddOnlyDag : ICrdt<AddOnlyDag>
     /// <summary>The vertex that an origin adds under a name, <c>name@origin</c>.</summary>
     public static string VertexOf(Origin origin, string name) => $"{name}@{origin}";
 
-    /// <summary>Whether at least one edge has to be gone along from one vertex to the other.</summary>
+    /// <summary>Whether a path of at least one edge leads from one vertex to the other.</summary>
     public bool HasPath(string from, string to)
     {
         var next = Edges.ToLookup(edge => edge.From, edge => edge.To!, StringComparer.Ordinal);

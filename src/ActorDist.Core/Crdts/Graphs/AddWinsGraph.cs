@@ -4,8 +4,8 @@ using ActorDist.Core.Crdts.Causal;
 namespace ActorDist.Core.Crdts.Graphs;
 
 /// <summary>
-/// A directed graph of which everything can be removed. An edge brings its vertices with it, and removing a vertex removes the edges at it
-/// that were seen, so an edge added concurrently keeps both its ends: there is never an edge without them.
+/// A directed graph with add-wins vertices and edges. Adding an edge also adds its endpoints, and removing a vertex removes its observed
+/// edges. A concurrently added edge therefore keeps both endpoints.
 /// </summary>
 public sealed class AddWinsGraph : CausalCrdt<AddWinsGraph, DotMap<GraphItem, DotSet>>, ICrdt<AddWinsGraph>
 {
@@ -30,14 +30,14 @@ public sealed class AddWinsGraph : CausalCrdt<AddWinsGraph, DotMap<GraphItem, Do
     /// <returns>The delta.</returns>
     public AddWinsGraph AddVertex(Origin origin, string vertex) => Put(origin, new GraphItem(vertex));
 
-    /// <summary>Adds an edge, and its ends where they are not there.</summary>
+    /// <summary>Adds an edge and its endpoints.</summary>
     /// <returns>The delta.</returns>
     public AddWinsGraph AddEdge(Origin origin, string from, string to) =>
         string.Equals(from, to, StringComparison.Ordinal)
             ? Put(origin, new GraphItem(from), new GraphItem(from, to))
             : Put(origin, new GraphItem(from), new GraphItem(to), new GraphItem(from, to));
 
-    /// <summary>Removes a vertex and the edges at it.</summary>
+    /// <summary>Removes a vertex and its edges.</summary>
     /// <returns>The delta.</returns>
     public AddWinsGraph RemoveVertex(string vertex) => Delta(
         DotMap<GraphItem, DotSet>.Empty, Store.Keys.Where(item => item.Touches(vertex)).SelectMany(item => Store[item].Dots));
@@ -47,7 +47,7 @@ public sealed class AddWinsGraph : CausalCrdt<AddWinsGraph, DotMap<GraphItem, Do
     public AddWinsGraph RemoveEdge(string from, string to) =>
         Delta(DotMap<GraphItem, DotSet>.Empty, Store[new GraphItem(from, to)].Dots);
 
-    /// <summary>Each, and none twice, with an event of its own, since each can be removed without the others.</summary>
+    /// <summary>Adds distinct items. Each gets its own dot so that it can be removed separately.</summary>
     private AddWinsGraph Put(Origin origin, params ReadOnlySpan<GraphItem> items)
     {
         var dot = Context.Next(origin);

@@ -5,7 +5,7 @@ namespace ActorDist.Core.Crdts.Graphs;
 /// <param name="To">Where the edge ends; null for a vertex.</param>
 public readonly record struct GraphItem(string From, string? To = null) : ICrdtValue<GraphItem>
 {
-    /// <summary>Whether it is the vertex or an edge at it.</summary>
+    /// <summary>Whether this item is the given vertex or one of its edges.</summary>
     public bool Touches(string vertex) =>
         string.Equals(From, vertex, StringComparison.Ordinal) || string.Equals(To, vertex, StringComparison.Ordinal);
 

@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 namespace ActorDist.Core.Crdts.Graphs;
 
 /// <summary>
-/// A directed graph of two two-phase sets, 2P2P (Shapiro et al. 2011, specification 16): what is removed never comes back. An edge is
-/// there while both its ends are, so removing a vertex wins over an edge that is added to it concurrently.
+/// A 2P2P directed graph, built from two-phase sets (Shapiro et al. 2011, specification 16). Removed items cannot be added again. An edge
+/// requires both endpoints, so removing a vertex wins over concurrently adding an edge to it.
 /// </summary>
 public sealed class TwoPhaseGraph : ICrdt<TwoPhaseGraph>
 {
@@ -34,22 +34,22 @@ public sealed class TwoPhaseGraph : ICrdt<TwoPhaseGraph>
         && !Removed.Contains(item)
         && (item.To is null || (Contains(new GraphItem(item.From)) && Contains(new GraphItem(item.To))));
 
-    /// <summary>Adds a vertex. It stays gone where it was removed before.</summary>
+    /// <summary>Adds a vertex. Has no effect if the vertex was ever removed.</summary>
     /// <returns>The delta.</returns>
     public static TwoPhaseGraph AddVertex(string vertex) => new([new GraphItem(vertex)], []);
 
     /// <summary>Adds an edge.</summary>
-    /// <returns>The delta; null where an end is not there.</returns>
+    /// <returns>The delta, or null if an endpoint is absent.</returns>
     public TwoPhaseGraph? AddEdge(string from, string to) =>
         Contains(new GraphItem(from)) && Contains(new GraphItem(to)) ? new TwoPhaseGraph([new GraphItem(from, to)], []) : null;
 
-    /// <summary>Removes a vertex for good.</summary>
-    /// <returns>The delta; null where it is not there or an edge is at it.</returns>
+    /// <summary>Removes a vertex permanently.</summary>
+    /// <returns>The delta, or null if the vertex is absent or has edges.</returns>
     public TwoPhaseGraph? RemoveVertex(string vertex) =>
         Contains(new GraphItem(vertex)) && !Edges.Any(edge => edge.Touches(vertex)) ? new TwoPhaseGraph([], [new GraphItem(vertex)]) : null;
 
-    /// <summary>Removes an edge for good.</summary>
-    /// <returns>The delta; null where it is not there.</returns>
+    /// <summary>Removes an edge permanently.</summary>
+    /// <returns>The delta, or null if the edge is absent.</returns>
     public TwoPhaseGraph? RemoveEdge(string from, string to) =>
         Contains(new GraphItem(from, to)) ? new TwoPhaseGraph([], [new GraphItem(from, to)]) : null;
 

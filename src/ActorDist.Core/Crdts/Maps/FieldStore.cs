@@ -16,19 +16,19 @@ public sealed class FieldStore : IDotStore<FieldStore>
     /// <inheritdoc/>
     public static FieldStore Empty { get; } = new();
 
-    /// <summary>Of a flag: the events that turned it on.</summary>
+    /// <summary>The dots that enabled a flag field.</summary>
     public DotSet Flag { get; private init; } = DotSet.Empty;
 
-    /// <summary>Of a register: its values.</summary>
+    /// <summary>The values of a register field.</summary>
     public DotFun<Element> Register { get; private init; } = DotFun<Element>.Empty;
 
-    /// <summary>Of a counter: what each origin has counted.</summary>
+    /// <summary>The per-origin totals of a counter field.</summary>
     public DotFun<Amount> Counter { get; private init; } = DotFun<Amount>.Empty;
 
-    /// <summary>Of a set: its elements.</summary>
+    /// <summary>The elements of a set field.</summary>
     public DotMap<Element, DotSet> Set { get; private init; } = DotMap<Element, DotSet>.Empty;
 
-    /// <summary>Of a map: its fields.</summary>
+    /// <summary>The fields of a nested map.</summary>
     public DotMap<MapField, FieldStore> Map { get; private init; } = DotMap<MapField, FieldStore>.Empty;
 
     /// <inheritdoc/>
@@ -37,19 +37,19 @@ public sealed class FieldStore : IDotStore<FieldStore>
     /// <inheritdoc/>
     public IEnumerable<Dot> Dots => [.. Flag.Dots, .. Register.Dots, .. Counter.Dots, .. Set.Dots, .. Map.Dots];
 
-    /// <summary>Of a flag.</summary>
+    /// <summary>Creates a flag field.</summary>
     public static FieldStore Of(DotSet flag) => new() { Flag = flag };
 
-    /// <summary>Of a register.</summary>
+    /// <summary>Creates a register field.</summary>
     public static FieldStore Of(DotFun<Element> register) => new() { Register = register };
 
-    /// <summary>Of a counter.</summary>
+    /// <summary>Creates a counter field.</summary>
     public static FieldStore Of(DotFun<Amount> counter) => new() { Counter = counter };
 
-    /// <summary>Of a set.</summary>
+    /// <summary>Creates a set field.</summary>
     public static FieldStore Of(DotMap<Element, DotSet> set) => new() { Set = set };
 
-    /// <summary>Of a map.</summary>
+    /// <summary>Creates a map field.</summary>
     public static FieldStore Of(DotMap<MapField, FieldStore> map) => new() { Map = map };
 
     /// <inheritdoc/>
@@ -114,7 +114,7 @@ public sealed class FieldStore : IDotStore<FieldStore>
         return store;
     }
 
-    /// <summary>Which part it uses.</summary>
+    /// <summary>The field's type, determined by its non-empty part.</summary>
     public FieldType Type =>
         !Flag.IsEmpty ? FieldType.Flag
         : !Register.IsEmpty ? FieldType.Register
@@ -122,6 +122,6 @@ public sealed class FieldStore : IDotStore<FieldStore>
         : !Set.IsEmpty ? FieldType.Set
         : FieldType.Map;
 
-    /// <summary>The recursion of types ends here, not that of values: an empty map has no fields to go into.</summary>
+    /// <summary>Whether neither side has nested fields, which ends the recursion.</summary>
     private bool IsEmptyMap(FieldStore other) => Map.IsEmpty && other.Map.IsEmpty;
 }

@@ -1,6 +1,6 @@
 namespace ActorDist.Core.Crdts.Maps;
 
-/// <summary>What a field of a map holds, by the number that stands for it in an encoding.</summary>
+/// <summary>The type of a map field. The numbers are used in the binary encoding.</summary>
 public enum FieldType : byte
 {
     /// <summary>An add-wins set.</summary>

@@ -4,13 +4,13 @@ using ActorDist.Core.Crdts.Causal;
 namespace ActorDist.Core.Crdts.Maps;
 
 /// <summary>
-/// A map of replicated fields, which may be maps. Removing a field resets it: what the remover had seen of it is gone for good, and what
-/// was put in concurrently stays (as in Riak's map). A field without contents is no field.
+/// A map of CRDT fields, which may be nested maps. As in Riak, removing a field cancels its observed updates and keeps concurrent ones. An
+/// empty field is absent.
 /// </summary>
 /// <remarks>
-/// A counter in a map holds one event an origin, with all that the origin has counted since it last saw the field removed. So a remove
-/// takes away exactly what it has seen, unless an origin counted on concurrently: then all that this origin has counted stays, as it does
-/// in Riak. <see cref="Counters.ResettableCounter"/> has no such case, but cannot be in a map.
+/// A counter field keeps one dot per origin, holding that origin's total since it last saw a remove. If the origin increments concurrently
+/// with a remove, its whole total survives, as in Riak. <see cref="Counters.ResettableCounter"/> avoids this anomaly but cannot be nested
+/// in a map.
 /// </remarks>
 public sealed class ResetRemoveMap : CausalCrdt<ResetRemoveMap, DotMap<MapField, FieldStore>>, ICrdt<ResetRemoveMap>
 {
@@ -25,29 +25,26 @@ public sealed class ResetRemoveMap : CausalCrdt<ResetRemoveMap, DotMap<MapField,
     /// <inheritdoc/>
     public static ResetRemoveMap Empty { get; } = new(CausalState<DotMap<MapField, FieldStore>>.Empty);
 
-    /// <summary>The elements of a set; none where it is not there.</summary>
+    /// <summary>The elements of a set field. Empty if the field is absent.</summary>
     public IReadOnlyList<string> Elements(params ReadOnlySpan<string> path) =>
         [.. Find(FieldType.Set, path).Set.Keys.Select(key => key.Text)];
 
-    /// <summary>The values of a register, each once, in their order; none where it is not there.</summary>
+    /// <summary>The sorted, distinct values of a register field. Empty if the field is absent.</summary>
     public IReadOnlyList<string> Values(params ReadOnlySpan<string> path) =>
         [.. Find(FieldType.Register, path).Register.Values.Values.Distinct().Order().Select(value => value.Text)];
 
-    /// <summary>Whether a flag is on; off where it is not there.</summary>
+    /// <summary>Whether a flag field is on. False if the field is absent.</summary>
     public bool IsEnabled(params ReadOnlySpan<string> path) => !Find(FieldType.Flag, path).Flag.IsEmpty;
 
-    /// <summary>The value of a counter; 0 where it is not there.</summary>
+    /// <summary>The value of a counter field, or 0 if the field is absent.</summary>
     public long Count(params ReadOnlySpan<string> path) =>
         Find(FieldType.Counter, path).Counter.Values.Values.Sum(amount => amount.Value);
 
-    /// <summary>The fields of a map in their order; of this one by an empty path.</summary>
+    /// <summary>The sorted fields of the map at a path. An empty path selects this map.</summary>
     public IReadOnlyList<MapField> Fields(params ReadOnlySpan<string> path) =>
         [.. (path.IsEmpty ? Store : Find(FieldType.Map, path).Map).Keys];
 
-    /// <summary>Adds an element to a set.</summary>
-    /// <param name="origin">Who does.</param>
-    /// <param name="element">The element.</param>
-    /// <param name="path">The names of the maps and of the field.</param>
+    /// <summary>Adds an element to the set field at a path of nested field names.</summary>
     /// <returns>The delta.</returns>
     public ResetRemoveMap Add(Origin origin, string element, params ReadOnlySpan<string> path)
     {
@@ -56,7 +53,7 @@ public sealed class ResetRemoveMap : CausalCrdt<ResetRemoveMap, DotMap<MapField,
         return Put(FieldType.Set, path, FieldStore.Of(put), Find(FieldType.Set, path).Set[key].Dots);
     }
 
-    /// <summary>Removes an element from a set, as far as this replica has seen it added.</summary>
+    /// <summary>Removes an element from a set field. Concurrent adds survive.</summary>
     /// <returns>The delta.</returns>
     public ResetRemoveMap Remove(string element, params ReadOnlySpan<string> path) =>
         Delta(DotMap<MapField, FieldStore>.Empty, Find(FieldType.Set, path).Set[new Element(element)].Dots);
@@ -74,7 +71,7 @@ public sealed class ResetRemoveMap : CausalCrdt<ResetRemoveMap, DotMap<MapField,
     public ResetRemoveMap Enable(Origin origin, params ReadOnlySpan<string> path) =>
         Put(FieldType.Flag, path, FieldStore.Of(DotSet.Of(Context.Next(origin))), Find(FieldType.Flag, path).Dots);
 
-    /// <summary>Turns a flag off, as far as this replica has seen it turned on.</summary>
+    /// <summary>Turns a flag field off. Concurrent enables survive.</summary>
     /// <returns>The delta.</returns>
     public ResetRemoveMap Disable(params ReadOnlySpan<string> path) =>
         Delta(DotMap<MapField, FieldStore>.Empty, Find(FieldType.Flag, path).Dots);

@@ -4,11 +4,10 @@ using ActorDist.Core.Clocks;
 namespace ActorDist.Core.Crdts.Operations;
 
 /// <summary>
-/// An object by operations that can be deleted for good. Deletion is an operation like every other; it wins over those that are concurrent
-/// with it, and those that come after it have no effect, so that every order gives the same. A payload, or a state, without a byte stands
-/// for it, which no type has.
+/// Makes an operation-based CRDT permanently deletable. Deletion wins over concurrent and later operations, so all delivery orders
+/// converge. It is encoded as an empty payload or state, which no CRDT produces otherwise.
 /// </summary>
-/// <param name="create">The object before every operation.</param>
+/// <param name="create">Creates the CRDT's initial state.</param>
 public sealed class DeletableObject(Func<IDelivery> create) : IDelivery
 {
     /// <summary>The object; empty once it is deleted.</summary>
@@ -17,7 +16,7 @@ public sealed class DeletableObject(Func<IDelivery> create) : IDelivery
     /// <summary>Whether it is deleted.</summary>
     public bool IsDeleted { get; private set; }
 
-    /// <summary>Prepares to delete it. Changes nothing.</summary>
+    /// <summary>Builds a delete operation without applying it.</summary>
     /// <returns>The payload.</returns>
     public static byte[] Delete() => [];
 

@@ -6,9 +6,8 @@ using ActorDist.Core.Crdts.Causal;
 namespace ActorDist.Core.Crdts.Operations;
 
 /// <summary>
-/// Elements with the operations that put each there. An operation names the operations that its maker saw and takes away, and may put
-/// one element there under its own dot. Causal delivery brings what is taken away before what takes it away, so nothing has to be
-/// remembered of it: no tombstones, and no context either.
+/// Elements keyed by the dots of the operations that added them. An operation removes the dots that its origin observed and may add one
+/// element. Causal delivery puts each add before its removal, so no tombstones or causal context are needed.
 /// </summary>
 public abstract class DottedElements : IDelivery
 {
@@ -16,7 +15,7 @@ public abstract class DottedElements : IDelivery
     {
     }
 
-    /// <summary>What is there, by the operations that put it there.</summary>
+    /// <summary>The live elements by dot.</summary>
     public ImmutableSortedDictionary<Dot, Element> Entries { get; private set; } = ImmutableSortedDictionary<Dot, Element>.Empty;
 
     /// <inheritdoc/>

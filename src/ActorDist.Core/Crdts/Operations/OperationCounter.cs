@@ -4,16 +4,15 @@ using ActorDist.Core.Clocks;
 namespace ActorDist.Core.Crdts.Operations;
 
 /// <summary>
-/// A counter by operations: each adds its amount (Shapiro et al. 2011, specification 5). Nothing in its state tells whether an operation
-/// was seen before, so it is right exactly where each is delivered exactly once. Its state-based twin is
-/// <see cref="Counters.ResettableCounter"/> without resets.
+/// An operation-based counter (Shapiro et al. 2011, specification 5). It cannot detect duplicates, so it requires exactly-once delivery.
+/// Its state-based counterpart is <see cref="Counters.ResettableCounter"/> without resets.
 /// </summary>
 public sealed class OperationCounter : IDelivery
 {
     /// <summary>The value.</summary>
     public Int128 Value { get; private set; }
 
-    /// <summary>Prepares to add, or to subtract where it is negative. Changes nothing.</summary>
+    /// <summary>Builds an operation that adds a signed amount, without applying it.</summary>
     /// <returns>The payload.</returns>
     public static byte[] Add(long amount)
     {

@@ -5,10 +5,10 @@ using ActorDist.Core.Crdts.Text;
 namespace ActorDist.Core.Crdts.Operations;
 
 /// <summary>
-/// A text by operations: an operation is a batch of the edits of <see cref="TextDocument"/>. Its state-based twin is
-/// <see cref="TextState"/>. It edits in place while it prepares, so what was prepared has to be broadcast, or the replica made anew.
+/// An operation-based text, whose operations are batches of <see cref="TextDocument"/> edits. Its state-based counterpart is
+/// <see cref="TextState"/>. Building an operation also applies it, so the caller must broadcast it or recreate the replica.
 /// </summary>
-/// <param name="origin">Who edits this copy; see <see cref="TextDocument(Origin)"/>.</param>
+/// <param name="origin">The origin of local edits. See <see cref="TextDocument(Origin)"/>.</param>
 public sealed class OperationText(Origin origin) : IDelivery
 {
     /// <summary>Most UTF-16 units that one operation inserts or deletes, so that its payload stays below a frame.</summary>
@@ -22,7 +22,7 @@ public sealed class OperationText(Origin origin) : IDelivery
     /// <summary>The text.</summary>
     public string Text => _document.ToString();
 
-    /// <summary>Inserts, and prepares to do so elsewhere.</summary>
+    /// <summary>Inserts text locally and builds the operation to broadcast.</summary>
     /// <returns>The payload.</returns>
     /// <exception cref="ArgumentException">The position is past the end, or a surrogate without its partner; nothing changed.</exception>
     public byte[] Insert(int index, string text)
@@ -34,7 +34,7 @@ public sealed class OperationText(Origin origin) : IDelivery
         return _document.Encode(known);
     }
 
-    /// <summary>Deletes, and prepares to do so elsewhere.</summary>
+    /// <summary>Deletes text locally and builds the operation to broadcast.</summary>
     /// <returns>The payload.</returns>
     /// <exception cref="ArgumentException">The part does not lie within the text, or cuts a surrogate pair; nothing changed.</exception>
     public byte[] Delete(int index, int count)

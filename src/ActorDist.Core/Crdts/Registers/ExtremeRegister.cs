@@ -1,6 +1,6 @@
 namespace ActorDist.Core.Crdts.Registers;
 
-/// <summary>Binary form of a register of a highest or lowest value, which both have alike.</summary>
+/// <summary>The binary encoding shared by the max and min registers.</summary>
 internal static class ExtremeRegister
 {
     /// <summary>Writes a value or none.</summary>

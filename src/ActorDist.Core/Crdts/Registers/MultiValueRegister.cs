@@ -17,10 +17,10 @@ public sealed class MultiValueRegister : CausalCrdt<MultiValueRegister, DotFun<E
     /// <inheritdoc/>
     public static MultiValueRegister Empty { get; } = new(CausalState<DotFun<Element>>.Empty);
 
-    /// <summary>The values, each once, in their order; more than one after concurrent writes, none before the first.</summary>
+    /// <summary>The sorted, distinct values. Concurrent writes leave several.</summary>
     public IReadOnlyList<string> Values => [.. Store.Values.Values.Distinct().Order().Select(value => value.Text)];
 
-    /// <summary>Writes a value in place of those that are there.</summary>
+    /// <summary>Replaces the current values.</summary>
     /// <returns>The delta.</returns>
     public MultiValueRegister Set(Origin origin, string value) => Delta(DotFun<Element>.Of(Context.Next(origin), new Element(value)), Store.Dots);
 

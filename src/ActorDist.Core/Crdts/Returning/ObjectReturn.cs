@@ -3,27 +3,30 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Core.Crdts.Returning;
 
 /// <summary>
-/// Whether a node that was away may merge its replicated objects with those of the others. What a start of a node has counted is moved to another
-/// one some time after that start has ended, and a mark says so, by which older states are put right when they are merged; but only so long. A
-/// state that is older than the marks would be counted twice. What counts is how long the objects were in use without this node, not how long ago
-/// it was: where all nodes were off, the marks are as old as the states. Pure.
+/// Decides whether a returning node may merge its CRDTs with the cluster's. Updates from an ended incarnation are eventually reassigned to
+/// another origin, and a pruning marker corrects older states during merges. Markers expire, after which an old state would be counted
+/// twice. Age is measured in cluster uptime, because markers do not expire while all nodes are down.
 /// </summary>
-/// <param name="used">How long they were in use when this node left, in milliseconds.</param>
-/// <param name="marksLast">How long marks are sure to be there.</param>
+/// <param name="used">The cluster uptime when this node left, in milliseconds.</param>
+/// <param name="marksLast">The guaranteed lifetime of a pruning marker, in milliseconds.</param>
 public sealed class ObjectReturn(long used, long marksLast)
 {
     private readonly Dictionary<ReplicaId, long> _heard = [];
 
-    /// <summary>The longest use that anybody knows of.</summary>
+    /// <summary>The highest cluster uptime reported by any node.</summary>
     public long Used => _heard.Values.Append(used).Max();
 
-    /// <summary>Whether the others may have forgotten what this node's objects need to be put right, so that it must take theirs.</summary>
+    /// <summary>
+    /// Whether pruning markers may have expired during this node's absence, so that it must replace its CRDTs with the cluster's.
+    /// </summary>
     public bool IsBehind => Used - used >= marksLast;
 
-    /// <summary>Another node tells how long the objects were in use.</summary>
+    /// <summary>Records the cluster uptime that another node reports.</summary>
     public void Hear(ReplicaId disk, long itsUsed) => _heard[disk] = itsUsed;
 
-    /// <summary>Whether nobody can be ahead but those who were heard: a majority of the replicas is among them, and of any two one was there last.</summary>
+    /// <summary>
+    /// Whether a majority of the replicas has reported. It overlaps the last running majority, so it knows the latest uptime.
+    /// </summary>
     /// <param name="self">This node's disk.</param>
     /// <param name="configuration">The replicas.</param>
     public bool HasHeardEnough(ReplicaId self, Configuration configuration)

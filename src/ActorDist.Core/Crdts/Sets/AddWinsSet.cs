@@ -34,7 +34,7 @@ public sealed class AddWinsSet : CausalCrdt<AddWinsSet, DotMap<Element, DotSet>>
         return Delta(DotMap<Element, DotSet>.Empty.With(key, DotSet.Of(Context.Next(origin))), Store[key].Dots);
     }
 
-    /// <summary>Removes an element, as far as this replica has seen it added.</summary>
+    /// <summary>Removes an element. Concurrent adds survive.</summary>
     /// <returns>The delta.</returns>
     public AddWinsSet Remove(string element) => Delta(DotMap<Element, DotSet>.Empty, Store[new Element(element)].Dots);
 

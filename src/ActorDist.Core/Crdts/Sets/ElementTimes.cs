@@ -9,10 +9,10 @@ namespace ActorDist.Core.Crdts.Sets;
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct ElementTimes(HybridTimestamp Added, HybridTimestamp Removed)
 {
-    /// <summary>Whether it is there; an add wins over a remove of the same time.</summary>
+    /// <summary>Whether the element is present. An add wins a tie.</summary>
     public bool IsThere => Added.Packed > 0 && Added >= Removed;
 
-    /// <summary>The later of each.</summary>
+    /// <summary>Keeps the later add and the later remove.</summary>
     public ElementTimes Merge(ElementTimes other) =>
         new(HybridTimestamp.Max(Added, other.Added), HybridTimestamp.Max(Removed, other.Removed));
 }

@@ -17,7 +17,7 @@ public sealed class LastWriteWinsElementSet : ICrdt<LastWriteWinsElementSet>
     /// <inheritdoc/>
     public static LastWriteWinsElementSet Empty { get; } = new(ImmutableSortedDictionary<Element, ElementTimes>.Empty);
 
-    /// <summary>The last add and the last remove of every element that ever was one.</summary>
+    /// <summary>The last add and remove times of every element, including removed ones.</summary>
     public ImmutableSortedDictionary<Element, ElementTimes> Times { get; }
 
     /// <summary>The elements in their order.</summary>
@@ -80,7 +80,7 @@ public sealed class LastWriteWinsElementSet : ICrdt<LastWriteWinsElementSet>
     private static LastWriteWinsElementSet Of(string element, ElementTimes times) =>
         new(Empty.Times.Add(new Element(element), times));
 
-    /// <summary>The time 0 stands for never.</summary>
+    /// <summary>Rejects the timestamp 0, which is reserved for "never".</summary>
     private static HybridTimestamp Later(HybridTimestamp time) =>
         time.Packed > 0 ? time : throw new ArgumentOutOfRangeException(nameof(time), time, "the time 0 stands for never");
 }

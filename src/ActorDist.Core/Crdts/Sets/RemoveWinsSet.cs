@@ -4,8 +4,8 @@ using ActorDist.Core.Crdts.Causal;
 namespace ActorDist.Core.Crdts.Sets;
 
 /// <summary>
-/// A set in which an element added and removed concurrently is gone. A removed element keeps the event of its last remove, since a remove
-/// has to win over adds that come later from elsewhere.
+/// A set in which a remove wins over a concurrent add. A removed element keeps the dot of its last remove, to override concurrent adds that
+/// arrive later.
 /// </summary>
 public sealed class RemoveWinsSet : CausalCrdt<RemoveWinsSet, DotMap<Element, DotMap<Presence, DotSet>>>, ICrdt<RemoveWinsSet>
 {

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace ActorDist.Core.Crdts.Sets;
 
-/// <summary>A set of which a removed element can never be added again: one growing set of what was added, one of what was removed.</summary>
+/// <summary>A set in which a removed element can never be added again. It consists of two grow-only sets: adds and removes.</summary>
 public sealed class TwoPhaseSet : ICrdt<TwoPhaseSet>
 {
     private TwoPhaseSet(ImmutableSortedSet<Element> added, ImmutableSortedSet<Element> removed) => (Added, Removed) = (added, removed);
@@ -25,12 +25,12 @@ public sealed class TwoPhaseSet : ICrdt<TwoPhaseSet>
     /// <summary>Whether an element is there.</summary>
     public bool Contains(string element) => Added.Contains(new Element(element)) && !Removed.Contains(new Element(element));
 
-    /// <summary>Adds an element. It stays gone where it was removed before.</summary>
+    /// <summary>Adds an element. Has no effect if the element was ever removed.</summary>
     /// <returns>The delta.</returns>
     public static TwoPhaseSet Add(string element) => new([new Element(element)], []);
 
-    /// <summary>Removes an element that is there, for good.</summary>
-    /// <returns>The delta; null where the element is not there, since nobody may remove what was never added.</returns>
+    /// <summary>Removes an element permanently.</summary>
+    /// <returns>The delta, or null if the element is absent.</returns>
     public TwoPhaseSet? Remove(string element) => Contains(element) ? new TwoPhaseSet([], [new Element(element)]) : null;
 
     /// <inheritdoc/>

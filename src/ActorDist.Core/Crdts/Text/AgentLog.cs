@@ -3,8 +3,8 @@ using ActorDist.Core.Clocks;
 namespace ActorDist.Core.Crdts.Text;
 
 /// <summary>
-/// What one origin has done to a document: the text it inserted, where the pieces of that text are, and what it deleted. Its operations
-/// are numbered from 0; an inserted UTF-16 unit is one, and so is a deleted one.
+/// One origin's operations on a document: its inserted text, an index of that text's pieces, and its deletions. Each inserted or deleted
+/// UTF-16 unit is one operation, numbered from 0.
 /// </summary>
 internal sealed class AgentLog(Origin origin)
 {
@@ -16,7 +16,6 @@ internal sealed class AgentLog(Origin origin)
     private int _pieceCount;
     private int _lastPiece = -1;
 
-    /// <summary>Who.</summary>
     public Origin Origin { get; } = origin;
 
     /// <summary>Number of its next operation.</summary>
@@ -25,13 +24,13 @@ internal sealed class AgentLog(Origin origin)
     /// <summary>UTF-16 units that it has inserted.</summary>
     public int TextLength { get; private set; }
 
-    /// <summary>What it has deleted, in the order of its operations.</summary>
+    /// <summary>The origin's deletions, in operation order.</summary>
     public List<DeletedRun> Deletions => _deletions;
 
     /// <summary>A part of the text that it has inserted.</summary>
     public ReadOnlySpan<char> Text(int start, int length) => _text.AsSpan(start, length);
 
-    /// <summary>Takes inserted text.</summary>
+    /// <summary>Records inserted text.</summary>
     public void Append(ReadOnlySpan<char> text)
     {
         var length = TextLength + text.Length;
@@ -44,7 +43,7 @@ internal sealed class AgentLog(Origin origin)
         TextLength = length;
     }
 
-    /// <summary>Takes a deletion.</summary>
+    /// <summary>Records a deletion.</summary>
     public void Append(DeletedRun deletion)
     {
         if (_deletions.Count > 0 && _deletions[^1].TryJoin(deletion, out var joined))
@@ -75,14 +74,14 @@ internal sealed class AgentLog(Origin origin)
         var grain = seq >> Grain;
         if (grain >= _pieceCount)
             return -1;
-        // Each step passes at least one character of the same 64, so there are at most 64.
+        // The index has an entry per 64 characters and each step advances at least one, so this takes at most 64 steps.
         var piece = _pieces[grain];
         while (piece >= 0 && pieces[piece].End <= seq)
             piece = pieces[piece].Next;
         return piece;
     }
 
-    /// <summary>Takes a new piece of the latest characters.</summary>
+    /// <summary>Indexes a new piece that holds the origin's latest characters.</summary>
     public void Append(int handle, Span<Piece> pieces)
     {
         if (_lastPiece >= 0)
@@ -92,7 +91,7 @@ internal sealed class AgentLog(Origin origin)
         Cover(handle, pieces[handle].End);
     }
 
-    /// <summary>The last piece has grown.</summary>
+    /// <summary>Extends the index to the new end of the last piece.</summary>
     public void Cover(int handle, int end)
     {
         while (_pieceCount << Grain < end)
@@ -103,7 +102,7 @@ internal sealed class AgentLog(Origin origin)
         }
     }
 
-    /// <summary>A piece was divided: the right part has a handle of its own.</summary>
+    /// <summary>Updates the index after a piece was split.</summary>
     public void Divided(int left, int right, Span<Piece> pieces)
     {
         pieces[right].Next = pieces[left].Next;
@@ -113,7 +112,7 @@ internal sealed class AgentLog(Origin origin)
         Moved(right, pieces[right].Seq, pieces[right].End);
     }
 
-    /// <summary>Two pieces became one: the right handle is free.</summary>
+    /// <summary>Updates the index after the right piece was merged into the left.</summary>
     public void Joined(int left, int right, Span<Piece> pieces)
     {
         Moved(left, pieces[right].Seq, pieces[right].End);
@@ -122,7 +121,7 @@ internal sealed class AgentLog(Origin origin)
             _lastPiece = left;
     }
 
-    /// <summary>Characters belong to another piece now.</summary>
+    /// <summary>Points the index entries of a character range to another piece.</summary>
     public void Moved(int handle, int start, int end)
     {
         var from = (start + (1 << Grain) - 1) >> Grain;

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Core.Crdts.Text;
 
-/// <summary>Operations of one origin that came to a sequence one after the other.</summary>
+/// <summary>A run of consecutively applied operations from one origin.</summary>
 /// <param name="Agent">Index of the origin.</param>
 /// <param name="Count">How many.</param>
 [StructLayout(LayoutKind.Auto)]

@@ -2,7 +2,7 @@ using ActorDist.Core.Clocks;
 
 namespace ActorDist.Core.Crdts.Text;
 
-/// <summary>Whether a document can take a batch, found out before it takes any of it.</summary>
+/// <summary>Validates a whole batch before any of it is applied to a document.</summary>
 internal static class BatchCheck
 {
     /// <summary>Whether every surrogate of a text has its partner.</summary>
@@ -18,11 +18,11 @@ internal static class BatchCheck
         return true;
     }
 
-    /// <summary>The first operation that has to come before the batch, or null where the document can take it.</summary>
+    /// <summary>Returns the batch's first missing dependency, or null if it can be applied.</summary>
     /// <param name="sequence">The document.</param>
     /// <param name="batch">The batch.</param>
-    /// <param name="agents">Of each of the batch's origins, the document's index or -1.</param>
-    /// <exception cref="FormatException">It names as a character what is none, or takes a surrogate from its partner.</exception>
+    /// <param name="agents">The document's index for each of the batch's origins, or -1.</param>
+    /// <exception cref="FormatException">The batch refers to a deletion as a character, or splits a surrogate pair.</exception>
     public static Dot? Missing(TextSequence sequence, TextBatch batch, ReadOnlySpan<int> agents)
     {
         var view = new View(sequence, batch, agents);
@@ -43,7 +43,7 @@ internal static class BatchCheck
         return null;
     }
 
-    /// <summary>The document with as much of the batch as was looked at.</summary>
+    /// <summary>The document as it would be after the runs validated so far.</summary>
     private readonly ref struct View
     {
         private readonly TextSequence _sequence;

@@ -2,15 +2,15 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Core.Crdts.Text;
 
-/// <summary>Identity of a character within one document or batch: whose it is, as an index into a table of origins, and its number.</summary>
-/// <param name="Agent">Index of the origin, or -1: no character, which is the edge of the text.</param>
-/// <param name="Seq">Which of the origin's operations inserted it, from 0; the <see cref="Clocks.Dot"/> counts from 1.</param>
+/// <summary>The ID of a character within a document or batch.</summary>
+/// <param name="Agent">An index into the origin table, or -1 for the edge of the text.</param>
+/// <param name="Seq">The number of the inserting operation, from 0. A <see cref="Clocks.Dot"/> counts from 1.</param>
 [StructLayout(LayoutKind.Auto)]
 internal readonly record struct CharId(int Agent, int Seq)
 {
-    /// <summary>The edge of the text: what the first character has on its left and the last on its right.</summary>
+    /// <summary>The sentinel before the first character and after the last.</summary>
     public static CharId Edge { get; } = new(-1, 0);
 
-    /// <summary>Whether it is the edge and no character.</summary>
+    /// <summary>Whether this is the edge sentinel.</summary>
     public bool IsEdge => Agent < 0;
 }

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Core.Crdts.Text;
 
-/// <summary>Operations of one origin, one after the other, each of which deletes a character of a run of consecutive ids.</summary>
+/// <summary>Consecutive operations of one origin that delete characters with consecutive IDs.</summary>
 /// <param name="Seq">Number of the first operation.</param>
 /// <param name="Length">How many.</param>
 /// <param name="Target">The lowest of the deleted ids.</param>
@@ -13,7 +13,7 @@ internal readonly record struct DeletedRun(int Seq, int Length, CharId Target, b
     /// <summary>Number after the last operation.</summary>
     public int End => Seq + Length;
 
-    /// <summary>One run with the operations that follow it, if they go on in its direction.</summary>
+    /// <summary>Merges with the next run if that continues in the same direction.</summary>
     public bool TryJoin(DeletedRun next, out DeletedRun joined)
     {
         joined = this;
@@ -34,7 +34,7 @@ internal readonly record struct DeletedRun(int Seq, int Length, CharId Target, b
         return false;
     }
 
-    /// <summary>Its operations from one on, to before another.</summary>
+    /// <summary>The operations in the half-open range [from, to).</summary>
     public DeletedRun Slice(int from, int to)
     {
         var target = IsBackward ? Target.Seq + End - to : Target.Seq + from - Seq;

@@ -1,18 +1,18 @@
 namespace ActorDist.Core.Crdts.Text;
 
 /// <summary>
-/// The order of characters that were typed at once between the same two: YjsMod, the conflict resolution of Yjs with the order of right
+/// Orders characters inserted concurrently at the same position. It uses YjsMod: Yjs's conflict resolution plus the ordering of right
 /// origins that makes it FugueMax.
 /// </summary>
 internal sealed class FugueOrder(SequencePieces pieces)
 {
-    /// <summary>Where a character belongs.</summary>
-    /// <param name="leaf">The place right behind its left origin.</param>
-    /// <param name="slot">The same, in the leaf.</param>
+    /// <summary>Finds a character's insertion point.</summary>
+    /// <param name="leaf">The leaf of the position just after its left origin.</param>
+    /// <param name="slot">That position within the leaf.</param>
     /// <param name="id">The character.</param>
     /// <param name="left">Its left origin.</param>
     /// <param name="right">Its right origin.</param>
-    /// <param name="rightHandle">The piece that begins with that one, or -1.</param>
+    /// <param name="rightHandle">The piece that starts with the right origin, or -1.</param>
     public (PieceTree.Leaf Leaf, int Slot) Place(PieceTree.Leaf leaf, int slot, CharId id, CharId left, CharId right, int rightHandle)
     {
         var place = (leaf, slot);

@@ -10,15 +10,13 @@ namespace ActorDist.Core.Crdts.Text;
 [StructLayout(LayoutKind.Auto)]
 internal struct Piece
 {
-    /// <summary>
-    /// Most characters of a piece, so that the work of dividing one is bounded: <see cref="AgentLog"/> notes every 64th character's piece.
-    /// </summary>
+    /// <summary>Bounds the cost of a split, which updates one <see cref="AgentLog"/> index entry per 64 characters.</summary>
     public const int MaxLength = 4096;
 
-    /// <summary>Whose characters they are.</summary>
+    /// <summary>The index of the origin that inserted the characters.</summary>
     public int Agent;
 
-    /// <summary>Number of the first.</summary>
+    /// <summary>The sequence number of the first character.</summary>
     public int Seq;
 
     /// <summary>UTF-16 units, at least 1.</summary>
@@ -36,10 +34,10 @@ internal struct Piece
     /// <summary>The origin's next piece in the order of numbers, or -1.</summary>
     public int Next;
 
-    /// <summary>Whether its characters are deleted and stand only as neighbours of others.</summary>
+    /// <summary>Whether the characters are tombstones, kept only as anchors for others.</summary>
     public bool IsDeleted;
 
-    /// <summary>Number after the last.</summary>
+    /// <summary>The sequence number after the last character.</summary>
     public readonly int End => Seq + Length;
 
     /// <summary>The first character.</summary>
@@ -48,11 +46,11 @@ internal struct Piece
     /// <summary>The last character.</summary>
     public readonly CharId Last => new(Agent, Seq + Length - 1);
 
-    /// <summary>Whether the next piece in the sequence goes on where it ends, as if both had been typed as one.</summary>
+    /// <summary>Whether the next piece continues this one, as if both had been typed in one run.</summary>
     public readonly bool Precedes(in Piece next) =>
         Agent == next.Agent && End == next.Seq && next.Left == Last && Right == next.Right && Text + Length == next.Text;
 
-    /// <summary>Whether the next piece in the sequence can be one with it.</summary>
+    /// <summary>Whether the next piece can be merged into this one.</summary>
     public readonly bool CanJoin(in Piece next) =>
         IsDeleted == next.IsDeleted && Length + next.Length <= MaxLength && Precedes(next);
 }

@@ -5,17 +5,17 @@ using System.Runtime.InteropServices;
 namespace ActorDist.Core.Crdts.Text;
 
 /// <summary>
-/// The order of the pieces: a B-tree of their handles with the number of visible characters below each block, so that a position is
-/// found in O(log n), and with the way up from each handle, so that a piece's position is too. A cursor keeps the last place, and
-/// what changed there is told to the blocks above only when it moves to another leaf: typing costs no walk through the tree.
+/// A B-tree of piece handles in document order. Blocks count their visible characters and link to their parents, so lookups by position and
+/// by handle take O(log n). A cursor caches the last position and defers count updates until it leaves its leaf, so typing needs no tree
+/// walk.
 /// </summary>
 /// <remarks>
-/// Blocks that lose their handles are not joined with others. Handles leave a leaf only when two deleted pieces become one, so a leaf
-/// always keeps one, and the height is bounded by the most pieces that there ever were.
+/// Underfull blocks are not merged. A handle is removed only when two deleted pieces merge, so no leaf becomes empty, and the peak piece
+/// count bounds the height.
 /// </remarks>
 internal sealed class PieceTree
 {
-    /// <summary>Handles of a leaf, children of a node.</summary>
+    /// <summary>Maximum handles per leaf and children per node.</summary>
     public const int Capacity = 32;
 
     private Leaf?[] _leafOf = new Leaf?[64];
@@ -31,7 +31,7 @@ internal sealed class PieceTree
     /// <summary>The leaf at the beginning of the sequence.</summary>
     public Leaf First { get; }
 
-    /// <summary>Where the last character was sought, or null. What changes the handles around it must put it right or lift it.</summary>
+    /// <summary>The leaf of the last seek, or null. Code that moves nearby handles must update or clear the cursor.</summary>
     public Leaf? CursorLeaf { get; private set; }
 
     /// <summary>The handle under the cursor, as an index into its leaf.</summary>
@@ -80,26 +80,21 @@ internal sealed class PieceTree
     /// <param name="start">Visible characters before it.</param>
     public void MoveCursor(int slot, int start) => (CursorSlot, CursorStart) = (slot, start);
 
-    /// <summary>Puts the cursor on the first handle of its leaf, if it is this one: its handles have moved.</summary>
+    /// <summary>Resets the cursor to the start of this leaf if it is in it. Call after the leaf's handles move.</summary>
     public void RewindCursor(Leaf leaf)
     {
         if (ReferenceEquals(leaf, CursorLeaf))
             MoveCursor(0, CursorLeafStart);
     }
 
-    /// <summary>Takes the cursor away: visible characters before it change.</summary>
+    /// <summary>Clears the cursor. Required if the visible text before it changes.</summary>
     public void LiftCursor()
     {
         Flush();
         CursorLeaf = null;
     }
 
-    /// <summary>Puts a handle into the sequence. Lifts the cursor if its leaf is divided.</summary>
-    /// <param name="leaf">The leaf.</param>
-    /// <param name="slot">Before which of its handles; as many as it has for after the last.</param>
-    /// <param name="handle">The handle.</param>
-    /// <param name="visible">Its visible characters.</param>
-    /// <returns>Where it stands.</returns>
+    /// <summary>Inserts a handle before a slot and returns its position. Clears the cursor if the leaf is split.</summary>
     public (Leaf Leaf, int Slot) Insert(Leaf leaf, int slot, int handle, int visible)
     {
         if (leaf.Count == Capacity)
@@ -169,7 +164,7 @@ internal sealed class PieceTree
         return index;
     }
 
-    /// <summary>How two handles stand in the sequence: negative where the first comes first.</summary>
+    /// <summary>Compares two handles by document order.</summary>
     public int Compare(int left, int right)
     {
         var (a, b) = (LeafOf(left), LeafOf(right));
@@ -210,7 +205,7 @@ internal sealed class PieceTree
             parent.Visible[block.Slot] += difference;
     }
 
-    /// <summary>Moves handles of a full leaf into a new one after it: half, or the last few where the sequence grows at its end.</summary>
+    /// <summary>Splits a full leaf in half, or moves only the last two handles if the insert is at the end of the document.</summary>
     private Leaf Divide(Leaf leaf, int slot)
     {
         var keep = slot == Capacity && leaf.Next is null ? Capacity - 2 : Capacity / 2;
@@ -300,12 +295,12 @@ internal sealed class PieceTree
     {
         public Numbers Handles;
 
-        /// <summary>Visible characters of each.</summary>
+        /// <summary>The visible character count of each handle.</summary>
         public Numbers Lengths;
 
         public int Count { get; set; }
 
-        /// <summary>Visible characters of all.</summary>
+        /// <summary>The leaf's total visible characters.</summary>
         public int Visible { get; set; }
 
         /// <summary>The next leaf of the sequence.</summary>
@@ -323,13 +318,14 @@ internal sealed class PieceTree
     {
         public Blocks Children;
 
-        /// <summary>Visible characters below each.</summary>
+        /// <summary>The visible character count of each subtree.</summary>
         public Numbers Visible;
 
         public int Count { get; set; }
     }
 
-    // Sequential: the ReadyToRun compiler aligns a field of an automatic one otherwise than the runtime does, and reads beside it.
+    // The layout must be sequential. With auto layout, ReadyToRun and the runtime align the field differently, and reads use the wrong
+    // offset.
     [InlineArray(Capacity)]
     [StructLayout(LayoutKind.Sequential)]
     internal struct Numbers

@@ -4,16 +4,16 @@ using ActorDist.Core.Clocks;
 namespace ActorDist.Core.Crdts.Text;
 
 /// <summary>
-/// A text as a state-based type: <see cref="TextState"/> with deltas that may come in any order. A delta is the operations of an edit; one
-/// that builds on others that have not come waits for them as part of the state, so that whoever has said to have it keeps it.
+/// A state-based text: a <see cref="TextState"/> that accepts deltas in any order. A delta with missing dependencies is buffered in the
+/// state, so a replica never loses a delta that it acknowledged.
 /// </summary>
 /// <remarks>
-/// It is never pruned: a character is named by who wrote it, for ever. A text is changed by at most <see cref="TextDocument.MaxOrigins"/>
-/// origins.
+/// It is never pruned, because a character's ID permanently includes its origin. At most <see cref="TextDocument.MaxOrigins"/> origins can
+/// edit a text.
 /// </remarks>
 public sealed class ReplicatedText : ICrdt<ReplicatedText>
 {
-    /// <summary>Most bytes of a text, or of an edit that waits.</summary>
+    /// <summary>Maximum bytes of an encoded text or a buffered edit.</summary>
     public const int MaxBytes = 16 * 1024 * 1024;
 
     private static readonly Comparer<byte[]> ByBytes = Comparer<byte[]>.Create((left, right) => left.AsSpan().SequenceCompareTo(right));
@@ -26,24 +26,19 @@ public sealed class ReplicatedText : ICrdt<ReplicatedText>
     /// <inheritdoc/>
     public static ReplicatedText Empty { get; } = new(TextState.Empty, ImmutableSortedSet.Create<byte[]>(ByBytes));
 
-    /// <summary>What is part of the text.</summary>
+    /// <summary>The applied operations.</summary>
     public TextState Known { get; }
 
-    /// <summary>Encoded edits of which something that they build on is missing.</summary>
+    /// <summary>Encoded edits that are waiting for a dependency.</summary>
     public ImmutableSortedSet<byte[]> Waiting { get; }
 
     /// <summary>The text.</summary>
     public string Value => Known.ToDocument(default).ToString();
 
-    /// <summary>Replaces a part of the text.</summary>
-    /// <param name="origin">Who does.</param>
-    /// <param name="index">UTF-16 units before the part.</param>
-    /// <param name="delete">UTF-16 units of it.</param>
-    /// <param name="insert">What comes in its place.</param>
+    /// <summary>Replaces a range of the text. The index and the delete count are in UTF-16 units.</summary>
     /// <returns>The delta.</returns>
-    /// <exception cref="ArgumentException">
-    /// The part does not lie within the text, cuts a surrogate pair, or the new text has a surrogate without its partner.
-    /// </exception>
+    /// <exception cref="ArgumentException">The range is out of bounds or splits a surrogate pair, or the new text has a lone
+    /// surrogate.</exception>
     public ReplicatedText Edit(Origin origin, int index, int delete, string insert)
     {
         var document = Known.ToDocument(origin);
@@ -83,7 +78,7 @@ public sealed class ReplicatedText : ICrdt<ReplicatedText>
         return Joined(known, waiting.ToImmutable());
     }
 
-    /// <summary>Takes what has waited, until nothing more can be taken.</summary>
+    /// <summary>Applies buffered edits until none is ready.</summary>
     private static ReplicatedText Joined(TextState known, ImmutableSortedSet<byte[]> waiting)
     {
         for (var before = -1; waiting.Count > 0 && before != waiting.Count;)

@@ -1,33 +1,33 @@
 namespace ActorDist.Core.Crdts.Text;
 
-/// <summary>The byte that says how a run is written. The lower bits are common, the others depend on whether it deletes.</summary>
+/// <summary>The bit layout of an encoded run's header byte. The upper bits differ between insertions and deletions.</summary>
 internal static class RunKind
 {
-    /// <summary>It deletes.</summary>
+    /// <summary>The run is a deletion.</summary>
     public const int Delete = 1;
 
-    /// <summary>Of the same origin as the run before.</summary>
+    /// <summary>The run has the same origin as the previous one.</summary>
     public const int SameAgent = 2;
 
-    /// <summary>Of a single unit; otherwise the length is in its column.</summary>
+    /// <summary>The run's length is 1. Otherwise it is stored in the length column.</summary>
     public const int Single = 4;
 
-    /// <summary>Of a deletion: backward.</summary>
+    /// <summary>The deletion runs backward.</summary>
     public const int Backward = 8;
 
-    /// <summary>Where the reference to the left origin, or to the first deleted character, begins: two bits.</summary>
+    /// <summary>The offset of the two-bit reference to the left origin or the first deleted character.</summary>
     public const int LeftShift = 4;
 
-    /// <summary>Where the reference to the right origin begins: two bits.</summary>
+    /// <summary>The offset of the two-bit reference to the right origin.</summary>
     public const int RightShift = 6;
 
     /// <summary>A reference: the edge of the text.</summary>
     public const int Edge = 0;
 
-    /// <summary>A left reference: where the writer was last.</summary>
+    /// <summary>A left reference to the position predicted from the previous run.</summary>
     public const int Expected = 1;
 
-    /// <summary>A left reference: of the origin where the writer was last, so far from there.</summary>
+    /// <summary>A left reference stored as an offset from the predicted position, in the same origin.</summary>
     public const int Near = 2;
 
     /// <summary>A right reference: the character numbered after the left origin.</summary>
@@ -36,10 +36,10 @@ internal static class RunKind
     /// <summary>A right reference: the right origin of the left origin, which is in the same batch.</summary>
     public const int SharedWithLeft = 2;
 
-    /// <summary>A reference: origin, and distance from where the writer was last.</summary>
+    /// <summary>A reference stored as an origin and an offset from the predicted position.</summary>
     public const int Far = 3;
 
-    /// <summary>Where the next run probably goes on: behind what was inserted, or before what was deleted.</summary>
+    /// <summary>Predicts the next run's position: after the inserted text, or before the deleted text.</summary>
     public static CharId ExpectedAfter(in TextRun run) =>
         run.IsDelete ? run.Left with { Seq = Math.Max(run.Left.Seq - 1, 0) } : run.Last;
 }

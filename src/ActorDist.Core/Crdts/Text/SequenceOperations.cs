@@ -2,13 +2,13 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Core.Crdts.Text;
 
-/// <summary>Reads the operations that made a sequence, for others to take over.</summary>
+/// <summary>Exports a sequence's operations as batches for other replicas.</summary>
 /// <param name="sequence">The sequence, which does not change meanwhile.</param>
 internal sealed class SequenceOperations(TextSequence sequence)
 {
-    /// <summary>Operations that one who has seen less does not know, in the order in which they came here.</summary>
-    /// <param name="known">Of each origin here, by index, how many operations are known.</param>
-    /// <param name="limit">Only what came with the first so many operations.</param>
+    /// <summary>The operations that a peer lacks, in local arrival order.</summary>
+    /// <param name="known">The peer's operation count for each local origin index.</param>
+    /// <param name="limit">Only this many of the earliest arrivals are considered.</param>
     public TextBatch Since(ReadOnlySpan<int> known, long limit = long.MaxValue)
     {
         var batch = new TextBatch();
@@ -22,7 +22,7 @@ internal sealed class SequenceOperations(TextSequence sequence)
             missing += Math.Max(next[i] - known[i], 0);
         }
 
-        // Back to where everything before is known, and forth again.
+        // Walk back to the first arrival that the peer lacks, then collect forward from there.
         var first = sequence.Arrivals.Length;
         while (missing > 0)
         {
@@ -50,9 +50,9 @@ internal sealed class SequenceOperations(TextSequence sequence)
     }
 
     /// <summary>
-    /// Everything, in an order that depends on nothing but the operations: by turns each origin's, in the order of origins, as far as
-    /// what they build on has come. Runs are whole, so this always ends: an insertion builds on what is before its first character, and
-    /// nothing builds on a deletion but what its own origin does after it.
+    /// All operations in a canonical order. Origins take turns in sorted order, each emitting runs until one lacks a dependency. This
+    /// terminates without splitting runs: an insertion depends only on operations before its first character, and only the same origin's
+    /// later operations depend on a deletion.
     /// </summary>
     public TextBatch InOrder()
     {
@@ -85,7 +85,7 @@ internal sealed class SequenceOperations(TextSequence sequence)
         return batch;
     }
 
-    /// <summary>Puts a run of one origin's batch at the end of another, where what it builds on has come.</summary>
+    /// <summary>Appends a run to the output batch if its dependencies have been emitted.</summary>
     private bool TryMove(TextBatch own, TextRun run, TextBatch batch, int[] come)
     {
         var last = run.IsDelete ? run.Left with { Seq = run.Left.Seq + run.Length - 1 } : run.Left;

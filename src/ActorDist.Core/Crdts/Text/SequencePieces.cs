@@ -1,8 +1,7 @@
 namespace ActorDist.Core.Crdts.Text;
 
 /// <summary>
-/// The pieces that a sequence's characters lie in, by their handles: found by place in <see cref="Tree"/> and by identity in
-/// <see cref="Agents"/>, divided where something comes between their characters, and joined where they go on.
+/// Stores, splits and merges a sequence's pieces. <see cref="Tree"/> indexes them by position and <see cref="Agents"/> by character ID.
 /// </summary>
 internal sealed class SequencePieces
 {
@@ -10,19 +9,19 @@ internal sealed class SequencePieces
     private int _pieceCount;
     private int _free = -1;
 
-    /// <summary>Their order.</summary>
+    /// <summary>The pieces in document order.</summary>
     public PieceTree Tree { get; } = new();
 
-    /// <summary>Who has changed the sequence, in the order of their first operation here.</summary>
+    /// <summary>The log of each origin, in order of first appearance.</summary>
     public List<AgentLog> Agents { get; } = [];
 
-    /// <summary>All by their handles; some are free.</summary>
+    /// <summary>The pieces, indexed by handle. Some slots are unused.</summary>
     public ReadOnlySpan<Piece> Handles => _pieces;
 
     /// <summary>The piece of a handle.</summary>
     public ref Piece this[int handle] => ref _pieces[handle];
 
-    /// <summary>Takes a piece of the latest characters of its origin; its place in the sequence is not among them yet.</summary>
+    /// <summary>Allocates a piece for an origin's latest characters. The caller inserts it into the tree.</summary>
     /// <returns>Its handle.</returns>
     public int Add(Piece piece)
     {
@@ -35,7 +34,7 @@ internal sealed class SequencePieces
     /// <summary>The piece that holds a character, or the first one after it in the order of its origin's numbers, or -1.</summary>
     public int PieceAt(CharId id) => Agents[id.Agent].PieceAt(id.Seq, _pieces);
 
-    /// <summary>How two characters stand in the sequence.</summary>
+    /// <summary>Compares two characters by document order.</summary>
     public int Compare(CharId one, CharId other)
     {
         var (left, right) = (PieceAt(one), PieceAt(other));
@@ -55,7 +54,7 @@ internal sealed class SequencePieces
         Divide(leaf, leaf.SlotOf(handle), offset);
     }
 
-    /// <summary>The place behind the piece that ends with a character; for the edge, before all.</summary>
+    /// <summary>The position after the piece that ends with a character, or the start of the document for the edge.</summary>
     public (PieceTree.Leaf Leaf, int Slot) Behind(CharId left)
     {
         if (left.IsEdge)
@@ -84,7 +83,7 @@ internal sealed class SequencePieces
         return leaf.Next is { } next ? next.Handles[0] : -1;
     }
 
-    /// <summary>Divides a piece; the cursor may be lifted, and stays on the left part otherwise.</summary>
+    /// <summary>Splits a piece. The cursor is either cleared or left on the first part.</summary>
     /// <returns>The right part.</returns>
     public int Divide(PieceTree.Leaf leaf, int slot, int offset)
     {
@@ -106,7 +105,7 @@ internal sealed class SequencePieces
         return right;
     }
 
-    /// <summary>Makes characters of a piece invisible: as part of a deleted neighbour, where they go on, or as a piece.</summary>
+    /// <summary>Marks part of a piece as deleted, merging it into an adjacent deleted piece if possible.</summary>
     public void Delete(PieceTree.Leaf leaf, int slot, int offset, int length)
     {
         var handle = leaf.Handles[slot];

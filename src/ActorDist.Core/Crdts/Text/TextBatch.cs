@@ -4,12 +4,12 @@ using ActorDist.Core.Clocks;
 namespace ActorDist.Core.Crdts.Text;
 
 /// <summary>
-/// Operations in an order that respects causality, of each origin without a gap, with a table of the origins that they name. It knows
-/// which of its runs inserted a character, so that runs that build on each other can be checked before a document takes any of them.
+/// Operations in causal order, contiguous per origin, with a table of their origins. It indexes its insertions so that dependencies between
+/// runs can be validated before any run is applied.
 /// </summary>
 internal sealed class TextBatch
 {
-    /// <summary>So many are sought one after the other: most batches are an edit of one origin in the text of two.</summary>
+    /// <summary>Up to this many origins are searched linearly. Most batches have only one or two.</summary>
     private const int FewOrigins = 8;
 
     private readonly List<TextRun> _runs = [];
@@ -21,16 +21,16 @@ internal sealed class TextBatch
     private char[] _text = [];
     private int _textLength;
 
-    /// <summary>Everything it does.</summary>
+    /// <summary>The operations, grouped into runs.</summary>
     public ReadOnlySpan<TextRun> Runs => CollectionsMarshal.AsSpan(_runs);
 
-    /// <summary>Who is named.</summary>
+    /// <summary>The origins that the runs refer to.</summary>
     public ReadOnlySpan<Origin> Origins => CollectionsMarshal.AsSpan(_origins);
 
     /// <summary>The text of all insertions.</summary>
     public ReadOnlySpan<char> Text => _text.AsSpan(0, _textLength);
 
-    /// <summary>Of each origin, how many operations must be known before it.</summary>
+    /// <summary>For each origin, the number of its operations that the batch depends on.</summary>
     public int[] Needs()
     {
         var needs = new int[_origins.Count];
@@ -46,10 +46,10 @@ internal sealed class TextBatch
         return needs;
     }
 
-    /// <summary>What must be known before it, as a clock.</summary>
+    /// <summary>The batch's dependencies, as a clock.</summary>
     public VectorClock Before() => Clock(Needs());
 
-    /// <summary>What is known with it, as a clock.</summary>
+    /// <summary>The batch's dependencies and its own operations, as a clock.</summary>
     public VectorClock After()
     {
         var known = Needs();
@@ -58,7 +58,7 @@ internal sealed class TextBatch
         return Clock(known);
     }
 
-    /// <summary>Index of an origin, which is added where it is not there.</summary>
+    /// <summary>Returns the index of an origin, adding it if it is new.</summary>
     public int AgentOf(Origin origin)
     {
         var agent = _agents is null ? _origins.IndexOf(origin) : _agents.GetValueOrDefault(origin, -1);
@@ -75,7 +75,7 @@ internal sealed class TextBatch
         return agent;
     }
 
-    /// <summary>Adds a run, as part of the last one where that goes on.</summary>
+    /// <summary>Appends a run, merging it into the last one if it is a continuation.</summary>
     /// <param name="run">The run; its place in the text is set here.</param>
     /// <param name="text">What it inserts.</param>
     public void Add(TextRun run, ReadOnlySpan<char> text)

@@ -3,15 +3,13 @@ using ActorDist.Core.Clocks;
 namespace ActorDist.Core.Crdts.Text;
 
 /// <summary>
-/// A text that many edit at once, each on a copy of their own: a sequence CRDT in the order of FugueMax, in which what two people write
-/// in the same place never mixes, whether they write forward or backward. Edits, here or from elsewhere, cost O(log n) of the number of
-/// runs. Copies that know the same operations have the same text, in whatever order these came.
+/// A collaborative text: a sequence CRDT with FugueMax ordering, so concurrent insertions at one position do not interleave, whether typed
+/// forward or backward. Local and remote edits cost O(log n) in the number of runs. Replicas with the same operations have the same text.
 /// </summary>
 /// <remarks>
-/// Positions and lengths are UTF-16 units, as everywhere in .NET and in browsers; a position between the two halves of a surrogate pair
-/// is refused. An inserted unit is one operation of the document's <see cref="Origin"/>, and so is a deleted one; a
-/// <see cref="VectorClock"/> counts them. The document changes in place and belongs to one thread at a time, as an actor's state does;
-/// <see cref="TextState"/> is the immutable form that threads may share.
+/// Positions and lengths are in UTF-16 units. A position inside a surrogate pair is rejected. Each inserted or deleted unit is one
+/// operation of the document's <see cref="Origin"/>, counted by a <see cref="VectorClock"/>. The document is mutable and not thread-safe.
+/// Use the immutable <see cref="TextState"/> to share it between threads.
 /// </remarks>
 public sealed class TextDocument
 {
@@ -29,23 +27,21 @@ public sealed class TextDocument
     private VectorClock _version;
     private long _versionOperations;
 
-    /// <summary>An empty document.</summary>
-    /// <param name="origin">
-    /// Who edits this copy. An origin edits one copy only, and goes on where it stopped: operations that were lost with a disk must not
-    /// be numbered again, so a copy that does not know all of its origin's operations needs a new epoch.
-    /// </param>
+    /// <summary>Creates an empty document.</summary>
+    /// <param name="origin">The origin of local edits. It must edit only this copy. If the copy lacks any of the origin's earlier
+    /// operations, use a new epoch, or operation numbers would be reused.</param>
     public TextDocument(Origin origin) => Origin = origin;
 
-    /// <summary>Who edits this copy.</summary>
+    /// <summary>The origin of local edits.</summary>
     public Origin Origin { get; }
 
     /// <summary>UTF-16 units of the text.</summary>
     public int Length => _sequence.Length;
 
-    /// <summary>Operations of all origins that it knows.</summary>
+    /// <summary>The total number of applied operations.</summary>
     public long Operations => _sequence.Operations;
 
-    /// <summary>Runs of characters that it keeps, deleted ones too: what its memory and the depth of its tree grow with.</summary>
+    /// <summary>The number of stored runs, including deleted ones. It determines memory use and tree depth.</summary>
     public int Runs => _sequence.Pieces;
 
     /// <summary>How many operations of each origin it knows.</summary>
@@ -68,12 +64,10 @@ public sealed class TextDocument
         }
     }
 
-    /// <summary>Inserts a text.</summary>
-    /// <param name="index">UTF-16 units before it.</param>
-    /// <param name="text">What to insert.</param>
-    /// <exception cref="ArgumentOutOfRangeException">The position is past the end.</exception>
-    /// <exception cref="ArgumentException">The text has a surrogate without its partner, or the position is between two partners.</exception>
-    /// <exception cref="InvalidOperationException">The document would be longer than its limits.</exception>
+    /// <summary>Inserts text at an index in UTF-16 units.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The index is past the end.</exception>
+    /// <exception cref="ArgumentException">The text has a lone surrogate, or the index splits a surrogate pair.</exception>
+    /// <exception cref="InvalidOperationException">The document would exceed a limit.</exception>
     public void Insert(int index, ReadOnlySpan<char> text)
     {
         if ((uint)index > (uint)Length)
@@ -85,12 +79,10 @@ public sealed class TextDocument
         _sequence.Type(RoomFor(text.Length, text.Length), index, text);
     }
 
-    /// <summary>Deletes a part of the text.</summary>
-    /// <param name="index">UTF-16 units before it.</param>
-    /// <param name="count">UTF-16 units of it.</param>
-    /// <exception cref="ArgumentOutOfRangeException">The part does not lie within the text.</exception>
-    /// <exception cref="ArgumentException">It begins or ends between the two halves of a surrogate pair.</exception>
-    /// <exception cref="InvalidOperationException">The origin has no numbers left.</exception>
+    /// <summary>Deletes a range, given in UTF-16 units.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The range is out of bounds.</exception>
+    /// <exception cref="ArgumentException">The range splits a surrogate pair.</exception>
+    /// <exception cref="InvalidOperationException">The origin has reached its operation limit.</exception>
     public void Delete(int index, int count)
     {
         if ((uint)index > (uint)Length)
@@ -101,10 +93,8 @@ public sealed class TextDocument
             _sequence.Erase(RoomFor(count, 0), index, count);
     }
 
-    /// <summary>Copies a part of the text.</summary>
-    /// <param name="index">UTF-16 units before it.</param>
-    /// <param name="destination">Takes as many units as it has room for.</param>
-    /// <exception cref="ArgumentOutOfRangeException">The part does not lie within the text.</exception>
+    /// <summary>Fills the destination with the text that starts at a UTF-16 index.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The range is out of bounds.</exception>
     public void CopyTo(int index, Span<char> destination)
     {
         if ((uint)index > (uint)Length || destination.Length > Length - index)
@@ -115,19 +105,19 @@ public sealed class TextDocument
     /// <summary>The text.</summary>
     public override string ToString() => string.Create(Length, _sequence, static (destination, sequence) => sequence.CopyTo(0, destination));
 
-    /// <summary>Takes what another copy knows and this one does not.</summary>
-    /// <param name="other">The other copy, which does not change.</param>
-    /// <param name="splices">Takes what becomes of the text, in order, or null.</param>
+    /// <summary>Applies the operations of another copy that this one lacks.</summary>
+    /// <param name="other">The other copy, which is not modified.</param>
+    /// <param name="splices">If not null, receives the visible changes in order.</param>
     public TextApplied Merge(TextDocument other, ICollection<TextSplice>? splices = null)
     {
         ArgumentNullException.ThrowIfNull(other);
         return Apply(other.Collect(Version), splices);
     }
 
-    /// <summary>A copy that others have encoded, to go on with.</summary>
-    /// <param name="encoded">What <see cref="Encode()"/> gave.</param>
-    /// <param name="origin">Who edits the copy; see the constructor.</param>
-    /// <exception cref="FormatException">It is malformed, of a newer format, or not a whole document.</exception>
+    /// <summary>Decodes a document for further editing.</summary>
+    /// <param name="encoded">The output of <see cref="Encode()"/>.</param>
+    /// <param name="origin">The origin of local edits. See the constructor.</param>
+    /// <exception cref="FormatException">The data is malformed, has a newer format, or is not a whole document.</exception>
     public static TextDocument Decode(ReadOnlySpan<byte> encoded, Origin origin)
     {
         var document = new TextDocument(origin);
@@ -136,27 +126,23 @@ public sealed class TextDocument
         return document;
     }
 
-    /// <summary>Everything it knows, in a versioned binary form with a checksum: <see cref="TextEncoding"/>.</summary>
+    /// <summary>Encodes all operations in the versioned, checksummed format of <see cref="TextEncoding"/>.</summary>
     public byte[] Encode() => Encode(VectorClock.Empty);
 
-    /// <summary>
-    /// Everything it knows, as <see cref="Encode()"/>, but in an order of its own instead of that in which it came: copies that know the
-    /// same operations give the same bytes.
-    /// </summary>
+    /// <summary>Like <see cref="Encode()"/>, but in canonical order, so copies with the same operations produce the same bytes.</summary>
     public byte[] EncodeInOrder() => TextEncoding.Encode(new SequenceOperations(_sequence).InOrder());
 
-    /// <summary>The operations that one who has seen less does not know: what to send after an edit, or to one who comes back.</summary>
-    /// <param name="known">How many operations of each origin the other knows.</param>
+    /// <summary>Encodes the operations that a peer at the given version lacks.</summary>
     public byte[] Encode(VectorClock known) => TextEncoding.Encode(Collect(known));
 
-    /// <summary>Takes operations of another copy. What it knows already is passed over, so that duplicates do no harm.</summary>
-    /// <param name="encoded">What <see cref="Encode(VectorClock)"/> gave.</param>
-    /// <param name="splices">Takes what becomes of the text, in order, or null.</param>
-    /// <returns>How much was new; or which operation is missing, and then nothing was applied.</returns>
-    /// <exception cref="FormatException">It is malformed, of a newer format, or no document can have made it. Nothing was applied.</exception>
+    /// <summary>Applies another copy's operations. Duplicates are ignored.</summary>
+    /// <param name="encoded">The output of <see cref="Encode(VectorClock)"/>.</param>
+    /// <param name="splices">If not null, receives the visible changes in order.</param>
+    /// <returns>The number of new operations, or the missing dependency if nothing could be applied.</returns>
+    /// <exception cref="FormatException">The data is invalid or has a newer format. Nothing was applied.</exception>
     public TextApplied Apply(ReadOnlySpan<byte> encoded, ICollection<TextSplice>? splices = null) => Apply(TextEncoding.Decode(encoded), splices);
 
-    /// <summary>The operations that one who has seen less does not know.</summary>
+    /// <summary>The operations that a peer at the given version lacks.</summary>
     internal TextBatch Collect(VectorClock known)
     {
         var agents = _sequence.Agents;
@@ -166,8 +152,8 @@ public sealed class TextDocument
         return new SequenceOperations(_sequence).Since(counts);
     }
 
-    /// <summary>Takes a batch: all of it, or nothing.</summary>
-    /// <exception cref="FormatException">No document can have made it.</exception>
+    /// <summary>Applies a batch atomically.</summary>
+    /// <exception cref="FormatException">The batch is invalid.</exception>
     internal TextApplied Apply(TextBatch batch, ICollection<TextSplice>? splices)
     {
         var agents = new int[batch.Origins.Length];
@@ -224,7 +210,7 @@ public sealed class TextDocument
         return index >= 0;
     }
 
-    /// <summary>Back to what was there before a batch that turned out to be forged: the sequence is made again from its first operations.</summary>
+    /// <summary>Rolls back a partly applied invalid batch by rebuilding the sequence from the earlier operations.</summary>
     private void Restore(long operations)
     {
         var batch = new SequenceOperations(_sequence).Since(new int[_sequence.Agents.Length], operations);
@@ -233,7 +219,7 @@ public sealed class TextDocument
         Apply(batch, splices: null);
     }
 
-    /// <summary>Index of this copy's origin, once it is sure that the edit keeps the limits.</summary>
+    /// <summary>Checks that an edit is within the limits, and returns the local origin's index.</summary>
     private int RoomFor(int operations, int length)
     {
         if (_agent < 0)

@@ -7,9 +7,9 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Core.Crdts.Text;
 
 /// <summary>
-/// Binary form of operations on a text. A header: format, flags, checksum of the rest. Then, compressed by Brotli where that is shorter,
-/// the origins with the number of operations that must be known of each, and the runs in columns: kinds, lengths, references, text in
-/// UTF-8. A reference is written by how it differs from where the writer was last; most need no byte.
+/// The binary format of text operations. The header holds the format, flags and a checksum. The body lists the origins with their
+/// dependencies, then the runs in columns: kinds, lengths, references and UTF-8 text. References are relative to the previous run, so most
+/// take no bytes. The body is Brotli-compressed if that makes it smaller.
 /// </summary>
 internal static class TextEncoding
 {
@@ -22,10 +22,10 @@ internal static class TextEncoding
     private const int HeaderLength = 2 + sizeof(ulong);
     private const byte Compressed = 1;
 
-    /// <summary>Shorter ones are not worth a try.</summary>
+    /// <summary>The smallest body worth compressing, in bytes.</summary>
     private const int LeastToCompress = 200;
 
-    /// <summary>No more room than this many times its own length is made for what a compressed form says it is.</summary>
+    /// <summary>The highest accepted compression ratio. It bounds the allocation for a declared length.</summary>
     private const int MostExpansion = 1000;
 
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
@@ -39,7 +39,7 @@ internal static class TextEncoding
         return Framed(Body(batch));
     }
 
-    /// <summary>A body with its header, compressed where that is shorter.</summary>
+    /// <summary>Adds the header to a body, compressing the body if that makes it smaller.</summary>
     internal static byte[] Framed(byte[] body)
     {
         if (body.Length >= LeastToCompress)

@@ -6,16 +6,16 @@ namespace ActorDist.Core.Crdts.Text;
 [StructLayout(LayoutKind.Auto)]
 internal struct TextRun
 {
-    /// <summary>Whose operations, as an index into the batch's origins.</summary>
+    /// <summary>An index into the batch's origins.</summary>
     public int Agent;
 
-    /// <summary>Number of the first.</summary>
+    /// <summary>The sequence number of the first operation.</summary>
     public int Seq;
 
-    /// <summary>How many: UTF-16 units inserted or deleted.</summary>
+    /// <summary>The number of UTF-16 units inserted or deleted.</summary>
     public int Length;
 
-    /// <summary>Whether they delete.</summary>
+    /// <summary>Whether the run is a deletion.</summary>
     public bool IsDelete;
 
     /// <summary>Of a deletion: whether the highest id was deleted first.</summary>

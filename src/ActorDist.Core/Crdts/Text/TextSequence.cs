@@ -5,11 +5,10 @@ using ActorDist.Core.Clocks;
 namespace ActorDist.Core.Crdts.Text;
 
 /// <summary>
-/// The sequence itself: characters with identities in the order of FugueMax (Weidner and Kleppmann, "The Art of the Fugue: Minimizing
-/// Interleaving in Collaborative Text Editing", 2023), found by the equivalent list algorithm YjsMod: a character names what stood left
-/// and right of it when it was typed, and among those typed at once in the same place, the one whose right origin is further right comes
-/// first, then the one of the lower origin. Deleted characters stay as neighbours. Runs are kept as <see cref="Piece"/>s in a
-/// <see cref="PieceTree"/>.
+/// The character sequence, in FugueMax order (Weidner and Kleppmann, "The Art of the Fugue: Minimizing Interleaving in Collaborative Text
+/// Editing", 2023), computed by the equivalent list algorithm YjsMod. Each character records its left and right neighbours at insertion.
+/// Among concurrent insertions at one position, the one whose right neighbour is further right comes first, and the lower origin breaks a
+/// tie. Deleted characters remain as anchors. Runs are stored as <see cref="Piece"/>s in a <see cref="PieceTree"/>.
 /// </summary>
 internal sealed class TextSequence
 {
@@ -24,7 +23,6 @@ internal sealed class TextSequence
     private int _typingSlot;
     private PieceTree.Leaf? _typingLeaf;
 
-    /// <summary>An empty one.</summary>
     public TextSequence()
     {
         (_tree, _agents) = (_pieces.Tree, _pieces.Agents);
@@ -37,10 +35,10 @@ internal sealed class TextSequence
     /// <summary>Operations of all origins.</summary>
     public long Operations { get; private set; }
 
-    /// <summary>Who has changed it, in the order of their first operation here.</summary>
+    /// <summary>The log of each origin, in order of first appearance.</summary>
     public ReadOnlySpan<AgentLog> Agents => CollectionsMarshal.AsSpan(_agents);
 
-    /// <summary>Whose operations came here one after the other, and how many.</summary>
+    /// <summary>The order in which operations were applied, run-length encoded by origin.</summary>
     public ReadOnlySpan<Arrival> Arrivals => CollectionsMarshal.AsSpan(_arrivals);
 
     /// <summary>The pieces by their handles; some are free.</summary>
@@ -58,7 +56,7 @@ internal sealed class TextSequence
         }
     }
 
-    /// <summary>Index of an origin, which is added where it is not there.</summary>
+    /// <summary>Returns the index of an origin, adding it if it is new.</summary>
     public int AgentOf(Origin origin)
     {
         ref var agent = ref CollectionsMarshal.GetValueRefOrAddDefault(_agentOf, origin, out var isKnown);
@@ -72,7 +70,7 @@ internal sealed class TextSequence
     /// <summary>Index of an origin, or -1.</summary>
     public int FindAgent(Origin origin) => _agentOf.TryGetValue(origin, out var agent) ? agent : -1;
 
-    /// <summary>Inserts what a person types. The text is well-formed and the position within the text.</summary>
+    /// <summary>Applies a local insertion. The text must be well-formed and the index in range.</summary>
     /// <exception cref="ArgumentException">The position is between the two halves of a character.</exception>
     public void Type(int agent, int index, ReadOnlySpan<char> text)
     {
@@ -100,7 +98,7 @@ internal sealed class TextSequence
         TypePart(agent, index, text);
     }
 
-    /// <summary>Deletes what a person deletes. The range lies within the text.</summary>
+    /// <summary>Applies a local deletion. The range must lie within the text.</summary>
     /// <exception cref="ArgumentException">The range begins or ends between the two halves of a character.</exception>
     public void Erase(int agent, int index, int count)
     {
@@ -124,11 +122,8 @@ internal sealed class TextSequence
         }
     }
 
-    /// <summary>
-    /// Inserts what another has typed. What its identities refer to is there, which the caller has checked, and its first operation is
-    /// the origin's next.
-    /// </summary>
-    /// <returns>The position, or -1 where the left origin is not left of the right one: then nothing was done.</returns>
+    /// <summary>Applies a remote insertion. Its neighbours must exist, and it must be the origin's next operation.</summary>
+    /// <returns>The position, or -1 without inserting if the left origin does not precede the right one.</returns>
     public int Integrate(int agent, CharId left, CharId right, ReadOnlySpan<char> text, bool wantsIndex)
     {
         _typing = -1;
@@ -159,10 +154,7 @@ internal sealed class TextSequence
         return wantsIndex ? _tree.IndexOf(leaf, slot) - length : 0;
     }
 
-    /// <summary>Deletes what another has deleted. The characters are there, and the first operation is the origin's next.</summary>
-    /// <param name="agent">Whose deletion.</param>
-    /// <param name="deletion">What.</param>
-    /// <param name="splices">Takes what became invisible, or null.</param>
+    /// <summary>Applies a remote deletion. Its characters must exist, and it must be the origin's next operation.</summary>
     public void Integrate(int agent, DeletedRun deletion, ICollection<TextSplice>? splices)
     {
         _typing = -1;
@@ -191,7 +183,7 @@ internal sealed class TextSequence
         }
     }
 
-    /// <summary>Whether a number of an origin is an inserted character, and if so which.</summary>
+    /// <summary>Gets the character with an ID. Returns false if the operation is unknown or is a deletion.</summary>
     public bool TryGetChar(CharId id, out char unit)
     {
         var log = _agents[id.Agent];
@@ -206,7 +198,7 @@ internal sealed class TextSequence
         return true;
     }
 
-    /// <summary>Number after the last of the inserted characters that follow each other from one on, which is there.</summary>
+    /// <summary>The sequence number after the piece that holds a character, which must exist.</summary>
     public int EndOfCharacters(CharId id) => _pieces[_pieces.PieceAt(id)].End;
 
     /// <summary>Copies a part of the text.</summary>
@@ -282,8 +274,8 @@ internal sealed class TextSequence
         _tree.MoveCursor(slot, _typingEnd - _pieces[_typing].Length);
     }
 
-    /// <summary>Puts inserted text at a place: as part of the piece before, where that goes on, or as a piece.</summary>
-    /// <returns>Where the text's piece stands.</returns>
+    /// <summary>Inserts text at a position, extending the previous piece if the text continues it.</summary>
+    /// <returns>The position of the piece that holds the text.</returns>
     private (PieceTree.Leaf Leaf, int Slot) Put(
         PieceTree.Leaf leaf, int slot, int agent, AgentLog log, CharId left, CharId right, ReadOnlySpan<char> text)
     {

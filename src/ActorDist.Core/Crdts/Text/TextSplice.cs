@@ -2,9 +2,9 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Core.Crdts.Text;
 
-/// <summary>A change of the visible text, as an editor shows it: at a position some units go and others come.</summary>
-/// <param name="Index">UTF-16 units before it.</param>
-/// <param name="Deleted">UTF-16 units that went.</param>
-/// <param name="Inserted">What came.</param>
+/// <summary>A replacement in the visible text.</summary>
+/// <param name="Index">The position, in UTF-16 units.</param>
+/// <param name="Deleted">The number of UTF-16 units removed.</param>
+/// <param name="Inserted">The inserted text.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct TextSplice(int Index, int Deleted, string Inserted);

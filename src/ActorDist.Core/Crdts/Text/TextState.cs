@@ -4,24 +4,24 @@ using ActorDist.Core.Clocks;
 namespace ActorDist.Core.Crdts.Text;
 
 /// <summary>
-/// What a <see cref="TextDocument"/> knows, as an immutable value that threads may share and replicas may merge: a list of encoded
-/// operations, each part of which builds on those before. Taking an edit or merging costs what is new, not what is there; every
-/// <see cref="MaxParts"/> parts it is encoded anew as one. States of the same <see cref="Version"/> have the same text.
+/// An immutable, mergeable snapshot of a <see cref="TextDocument"/>, stored as a list of encoded batches in causal order. The cost of an
+/// edit or merge depends only on the new operations. Beyond <see cref="MaxParts"/> batches, the list is compacted into one. States with the
+/// same <see cref="Version"/> have the same text.
 /// </summary>
 /// <remarks>
-/// Who edits keeps a document beside it: <c>var delta = document.Encode(state.Version); state = state.Apply(delta, out _);</c>, and the
-/// delta is what a replicated type hands on.
+/// To edit, keep a document alongside the state: <c>var delta = document.Encode(state.Version); state = state.Apply(delta, out _);</c>.
+/// Send the delta to the other replicas.
 /// </remarks>
 public sealed class TextState
 {
-    /// <summary>Most parts.</summary>
+    /// <summary>Maximum number of batches before compaction.</summary>
     public const int MaxParts = 64;
 
     private readonly ImmutableList<Part> _parts;
 
     private TextState(ImmutableList<Part> parts, VectorClock version) => (_parts, Version) = (parts, version);
 
-    /// <summary>The empty text that nobody has changed.</summary>
+    /// <summary>The initial, empty state.</summary>
     public static TextState Empty { get; } = new([], VectorClock.Empty);
 
     /// <summary>How many operations of each origin it has.</summary>
@@ -30,14 +30,14 @@ public sealed class TextState
     /// <summary>Bytes that it holds.</summary>
     public long Size => _parts.Sum(part => (long)part.Encoded.Length);
 
-    /// <summary>What a document knows now.</summary>
+    /// <summary>Takes a snapshot of a document.</summary>
     public static TextState Of(TextDocument document)
     {
         ArgumentNullException.ThrowIfNull(document);
         return document.Operations == 0 ? Empty : new TextState([new Part(document.Encode(), document.Version)], document.Version);
     }
 
-    /// <summary>Reads what <see cref="Encode"/> gave.</summary>
+    /// <summary>Decodes the output of <see cref="Encode"/>.</summary>
     /// <exception cref="FormatException">It is malformed, of a newer format, or not a whole text. All of it is checked.</exception>
     public static TextState Decode(ReadOnlySpan<byte> encoded)
     {
@@ -45,10 +45,10 @@ public sealed class TextState
         return document.Operations == 0 ? Empty : new TextState([new Part(encoded.ToArray(), document.Version)], document.Version);
     }
 
-    /// <summary>With operations that a document has encoded; itself where it has them all.</summary>
-    /// <param name="encoded">What <see cref="TextDocument.Encode(VectorClock)"/> gave.</param>
-    /// <param name="missing">An operation that has to come first, so that nothing was taken; else null.</param>
-    /// <exception cref="FormatException">It is malformed or of a newer format.</exception>
+    /// <summary>Adds encoded operations. Returns this instance if none is new or a dependency is missing.</summary>
+    /// <param name="encoded">The output of <see cref="TextDocument.Encode(VectorClock)"/>.</param>
+    /// <param name="missing">The missing dependency, or null.</param>
+    /// <exception cref="FormatException">The data is malformed or has a newer format.</exception>
     public TextState Apply(ReadOnlySpan<byte> encoded, out Dot? missing)
     {
         var batch = TextEncoding.Decode(encoded);
@@ -66,7 +66,7 @@ public sealed class TextState
         return Version.Descends(top) ? this : Joined(_parts.Add(new Part(encoded.ToArray(), top)), Version.Merge(top));
     }
 
-    /// <summary>What both know. One of the two themselves where it knows all.</summary>
+    /// <summary>Merges two states. If one contains the other, it is returned as is.</summary>
     public TextState Merge(TextState other)
     {
         ArgumentNullException.ThrowIfNull(other);
@@ -82,8 +82,8 @@ public sealed class TextState
         return Joined(_parts.AddRange(news), Version.Merge(other.Version));
     }
 
-    /// <summary>A document with all of it, to read or to edit.</summary>
-    /// <param name="origin">Who edits it; see <see cref="TextDocument(Origin)"/>.</param>
+    /// <summary>Builds an editable document from this state.</summary>
+    /// <param name="origin">The origin of its edits. See <see cref="TextDocument(Origin)"/>.</param>
     public TextDocument ToDocument(Origin origin)
     {
         var document = new TextDocument(origin);
@@ -91,9 +91,9 @@ public sealed class TextState
         return document;
     }
 
-    /// <summary>Gives a document what it does not know of this. It costs what is new, where the document has taken an earlier state.</summary>
-    /// <param name="document">Takes it.</param>
-    /// <param name="splices">Takes what becomes of the text, in order, or null.</param>
+    /// <summary>Brings a document up to date, skipping the batches that it already has.</summary>
+    /// <param name="document">The document to update.</param>
+    /// <param name="splices">If not null, receives the visible changes in order.</param>
     public void ApplyTo(TextDocument document, ICollection<TextSplice>? splices = null)
     {
         ArgumentNullException.ThrowIfNull(document);
@@ -104,7 +104,7 @@ public sealed class TextState
         }
     }
 
-    /// <summary>All of it in one, in the form of <see cref="TextDocument.Encode()"/>.</summary>
+    /// <summary>Encodes the state as one batch, in the format of <see cref="TextDocument.Encode()"/>.</summary>
     public byte[] Encode() => _parts.Count == 1 ? [.. _parts[0].Encoded] : ToDocument(default).Encode();
 
     private static TextState Joined(ImmutableList<Part> parts, VectorClock version)
@@ -113,8 +113,6 @@ public sealed class TextState
         return parts.Count <= MaxParts ? state : Of(state.ToDocument(default));
     }
 
-    /// <summary>Encoded operations.</summary>
-    /// <param name="Encoded">The bytes, which nobody changes.</param>
-    /// <param name="Top">What is known with them.</param>
+    /// <summary>An immutable encoded batch and the version that it reaches.</summary>
     private sealed record Part(byte[] Encoded, VectorClock Top);
 }

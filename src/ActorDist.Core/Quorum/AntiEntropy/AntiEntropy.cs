@@ -4,9 +4,9 @@ using static ActorDist.Core.Quorum.QuorumProtocol;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// Active anti-entropy (Riak's name): from time to time compares hash trees with one other replica, walks down where they differ and
-/// exchanges what one side lacks. The side that began drives, one question at a time, and asks again where there is no answer; the other
-/// answers from what it holds. A replica that does not answer for long ends the exchange; the next begins where the trees differ still.
+/// Active anti-entropy, as in Riak. A replica periodically compares hash trees with one peer, descends into the differences and exchanges
+/// missing objects. The initiator sends one request at a time and retries it, and the peer is stateless. An exchange is abandoned after a
+/// timeout. The next one finds the remaining differences.
 /// </summary>
 internal sealed class AntiEntropy(
     IQuorumPort port, QuorumReplicaOptions options, IQuorumStore store, HashForest trees, LocalCopies copies)
@@ -27,18 +27,18 @@ internal sealed class AntiEntropy(
         ? long.MaxValue
         : _current is { } current ? Math.Min(current.GivesUpAt, current.AsksAgainAt) : _dueAt;
 
-    /// <summary>Exchanges that came to their end.</summary>
+    /// <summary>The number of completed exchanges.</summary>
     public long Completed { get; private set; }
 
-    /// <summary>Objects received in exchanges that were news.</summary>
+    /// <summary>The number of local objects that exchanges have changed.</summary>
     public long Repaired { get; private set; }
 
-    /// <summary>Whether an exchange begun here has not come to its end.</summary>
+    /// <summary>Whether an exchange started by this replica is in progress.</summary>
     public bool IsUnderWay => _current is not null;
 
     /// <summary>
-    /// Number (<see cref="ICoordinatorPort.NextNumber"/>) of the last exchange begun here that brought all that the other side had and this one
-    /// lacked; 0 when none has since the replicas changed. What this side gave in return may have been lost.
+    /// The <see cref="ICoordinatorPort.NextNumber"/> of the last exchange that fetched everything this replica lacked from a peer, or 0 if
+    /// none has since the ring changed. It does not prove that the peer received this replica's objects.
     /// </summary>
     public long LastWhole(ReplicaId peer) => _wholes.GetValueOrDefault(peer);
 
@@ -53,7 +53,7 @@ internal sealed class AntiEntropy(
         _dueAt = port.Now.Elapsed + options.ExchangeEvery;
     }
 
-    /// <summary>Begins an exchange with one replica, whatever is due.</summary>
+    /// <summary>Starts an exchange with a peer immediately.</summary>
     public void Begin(ReplicaId peer)
     {
         if (!trees.IsBuilt || !trees.TryGet(peer, out var tree))
@@ -149,7 +149,7 @@ internal sealed class AntiEntropy(
                 current.HasLeftSome |= differ.IsPartial;
                 if (differ.LastLeaf < current.LastLeaf)
                 {
-                    // It has compared the first leaf only; the others differ still at the next exchange.
+                    // The peer compared only the first leaf. The next exchange will find the others.
                     current.HasLeftSome = true;
                     _narrow.Add(current.Peer);
                 }
@@ -195,8 +195,8 @@ internal sealed class AntiEntropy(
     private bool IsLeaf(int leaf) => leaf >= 0 && leaf < 1 << options.TreeBits;
 
     /// <summary>
-    /// Whether nothing lies between two leaves that differ: then both are compared in one question. A replica that lacks everything, as one that
-    /// is new, is given full batches that way.
+    /// Whether only empty leaves lie between two differing ones, so that one request can cover both. This gives an empty replica full
+    /// batches.
     /// </summary>
     private bool IsNear(HashTree tree, int leaf, int next)
     {
@@ -258,7 +258,7 @@ internal sealed class AntiEntropy(
             batch.Add(key, record);
         }
 
-        // What is left of theirs is missing or different here, as far as it was compared.
+        // The peer's remaining keys in the compared range are missing or different here.
         var wanted = theirs.Keys.Where(key => !isPartial || key <= batch.Through);
         var objects = batch.Records.Select(pair => copies.ForTransfer(pair.Key, pair.Value.Object));
         return new QuorumReply(
@@ -285,7 +285,7 @@ internal sealed class AntiEntropy(
         }
     }
 
-    /// <returns>Whether all of them were without fault.</returns>
+    /// <returns>Whether every object was accepted.</returns>
     private bool Take(ReplicaId peer, IReadOnlyList<KeyedObject> objects)
     {
         var isAllTaken = true;
@@ -299,7 +299,7 @@ internal sealed class AntiEntropy(
                 continue;
             }
 
-            // By their digests: a store may make another object of the same record with each load.
+            // Compare digests, because the store may return a new instance on each load.
             var before = store.Load(hintFor: null, key, out _)?.Object.Digest;
             copies.Absorb(hintFor: null, key, value);
             if (before == store.Load(hintFor: null, key, out _)?.Object.Digest)

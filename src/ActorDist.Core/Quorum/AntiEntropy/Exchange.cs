@@ -2,22 +2,22 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Core.Quorum;
 
-/// <summary>How far a walk through the tree shared with another replica has come. Only the side that began it keeps this.</summary>
+/// <summary>The initiator's state of an anti-entropy exchange.</summary>
 internal sealed class Exchange(ReplicaId peer, long first)
 {
-    /// <summary>A number from its beginning, higher than that of whatever was before.</summary>
+    /// <summary>The sequence number taken when the exchange started.</summary>
     public long First => first;
 
-    /// <summary>Whether it went past something of the other side that has not come here.</summary>
+    /// <summary>Whether any of the peer's objects was skipped or rejected.</summary>
     public bool HasLeftSome { get; set; }
 
-    /// <summary>The number of the question under way: an answer to an earlier one, late or twice, is none to this.</summary>
+    /// <summary>The number of the pending request. Replies to earlier requests are ignored.</summary>
     public long Number { get; set; }
 
-    /// <summary>The question under way.</summary>
+    /// <summary>The pending request.</summary>
     public QuorumProtocol.Message? Question { get; set; }
 
-    /// <summary>When it is asked again.</summary>
+    /// <summary>When to resend the pending request.</summary>
     public long AsksAgainAt { get; set; }
 
     public ReplicaId Peer { get; } = peer;
@@ -28,18 +28,18 @@ internal sealed class Exchange(ReplicaId peer, long first)
     /// <summary>Leaves that differ and are not looked into yet.</summary>
     public Queue<int> Leaves { get; } = new();
 
-    /// <summary>The leaf under way.</summary>
+    /// <summary>The first leaf of the range being compared.</summary>
     public int Leaf { get; set; } = -1;
 
-    /// <summary>The last of those that are under way together.</summary>
+    /// <summary>The last leaf of the range being compared.</summary>
     public int LastLeaf { get; set; } = -1;
 
-    /// <summary>The page of the leaf under way: keys after this one.</summary>
+    /// <summary>The exclusive start key of the current page.</summary>
     public QuorumKey? After { get; set; }
 
-    /// <summary>Its last key; null when it reaches the leaf's end.</summary>
+    /// <summary>The last key of the current page, or null on the range's final page.</summary>
     public QuorumKey? Through { get; set; }
 
-    /// <summary>When it is given up for want of an answer.</summary>
+    /// <summary>When the exchange times out.</summary>
     public long GivesUpAt { get; set; }
 }

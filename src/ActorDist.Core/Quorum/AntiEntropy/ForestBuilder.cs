@@ -3,8 +3,8 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// Walks all objects on the disk, a page a step: counts them in the hash trees, and turns those that this replica is no longer a primary
-/// of into hints for those that are. Before that, what is kept for replicas that leave is given to the primaries to come as well.
+/// Builds the hash trees by scanning the disk, one page per step. Objects for which this replica is no longer a primary become hints for
+/// their new primaries. Before the scan, hints for leaving replicas are copied to the new primaries.
 /// </summary>
 internal sealed class ForestBuilder(IQuorumPort port, QuorumReplicaOptions options, IQuorumStore store, HashForest trees, LocalCopies copies)
 {
@@ -39,14 +39,14 @@ internal sealed class ForestBuilder(IQuorumPort port, QuorumReplicaOptions optio
             CountObjects();
     }
 
-    /// <summary>Makes hints for the primaries of a key of what is held for none of them; all in one commit.</summary>
+    /// <summary>Moves a misplaced object or hint to hints for the key's primaries, in one commit.</summary>
     public void Move(ReplicaId? hintFor, QuorumKey key, QuorumRecord record)
     {
         Share(key, record.Object);
         copies.Remove(hintFor, key);
     }
 
-    /// <summary>Merges an object into what is held for each of its primaries; where this replica is one, into its own.</summary>
+    /// <summary>Merges an object into a hint for each of its primaries, or into the local copy if this replica is one.</summary>
     public void Share(QuorumKey key, VersionedObject value)
     {
         foreach (var primary in port.Placement.New.PreferenceList(key).Take(options.Buckets.Of(key).N))
@@ -75,7 +75,9 @@ internal sealed class ForestBuilder(IQuorumPort port, QuorumReplicaOptions optio
             trees.Complete();
     }
 
-    /// <summary>The hints stay where they are: as long as both rings are in force, they are asked for.</summary>
+    /// <summary>
+    /// Copies a leaving replica's hints to the new primaries. The originals stay, because reads use them while both rings are active.
+    /// </summary>
     private void ShareHints(ReplicaId leaving)
     {
         var page = store.Page(leaving, _cursor, options.BuildPage, PageBytes, out _);

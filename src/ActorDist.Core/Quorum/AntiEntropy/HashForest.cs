@@ -4,10 +4,9 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// A hash tree for each other replica, over the keys of which both are primaries. Trees were chosen over node-wide dotted clocks
-/// (Gonçalves et al., "DottedDB", SRDS 2017), which know what a replica has seen but not what it still holds: a replica that lost a key
-/// would never be given it again. Trees are built from what is on the disk, so they find losses too. They live in memory and are built
-/// anew at each start and change of the ring; what is saved meanwhile behind the builder's cursor is counted by the builder's scan.
+/// One hash tree per peer, over the keys for which both replicas are primaries. The trees are in memory and are rebuilt from disk at each
+/// start and ring change, so they also detect lost keys. Node-wide dotted clocks (Gonçalves et al., "DottedDB", SRDS 2017) would not,
+/// because they track only which writes a replica has seen. During a rebuild, changes to keys not yet scanned are left to the scan.
 /// </summary>
 internal sealed class HashForest
 {
@@ -46,24 +45,24 @@ internal sealed class HashForest
         return _placement.IsPrimary(key, _options.Self, n) && _placement.IsPrimary(key, peer, n);
     }
 
-    /// <summary>What is held for a key has changed; null for nothing.</summary>
+    /// <summary>Updates the trees for a key's changed digest. Null means that the key is absent.</summary>
     public void Changed(QuorumKey key, ulong? before, ulong? after)
     {
         if (IsBuilt || _cursor is { } cursor && key <= cursor)
             Apply(key, before, after);
     }
 
-    /// <summary>The builder's scan has come to a key.</summary>
+    /// <summary>Adds a key found by the rebuild scan.</summary>
     public void Count(QuorumKey key, ulong digest)
     {
         Apply(key, before: null, digest);
         _cursor = key;
     }
 
-    /// <summary>The builder's scan has passed a key that is not counted.</summary>
+    /// <summary>Advances the rebuild cursor past a key without adding it.</summary>
     public void Skip(QuorumKey key) => _cursor = key;
 
-    /// <summary>The builder's scan is through.</summary>
+    /// <summary>Marks the rebuild as complete.</summary>
     public void Complete() => IsBuilt = true;
 
     private void Apply(QuorumKey key, ulong? before, ulong? after)

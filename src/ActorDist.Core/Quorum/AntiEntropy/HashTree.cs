@@ -1,9 +1,8 @@
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// A hash tree of three levels (root, branches, leaves) over the keys that two replicas share. A leaf covers an even range of key hashes
-/// and holds the exclusive or of a hash of each key with what is held for it, so that a change costs no reading of its neighbours.
-/// Of fixed size, whatever the number of keys.
+/// A fixed-size hash tree (root, branches, leaves) over the keys that two replicas share. Each leaf covers an equal range of key hashes and
+/// stores the XOR of its keys' entry hashes, so an update does not read other keys.
 /// </summary>
 internal sealed class HashTree(int bits)
 {
@@ -20,7 +19,7 @@ internal sealed class HashTree(int bits)
     /// <summary>Whether nothing is held in a leaf.</summary>
     public bool IsEmpty(int leaf) => _leaves[leaf] == 0;
 
-    /// <summary>What is held for a key has changed; null for nothing.</summary>
+    /// <summary>Updates the tree for a key's changed digest. Null means that the key is absent.</summary>
     public void Changed(QuorumKey key, ulong? before, ulong? after)
     {
         var change = (before is { } old ? StableHash.Combine(key.Hash, old) : 0) ^ (after is { } now ? StableHash.Combine(key.Hash, now) : 0);

@@ -3,8 +3,8 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// A request under way at its coordinator. It is answered once enough replicas have answered, then lingers: silent replicas are still
-/// asked, so that a write reaches all and a late answer is repaired by.
+/// A request in progress at its coordinator. It is answered once a quorum has replied. It then lingers and retries silent replicas, so that
+/// writes reach all of them and late replies can trigger read repair.
 /// </summary>
 internal abstract class CoordinatedRequest(
     ICoordinatorPort port, QuorumReplicaOptions options, AnswerTimes times, QuorumRequest request, RequestSettings settings, long number)
@@ -14,7 +14,7 @@ internal abstract class CoordinatedRequest(
 
     public long Number { get; } = number;
 
-    /// <summary>Of the replicas that it went by when it began.</summary>
+    /// <summary>The placement epoch at the start of the request.</summary>
     public long Epoch { get; } = port.Placement.Epoch;
 
     /// <summary>Nothing more is to be done.</summary>
@@ -36,7 +36,7 @@ internal abstract class CoordinatedRequest(
 
     public bool IsAnswered { get; private set; }
 
-    /// <summary>Refuses what cannot be met, else asks the first replicas.</summary>
+    /// <summary>Fails the request if too few replicas are reachable. Otherwise sends the first messages.</summary>
     public void Begin()
     {
         var (least, name, fromPrimaries, primaryName) = Needs;
@@ -61,7 +61,7 @@ internal abstract class CoordinatedRequest(
         Finish();
     }
 
-    /// <summary>A replica has answered.</summary>
+    /// <summary>Handles a replica's reply.</summary>
     public void Receive(ReplicaId from, QuorumProtocol.Message message)
     {
         if (Targets.Find(from) is not { } target)
@@ -95,26 +95,26 @@ internal abstract class CoordinatedRequest(
 
     protected static bool IsAny(Target target) => true;
 
-    /// <summary>How many replicas must answer and what people call that number, and the same for primaries.</summary>
+    /// <summary>The required numbers of replies and of primary replies, with their names for error messages.</summary>
     protected abstract (Func<QuorumSizes, int> Least, string Name, Func<QuorumSizes, int> FromPrimaries, string PrimaryName) Needs { get; }
 
     protected abstract void Start();
 
-    /// <summary>One that takes part has answered.</summary>
+    /// <summary>Handles a reply from one of the request's targets.</summary>
     protected abstract void Receive(Target target, QuorumProtocol.Message message);
 
-    /// <summary>What a silent replica is asked.</summary>
+    /// <summary>The message to send or resend to a target.</summary>
     protected abstract QuorumProtocol.Message MessageTo(Target target);
 
-    /// <summary>The time is up without an answer.</summary>
+    /// <summary>Called if the deadline passes before the client is answered.</summary>
     protected abstract void TimeOut();
 
-    /// <summary>The last chance to send anything.</summary>
+    /// <summary>Called once when the request ends, to send any final messages.</summary>
     protected virtual void Last()
     {
     }
 
-    /// <summary>A target has been silent for long; takes a fallback if there is one.</summary>
+    /// <summary>Adds a fallback for a target that has timed out, if one is available.</summary>
     protected virtual void Replace(Target target)
     {
         target.ReplacedAt = long.MaxValue;
@@ -129,7 +129,7 @@ internal abstract class CoordinatedRequest(
         var now = port.Now.Elapsed;
         if (target.ResendAfter == 0)
         {
-            // Over a slow link an answer is late only when it is late for that replica: whole values sent again would make the link slower still.
+            // Use the replica's adaptive timeout, because resending whole values too early would congest a slow link.
             target.ResendAfter = times.PatienceWith(target.Replica.Id);
             (target.AskedAt, target.ReplacedAt) = (now, now + Math.Max(options.FallbackAfter, target.ResendAfter));
         }
@@ -152,9 +152,9 @@ internal abstract class CoordinatedRequest(
         target.ResendAt = port.Now.Elapsed + target.ResendAfter;
     }
 
-    /// <summary>What the session's next request is to give, now that it has seen this too; null without a session.</summary>
-    /// <param name="written">What it has written.</param>
-    /// <param name="shown">What it was shown.</param>
+    /// <summary>The token for the session's next request, or null without a session.</summary>
+    /// <param name="written">The context of the value written.</param>
+    /// <param name="shown">The context of the values returned.</param>
     protected SessionToken? NextInSession(CausalContext? written = null, CausalContext? shown = null)
     {
         var (guarantees, seen) = (Settings.Guarantees, Settings.Seen);

@@ -3,7 +3,7 @@ using static ActorDist.Core.Quorum.QuorumProtocol;
 
 namespace ActorDist.Core.Quorum;
 
-/// <summary>The requests under way that this replica took from its clients.</summary>
+/// <summary>Tracks the client requests that this node is coordinating.</summary>
 internal sealed class Coordinator(ICoordinatorPort port, QuorumReplicaOptions options)
 {
     private readonly Dictionary<long, CoordinatedRequest> _requests = [];
@@ -14,10 +14,10 @@ internal sealed class Coordinator(ICoordinatorPort port, QuorumReplicaOptions op
 
     public IEnumerable<CoordinatedRequest> Requests => _requests.Values;
 
-    /// <summary>Objects sent to replicas that a get found behind.</summary>
+    /// <summary>The number of read repairs sent.</summary>
     public long Repairs { get; private set; }
 
-    /// <summary>Of the replicas that the oldest request without an answer goes by; null when all are answered.</summary>
+    /// <summary>The lowest placement epoch among unanswered requests, or null if there are none.</summary>
     public long? OldestEpoch => _requests.Values.Where(request => !request.IsAnswered).Min(request => (long?)request.Epoch);
 
     public long NextWake => _due.TryPeek(out _, out var due) ? due : long.MaxValue;
@@ -68,7 +68,7 @@ internal sealed class Coordinator(ICoordinatorPort port, QuorumReplicaOptions op
         return true;
     }
 
-    /// <summary>Each request stands in the queue once, at a time not after the one at which it is due.</summary>
+    /// <summary>Runs the due timers. Each request has one queue entry, at or before its due time.</summary>
     public void Wake()
     {
         while (_due.TryPeek(out var number, out var due) && due <= port.Now.Elapsed)

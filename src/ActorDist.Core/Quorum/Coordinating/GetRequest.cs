@@ -4,9 +4,9 @@ using static ActorDist.Core.Quorum.QuorumProtocol;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// A get: asks all, answers with the merge of what enough of them hold, and repairs the ones that held less when all have answered or
-/// it has lingered long enough. With blocking repair it writes back first what it is about to show. In a session it asks all again until
-/// somebody holds what the session has seen.
+/// Coordinates a get. It asks all replicas and returns the merge of a quorum's replies. Stale replicas are repaired once all have replied
+/// or the linger time ends. With blocking repair, the result is written back before it is returned. In a session, the get retries until the
+/// replies cover the session's context.
 /// </summary>
 internal sealed class GetRequest(
     ICoordinatorPort port, QuorumReplicaOptions options, AnswerTimes times, QuorumRequest request, RequestSettings settings, long number, Action repaired)
@@ -25,7 +25,7 @@ internal sealed class GetRequest(
 
     private static int PR(QuorumSizes sizes) => sizes.PR;
 
-    /// <summary>So many replicas must hold what is shown that every later get with the same r asks one of them.</summary>
+    /// <summary>The number of replicas that must hold the result so that it overlaps every later read quorum of size r.</summary>
     private static int WriteBack(QuorumSizes sizes) => sizes.N - sizes.R + 1;
 
     private static bool HoldsShown(Target target) => target.HoldsShown;
@@ -75,7 +75,9 @@ internal sealed class GetRequest(
 
     protected override void TimeOut() => Fail(isTimeout: true);
 
-    /// <summary>Asynchronous read repair. A replica that holds nothing is given it too; where nobody holds anything there is none.</summary>
+    /// <summary>
+    /// Asynchronous read repair. Sends the merged object, if any, to each replica that replied with a stale copy or none.
+    /// </summary>
     protected override void Last()
     {
         var merged = Merged();
@@ -94,7 +96,7 @@ internal sealed class GetRequest(
     private VersionedObject? Merged() => Targets.All.Aggregate(
         (VersionedObject?)null, (merged, target) => VersionedObject.Merge(merged, target.Object));
 
-    /// <summary>Whether what is held together is what the session has seen, or came after it.</summary>
+    /// <summary>Whether the merged object is at least as new as everything the session has seen.</summary>
     private bool IsSessionServed(VersionedObject? merged) => (merged?.Context ?? CausalContext.None).Covers(Settings.Seen);
 
     private bool HasReplied(Target target) =>
@@ -130,7 +132,9 @@ internal sealed class GetRequest(
             Fail(isTimeout: false);
     }
 
-    /// <summary>Hand-off and repair may bring it yet, and a fallback that takes a silent primary's place may keep it as a hint.</summary>
+    /// <summary>
+    /// Retries for a session. Handoff or repair may still deliver the missing version, or a fallback may hold it as a hint.
+    /// </summary>
     private void AskAllAgain()
     {
         foreach (var target in Targets.All.Where(target => target.Kind != ReplicaAnswerKind.Refused))
@@ -179,7 +183,7 @@ internal sealed class GetRequest(
         var isRefused = Targets.All.Any(target => target.Kind == ReplicaAnswerKind.Refused);
         if (!isTimeout && !isRefused && answered.All(target => target.Object!.IsDeleted) && IsSessionServed(Merged()))
         {
-            // Everything that answered says that there is nothing.
+            // Every reply was "not found" or a tombstone.
             Show();
             return;
         }

@@ -17,10 +17,10 @@ internal interface ICoordinatorPort
     /// <summary>A number that no other request, batch or exchange of this disk ever has.</summary>
     long NextNumber();
 
-    /// <summary>Sends at once; this replica itself is a receiver like any other.</summary>
+    /// <summary>Sends a message immediately. The recipient may be this replica.</summary>
     void Send(ReplicaId to, QuorumProtocol.Message message);
 
-    /// <summary>Tells of something worth seeing.</summary>
+    /// <summary>Reports an event for monitoring.</summary>
     void Notice(QuorumNoticeKind kind, QuorumKey key, ReplicaId replica);
 
     /// <summary>Answers a request.</summary>

@@ -34,7 +34,7 @@ internal sealed class PutRequest(
     protected override (Func<QuorumSizes, int> Least, string Name, Func<QuorumSizes, int> FromPrimaries, string PrimaryName) Needs =>
         (W, "w", PW, "pw");
 
-    /// <summary>What its writer knows of: the one event that wrote it, or its time where the last write wins.</summary>
+    /// <summary>The context of this write alone: its dot, or its timestamp in a last-write-wins bucket.</summary>
     private CausalContext OwnWrite => _written!.Context with { Clock = _dot is { } dot ? VectorClock.Of(dot) : VectorClock.Empty };
 
     private static int W(QuorumSizes sizes) => sizes.W;
@@ -81,7 +81,7 @@ internal sealed class PutRequest(
 
     protected override void Start()
     {
-        // A primary of its own is as near as can be, and the clock of the object gets no entry more.
+        // Prefer the local replica if it is a primary. That saves a round trip and adds no extra clock entry.
         var first = Targets.Find(_self) is { IsPrimary: true } own ? own : Targets.All[0];
         AskToMint(first);
     }
@@ -90,7 +90,7 @@ internal sealed class PutRequest(
         ? new Mint(Number, Request.Key, Settings.Context, _content, target.StandsFor?.Id)
         : new Store(Number, Request.Key, _written!, target.StandsFor?.Id);
 
-    /// <summary>While nobody has taken the write in, a silent replica gives way to the next of all, not only to a fallback.</summary>
+    /// <summary>Until the write has a dot, a silent replica is replaced by the next primary or fallback.</summary>
     protected override void Replace(Target target)
     {
         if (_phase == Phase.Replicating)
@@ -147,7 +147,7 @@ internal sealed class PutRequest(
 
     private void NotTakenIn(string reason)
     {
-        // Another that was asked before and is silent may have taken it in all the same.
+        // A silent replica that was asked earlier may still have stored the write.
         var isAlone = Targets.All.Count(target => target.IsAskedToMint) == 1;
         if (!IsAnswered)
             Answer(new QuorumOutcome(isAlone ? OutcomeKind.Failed : OutcomeKind.Unknown, reason));

@@ -1,6 +1,6 @@
 namespace ActorDist.Core.Quorum;
 
-/// <summary>How many replicas of one ring a request takes.</summary>
+/// <summary>A request's quorum sizes on one ring.</summary>
 /// <param name="N">Replicas of the key.</param>
 /// <param name="R">Replies that a get needs.</param>
 /// <param name="W">Replies that a put needs.</param>

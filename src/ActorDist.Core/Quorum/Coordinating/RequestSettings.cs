@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace ActorDist.Core.Quorum;
 
-/// <summary>A request's numbers, as the bucket and the request together say.</summary>
+/// <summary>A request's effective settings, after applying the bucket's defaults.</summary>
 /// <param name="Bucket">The key's bucket.</param>
 /// <param name="Sizes">The quorums of each ring that is in force, in the order of <see cref="Placement.Rings"/>.</param>
 internal sealed record RequestSettings(BucketOptions Bucket, IReadOnlyList<QuorumSizes> Sizes)
@@ -19,13 +19,13 @@ internal sealed record RequestSettings(BucketOptions Bucket, IReadOnlyList<Quoru
 
     public required CausalContext Context { get; init; }
 
-    /// <summary>What the session promises; none without one.</summary>
+    /// <summary>The session's guarantees, if the request has a session.</summary>
     public required SessionGuarantees Guarantees { get; init; }
 
     /// <summary>What the session has seen.</summary>
     public required CausalContext Seen { get; init; }
 
-    /// <summary>Puts the numbers together, or says why the request makes no sense.</summary>
+    /// <summary>Resolves and validates the settings. Returns null and a reason if the request is invalid.</summary>
     public static RequestSettings? Of(QuorumRequest request, QuorumReplicaOptions options, Placement placement, out string? refusal)
     {
         var bucket = options.Buckets.Of(request.Key);
@@ -64,7 +64,7 @@ internal sealed record RequestSettings(BucketOptions Bucket, IReadOnlyList<Quoru
         };
     }
 
-    /// <summary>A ring with fewer replicas than the bucket's keys have by themselves has as many of each key.</summary>
+    /// <summary>Resolves the quorum sizes for a ring. The bucket's n is capped at the ring's size.</summary>
     private static QuorumSizes SizesIn(ReplicaRing ring, QuorumRequest request, BucketOptions bucket, out string? refusal)
     {
         var n = request.N ?? Math.Clamp(bucket.N, 1, Math.Max(1, ring.Members.Count));

@@ -17,21 +17,21 @@ internal sealed class Target(Member replica, Member? standsFor, uint rings)
 
     public ReplicaAnswerKind Kind { get; set; }
 
-    /// <summary>Get: what it answered was not enough, and it was asked once more.</summary>
+    /// <summary>Get: whether the replica is being asked again because the replies did not satisfy the session.</summary>
     public bool IsAskedAgain { get; set; }
 
     public bool IsWaiting => Kind == ReplicaAnswerKind.Waiting || IsAskedAgain;
 
-    /// <summary>Get: what it holds.</summary>
+    /// <summary>Get: the object that the replica returned.</summary>
     public VersionedObject? Object { get; set; }
 
-    /// <summary>Get: it holds what is shown.</summary>
+    /// <summary>Get: whether the replica holds the result that the client receives.</summary>
     public bool HoldsShown { get; set; }
 
-    /// <summary>Get: it was shown to hold less than the others.</summary>
+    /// <summary>Get: whether the replica's copy is stale.</summary>
     public bool NeedsRepair { get; set; }
 
-    /// <summary>Put: it was asked to take the write in.</summary>
+    /// <summary>Put: whether the replica was asked to assign the write's dot.</summary>
     public bool IsAskedToMint { get; set; }
 
     /// <summary>A fallback was taken in its place.</summary>
@@ -46,7 +46,7 @@ internal sealed class Target(Member replica, Member? standsFor, uint rings)
     /// <summary>When it is asked again if it is silent until then.</summary>
     public long ResendAt { get; set; } = long.MaxValue;
 
-    /// <summary>Wait before the next time.</summary>
+    /// <summary>The current resend delay in milliseconds.</summary>
     public long ResendAfter { get; set; }
 
     public ReplicaAnswer Answer => new(Replica, StandsFor, Kind, NeedsRepair);

@@ -21,7 +21,7 @@ internal sealed class TargetSet
             var order = port.Placement.Rings[ring].PreferenceList(key);
             foreach (var primary in order.AsSpan(0, _sizes[ring].N))
                 Add(primaries, primary, 1u << ring);
-            // Who leaves is no fallback: what it kept would leave with it.
+            // Fallbacks come only from the new ring, because a leaving replica would take its hints with it.
             if (!settings.Sloppy || ring > 0)
                 continue;
             foreach (var other in order.AsSpan(_sizes[ring].N))
@@ -45,7 +45,7 @@ internal sealed class TargetSet
 
     public Target? Find(ReplicaId replica) => _targets.Find(target => target.Replica.Id == replica);
 
-    /// <summary>Whether every ring has enough such targets.</summary>
+    /// <summary>Whether enough targets match the predicate on every ring.</summary>
     public bool Has(Func<Target, bool> such, Func<QuorumSizes, int> enough)
     {
         for (var ring = 0; ring < _sizes.Count; ring++)
@@ -57,7 +57,7 @@ internal sealed class TargetSet
         return true;
     }
 
-    /// <summary>Whether some ring has enough such targets.</summary>
+    /// <summary>Whether enough targets match the predicate on any ring.</summary>
     public bool HasSomewhere(Func<Target, bool> such, Func<QuorumSizes, int> enough)
     {
         for (var ring = 0; ring < _sizes.Count; ring++)
@@ -69,7 +69,7 @@ internal sealed class TargetSet
         return false;
     }
 
-    /// <summary>How many such targets the ring has that lacks most of them, and how many it takes; for people.</summary>
+    /// <summary>The match count and quorum sizes of the ring with the largest shortfall, for error messages.</summary>
     public (int Count, QuorumSizes Sizes) Weakest(Func<Target, bool> such, Func<QuorumSizes, int> enough)
     {
         var weakest = (Count: Count(0, such), Sizes: _sizes[0]);

@@ -3,9 +3,8 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// What a replica does before old ones may go: it has an exchange of its own with each other one that can be reached, which brings all
-/// that it is to have, and goes through the hints that it keeps for those that can be reached. A replica that cannot be reached is passed
-/// over: what only it has comes when it is back.
+/// Transfers data before old replicas leave. This replica completes an anti-entropy exchange with each reachable peer and delivers its
+/// hints to reachable replicas. Unreachable replicas are skipped. Data that only they hold arrives when they return.
 /// </summary>
 internal sealed class HandOver(
     IQuorumPort port, ReplicaId self, IQuorumStore store, HashForest trees, AntiEntropy antiEntropy, HintedHandOff handOff)
@@ -13,7 +12,7 @@ internal sealed class HandOver(
     private const long LookEvery = 20;
     private const long RetryRejectedAfter = 1000;
 
-    /// <summary>The pass that is under way may have begun before a hint was kept; the next one has it.</summary>
+    /// <summary>Two hint passes are required, because the current one may have started before a hint was stored.</summary>
     private const int Passes = 2;
 
     private readonly Dictionary<ReplicaId, long> _tried = [];
@@ -23,7 +22,7 @@ internal sealed class HandOver(
 
     public long NextWake => Owed is null ? long.MaxValue : _dueAt;
 
-    /// <summary>What is left to do, for people; null when nothing is or none was begun.</summary>
+    /// <summary>A description of the remaining work, or null if the handover is complete or has not started.</summary>
     public string? Owed => _since is null ? null
         : _passes is null || !trees.IsBuilt ? "is indexing its objects"
         : NextPeer() is { } peer ? DescribeCopy(peer)
@@ -40,7 +39,7 @@ internal sealed class HandOver(
         _tried.Clear();
     }
 
-    /// <summary>The replicas have changed.</summary>
+    /// <summary>Cancels the handover after a placement change.</summary>
     public void Reset() => _since = null;
 
     public void Wake()
@@ -62,7 +61,7 @@ internal sealed class HandOver(
         antiEntropy.Begin(peer.Id);
     }
 
-    /// <summary>The replica that is still to be asked for all that it has; one that did not answer comes after the others.</summary>
+    /// <summary>The least recently tried peer that still needs a complete exchange.</summary>
     private Member? NextPeer() => !IsReplica
         ? null
         : port.Placement.Members

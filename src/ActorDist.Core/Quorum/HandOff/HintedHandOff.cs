@@ -4,8 +4,8 @@ using static ActorDist.Core.Quorum.QuorumProtocol;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// Gives to primaries what was kept for them while they could not be reached, a batch at a time for each, and forgets a hint only when its
-/// primary has it on disk and it has not grown meanwhile. Hints for a disk that is gone go to the replicas that are primaries now.
+/// Delivers hints to their primaries, one batch at a time per primary. A hint is deleted only if the primary has stored it durably and it
+/// has not changed since it was sent. Hints for a removed replica are reassigned to the current primaries.
 /// </summary>
 internal sealed class HintedHandOff(
     IQuorumPort port, QuorumReplicaOptions options, IQuorumStore store, LocalCopies copies, ForestBuilder builder)
@@ -30,7 +30,7 @@ internal sealed class HintedHandOff(
     /// <summary>A hint that the replica has rejected since the last such pass, or null.</summary>
     public QuorumKey? RejectedBy(ReplicaId target) => _rejected.TryGetValue(target, out var key) ? key : null;
 
-    /// <summary>Looks at once, because a replica has come back or the ring has changed.</summary>
+    /// <summary>Schedules an immediate pass, because a replica has returned or the ring has changed.</summary>
     public void LookSoon() => _dueAt = port.Now.Elapsed;
 
     public void Wake()
@@ -93,7 +93,7 @@ internal sealed class HintedHandOff(
         var page = NextPage(target, out var after);
         if (page.Count == 0)
         {
-            // Through; what is left was refused or has grown, and waits for the next look.
+            // The pass is over. Any remaining hints were rejected or have changed, and wait for the next pass.
             if (_incompletePasses.Remove(target))
                 return;
             _rejected.Remove(target);
@@ -136,7 +136,7 @@ internal sealed class HintedHandOff(
         LookSoon();
     }
 
-    /// <summary>From where the last one ended: a scan from the start would pass all that was removed. After an empty one it begins anew.</summary>
+    /// <summary>Reads the next page of hints. The cursor avoids rescanning deleted entries, and resets after an empty page.</summary>
     private IReadOnlyList<KeyValuePair<QuorumKey, QuorumRecord>> NextPage(ReplicaId target, out long commit)
     {
         var page = store.Page(target, _cursors.TryGetValue(target, out var cursor) ? cursor : null, options.BatchObjects, options.BatchBytes, out commit).Records;

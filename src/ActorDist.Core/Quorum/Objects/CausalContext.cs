@@ -2,21 +2,21 @@ using ActorDist.Core.Clocks;
 
 namespace ActorDist.Core.Quorum;
 
-/// <summary>What a reader has seen of an object.</summary>
-/// <param name="Clock">The events it has seen.</param>
-/// <param name="WrittenAt">Where the last write wins: the time of the write it has seen.</param>
+/// <summary>The version of an object that a reader has seen.</summary>
+/// <param name="Clock">The observed events.</param>
+/// <param name="WrittenAt">The observed timestamp, in a last-write-wins bucket.</param>
 public sealed record CausalContext(VectorClock Clock, HybridTimestamp WrittenAt)
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>The empty context.</summary>
     public static CausalContext None { get; } = new(VectorClock.Empty, default);
 
-    /// <summary>Where the last write wins: who took that write in, which decides between equal times.</summary>
+    /// <summary>The origin of the observed write in a last-write-wins bucket. It breaks timestamp ties.</summary>
     public Origin WrittenBy { get; init; }
 
     /// <summary>Whether it has all that the other has seen.</summary>
     public bool Covers(CausalContext other) => IsWrittenSince(other) && Clock.Descends(other.Clock);
 
-    /// <summary>What both have seen.</summary>
+    /// <summary>The union of two contexts.</summary>
     public CausalContext Merge(CausalContext other)
     {
         var latest = IsWrittenSince(other) ? this : other;

@@ -4,19 +4,12 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Core.Quorum;
 
-/// <summary>
-/// Binary form of what clients keep of an object's history: a head that names the kind, mode, scope (cluster and key), history, checksum.
-/// </summary>
+/// <summary>The binary format of context and session tokens: header, bucket mode, scope (cluster and key), history and checksum.</summary>
 internal static class CausalTokenEncoding
 {
     private const int ChecksumBytes = sizeof(uint);
 
-    /// <summary>Writes one.</summary>
-    /// <param name="head">What names its kind and version.</param>
-    /// <param name="cluster">The cluster that it is for.</param>
-    /// <param name="key">The key that it is for.</param>
-    /// <param name="mode">The mode of the key's bucket.</param>
-    /// <param name="context">The history.</param>
+    /// <summary>Encodes a token. The head identifies its kind and version.</summary>
     public static byte[] Write(ReadOnlySpan<byte> head, string cluster, QuorumKey key, BucketMode mode, CausalContext context)
     {
         var history = mode == BucketMode.LastWriteWins
@@ -43,15 +36,8 @@ internal static class CausalTokenEncoding
         return bytes;
     }
 
-    /// <summary>Reads one.</summary>
-    /// <param name="name">What people call it, for errors.</param>
-    /// <param name="headBytes">Length of the head.</param>
-    /// <param name="version">The only version that is known, the head's first byte.</param>
-    /// <param name="bytes">The token.</param>
-    /// <param name="cluster">The cluster that it must be for.</param>
-    /// <param name="key">The key that it must be for.</param>
-    /// <param name="mode">The mode of the key's bucket.</param>
-    /// <exception cref="FormatException">It is damaged, of another version, or was given for something else; the message says which.</exception>
+    /// <summary>Decodes a token and checks its version, cluster, key and mode. The name is used in error messages.</summary>
+    /// <exception cref="FormatException">The token is damaged or does not match.</exception>
     public static CausalContext Read(
         string name, int headBytes, byte version, ReadOnlySpan<byte> bytes, string cluster, QuorumKey key, BucketMode mode)
     {

@@ -2,11 +2,10 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Core.Quorum;
 
-/// <summary>What one write wrote: a value, or that the object is deleted.</summary>
-/// <param name="Value">The value; empty for a deletion.</param>
-/// <param name="IsDeleted">
-/// A tombstone. It is kept like a value: a replica that has not heard of the deletion would otherwise bring back what was deleted.
-/// </param>
+/// <summary>The content of one write: a value or a tombstone.</summary>
+/// <param name="Value">The value. Empty for a tombstone.</param>
+/// <param name="IsDeleted">Whether it is a tombstone. Tombstones are stored like values, so that a stale replica cannot resurrect the
+/// object.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct Content(ReadOnlyMemory<byte> Value, bool IsDeleted)
 {

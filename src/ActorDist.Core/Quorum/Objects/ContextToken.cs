@@ -3,8 +3,8 @@ using System.Buffers.Text;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// What a get gives with the values, for the put or delete that replaces them. Clients keep it and give it back unread. It names its
-/// version, the cluster and the key it belongs to, and carries a checksum, which finds damage and mistakes, not forgery.
+/// An opaque token that a get returns. Pass it to the put or delete that replaces those values. It is bound to a cluster and a key. Its
+/// checksum detects corruption but not forgery.
 /// </summary>
 /// <param name="Bytes">The token: version, mode, scope, history, checksum.</param>
 public readonly record struct ContextToken(ReadOnlyMemory<byte> Bytes)
@@ -16,8 +16,9 @@ public readonly record struct ContextToken(ReadOnlyMemory<byte> Bytes)
     public static ContextToken Issue(string cluster, QuorumKey key, BucketMode mode, CausalContext context) =>
         new(CausalTokenEncoding.Write([Version], cluster, key, mode, context));
 
-    /// <summary>Reads what the token was made of.</summary>
-    /// <exception cref="FormatException">It is damaged, of another version, or was given for something else; the message says which.</exception>
+    /// <summary>Decodes the token's context.</summary>
+    /// <exception cref="FormatException">It is damaged, of another version, or was given for something else; the message says
+    /// which.</exception>
     public CausalContext Read(string cluster, QuorumKey key, BucketMode mode) =>
         CausalTokenEncoding.Read(What, headBytes: 1, Version, Bytes.Span, cluster, key, mode);
 

@@ -8,7 +8,7 @@ public sealed class DottedObject : VersionedObject
 {
     private Sibling[]? _siblings;
 
-    /// <summary>From a set of dotted values, none of them anonymous.</summary>
+    /// <summary>Creates an object from values that all have dots.</summary>
     /// <exception cref="FormatException">A value has no dot.</exception>
     public DottedObject(DottedVersionVectorSet<Content> values)
     {

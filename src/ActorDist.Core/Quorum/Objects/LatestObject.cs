@@ -2,19 +2,19 @@ using ActorDist.Core.Clocks;
 
 namespace ActorDist.Core.Quorum;
 
-/// <summary>The write with the highest time; whatever else was written is gone.</summary>
-/// <param name="writtenAt">Its time.</param>
-/// <param name="origin">Who took it in; decides between equal times.</param>
-/// <param name="content">What was written.</param>
+/// <summary>A last-write-wins object, which keeps only the write with the highest timestamp.</summary>
+/// <param name="writtenAt">The write's timestamp.</param>
+/// <param name="origin">The replica that stamped the write. It breaks ties.</param>
+/// <param name="content">The value or tombstone.</param>
 public sealed class LatestObject(HybridTimestamp writtenAt, Origin origin, Content content) : VersionedObject
 {
-    /// <summary>Its time.</summary>
+    /// <summary>The write's timestamp.</summary>
     public HybridTimestamp WrittenAt { get; } = writtenAt;
 
-    /// <summary>Who took it in.</summary>
+    /// <summary>The replica that stamped the write.</summary>
     public Origin Origin { get; } = origin;
 
-    /// <summary>What was written.</summary>
+    /// <summary>The value or tombstone.</summary>
     public Content Content { get; } = content;
 
     /// <inheritdoc/>

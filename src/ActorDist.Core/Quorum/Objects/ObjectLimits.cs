@@ -3,8 +3,7 @@ using ActorDist.Core.Clocks;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// Limits of an object's growth: near them a warning, past them a refusal. Only writes are refused, where they come in; what another
-/// replica has acknowledged is taken whatever its size.
+/// Size warnings and limits for an object. They apply only to new client writes. Data acknowledged by another replica is always accepted.
 /// </summary>
 internal static class ObjectLimits
 {
@@ -14,7 +13,7 @@ internal static class ObjectLimits
     /// <summary>These apply whatever the bucket allows, so that the merge of 16 replicas' copies can still be sent and decoded.</summary>
     private const int MaxBytes = 32 * 1024 * 1024, MaxSiblings = VersionedObjectEncoding.MaxValues / 16;
 
-    /// <summary>Why a write is refused, or null. One that makes the object no larger never is.</summary>
+    /// <summary>Why a write is rejected, or null. A write that does not grow the object is never rejected.</summary>
     public static string? Refusal(QuorumKey key, VersionedObject? before, VersionedObject after, BucketOptions bucket)
     {
         var (siblings, bytes) = Of(bucket);
@@ -27,7 +26,7 @@ internal static class ObjectLimits
         return null;
     }
 
-    /// <summary>What to warn of, or null.</summary>
+    /// <summary>A warning if the object is close to a limit, or null.</summary>
     public static string? Warning(QuorumKey key, VersionedObject after, BucketOptions bucket)
     {
         var (siblings, bytes) = Of(bucket);

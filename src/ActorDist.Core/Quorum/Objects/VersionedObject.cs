@@ -16,7 +16,7 @@ public abstract class VersionedObject
     /// <summary>The values, deletions among them, in an order that is the same on every replica.</summary>
     public abstract IReadOnlyList<Sibling> Siblings { get; }
 
-    /// <summary>What a reader of it has seen.</summary>
+    /// <summary>The causal context that covers all of the object's values.</summary>
     public abstract CausalContext Context { get; }
 
     /// <summary>Number of values, deletions among them.</summary>
@@ -28,13 +28,15 @@ public abstract class VersionedObject
     /// <summary>Bytes of all values together.</summary>
     public long ValueBytes => Siblings.Sum(sibling => (long)sibling.Content.Value.Length);
 
-    /// <summary>A hash of its history; the same wherever the same is held.</summary>
+    /// <summary>A hash of the object's history. Equal on replicas that hold the same version.</summary>
     public ulong Digest => _digest ??= ComputeDigest();
 
-    /// <summary>How its history stands to another's.</summary>
+    /// <summary>Compares the causal histories of two objects.</summary>
     public abstract Causality Compare(VersionedObject other);
 
-    /// <summary>The histories of both and the values that neither saw replaced; this very object when the other adds nothing.</summary>
+    /// <summary>
+    /// Merges both histories and keeps the values that neither has replaced. Returns this instance if the other adds nothing.
+    /// </summary>
     /// <exception cref="FormatException">The other is of another mode.</exception>
     public abstract VersionedObject Merge(VersionedObject other);
 
@@ -44,13 +46,13 @@ public abstract class VersionedObject
         : left.Mode == right.Mode ? left.Merge(right)
         : DottedObject.Of(left).Merge(DottedObject.Of(right));
 
-    /// <summary>An object after a write at one replica.</summary>
+    /// <summary>Applies a write at one replica.</summary>
     /// <param name="mode">The bucket's mode.</param>
-    /// <param name="held">What the replica holds.</param>
-    /// <param name="context">What the writer has seen.</param>
-    /// <param name="content">What it writes.</param>
-    /// <param name="origin">The replica's count for this object.</param>
-    /// <param name="at">The time, where the last write wins.</param>
+    /// <param name="held">The stored object, if any.</param>
+    /// <param name="context">The writer's context.</param>
+    /// <param name="content">The value or tombstone.</param>
+    /// <param name="origin">The replica's origin for this object.</param>
+    /// <param name="at">The timestamp, for last-write-wins.</param>
     public static VersionedObject Write(
         BucketMode mode, VersionedObject? held, CausalContext context, Content content, Origin origin, HybridTimestamp at) => mode switch
         {

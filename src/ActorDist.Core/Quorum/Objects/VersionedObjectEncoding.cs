@@ -6,7 +6,7 @@ namespace ActorDist.Core.Quorum;
 /// <summary>Binary form of an object, on disk and on the wire: version, mode, then what the mode keeps.</summary>
 public static class VersionedObjectEncoding
 {
-    /// <summary>Most values that are read.</summary>
+    /// <summary>Maximum number of values accepted when decoding.</summary>
     public const int MaxValues = 64 * 1024;
 
     private const byte Version = 1;

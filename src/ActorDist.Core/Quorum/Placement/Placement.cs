@@ -3,26 +3,23 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// Where keys are placed: on one ring, or on two while the set of replicas changes. Then requests need their quorums in both, so that
-/// nodes which still go by the old ring alone and nodes which already go by the new one alone see each other's writes through those that
-/// go by both; and a key's primaries of either ring are compared with each other until the new ones hold all. Immutable.
+/// The placement of keys: one ring, or two during a replica set change. With two rings, a request needs a quorum on both, so it overlaps
+/// requests from nodes that use either ring alone. Anti-entropy then runs between the primaries of both rings until the new ones have all
+/// data. Immutable.
 /// </summary>
 public sealed class Placement
 {
     private readonly HashSet<ReplicaId> _disks;
 
-    /// <summary>Keys are on one ring.</summary>
-    /// <param name="epoch">Of the configuration that the ring is of; 0 where nobody counts.</param>
+    /// <summary>Creates a stable placement.</summary>
+    /// <param name="epoch">The configuration's epoch, or 0 if epochs are not used.</param>
     /// <param name="ring">The ring.</param>
     public Placement(long epoch, ReplicaRing ring)
         : this(epoch, ring, ring)
     {
     }
 
-    /// <summary>Keys are on their way from one ring to another.</summary>
-    /// <param name="epoch">Of the joint configuration.</param>
-    /// <param name="old">The ring that is left.</param>
-    /// <param name="next">The ring to come.</param>
+    /// <summary>Creates the placement for a joint configuration, in which keys move from the old ring to the next.</summary>
     public Placement(long epoch, ReplicaRing old, ReplicaRing next)
     {
         (Epoch, Old, New) = (epoch, old, next);
@@ -31,25 +28,25 @@ public sealed class Placement
         _disks = [.. Members.Select(member => member.Id)];
     }
 
-    /// <summary>Before anything was learned: no replicas.</summary>
+    /// <summary>The empty placement, used until a configuration is known.</summary>
     public static Placement None { get; } = new(0, ReplicaRing.Empty);
 
     /// <summary>Rises with each change of the replicas.</summary>
     public long Epoch { get; }
 
-    /// <summary>The ring that is left; the only one where none is.</summary>
+    /// <summary>The outgoing ring, or the only ring of a stable placement.</summary>
     public ReplicaRing Old { get; }
 
-    /// <summary>The ring to come; the only one where none is.</summary>
+    /// <summary>The incoming ring, or the only ring of a stable placement.</summary>
     public ReplicaRing New { get; }
 
-    /// <summary>The rings in force, the one to come first.</summary>
+    /// <summary>The active rings, with the incoming one first.</summary>
     public IReadOnlyList<ReplicaRing> Rings { get; }
 
-    /// <summary>The replicas of both rings. A name occurs twice where its disk is replaced.</summary>
+    /// <summary>The replicas of both rings. A name occurs twice if its disk is being replaced.</summary>
     public IReadOnlyList<Member> Members { get; }
 
-    /// <summary>Whether keys are on their way.</summary>
+    /// <summary>Whether two rings are active.</summary>
     public bool IsMoving => Rings.Count > 1;
 
     /// <summary>Whether a disk is one of <see cref="Members"/>.</summary>

@@ -3,10 +3,9 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// Which replicas a key lives on: rendezvous hashing (Thaler and Ravishankar, "A Name-Based Mapping Scheme for Rendezvous", 1996) over the
-/// configured replicas. The first N of a key's order are its primaries, the rest its fallbacks in that order. A replica's weight comes
-/// from its name, so a node that comes back with another disk gets the same keys; a replica more or less moves only the keys it has.
-/// Immutable.
+/// Assigns keys to replicas by rendezvous hashing (Thaler and Ravishankar, "A Name-Based Mapping Scheme for Rendezvous", 1996). The first N
+/// replicas in a key's order are its primaries, and the rest are fallbacks. Weights depend on node names, so a node with a new disk gets
+/// the same keys. Adding or removing a replica moves only that replica's keys. Immutable.
 /// </summary>
 public sealed class ReplicaRing
 {
@@ -16,7 +15,7 @@ public sealed class ReplicaRing
     private readonly ulong[] _nameHashes;
     private readonly Dictionary<ReplicaId, int> _indexes = [];
 
-    /// <summary>From the replicas, in any order.</summary>
+    /// <summary>Creates a ring from replicas in any order.</summary>
     /// <exception cref="FormatException">A disk or name occurs twice, or there are too many.</exception>
     public ReplicaRing(IEnumerable<Member> members)
     {
@@ -43,7 +42,7 @@ public sealed class ReplicaRing
     /// <summary>Place of a replica among <see cref="Members"/>, or -1.</summary>
     public int IndexOf(ReplicaId id) => _indexes.GetValueOrDefault(id, -1);
 
-    /// <summary>What people call a replica; its disk when it is none of these.</summary>
+    /// <summary>A replica's node name, or its ID if it is not in the ring.</summary>
     public string NameOf(ReplicaId id) => IndexOf(id) is >= 0 and var index ? Members[index].Name : id.ToString();
 
     /// <summary>All replicas in the order of a key: its primaries, then its fallbacks.</summary>

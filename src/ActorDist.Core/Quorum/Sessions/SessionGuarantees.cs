@@ -1,21 +1,21 @@
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// What a session promises its reader although the store is only eventually consistent (Terry et al., "Session guarantees for weakly
-/// consistent replicated data", PDIS 1994). Key by key.
+/// Per-key session guarantees on the eventually consistent store (Terry et al., "Session guarantees for weakly consistent replicated data",
+/// PDIS 1994).
 /// </summary>
 [Flags]
 public enum SessionGuarantees
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>No guarantees.</summary>
     None = 0,
 
-    /// <summary>A get shows the session's own acknowledged writes before it, or what replaced them.</summary>
+    /// <summary>A get returns the session's earlier acknowledged writes, or values that replaced them.</summary>
     ReadYourWrites = 1,
 
-    /// <summary>A get shows what the session's gets before it have shown, or what replaced it.</summary>
+    /// <summary>A get never returns an older version than the session's earlier gets.</summary>
     MonotonicReads = 2,
 
-    /// <summary>Both.</summary>
+    /// <summary>Read-your-writes and monotonic reads.</summary>
     All = ReadYourWrites | MonotonicReads,
 }

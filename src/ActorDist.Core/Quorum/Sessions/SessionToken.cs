@@ -3,10 +3,9 @@ using System.Buffers.Text;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// What a session has seen of a key, for its next request. The coordinator keeps nothing: a client gives the token of its last answer with
-/// its next request, and whichever node takes it answers a get only with what the session has seen or what replaced it. It names its
-/// version, the cluster and the key it belongs to, and carries a checksum, which finds damage and mistakes, not forgery. It is no
-/// <see cref="ContextToken"/>: a put that gave it as one would replace values that nobody was shown.
+/// Records the version of a key that a session has seen. The client sends its latest token with each request, so any node can enforce the
+/// guarantees without session state. The token is bound to a cluster and a key. Its checksum detects corruption but not forgery. It cannot
+/// serve as a <see cref="ContextToken"/>, because a put would then replace values that the client never read.
 /// </summary>
 /// <param name="Bytes">The token: version, guarantees, and unless nothing was seen yet mode, scope, history, checksum.</param>
 public readonly record struct SessionToken(ReadOnlyMemory<byte> Bytes)
@@ -15,7 +14,7 @@ public readonly record struct SessionToken(ReadOnlyMemory<byte> Bytes)
     private const byte Version = 0x80;
     private const int HeadBytes = 2;
 
-    /// <summary>Its guarantees by the words that begin a session, for people.</summary>
+    /// <summary>The keywords that start a session, with their guarantees.</summary>
     private static readonly Dictionary<string, SessionGuarantees> Words = new(StringComparer.Ordinal)
     {
         ["new"] = SessionGuarantees.All,
@@ -23,11 +22,11 @@ public readonly record struct SessionToken(ReadOnlyMemory<byte> Bytes)
         ["monotonic-reads"] = SessionGuarantees.MonotonicReads,
     };
 
-    /// <summary>What the session promises.</summary>
+    /// <summary>The session's guarantees.</summary>
     public SessionGuarantees Guarantees => Bytes.Length > 1 ? (SessionGuarantees)Bytes.Span[1] : SessionGuarantees.None;
 
-    /// <summary>A session that has seen nothing yet, of any key.</summary>
-    /// <exception cref="ArgumentOutOfRangeException">It promises nothing, or what is not known.</exception>
+    /// <summary>Starts a session. The token is valid for any key.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The guarantees are empty or unknown.</exception>
     public static SessionToken New(SessionGuarantees guarantees)
     {
         if (!IsKnown(guarantees))

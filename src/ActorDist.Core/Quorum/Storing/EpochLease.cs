@@ -1,9 +1,8 @@
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// Hands out epochs that this disk has never used. A block of them is saved as used before the first of it is taken; a start skips what
-/// was left of the last block. Since commits become durable in order, whatever waits for the object saved with a new epoch waits for
-/// the block too.
+/// Allocates origin epochs that this disk has never used. It reserves them in blocks, and a restart skips the rest of the last block.
+/// Commits become durable in order, so a reservation is durable no later than any object that uses it.
 /// </summary>
 internal sealed class EpochLease(IQuorumStore store, ulong block)
 {

@@ -3,17 +3,16 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// Storage as a quorum replica sees it: it reads what was last saved, durable or not, and learns with which group commit a change
-/// becomes durable. Commits are numbered from 1 and become durable in order; what one step saves is in one commit, which is durable as a
-/// whole or not at all. The owner of the store makes them durable and then calls <see cref="QuorumReplica.Durable"/>. If a commit
-/// fails the node must stop: nothing is known about the disk.
+/// A quorum replica's storage. Reads return the last saved value, even if it is not durable yet. Writes return the number of their group
+/// commit. Commits are atomic, numbered from 1 and become durable in order. All writes of one step share a commit. The store's owner syncs
+/// it and then calls <see cref="QuorumReplica.Durable"/>. If a commit fails, the node must stop, because the disk's state is unknown.
 /// </summary>
 public interface IQuorumStore
 {
     /// <summary>Number of the last commit that is durable.</summary>
     long DurableCommit { get; }
 
-    /// <summary>What is kept beside the objects, as last saved.</summary>
+    /// <summary>The replica's metadata, as last saved.</summary>
     QuorumMeta Meta { get; }
 
     /// <summary>Replicas that hints are kept for, with the number of hints.</summary>
@@ -53,7 +52,7 @@ public interface IQuorumStore
         return commit;
     }
 
-    /// <summary>Saves what is kept beside the objects.</summary>
+    /// <summary>Saves the replica's metadata.</summary>
     /// <returns>The commit that will make the change durable.</returns>
     long SaveMeta(QuorumMeta meta);
 }

@@ -5,9 +5,8 @@ using static ActorDist.Core.Quorum.QuorumProtocol;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// The objects that this replica holds, its own and those it keeps as hints. Every answer names the commit it must wait for, which is
-/// that of the object's last change, made now or before: a dot that a crash may take back must not be known to anybody, or it would
-/// be given to another write.
+/// Reads and writes this replica's objects and hints. Each reply waits for the commit of the object's last change. Otherwise a crash could
+/// undo a dot that peers have seen, and it would be reused for another write.
 /// </summary>
 internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options, IQuorumStore store, HashForest trees)
 {
@@ -15,7 +14,7 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
     private readonly PersistentClock _clock = new(store, options);
     private readonly RecentMints _recent = new(options.RememberedMints);
 
-    /// <summary>Reports what it holds.</summary>
+    /// <summary>Returns the local copy, merged with the hint if this replica is a fallback.</summary>
     public QuorumReply Read(Read read)
     {
         var own = store.Load(hintFor: null, read.Key, out var commit);
@@ -25,7 +24,7 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
         return new QuorumReply(new Holding(read.Request, VersionedObject.Merge(own?.Object, hint?.Object)), commit);
     }
 
-    /// <summary>Takes in a write and gives it its dot.</summary>
+    /// <summary>Assigns a dot to a write and stores it.</summary>
     public QuorumReply Mint(ReplicaId from, Mint mint, long wall)
     {
         var hintFor = NotSelf(mint.StandsFor);
@@ -53,12 +52,12 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
         _recent.Add(from, mint.Request, dot);
         var saved = Save(hintFor, mint.Key, new QuorumRecord(epoch, written), record?.Object);
 
-        // A time needs no object on disk to be used only once, so this node's coordinator may have all disks work at the same time.
+        // A timestamp is unique even if the object is not durable yet, so the local coordinator can replicate in parallel with this sync.
         var isEarly = isTimed && epoch == 0 && from == options.Self;
         return new QuorumReply(new Minted(mint.Request, written, dot) { IsEarly = isEarly }, isEarly ? _clock.Commit : saved);
     }
 
-    /// <summary>Adds what another replica sent, for itself or as a hint.</summary>
+    /// <summary>Merges a received object into the local copy or a hint.</summary>
     public QuorumReply Store(Store message, long wall)
     {
         var hintFor = NotSelf(message.HintFor);
@@ -89,7 +88,7 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
     public KeyedObject ForTransfer(QuorumKey key, VersionedObject value) =>
         new(key, value) { HasFormerMode = value.Mode != options.Buckets.Of(key).Mode };
 
-    /// <summary>Adds an object without fault; the commit that makes it durable.</summary>
+    /// <summary>Merges an already validated object, and returns the commit that makes it durable.</summary>
     public long Absorb(ReplicaId? hintFor, QuorumKey key, VersionedObject value)
     {
         var held = store.Load(hintFor, key, out var commit);
@@ -102,7 +101,7 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
         return Save(hintFor, key, new QuorumRecord(epoch, merged), held.Object);
     }
 
-    /// <summary>Removes an object; the commit that makes it durable.</summary>
+    /// <summary>Removes an object, and returns the commit that makes the removal durable.</summary>
     public long Remove(ReplicaId? hintFor, QuorumKey key)
     {
         var held = store.Load(hintFor, key, out var commit);
@@ -110,8 +109,8 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
     }
 
     /// <summary>
-    /// The epoch in which a write is counted: the one of this object if the count can be trusted, else a new one. It cannot be when nothing
-    /// is held any more, or when others know of events of that epoch that are not held here: what is held is older than what was.
+    /// The origin epoch for a write. A new epoch is taken if the stored counter may be too low: the record is missing, or another clock has
+    /// later events of its epoch.
     /// </summary>
     private ulong EpochFor(QuorumRecord? record, VersionedObject? held, CausalContext context)
     {
@@ -132,7 +131,9 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
         return now > replaced ? (now, 0UL) : (replaced.Next(), _epochs.Take());
     }
 
-    /// <summary>Rejects a timestamp too far ahead, unless it only counts on from the stored one: that key must stay writable.</summary>
+    /// <summary>
+    /// Rejects a timestamp that is too far ahead, unless it is at most 1 ms past the stored one, so that the key stays writable.
+    /// </summary>
     private string? ClockFault(HybridTimestamp at, VersionedObject? held, long wall)
     {
         var fault = _clock.Receive(at, wall);

@@ -5,7 +5,7 @@ namespace ActorDist.Core.Quorum;
 /// <summary>Reads a quorum store a page at a time.</summary>
 public static class ObjectPages
 {
-    /// <summary>An empty page, whose bytes are those of the values.</summary>
+    /// <summary>Creates an empty page, limited by object count and value bytes.</summary>
     public static RecordPage<QuorumKey, QuorumRecord> Of(int objects, long bytes) => new(objects, bytes, static record => record.Object.ValueBytes);
 
     /// <summary>The next page of all objects, or of all hints for a replica; see <see cref="IQuorumStore.Fill"/>.</summary>

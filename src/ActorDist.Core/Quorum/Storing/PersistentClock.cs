@@ -7,17 +7,17 @@ internal sealed class PersistentClock(IQuorumStore store, QuorumReplicaOptions o
 {
     private HybridLogicalClock _clock = HybridLogicalClock.Start(store.Meta.ClockCeiling, options.MaxClockSkew, options.ClockLease);
 
-    /// <summary>The commit from which on no time that was given out is given again, whatever a crash takes back.</summary>
+    /// <summary>The commit of the latest ceiling. Once it is durable, a crash cannot cause a timestamp to be reused.</summary>
     public long Commit { get; private set; }
 
-    /// <summary>The time of a write.</summary>
+    /// <summary>Timestamps a write.</summary>
     public HybridTimestamp Send(long wall)
     {
         ResetIfFarAhead(wall);
         return Take(_clock.Send(wall));
     }
 
-    /// <summary>Takes note of another's time; why not, when it is too far ahead.</summary>
+    /// <summary>Advances the clock to a received timestamp. Returns an error message if it is too far ahead.</summary>
     public string? Receive(HybridTimestamp sent, long wall)
     {
         ResetIfFarAhead(wall);

@@ -5,8 +5,8 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// Writes taken in of late, so that the same message again is not another write. It is memory only: a message repeated across a crash
-/// may add a sibling with an equal value, which loses nothing.
+/// Remembers recent writes in memory to deduplicate resent messages. A resend across a crash may add an identical sibling, which loses no
+/// data.
 /// </summary>
 internal sealed class RecentMints(int capacity)
 {

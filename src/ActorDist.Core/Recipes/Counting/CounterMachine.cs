@@ -1,9 +1,8 @@
 namespace ActorDist.Core.Recipes.Counting;
 
 /// <summary>
-/// Kind <c>counter</c>: a 64-bit integer. Each addition counts once, also when its answer was lost and it is presented again under the
-/// same operation ID; one that would overflow changes nothing. A caller that is paused holds nothing: its addition counts when it is
-/// chosen, or not at all.
+/// Kind <c>counter</c>: a 64-bit integer. An addition is applied at most once, even if it is retried with the same operation ID. An
+/// addition that would overflow is rejected. Callers hold no lock, so a paused caller blocks no others.
 /// </summary>
 public sealed class CounterMachine() : RecipeMachine<CounterState>(KindName, RecipeOperation.Add, RecipeOperation.Set)
 {

@@ -1,9 +1,9 @@
 namespace ActorDist.Core.Recipes.Fencing;
 
 /// <summary>
-/// The check that a resource behind a lock must do (M. Kleppmann, "How to do distributed locking", 2016): it remembers the highest fencing
-/// token that it has seen and refuses lower ones. The highest must be kept as durably as what it guards, and the check and the effect must
-/// be one step; a check by the client before it writes is none, because the pause can come after it.
+/// The fencing check for a resource protected by a lock (M. Kleppmann, "How to do distributed locking", 2016). It rejects tokens below the
+/// highest one seen. Store that token as durably as the resource, and make the check and the write atomic. A client-side check is unsafe,
+/// because the client can pause after it.
 /// </summary>
 /// <param name="highest">The highest token seen so far; 0 for none.</param>
 public sealed class Fence(long highest = 0)

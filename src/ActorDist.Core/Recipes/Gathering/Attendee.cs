@@ -1,8 +1,8 @@
 namespace ActorDist.Core.Recipes.Gathering;
 
-/// <summary>One who has joined a group, or entered a double barrier.</summary>
-/// <param name="Session">Its session; when that ends, it is out.</param>
-/// <param name="Name">Its name, which nobody else has.</param>
-/// <param name="Token">Version of the register when it came in: the earlier, the lower.</param>
-/// <param name="Data">What it says of itself.</param>
+/// <summary>A member of a group or a double barrier.</summary>
+/// <param name="Session">The member's session. The member is removed when it ends.</param>
+/// <param name="Name">A unique name.</param>
+/// <param name="Token">The register's version when the member joined.</param>
+/// <param name="Data">Application data supplied by the member.</param>
 public sealed record Attendee(string Session, string Name, long Token, ReadOnlyMemory<byte> Data);

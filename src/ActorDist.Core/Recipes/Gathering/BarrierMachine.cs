@@ -1,8 +1,8 @@
 namespace ActorDist.Core.Recipes.Gathering;
 
 /// <summary>
-/// Kind <c>barrier</c>: while it is up, those who wait at it wait. It belongs to nobody: it stays up when the process that raised it dies,
-/// until somebody lifts it, and one that is paused in front of it has nothing that could be lost.
+/// Kind <c>barrier</c>: blocks waiters while it is raised. It has no owner, so it stays raised until a client lifts it, even if the process
+/// that raised it dies. Waiters hold no lease that a pause could lose.
 /// </summary>
 public sealed class BarrierMachine() : RecipeMachine<BarrierState>(KindName, RecipeOperation.Set, RecipeOperation.Lift)
 {

@@ -2,7 +2,7 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Core.Recipes.Gathering;
 
-/// <summary>A barrier that is up.</summary>
+/// <summary>The state of a barrier.</summary>
 public sealed class BarrierState : IRecipeState<BarrierState>
 {
     /// <summary>Version at which it was raised; 0 when it is not up.</summary>

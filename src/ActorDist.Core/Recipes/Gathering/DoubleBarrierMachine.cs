@@ -1,10 +1,9 @@
 namespace ActorDist.Core.Recipes.Gathering;
 
 /// <summary>
-/// Kind <c>double-barrier</c>: so many enter before any goes on, and all have left before any goes on again. One whose session ends before
-/// the gate has opened has not entered; one whose session ends inside counts as left, so that the others do not wait for the dead. One that
-/// is paused inside for longer than its lease may therefore still work when the others go on: its effects need a fencing token of their
-/// own (see <see cref="Granting.GrantMachine"/>), such as the token of its place, which this machine gives.
+/// Kind <c>double-barrier</c>: members wait until a given number have entered, and again until all have left. A member whose session ends
+/// is removed, so the others do not wait for it. A member paused beyond its lease may therefore still be working when the others proceed.
+/// Fence its effects (see <see cref="Granting.GrantMachine"/>), for example with the token that it received on entry.
 /// </summary>
 public sealed class DoubleBarrierMachine() : RosterMachine(KindName)
 {

@@ -1,9 +1,9 @@
 namespace ActorDist.Core.Recipes.Gathering;
 
 /// <summary>
-/// Kind <c>group</c>: who is a member, with what each says of itself. A member is in the list from its join until it leaves or its session
-/// ends; one that is paused longer than its lease is out although it may still act as a member. A list read linearizably is the truth of
-/// a moment; act on a member under the token of its place, which rises with each join, and let the resource refuse a lower one.
+/// Kind <c>group</c>: a list of members and their data. A member is listed until it leaves or its session ends. One that is paused beyond
+/// its lease is removed but may still act as a member, and even a linearizable read can be outdated at once. Fence a member's actions with
+/// its token, which rises with each join.
 /// </summary>
 public sealed class GroupMachine() : RosterMachine(KindName)
 {

@@ -1,8 +1,8 @@
 namespace ActorDist.Core.Recipes.Gathering;
 
 /// <summary>
-/// What groups and double barriers share: named ones come in and go out, and a name belongs to one session at a time, so that two processes
-/// configured alike are found out instead of being taken for one. The token of a place is the register's version when it was taken.
+/// The base of groups and double barriers. A name belongs to one session at a time, which detects two processes configured with the same
+/// name. A member's token is the register's version when it joined.
 /// </summary>
 /// <param name="kind">First part of the keys.</param>
 public abstract class RosterMachine(string kind)
@@ -40,20 +40,22 @@ public abstract class RosterMachine(string kind)
         return Left(state, RecipeStatus.Ok, isChanged: true);
     }
 
-    /// <summary>One comes in, or has come in before.</summary>
+    /// <summary>Handles a new or repeated join.</summary>
     /// <param name="state">The state.</param>
-    /// <param name="command">What it says.</param>
-    /// <param name="version">The register's version if this is a change.</param>
-    /// <param name="place">Where it stands; -1 if it is not in yet.</param>
+    /// <param name="command">The join command.</param>
+    /// <param name="version">The register's next version.</param>
+    /// <param name="place">The member's index, or -1 if it is new.</param>
     protected abstract (RecipeReply Reply, bool IsChanged) Join(RosterState state, RecipeCommand command, long version, int place);
 
-    /// <summary>Whether those who are in have what they wait for, so that a leave with <see cref="RecipeCommand.NoWait"/> comes too late.</summary>
+    /// <summary>
+    /// Whether the members' wait is over, so that a leave with <see cref="RecipeCommand.NoWait"/> can no longer cancel it.
+    /// </summary>
     protected virtual bool IsServed(RosterState state) => false;
 
-    /// <summary>One has gone out.</summary>
+    /// <summary>Builds the reply to a leave.</summary>
     protected abstract (RecipeReply Reply, bool IsChanged) Left(RosterState state, RecipeStatus status, bool isChanged);
 
-    /// <summary>Takes a new one in.</summary>
+    /// <summary>Adds a new member.</summary>
     protected static (RecipeReply Reply, bool IsChanged) Add(RosterState state, RecipeCommand command, long version, RecipeStatus status)
     {
         state.AttendeeList.Add(new Attendee(command.Session, command.Name, version, command.Data));

@@ -2,16 +2,16 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Core.Recipes.Gathering;
 
-/// <summary>Who is in, in the order in which they came, and whether the gate has opened for them.</summary>
+/// <summary>The state of a group or a double barrier.</summary>
 public sealed class RosterState : IRecipeState<RosterState>
 {
-    /// <summary>Double barrier: how many must be in before all may go on.</summary>
+    /// <summary>The number of members required to open a double barrier.</summary>
     public int Count { get; set; }
 
-    /// <summary>Double barrier: so many were in; from now on they only leave.</summary>
+    /// <summary>Whether a double barrier has opened. After that, members can only leave.</summary>
     public bool IsOpen { get; set; }
 
-    /// <summary>Who is in.</summary>
+    /// <summary>The members, in order of arrival.</summary>
     public IReadOnlyList<Attendee> Attendees => AttendeeList;
 
     internal List<Attendee> AttendeeList { get; } = [];
@@ -57,9 +57,9 @@ public sealed class RosterState : IRecipeState<RosterState>
         }
     }
 
-    /// <summary>Where a name stands; -1 for nowhere.</summary>
+    /// <summary>The index of the member with this name, or -1.</summary>
     internal int Find(string name) => AttendeeList.FindIndex(attendee => string.Equals(attendee.Name, name, StringComparison.Ordinal));
 
-    /// <summary>Whether the one of this name is of this session.</summary>
+    /// <summary>Whether the member at an index belongs to a session.</summary>
     internal bool IsOf(int index, string session) => string.Equals(Attendees[index].Session, session, StringComparison.Ordinal);
 }

@@ -1,12 +1,12 @@
 namespace ActorDist.Core.Recipes.Granting;
 
-/// <summary>One who holds, or waits for, a lock, permits or leadership.</summary>
-/// <param name="Session">Its session; when that ends, it is out.</param>
-/// <param name="Name">Its name within the session; empty where the session has one contender here.</param>
-/// <param name="Permits">How many permits it holds or wants.</param>
-/// <param name="Token">The fencing token of the grant; 0 while it waits.</param>
-/// <param name="Depth">How often a re-entrant holder has gone in.</param>
-/// <param name="Data">What it says of itself.</param>
+/// <summary>A holder or waiter of a lock, semaphore or election.</summary>
+/// <param name="Session">Its session. The contender is removed when the session ends.</param>
+/// <param name="Name">Its name within the session. May be empty if the session has only one contender.</param>
+/// <param name="Permits">The number of permits held or requested.</param>
+/// <param name="Token">The grant's fencing token, or 0 while waiting.</param>
+/// <param name="Depth">The re-entry count of a holder.</param>
+/// <param name="Data">Application data supplied by the contender.</param>
 public sealed record Contender(string Session, string Name, int Permits, long Token, int Depth, ReadOnlyMemory<byte> Data)
 {
     /// <summary>
@@ -15,7 +15,7 @@ public sealed record Contender(string Session, string Name, int Permits, long To
     /// </summary>
     internal long Ticket { get; init; }
 
-    /// <summary>Whether it is this contender.</summary>
+    /// <summary>Whether the contender has this session and name.</summary>
     public bool Is(string session, string name) =>
         string.Equals(Session, session, StringComparison.Ordinal) && string.Equals(Name, name, StringComparison.Ordinal);
 }

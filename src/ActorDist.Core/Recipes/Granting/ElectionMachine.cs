@@ -1,9 +1,9 @@
 namespace ActorDist.Core.Recipes.Granting;
 
 /// <summary>
-/// Kind <c>election</c>: candidates in their order, of whom the first leads until it resigns or its session ends; it may proclaim a value,
-/// such as its address. The fencing token of its grant is the term. A paused leader goes on believing that it leads: what it does must
-/// carry the term, and whoever is asked must refuse a lower one than it has seen (see <see cref="GrantMachine"/>).
+/// Kind <c>election</c>: a queue of candidates. The first leads until it resigns or its session ends, and may publish a value such as its
+/// address. Its fencing token is the term. A paused leader may not know that it was replaced, so its requests must carry the term and
+/// recipients must reject older terms (see <see cref="GrantMachine"/>).
 /// </summary>
 public sealed class ElectionMachine() : GrantMachine(KindName, RecipeOperation.Proclaim)
 {
