@@ -1,33 +1,32 @@
 namespace ActorDist.Core;
 
 /// <summary>
-/// Records that a store reads in the order of their keys, until they are many enough or large enough. A bound of their number alone would let one step read
-/// gigabytes where values are large.
+/// A page of records in key order, limited by count and size. A count limit alone could read gigabytes if values are large.
 /// </summary>
-/// <param name="limit">It is full with so many records.</param>
-/// <param name="bytes">It is full with more bytes than these, so it has room for one record of any size.</param>
-/// <param name="sizeOf">A record's bytes.</param>
-/// <typeparam name="TKey">The keys.</typeparam>
-/// <typeparam name="TRecord">The records.</typeparam>
+/// <param name="limit">The maximum number of records.</param>
+/// <param name="bytes">The page is full once it exceeds this size, so one record of any size always fits.</param>
+/// <param name="sizeOf">Returns a record's size in bytes.</param>
+/// <typeparam name="TKey">The key type.</typeparam>
+/// <typeparam name="TRecord">The record type.</typeparam>
 public sealed class RecordPage<TKey, TRecord>(int limit, long bytes, Func<TRecord, long> sizeOf)
     where TKey : struct
 {
     private readonly List<KeyValuePair<TKey, TRecord>> _records = [];
     private long _bytes;
 
-    /// <summary>The most records.</summary>
+    /// <summary>The maximum number of records.</summary>
     public int Limit => limit;
 
-    /// <summary>What it holds.</summary>
+    /// <summary>The records, in key order.</summary>
     public IReadOnlyList<KeyValuePair<TKey, TRecord>> Records => _records;
 
-    /// <summary>Whether it takes no more.</summary>
+    /// <summary>Whether the count or size limit has been reached.</summary>
     public bool IsFull => _records.Count >= limit || _bytes > bytes;
 
-    /// <summary>The key after which the next page begins; null where this is the last.</summary>
+    /// <summary>The key after which the next page begins, or null if this is the last page.</summary>
     public TKey? Through => IsFull && _records.Count > 0 ? _records[^1].Key : null;
 
-    /// <summary>Takes the next record, unless it is full.</summary>
+    /// <summary>Adds a record unless the page is full.</summary>
     /// <returns>Whether there is room for another.</returns>
     public bool Add(TKey key, TRecord record)
     {

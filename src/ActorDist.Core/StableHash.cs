@@ -1,12 +1,12 @@
 namespace ActorDist.Core;
 
-/// <summary>Hashes that are the same in every process and version, for what replicas must agree on. No guard against an adversary.</summary>
+/// <summary>Non-cryptographic hashes that are identical across processes and versions, so replicas agree on them.</summary>
 internal static class StableHash
 {
     private const ulong Basis = 0xCBF29CE484222325;
     private const ulong Prime = 0x100000001B3;
 
-    /// <summary>Of a text: FNV-1a over its UTF-16 units, mixed.</summary>
+    /// <summary>FNV-1a over UTF-16 units, with a final mix.</summary>
     public static ulong Of(ReadOnlySpan<char> text)
     {
         var hash = Basis;
@@ -15,7 +15,7 @@ internal static class StableHash
         return Mix(hash);
     }
 
-    /// <summary>Of bytes: FNV-1a, mixed.</summary>
+    /// <summary>FNV-1a over bytes, with a final mix.</summary>
     public static ulong Of(ReadOnlySpan<byte> bytes)
     {
         var hash = Basis;
@@ -24,7 +24,7 @@ internal static class StableHash
         return Mix(hash);
     }
 
-    /// <summary>A hash with one more word in it; order matters.</summary>
+    /// <summary>Mixes a word into a hash. The order of words matters.</summary>
     public static ulong Combine(ulong hash, ulong word) => Mix(hash * Prime ^ word);
 
     /// <summary>Finalizer of SplitMix64 (Steele, Lea and Flood, 2014): every input bit moves every output bit.</summary>

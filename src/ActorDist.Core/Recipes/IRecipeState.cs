@@ -7,7 +7,7 @@ namespace ActorDist.Core.Recipes;
 public interface IRecipeState<TSelf>
     where TSelf : IRecipeState<TSelf>, new()
 {
-    /// <summary>Whether there is nothing to keep: the register is then deleted, and its versions, the tokens, go on rising.</summary>
+    /// <summary>Whether the state is empty, which deletes the register. Tokens keep rising after a deletion.</summary>
     bool IsEmpty { get; }
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>

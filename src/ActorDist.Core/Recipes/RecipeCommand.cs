@@ -3,35 +3,33 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Core.Recipes;
 
-/// <summary>
-/// A command to a recipe: one shape for all kinds, of which an operation uses what it needs. The kind checks it before it is proposed, so
-/// a malformed one never reaches a register.
-/// </summary>
-/// <param name="Operation">What is asked.</param>
+/// <summary>A command to any recipe. Each operation uses a subset of the fields. It is validated before it is proposed.</summary>
 public sealed record RecipeCommand(RecipeOperation Operation)
 {
     private const byte Format = 1;
 
-    /// <summary>Who asks; empty where no session is needed.</summary>
+    /// <summary>The caller's session, or empty if the operation needs none.</summary>
     public string Session { get; init; } = "";
 
-    /// <summary>Which contender, member or item of that session; a session with one may leave it empty.</summary>
+    /// <summary>The name of the contender, member or item. A session with only one contender may leave it empty.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>Permits, a count, a lease, what to add: the operation says which.</summary>
+    /// <summary>The operation's numeric argument: permits, a count, a lease or an increment.</summary>
     public long Number { get; init; }
 
     /// <summary>Limit of a semaphore.</summary>
     public long Limit { get; init; }
 
-    /// <summary>The fencing token, epoch or renewal that the command rests on; 0 for none.</summary>
+    /// <summary>The expected fencing token, epoch or renewal, or 0 for none.</summary>
     public long Token { get; init; }
 
-    /// <summary>Answer <see cref="RecipeStatus.Busy"/> instead of waiting in the queue. With a leave: only who still waits is taken out; who has
-    /// been let in stays, under the token in the reply.</summary>
+    /// <summary>
+    /// Return <see cref="RecipeStatus.Busy"/> instead of queueing. On a leave, remove the member only if it is still waiting. An admitted
+    /// member stays, and the reply carries its token.
+    /// </summary>
     public bool NoWait { get; init; }
 
-    /// <summary>A contender that holds it already goes in once more; it must give it back as often.</summary>
+    /// <summary>Lets the holder acquire again. It must release once per acquire.</summary>
     public bool Reentrant { get; init; }
 
     /// <summary>The item, value or description; at most <see cref="RecipeLimits.MaxDataBytes"/>.</summary>

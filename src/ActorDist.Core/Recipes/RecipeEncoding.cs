@@ -5,13 +5,13 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Core.Recipes;
 
-/// <summary>What the encodings of all recipes share: texts, and writing something whose size is known only afterwards.</summary>
+/// <summary>Encoding helpers for recipes: strings, and values whose size is not known in advance.</summary>
 internal static class RecipeEncoding
 {
     /// <summary>The longest encoding of a token, epoch or ID.</summary>
     public const int MaxTokenBytes = 9;
 
-    /// <summary>A state at its limit and a command on top of it.</summary>
+    /// <summary>Large enough for a maximum-size state plus the growth caused by one command.</summary>
     private const int ScratchBytes = RegisterState.MaxContentBytes + 3 * RecipeLimits.MaxCommandBytes;
 
     private static readonly UTF8Encoding Strict = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
@@ -59,7 +59,7 @@ internal static class RecipeEncoding
         return count <= (ulong)limit ? (int)count : throw new FormatException($"{field}: {count}, the limit is {limit}");
     }
 
-    /// <summary>A name of a contender, a member or an item: printable and of bounded length.</summary>
+    /// <summary>Checks that a contender, member or item name is printable and within the length limit.</summary>
     public static void CheckName(string field, string name, bool mayBeEmpty)
     {
         if (name.Length == 0 && !mayBeEmpty)

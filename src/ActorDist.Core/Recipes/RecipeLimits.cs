@@ -1,12 +1,12 @@
 namespace ActorDist.Core.Recipes;
 
-/// <summary>Bounds of all recipes; a register holds 64 KiB and remembers replies of 1 KiB, which these follow from.</summary>
+/// <summary>Limits of all recipes. They derive from a register's 64 KiB of content and 1 KiB per stored reply.</summary>
 public static class RecipeLimits
 {
     /// <summary>Longest name of a contender, member or item, in bytes of UTF-8.</summary>
     public const int MaxNameBytes = 64;
 
-    /// <summary>Longest item of a queue, value of a leader or member, fenced value; in bytes.</summary>
+    /// <summary>Maximum bytes of a queue item, a leader's or member's data, or a fenced value.</summary>
     public const int MaxDataBytes = 960;
 
     /// <summary>Longest command, in bytes.</summary>

@@ -4,9 +4,9 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Core.Recipes;
 
 /// <summary>
-/// The base of all recipes: a deterministic state machine in one register. It knows no clock. That a lease has run out is a command,
-/// <see cref="RecipeOperation.Evict"/>, proposed by whoever measured it (see <see cref="Sessions.SessionMachine"/>). Fencing tokens and
-/// epochs are versions of the register, so they rise with each grant and never restart, also when the register was deleted meanwhile.
+/// The base of all recipes: a deterministic state machine in one register. It has no clock. The node that observes an expired lease
+/// proposes <see cref="RecipeOperation.Evict"/> (see <see cref="Sessions.SessionMachine"/>). Fencing tokens and epochs are register
+/// versions, so they rise with each grant, even across a deletion.
 /// </summary>
 /// <param name="kind">First part of the keys.</param>
 /// <param name="operations">The operations that it serves beside <see cref="RecipeOperation.Get"/>.</param>
@@ -19,7 +19,7 @@ public abstract class RecipeMachine<TState>(string kind, params RecipeOperation[
     /// <inheritdoc/>
     public string Kind => kind;
 
-    /// <summary>The state that a register of this kind holds; an empty one where the register does not exist.</summary>
+    /// <summary>Decodes a register's content. An absent register gives an empty state.</summary>
     /// <exception cref="FormatException">The bytes are not a state of this kind.</exception>
     public static TState StateOf(ReadOnlyMemory<byte> content)
     {
@@ -65,15 +65,15 @@ public abstract class RecipeMachine<TState>(string kind, params RecipeOperation[
             : Transition.Unchanged(new RecipeReply(RecipeStatus.Full) { Number = RegisterState.MaxContentBytes }.Encode());
     }
 
-    /// <summary>Refuses a command that makes no sense whatever the state is.</summary>
-    /// <exception cref="FormatException">It makes none; the message says why.</exception>
+    /// <summary>Validates a command, independently of the state.</summary>
+    /// <exception cref="FormatException">The command is invalid.</exception>
     protected abstract void Check(RecipeCommand command);
 
     /// <summary>Applies a command to the state.</summary>
-    /// <param name="state">Changed in place; what was done to it counts only if the result says so.</param>
-    /// <param name="command">A command that <see cref="Check"/> let pass.</param>
-    /// <param name="version">The register's version if this is a change: the token of what is granted now.</param>
-    /// <returns>The answer, and whether the state changed.</returns>
+    /// <param name="state">Modified in place. It is discarded unless the result reports a change.</param>
+    /// <param name="command">A command that passed <see cref="Check"/>.</param>
+    /// <param name="version">The register's next version, used as the token of any new grant.</param>
+    /// <returns>The reply, and whether the state changed.</returns>
     protected abstract (RecipeReply Reply, bool IsChanged) Change(TState state, RecipeCommand command, long version);
 
     /// <summary>The <see cref="Transition.Sequels"/> of the change that made a state and its version.</summary>
@@ -91,25 +91,25 @@ public abstract class RecipeMachine<TState>(string kind, params RecipeOperation[
         value.Write(ref writer);
     });
 
-    /// <summary>A session and a name are there, and well-formed.</summary>
+    /// <summary>Validates a command's session and name.</summary>
     protected static void CheckContender(RecipeCommand command, bool isNamed = false)
     {
         _ = SessionId.Parse(command.Session);
         RecipeEncoding.CheckName("the name", command.Name, mayBeEmpty: !isNamed);
     }
 
-    /// <summary>A number lies within its bounds.</summary>
+    /// <summary>Throws if a value is out of range.</summary>
     protected static void CheckRange(string field, long value, long minimum, long maximum)
     {
         if (value < minimum || value > maximum)
             throw new FormatException($"{field} must be from {minimum} to {maximum}; it is {value}");
     }
 
-    /// <summary>Nothing was changed.</summary>
+    /// <summary>Builds the result of a command that changed nothing.</summary>
     protected static (RecipeReply Reply, bool IsChanged) Unchanged(RecipeStatus status, long token = 0, long number = 0) =>
         (new RecipeReply(status) { Token = token, Number = number }, false);
 
-    /// <summary>The state was changed.</summary>
+    /// <summary>Builds the result of a command that changed the state.</summary>
     protected static (RecipeReply Reply, bool IsChanged) Changed(RecipeStatus status, long token = 0, long number = 0) =>
         (new RecipeReply(status) { Token = token, Number = number }, true);
 }

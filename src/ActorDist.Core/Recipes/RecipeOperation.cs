@@ -1,6 +1,6 @@
 namespace ActorDist.Core.Recipes;
 
-/// <summary>What a command asks of a recipe. A kind serves some of them and refuses the others by name.</summary>
+/// <summary>A recipe operation. Each kind supports a subset and rejects the others.</summary>
 public enum RecipeOperation : byte
 {
     /// <summary>Reads the state.</summary>
@@ -9,19 +9,19 @@ public enum RecipeOperation : byte
     /// <summary>Asks for the lock, for permits, or to lead.</summary>
     Acquire,
 
-    /// <summary>Gives back what was granted, or withdraws from the queue; a partition's member has drained items.</summary>
+    /// <summary>Releases a grant or leaves the wait queue. In a partition, releases drained items.</summary>
     Release,
 
-    /// <summary>The leader says something of itself.</summary>
+    /// <summary>Updates the leader's published value.</summary>
     Proclaim,
 
-    /// <summary>A session has ended: whatever it holds or waits for is given up.</summary>
+    /// <summary>Removes all grants and waits of an ended session.</summary>
     Evict,
 
-    /// <summary>Comes in: to a group, a double barrier or a partition.</summary>
+    /// <summary>Joins a group, a double barrier or a partition.</summary>
     Join,
 
-    /// <summary>Goes out again.</summary>
+    /// <summary>Leaves a group, a double barrier or a partition.</summary>
     Leave,
 
     /// <summary>Adds to a counter.</summary>
@@ -39,10 +39,10 @@ public enum RecipeOperation : byte
     /// <summary>Takes the first item.</summary>
     Take,
 
-    /// <summary>An item is done with.</summary>
+    /// <summary>Removes a delivered item that has been processed.</summary>
     Acknowledge,
 
-    /// <summary>An item could not be done: it is delivered again, or is a dead letter.</summary>
+    /// <summary>Returns a delivered item for redelivery, or makes it a dead letter at its limit.</summary>
     Reject,
 
     /// <summary>A dead letter goes back to the end of its queue.</summary>
@@ -51,24 +51,24 @@ public enum RecipeOperation : byte
     /// <summary>A dead letter is thrown away.</summary>
     Drop,
 
-    /// <summary>An owner has not released an item within the drain deadline.</summary>
+    /// <summary>Takes an item from an owner that missed the drain deadline.</summary>
     Revoke,
 
     /// <summary>Begins a session.</summary>
     Open,
 
-    /// <summary>Sessions are alive.</summary>
+    /// <summary>Renews the leases of sessions.</summary>
     Renew,
 
-    /// <summary>A session ends by its own wish.</summary>
+    /// <summary>Ends a session at its client's request.</summary>
     Close,
 
-    /// <summary>A session was not renewed for a whole lease.</summary>
+    /// <summary>Ends a session whose lease ran out.</summary>
     Expire,
 
-    /// <summary>A session is about to use a recipe.</summary>
+    /// <summary>Records that a session is about to use a recipe.</summary>
     Attach,
 
-    /// <summary>Nothing of an ended session is left anywhere.</summary>
+    /// <summary>Removes an ended session after it has been evicted from all recipes.</summary>
     Forget,
 }

@@ -3,16 +3,15 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Core.Recipes;
 
-/// <summary>Answer of a recipe; short but for a read, because a register remembers it with the operation.</summary>
-/// <param name="Status">Done, or why not.</param>
+/// <summary>A recipe's reply. Replies to writes must be short, because the register stores them for deduplication.</summary>
 public readonly record struct RecipeReply(RecipeStatus Status)
 {
     private const byte Format = 1;
 
-    /// <summary>The fencing token or epoch that was granted, or the one that stands in the way; 0 for none.</summary>
+    /// <summary>The granted or conflicting fencing token or epoch, or 0 for none.</summary>
     public long Token { get; init; }
 
-    /// <summary>Place in the queue (1 is the next), depth, count or sum: the operation says which.</summary>
+    /// <summary>The operation's numeric result: a 1-based queue position, depth, count or sum.</summary>
     public long Number { get; init; }
 
     /// <summary>The item or value; the whole state for a read.</summary>

@@ -3,22 +3,22 @@ namespace ActorDist.Core.Recipes;
 /// <summary>What a recipe answered to a command.</summary>
 public enum RecipeStatus : byte
 {
-    /// <summary>Done; or granted.</summary>
+    /// <summary>The command succeeded or the grant was made.</summary>
     Ok,
 
-    /// <summary>In the queue, or waiting for others; the state says when that is over.</summary>
+    /// <summary>The caller is queued or waiting for other members. Watch the state to see when the wait ends.</summary>
     Waiting,
 
     /// <summary>The same contender holds it already, under the token in the reply.</summary>
     AlreadyHeld,
 
-    /// <summary>It cannot be had now, and the command said not to wait.</summary>
+    /// <summary>The resource is unavailable and the command did not ask to wait.</summary>
     Busy,
 
     /// <summary>The contender or session holds nothing and waits for nothing here.</summary>
     NotHeld,
 
-    /// <summary>There is no such thing.</summary>
+    /// <summary>The recipe, item or session does not exist.</summary>
     NotFound,
 
     /// <summary>The queue is empty.</summary>
@@ -33,7 +33,7 @@ public enum RecipeStatus : byte
     /// <summary>A limit is reached; nothing was changed.</summary>
     Full,
 
-    /// <summary>The token, epoch or renewal given is not the one that stands.</summary>
+    /// <summary>The given token, epoch or renewal is not the current one.</summary>
     Stale,
 
     /// <summary>The session has ended.</summary>

@@ -3,9 +3,9 @@ using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Core.Recipes;
 
-/// <summary>What one who waits makes of a newer state of the register.</summary>
-/// <param name="Reply">The wait is over with this; null when it goes on.</param>
-/// <param name="IsWorthTrying">Nothing was given, but the command may succeed now.</param>
+/// <summary>The effect of a new register state on a waiting command.</summary>
+/// <param name="Reply">The final reply, or null to keep waiting.</param>
+/// <param name="IsWorthTrying">Whether a retry of the command may now succeed.</param>
 public readonly record struct RecipeWait(RecipeReply? Reply, bool IsWorthTrying = false)
 {
     /// <summary>Whether an answer means that waiting may change it.</summary>
@@ -14,10 +14,10 @@ public readonly record struct RecipeWait(RecipeReply? Reply, bool IsWorthTrying 
         || string.Equals(kind, BarrierMachine.KindName, StringComparison.Ordinal)
         && command.Operation == RecipeOperation.Get && reply.Status == RecipeStatus.Ok;
 
-    /// <summary>Looks at a newer state.</summary>
-    /// <param name="kind">The recipe.</param>
-    /// <param name="command">What was asked, and is waited for.</param>
-    /// <param name="since">Version of the register when it was answered.</param>
-    /// <param name="now">The register as it is now.</param>
+    /// <summary>Evaluates a waiting command against a newer state.</summary>
+    /// <param name="kind">The recipe's kind.</param>
+    /// <param name="command">The waiting command.</param>
+    /// <param name="since">The register's version when the wait began.</param>
+    /// <param name="now">The current register.</param>
     public static RecipeWait Look(string kind, RecipeCommand command, long since, in Snapshot now) => new SeenRecipe(now).Look(kind, command, since);
 }

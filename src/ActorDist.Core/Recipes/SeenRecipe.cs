@@ -5,7 +5,7 @@ using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Core.Recipes;
 
-/// <summary>One state of a recipe's register, decoded once for all who wait at it. For any thread.</summary>
+/// <summary>A recipe's state, decoded once and shared by all of its waiters. Thread-safe.</summary>
 /// <param name="snapshot">The register.</param>
 public sealed class SeenRecipe(Snapshot snapshot)
 {
@@ -17,7 +17,7 @@ public sealed class SeenRecipe(Snapshot snapshot)
 
     private static RecipeWait GoesOn => new(Reply: null);
 
-    /// <summary>What one who waits makes of it; see <see cref="RecipeWait.Look"/>.</summary>
+    /// <summary>Evaluates a waiting command against this state. See <see cref="RecipeWait.Look"/>.</summary>
     public RecipeWait Look(string kind, RecipeCommand command, long since) => (kind, command.Operation) switch
     {
         (QueueMachine.KindName or WorkQueueMachine.KindName, _) => new RecipeWait(null, State<QueueState>().Items.Any(item => item.IsReady)),
@@ -58,7 +58,7 @@ public sealed class SeenRecipe(Snapshot snapshot)
             : GoesOn;
     }
 
-    /// <summary>Who came in after this one had left belongs to the next gathering.</summary>
+    /// <summary>Whether all members have left. Those that joined after the caller left belong to the barrier's next round.</summary>
     private static RecipeWait Outside(RosterState state, long since) =>
         state.Attendees.All(attendee => attendee.Token > since) ? new RecipeWait(new RecipeReply(RecipeStatus.Ok)) : GoesOn;
 }

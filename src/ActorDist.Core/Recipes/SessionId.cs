@@ -4,8 +4,7 @@ using System.Text;
 namespace ActorDist.Core.Recipes;
 
 /// <summary>
-/// Identity of a session, written <c>group.number</c>: the register <c>session/group</c> holds it under its number, which no other session
-/// of that group ever had or gets.
+/// A session ID, written <c>group.number</c>. The register <c>session/group</c> stores the session. Numbers are never reused in a group.
 /// </summary>
 /// <param name="Group">Name of the register that holds the session.</param>
 /// <param name="Number">Version of that register when the session was opened.</param>
@@ -14,8 +13,8 @@ public readonly record struct SessionId(string Group, long Number)
     /// <summary>Longest text, in bytes of UTF-8.</summary>
     public const int MaxBytes = 96;
 
-    /// <summary>Reads the text.</summary>
-    /// <exception cref="FormatException">It is no session; the message says why.</exception>
+    /// <summary>Parses a session ID.</summary>
+    /// <exception cref="FormatException">The text is not a session ID.</exception>
     public static SessionId Parse(string text)
     {
         var dot = text.LastIndexOf('.');

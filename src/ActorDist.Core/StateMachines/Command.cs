@@ -1,10 +1,8 @@
 namespace ActorDist.Core.StateMachines;
 
-/// <summary>
-/// What a client asks of a register: a command of its kind's state machine, with the identity that makes a retry harmless.
-/// </summary>
-/// <param name="Id">Identity; may be <see cref="OpId.None"/> only when the state machine calls the body a read.</param>
-/// <param name="Body">The kind's own encoding.</param>
+/// <summary>A command for a register's state machine, with an ID that makes retries safe.</summary>
+/// <param name="Id">The operation ID. Only reads may use <see cref="OpId.None"/>.</param>
+/// <param name="Body">The command in the state machine's encoding.</param>
 public sealed record Command(OpId Id, ReadOnlyMemory<byte> Body)
 {
     /// <summary>
@@ -27,18 +25,18 @@ public sealed record Command(OpId Id, ReadOnlyMemory<byte> Body)
     public long? MinVersion { get; init; }
 
     /// <summary>
-    /// Another copy of this operation was or is being presented elsewhere: a retry or a hedge. A rejection is then recorded like an
-    /// application, or the other copy might succeed after the client was told that it did not; and a register that may have forgotten
-    /// the other copy refuses to guess.
+    /// Whether another copy of this operation may exist, from a retry or a hedge. If so, a rejection is recorded too, so that the other
+    /// copy cannot succeed after the client saw a failure. A register that may have forgotten the other copy reports an unknown outcome.
     /// </summary>
     public bool IsRetry { get; init; }
 
-    /// <summary>Whether a client named it, so that it happens once however much else happens: <see cref="Settled"/> holds what it asks for.</summary>
+    /// <summary>
+    /// Whether the operation has a client's idempotency key. If so, <see cref="Settled"/> holds the request's fingerprint.
+    /// </summary>
     public bool IsKeyed => KeyedRequest.Is(Settled);
 
     /// <summary>
-    /// For an operation that a client named: <see cref="RegisterState.Releases"/> as it was before its receipt was looked for in vain; null where
-    /// none was looked for.
+    /// The value of <see cref="RegisterState.Releases"/> before a lookup that found no idempotency record, or null if no lookup was made.
     /// </summary>
     public long? Releases { get; init; }
 }

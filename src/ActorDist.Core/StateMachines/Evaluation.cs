@@ -1,6 +1,6 @@
 namespace ActorDist.Core.StateMachines;
 
-/// <summary>How a command fared against a register's state.</summary>
+/// <summary>The result of evaluating a command against a register's state.</summary>
 public enum Evaluation
 {
     /// <summary>Applied now; the state changed.</summary>
@@ -19,17 +19,17 @@ public enum Evaluation
     Forgotten,
 
     /// <summary>
-    /// A client named it, and the register does not remember it but may have let go of it: not applied now. Look for its receipt, then present it
-    /// with the <see cref="RegisterState.Releases"/> of before.
+    /// Not applied, because an earlier result for this idempotency key may have moved to an idempotency record. Look it up. If there is
+    /// none, resubmit with the <see cref="RegisterState.Releases"/> from before the lookup.
     /// </summary>
     LookAgain,
 
-    /// <summary>A client named it, and the register is full of such operations without receipts: not applied. There is room again soon.</summary>
+    /// <summary>Not applied, because too many operations are waiting for their idempotency records to be written. Retry shortly.</summary>
     NoRoom,
 
     /// <summary>A transaction holds the register: not applied. The reply is a <see cref="Transactions.Vote"/> that names it.</summary>
     Locked,
 
-    /// <summary>A client gave the name of another operation to it: not applied, and never will be.</summary>
+    /// <summary>Rejected permanently, because the idempotency key belongs to a different request.</summary>
     NameReused,
 }

@@ -19,7 +19,9 @@ public interface IStateMachine
     /// <param name="body">An encoded command.</param>
     Transition Apply(in Snapshot current, ReadOnlyMemory<byte> body);
 
-    /// <summary>What a content from a backup becomes in another cluster than the one that wrote it, which may have gone on after the backup.</summary>
+    /// <summary>
+    /// Adapts backed-up content for a restore into another cluster. The original cluster may have continued after the backup.
+    /// </summary>
     /// <param name="content">The content in the backup.</param>
     /// <param name="nowMs">When it is restored, Unix time in milliseconds.</param>
     ReadOnlyMemory<byte> InAnotherCluster(ReadOnlyMemory<byte> content, long nowMs) => content;

@@ -4,9 +4,8 @@ using System.Security.Cryptography;
 namespace ActorDist.Core.StateMachines;
 
 /// <summary>
-/// What an operation that a client named asks for, as a number: a name presented again with another request is a mistake, not a retry. Such an
-/// operation belongs to no session of a node, so the number stands where the others have the bound of theirs (<see cref="Command.Settled"/>),
-/// with the highest bit set, which no bound ever reaches.
+/// The fingerprint of a request with an idempotency key, which detects reuse of the key for a different request. Such an operation has no
+/// node session, so the fingerprint is stored in <see cref="Command.Settled"/>. Its top bit distinguishes it from a sequence number.
 /// </summary>
 public static class KeyedRequest
 {
@@ -17,13 +16,13 @@ public static class KeyedRequest
 
     private const int MaxEpoch = 0xFFFFFF;
 
-    /// <summary>The number of a request whose key was generated for it alone and expires soon after the given epoch.</summary>
+    /// <summary>The fingerprint of a request whose key was generated for it alone and expires soon after the given epoch.</summary>
     public static ulong ShortLived(int epoch) => ShortLivedMark | (uint)Math.Clamp(epoch, 0, MaxEpoch);
 
     /// <summary>The epoch of a <see cref="ShortLived"/> request, or null for any other.</summary>
     public static int? EpochOf(ulong request) => (request & ~(ulong)MaxEpoch) == ShortLivedMark ? (int)(request & MaxEpoch) : null;
 
-    /// <summary>The number of a request.</summary>
+    /// <summary>Computes a request's fingerprint.</summary>
     public static ulong Of(ReadOnlySpan<byte> request)
     {
         Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
@@ -31,9 +30,9 @@ public static class KeyedRequest
         return BinaryPrimitives.ReadUInt64LittleEndian(hash) | Mark;
     }
 
-    /// <summary>Whether it is the number of a request.</summary>
+    /// <summary>Whether a value is a fingerprint and not a sequence number.</summary>
     public static bool Is(ulong settled) => settled >= Mark;
 
-    /// <summary>Whether an operation that is remembered may be the one presented again.</summary>
+    /// <summary>Whether a submitted operation matches a stored one. Only two different fingerprints are a mismatch.</summary>
     public static bool IsSame(ulong remembered, ulong presented) => remembered == presented || !Is(remembered) || !Is(presented);
 }

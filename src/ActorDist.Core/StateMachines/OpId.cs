@@ -2,11 +2,10 @@ using System.Runtime.InteropServices;
 namespace ActorDist.Core.StateMachines;
 
 /// <summary>
-/// Identity of one operation. A register remembers the IDs it applied, so the same operation presented again is applied once and
-/// gets the same reply. A node numbers the operations it takes in (<see cref="OperationIds"/>); an ID that a client chose is a
-/// 128-bit hash spread over both fields.
+/// An operation's ID. A register remembers applied IDs, so a retry is not applied again and gets the original reply. Nodes generate IDs
+/// with <see cref="OperationIds"/>. A client's idempotency key is hashed to 128 bits that fill both fields.
 /// </summary>
-/// <param name="Session">Who numbers: unique for each start of each node.</param>
+/// <param name="Session">Unique for each start of each node.</param>
 /// <param name="Sequence">The number within the session, from 1.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct OpId(ulong Session, ulong Sequence)

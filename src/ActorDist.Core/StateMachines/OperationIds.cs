@@ -16,7 +16,7 @@ public sealed class OperationIds(ulong session)
     /// <summary>Takes the next ID.</summary>
     public OpId Next() => new(session, ++_last);
 
-    /// <summary>The operation got its answer, or its caller gave up on it and will not present it again.</summary>
+    /// <summary>Marks an operation as answered or abandoned, so that it will not be submitted again.</summary>
     public void Complete(OpId id)
     {
         if (id.Session != session || id.Sequence < Settled)

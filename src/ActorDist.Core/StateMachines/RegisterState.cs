@@ -16,20 +16,20 @@ public sealed class RegisterState
     public const int MaxOperations = 64;
 
     /// <summary>
-    /// Most of them that clients named and that have no receipt yet. A round's worth of others (<see cref="Consensus.ReplicaOptions.MaxBatch"/>)
-    /// finds room beside them.
+    /// Maximum number of keyed operations waiting for their idempotency records. It leaves space for a full batch of other operations
+    /// (<see cref="Consensus.ReplicaOptions.MaxBatch"/>).
     /// </summary>
     public const int MaxKeyedOperations = 24;
 
     /// <summary>Largest reply that is remembered with an operation, in bytes.</summary>
     public const int MaxReplyBytes = 1024;
 
-    /// <summary>Largest binary form: content, what a transaction plans in its place, its locks, and every remembered reply with its identity.</summary>
+    /// <summary>Maximum encoded size: the content, a transaction's pending write, the locks and all deduplication records.</summary>
     public const int MaxBytes = 2 * MaxContentBytes + RegisterLocks.MaxBytes + MaxOperations * (MaxReplyBytes + 64);
 
     private const byte Format = 1;
 
-    /// <summary>The same, followed by what the register knows of transactions; written only where it knows any.</summary>
+    /// <summary>Format 1 followed by the transaction locks. Written only if the state has lock data.</summary>
     private const byte FormatWithLocks = 2;
 
     /// <summary>The newest format that this version reads.</summary>
@@ -59,21 +59,20 @@ public sealed class RegisterState
     public ReadOnlyMemory<byte> Content { get; }
 
     /// <summary>
-    /// Whether this is the mark of a deleted register, which garbage collection may remove; so is one that never existed and remembers that an
-    /// operation found nothing.
+    /// Whether garbage collection may remove the register: it was deleted, or it never existed but recorded an operation.
     /// </summary>
     public bool IsTombstone => !Exists && (Version > 0 || Operations.Length > 0) && Locks is not { IsInUse: true };
 
     /// <summary>Operations remembered, oldest first.</summary>
     public ReadOnlyMemory<OperationRecord> Operations { get; }
 
-    /// <summary>What it knows of transactions over several registers; null where none has met it.</summary>
+    /// <summary>The register's transaction state, or null if no transaction has used it.</summary>
     public RegisterLocks? Locks { get; }
 
-    /// <summary>How often the register has let go of operations that clients named, because their receipts were written.</summary>
+    /// <summary>How many times the register has dropped keyed operations after their idempotency records were written.</summary>
     public long Releases => ReleasesOf(Operations.Span);
 
-    /// <summary>The operations that clients named and that have no receipt yet.</summary>
+    /// <summary>The keyed operations that are waiting for their idempotency records.</summary>
     public IEnumerable<OperationRecord> Keyed => Operations.ToArray().Where(operation => operation.IsKeyed);
 
     /// <summary>
@@ -82,7 +81,7 @@ public sealed class RegisterState
     /// </summary>
     public static RegisterState Absent(long floor) => new(floor, floor == 0 ? -1 : floor, exists: false, default, []);
 
-    /// <summary>The same with another content.</summary>
+    /// <summary>A copy with different content.</summary>
     public RegisterState With(ReadOnlyMemory<byte> content) => new(Version, Forgotten, Exists, content, Operations.ToArray(), Locks);
 
     /// <summary>The binary form; computed once.</summary>
@@ -119,7 +118,7 @@ public sealed class RegisterState
         return new RegisterState(version, forgotten, exists, content, operations, locks) { _encoded = encoded };
     }
 
-    /// <summary>False where an encoded state is certainly no tombstone; reads its first bytes only.</summary>
+    /// <summary>A quick test on an encoded state's header. False means that it is certainly not a tombstone.</summary>
     public static bool MayBeTombstone(ReadOnlySpan<byte> encoded)
     {
         var reader = new SpanReader(encoded);
@@ -129,7 +128,7 @@ public sealed class RegisterState
         }
         catch (FormatException)
         {
-            // An acceptor keeps states without understanding them, those of a newer version too.
+            // An acceptor may hold a state in a newer format that it cannot decode.
             return true;
         }
     }

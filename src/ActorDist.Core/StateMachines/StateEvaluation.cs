@@ -33,7 +33,7 @@ public sealed class StateEvaluation
     /// <summary>Whether <see cref="Result"/> differs from the state it started from.</summary>
     public bool Changed => _operations is not null || !ReferenceEquals(_locks, _base.Locks) || _version != _base.Version;
 
-    /// <summary>Version of the state it started from.</summary>
+    /// <summary>The version before the batch.</summary>
     public long BaseVersion => _base.Version;
 
     /// <summary>
@@ -84,10 +84,10 @@ public sealed class StateEvaluation
     }
 
     /// <summary>
-    /// Lets go of operations that clients named: each has its receipt, where whoever presents it again finds what it was answered. Whoever
-    /// looked for a receipt before it was written, and comes only now, is told by the count of releases.
+    /// Drops keyed operations whose results are now in idempotency records. It increments the release count, so that a retry whose lookup
+    /// ran before the record was written must look again.
     /// </summary>
-    /// <param name="operations">Operations with receipts; others of them than the register remembers count for nothing.</param>
+    /// <param name="operations">The operations to drop. Unknown IDs are ignored.</param>
     public void Release(IReadOnlyList<OpId> operations)
     {
         var before = Remembered;
@@ -106,13 +106,13 @@ public sealed class StateEvaluation
     }
 
     /// <summary>
-    /// Takes over the state of a backup, with the operations that it remembers: presented again, they get the same answer. A register that has got
-    /// further stays, one that was deleted since too; so does every one that this cluster has written itself, where the state is another's.
+    /// Restores a backup's state, including its deduplication records. A backup of this cluster replaces only an older version, so later
+    /// writes and deletions survive. A backup of another cluster replaces only a register that this cluster has not written.
     /// </summary>
     public void Restore(RegisterState backup, bool isOfThisCluster)
     {
         ArgumentNullException.ThrowIfNull(backup);
-        // A register that nobody holds has the version of the last deletion that was collected, and remembers nothing.
+        // An unused register has the garbage collection floor as its version, so test its records instead.
         var knowsBetter = isOfThisCluster ? backup.Version <= _version : _exists || Remembered.Length > 0;
         if (knowsBetter || _locks is { IsLocked: true })
             return;
@@ -132,9 +132,9 @@ public sealed class StateEvaluation
         (_version, _exists, _content) = (Math.Max(minVersion, _version + 1), with.Exists, with.Content);
     }
 
-    /// <summary>What is asked for a transaction: the register's vote, and what follows from all of them.</summary>
+    /// <summary>Applies a transaction step, such as a vote, commit or abort.</summary>
     /// <param name="step">The step.</param>
-    /// <param name="isFirst">Whether it is presented for the first time: then the register cannot have forgotten that it voted.</param>
+    /// <param name="isFirst">Whether this is its first submission, so that no earlier vote can have been forgotten.</param>
     private Evaluated Step(TransactionStep step, bool isFirst)
     {
         var (locks, id) = (_locks ?? RegisterLocks.None, step.Lock.Transaction);
@@ -186,8 +186,8 @@ public sealed class StateEvaluation
         _version == minVersion || _version > minVersion && Math.Min(_forgotten, InheritedVersion) < minVersion;
 
     /// <summary>
-    /// A register that has forgotten nothing since its name was used first has let go of nothing either, and none of its life before it was
-    /// collected can be missing.
+    /// Whether the caller must look for an idempotency record. None can exist if the register has never released or forgotten an operation
+    /// and was never collected.
     /// </summary>
     private bool MayHaveReceipt(Command command)
     {
@@ -204,8 +204,8 @@ public sealed class StateEvaluation
     }
 
     /// <summary>
-    /// A change would have made a version above the one it began from. The rejection of a retry is recorded at that version itself, and
-    /// of a retry that names no version anything may have been forgotten.
+    /// Whether an earlier copy's record may have been evicted. A change is recorded above the starting version, but a retry's rejection is
+    /// recorded at that version. For a retry without a version, any eviction counts.
     /// </summary>
     private bool MayBeForgotten(Command command, long? since) =>
         command.IsRetry ? _forgotten >= (since ?? 0) : _forgotten > since;

@@ -7,8 +7,8 @@ namespace ActorDist.Core.StateMachines;
 public readonly record struct Transition(TransitionKind Kind, ReadOnlyMemory<byte> Content, ReadOnlyMemory<byte> Reply)
 {
     /// <summary>
-    /// How many commands are likely to come at once because of this change; null for the usual one, its client's next. A busy register's next round waits a
-    /// moment for them. Only speed hangs on it.
+    /// The expected number of immediate follow-up commands. Null means one, the client's next. A busy register's next round waits briefly
+    /// for them. This affects only performance.
     /// </summary>
     public int? Sequels { get; init; }
 

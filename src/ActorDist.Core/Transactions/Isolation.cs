@@ -1,27 +1,28 @@
 namespace ActorDist.Core.Transactions;
 
 /// <summary>
-/// What a transaction may see of others (Adya, "Weak Consistency", 1999). Each level leaves a step out that the one above it takes, and saves what that
-/// costs. All but the last are atomic.
+/// Transaction isolation levels (Adya, "Weak Consistency", 1999), from strongest to cheapest. All but the last are atomic.
 /// </summary>
 public enum Isolation
 {
-    /// <summary>As if one at a time, in the order of real time.</summary>
+    /// <summary>Transactions appear to run one at a time, in real-time order.</summary>
     StrictSerializable,
 
-    /// <summary>As if one at a time; one that only reads may be answered as things stood up to a second ago.</summary>
+    /// <summary>Transactions appear to run one at a time. A read-only one may see a state up to a second old.</summary>
     Serializable,
 
-    /// <summary>The same, but for directories (<see cref="IsolationLevels.IsDirectory"/>) that it only read: names may come and go (phantoms).</summary>
+    /// <summary>
+    /// Like serializable, but reads of directories (<see cref="IsolationLevels.IsDirectory"/>) are not validated, which allows phantoms.
+    /// </summary>
     RepeatableRead,
 
-    /// <summary>All reads are of one moment, and what is written has not changed since; what was only read may have (write skew).</summary>
+    /// <summary>Reads come from one snapshot. Only written registers are validated at commit, which allows write skew.</summary>
     Snapshot,
 
-    /// <summary>Each read is of something committed, at a moment of its own: what a client makes of it may undo another's change.</summary>
+    /// <summary>Each read sees committed data, but not from one snapshot. Lost updates are possible.</summary>
     ReadCommitted,
 
-    /// <summary>Reads may also find what is not committed yet, and perhaps never will be.</summary>
+    /// <summary>Reads may see uncommitted writes, which may later abort.</summary>
     ReadUncommitted,
 
     /// <summary>No transaction: the steps are plain operations, one after another.</summary>
@@ -55,8 +56,8 @@ public static class IsolationLevels
     }
 
     /// <summary>
-    /// Whether a register holds the names of others, by its own name, which ends with a slash. Registers have no ranges: who creates one under the prefix
-    /// writes its name there, and who lists them reads it, so that the two meet.
+    /// Whether a register is a directory, whose name ends with a slash. There are no range reads, so creating a key under the prefix writes
+    /// the directory and listing reads it. This makes the two conflict.
     /// </summary>
     public static bool IsDirectory(string name) => name.EndsWith('/');
 
@@ -64,13 +65,13 @@ public static class IsolationLevels
     public static bool Holds(this Isolation level, string name) =>
         level <= Isolation.Serializable || level == Isolation.RepeatableRead && !IsDirectory(name);
 
-    /// <summary>Whether all that is read must have stood at one moment.</summary>
+    /// <summary>Whether all reads must come from one snapshot.</summary>
     public static bool ReadsOneMoment(this Isolation level) => level <= Isolation.Snapshot;
 
-    /// <summary>Whether one that only reads may be answered as things stood a while ago.</summary>
+    /// <summary>Whether a read-only transaction may use a slightly stale snapshot.</summary>
     public static bool MayReadThePast(this Isolation level) => level is Isolation.Serializable or Isolation.RepeatableRead;
 
-    /// <summary>Whether a read finds what another transaction is about to write.</summary>
+    /// <summary>Whether reads see uncommitted writes.</summary>
     public static bool SeesPlans(this Isolation level) => level == Isolation.ReadUncommitted;
 
     private static string Letters(string text) => string.Concat(text.Where(char.IsLetter)).ToLowerInvariant();

@@ -10,7 +10,7 @@ internal static class LockEncoding
 {
     private const int MaxKeyBytes = 512;
 
-    /// <summary>One lock behind a byte.</summary>
+    /// <summary>Encodes a header byte followed by one lock.</summary>
     public static byte[] Encode(byte head, TransactionLock value)
     {
         var buffer = new ArrayBufferWriter<byte>();
@@ -19,7 +19,7 @@ internal static class LockEncoding
         return buffer.WrittenSpan.ToArray();
     }
 
-    /// <summary>What a register knows of transactions.</summary>
+    /// <summary>Encodes a register's transaction state.</summary>
     public static byte[] Encode(RegisterLocks locks)
     {
         var buffer = new ArrayBufferWriter<byte>();
@@ -37,7 +37,7 @@ internal static class LockEncoding
         return buffer.WrittenSpan.ToArray();
     }
 
-    /// <summary>Reads what a register knows of transactions.</summary>
+    /// <summary>Decodes a register's transaction state.</summary>
     /// <exception cref="FormatException">Malformed, or above a limit.</exception>
     public static RegisterLocks ReadLocks(ref SpanReader reader, ReadOnlyMemory<byte> source)
     {

@@ -2,9 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Core.Transactions;
 
-/// <summary>
-/// A register as a transaction saw it. It can be locked for the transaction only while both numbers stand.
-/// </summary>
+/// <summary>A register's version and fence when a transaction read it. The transaction can lock it only if both are unchanged.</summary>
 /// <param name="Version">Version of the register.</param>
 /// <param name="Fence">How often it has denied a transaction.</param>
 [StructLayout(LayoutKind.Auto)]

@@ -3,22 +3,22 @@ using ActorDist.Core.StateMachines.Registers;
 
 namespace ActorDist.Core.Transactions;
 
-/// <summary>The registers of a transaction as it read them, with what its steps make of them. Nothing outside is touched until it commits.</summary>
-/// <param name="read">The registers, by key.</param>
-/// <param name="isolation">What it may see of others.</param>
+/// <summary>A transaction's read set and buffered writes. It has no effect until the transaction commits.</summary>
+/// <param name="read">The registers as read, by key.</param>
+/// <param name="isolation">The isolation level.</param>
 public sealed class TransactionDraft(IReadOnlyDictionary<string, RegisterState> read, Isolation isolation = default)
 {
     private static readonly RegisterStateMachine Machine = new();
     private readonly Dictionary<string, PlannedWrite> _writes = new(StringComparer.Ordinal);
     private readonly HashSet<string> _held = new(StringComparer.Ordinal);
 
-    /// <summary>What is to be written.</summary>
+    /// <summary>The buffered writes, by key.</summary>
     public IReadOnlyDictionary<string, PlannedWrite> Writes => _writes;
 
-    /// <summary>How much that is.</summary>
+    /// <summary>The total bytes of the buffered writes.</summary>
     public int Bytes => _writes.Values.Sum(write => write.Content.Length);
 
-    /// <summary>A register as the steps so far have made it; its version is that of before, or of what it saw planned.</summary>
+    /// <summary>A register with the buffered writes applied. Its version is the one read, or that of a visible uncommitted write.</summary>
     public Snapshot this[string key]
     {
         get
@@ -30,17 +30,17 @@ public sealed class TransactionDraft(IReadOnlyDictionary<string, RegisterState> 
         }
     }
 
-    /// <summary>The registers that must vote, with their stamps: what it writes, and what it rests on.</summary>
+    /// <summary>The registers that must vote: those written, and those whose reads must be validated.</summary>
     public IReadOnlyList<Participant> Participants =>
     [
         .. read.Where(one => _writes.ContainsKey(one.Key) || _held.Contains(one.Key) || isolation.Holds(one.Key))
             .Select(one => new Participant(one.Key, StampOf(one.Value), _writes.ContainsKey(one.Key))),
     ];
 
-    /// <summary>The version of a register once all this is committed; 0 where it does not exist then.</summary>
+    /// <summary>A register's version after the commit, or 0 if it will not exist.</summary>
     public long VersionAfter(string key) => this[key] is { Exists: true } after ? after.Version + (_writes.ContainsKey(key) ? 1 : 0) : 0;
 
-    /// <summary>The registers as they are once all this is committed: what a transaction finds that commits together with this one, after it.</summary>
+    /// <summary>The registers after the commit, as seen by the next transaction in the same batch.</summary>
     public IReadOnlyDictionary<string, RegisterState> After() => read.ToDictionary(
         one => one.Key,
         one => _writes.TryGetValue(one.Key, out var write)
@@ -52,7 +52,7 @@ public sealed class TransactionDraft(IReadOnlyDictionary<string, RegisterState> 
     public static Stamp StampOf(RegisterState state) =>
         new(state.Version, state.Locks?.Fence ?? 0) { WasAbsent = !state.Exists && state.Version > 0 };
 
-    /// <summary>Carries a command of kind <c>register</c> out on the draft.</summary>
+    /// <summary>Applies a command of kind <c>register</c> to the draft.</summary>
     public RegisterReply Apply(string key, ReadOnlyMemory<byte> command)
     {
         var transition = Machine.Apply(this[key], command);
@@ -61,9 +61,9 @@ public sealed class TransactionDraft(IReadOnlyDictionary<string, RegisterState> 
         return RegisterReply.Decode(transition.Reply);
     }
 
-    /// <summary>A register that was only read must stay as it is until the transaction commits, whatever its level says.</summary>
+    /// <summary>Requires a read register to stay unchanged until the commit, regardless of the isolation level.</summary>
     public void Hold(string key) => _held.Add(key);
 
-    /// <summary>Plans a write.</summary>
+    /// <summary>Buffers a write.</summary>
     public void Write(string key, PlannedWrite write) => _writes[key] = write;
 }

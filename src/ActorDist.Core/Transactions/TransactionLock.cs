@@ -4,29 +4,28 @@ using ActorDist.Core.StateMachines;
 namespace ActorDist.Core.Transactions;
 
 /// <summary>
-/// A register's vote for a transaction: nothing else changes the register until the transaction is settled here. It names all that take part,
-/// so that whoever meets it can end the transaction in its coordinator's place.
+/// A register's vote for a transaction. It blocks other writes until the transaction commits or aborts here. It lists all participants, so
+/// any node that encounters it can finish the transaction for a failed coordinator.
 /// </summary>
-/// <param name="Transaction">
-/// Identity of the attempt; never used with other participants or stamps. Its number is how many transactions of clients commit together in it.
-/// </param>
-/// <param name="Participants">All registers that take part.</param>
-/// <param name="Write">What becomes of this register; null where it was only read.</param>
+/// <param name="Transaction">The attempt's ID, never reused with other participants or stamps. Its sequence is the number of batched client
+/// transactions.</param>
+/// <param name="Participants">All participating registers.</param>
+/// <param name="Write">The pending write, or null for a read lock.</param>
 public sealed record TransactionLock(OpId Transaction, IReadOnlyList<Participant> Participants, PlannedWrite? Write)
 {
-    /// <summary>Most registers of a transaction.</summary>
+    /// <summary>Maximum number of registers in a transaction.</summary>
     public const int MaxParticipants = 32;
 
     private const int HeadBytes = 64;
 
-    /// <summary>How many transactions of clients commit together in it. At each register that they write, each has a version of its own.</summary>
+    /// <summary>The number of client transactions in this batch. Each gets its own version on every written register.</summary>
     public long Count => (long)Transaction.Sequence;
 
-    /// <summary>At most so many bytes name it and all that take part.</summary>
+    /// <summary>An upper bound on the encoded size of the ID and the participant list.</summary>
     internal int NamingBytes => HeadBytes + Participants.Sum(participant => HeadBytes + Encoding.UTF8.GetByteCount(participant.Key));
 }
 
-/// <summary>What a transaction makes of a register when it commits.</summary>
+/// <summary>A write that is applied when its transaction commits.</summary>
 /// <param name="Exists">False deletes it.</param>
 /// <param name="Content">New content.</param>
 public sealed record PlannedWrite(bool Exists, ReadOnlyMemory<byte> Content);

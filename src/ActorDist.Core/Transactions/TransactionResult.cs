@@ -3,10 +3,12 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Core.Transactions;
 
-/// <summary>What a transaction that a client named was answered; written by the transaction itself, so it stands if and only if it committed.</summary>
-/// <param name="Request">What it asked for (<see cref="KeyedRequest"/>).</param>
+/// <summary>
+/// The result of a transaction with an idempotency key. The transaction writes it, so it exists only if the transaction committed.
+/// </summary>
+/// <param name="Request">The request's fingerprint (<see cref="KeyedRequest"/>).</param>
 /// <param name="Period">When it was written (<see cref="StateMachines.Receipts.ReceiptLedger.Period"/>).</param>
-/// <param name="Answer">The answer.</param>
+/// <param name="Answer">The encoded reply.</param>
 public sealed record TransactionResult(ulong Request, long Period, ReadOnlyMemory<byte> Answer)
 {
     private const byte Format = 1;

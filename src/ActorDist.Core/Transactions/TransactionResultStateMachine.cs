@@ -4,7 +4,9 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Core.Transactions;
 
-/// <summary>Kind <c>transaction</c>: a <see cref="TransactionResult"/> under its name. Only the transaction writes it.</summary>
+/// <summary>
+/// Kind <c>transaction</c>: a <see cref="TransactionResult"/> stored under its idempotency key. Only the transaction writes it.
+/// </summary>
 public sealed class TransactionResultStateMachine : IStateMachine
 {
     /// <summary>First part of the keys: <c>transaction/NAME</c>.</summary>
@@ -18,10 +20,10 @@ public sealed class TransactionResultStateMachine : IStateMachine
     /// <inheritdoc/>
     public string Kind => KindName;
 
-    /// <summary>The register of a name.</summary>
+    /// <summary>The register key for an idempotency key.</summary>
     public static RegisterKey KeyOf(string name) => new(KindName, name);
 
-    /// <summary>Reads the result; answered by its binary form, empty where there is none.</summary>
+    /// <summary>Reads the encoded result. The reply is empty if there is none.</summary>
     public static byte[] Get() => [Format, GetOperation];
 
     /// <summary>Removes the result if it was written in a period, or before it.</summary>

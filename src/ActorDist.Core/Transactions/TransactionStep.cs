@@ -5,12 +5,12 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Core.Transactions;
 
 /// <summary>
-/// What may be asked of one register for a transaction. A step travels as the body of a command, of any kind of register: its first byte is none that
-/// a kind's own commands begin with. Steps are idempotent by the transaction, so copies, hedges and retries need no memory.
+/// One step of the commit protocol for one register. It is sent as a command body, with a first byte that no state machine uses. Steps are
+/// idempotent per transaction, so retries and hedges need no deduplication.
 /// </summary>
-/// <param name="Kind">What is asked.</param>
-/// <param name="Lock">The transaction, as this register is to know it. To settle and to forget, its identity is enough.</param>
-/// <param name="Stamp">As the transaction saw this register.</param>
+/// <param name="Kind">The step.</param>
+/// <param name="Lock">The transaction's lock for this register. Commit, abort and forget need only its ID.</param>
+/// <param name="Stamp">The register's stamp when the transaction read it.</param>
 public sealed record TransactionStep(StepKind Kind, TransactionLock Lock, Stamp Stamp)
 {
     private const byte Mark = 0xFF;
@@ -18,7 +18,7 @@ public sealed record TransactionStep(StepKind Kind, TransactionLock Lock, Stamp 
     /// <summary>Carries <see cref="Stamp.WasAbsent"/> among the spent IDs, where older nodes ignore it. Real IDs have odd sessions.</summary>
     private static readonly OpId AbsentMark = new(ulong.MaxValue - 1, 1);
 
-    /// <summary>Transactions that are over everywhere, which the register forgets along with this step.</summary>
+    /// <summary>Transactions that have finished on all participants. The register forgets them during this step.</summary>
     public IReadOnlyList<OpId> Spent { get; init; } = [];
 
     /// <summary>Whether a command's body is a step.</summary>
@@ -66,21 +66,21 @@ public sealed record TransactionStep(StepKind Kind, TransactionLock Lock, Stamp 
     }
 }
 
-/// <summary>What is asked of a register for a transaction.</summary>
+/// <summary>The steps of the commit protocol.</summary>
 public enum StepKind : byte
 {
-    /// <summary>Vote for it: hold the lock until it is settled.</summary>
+    /// <summary>Vote for the transaction and hold its lock until it commits or aborts.</summary>
     Lock,
 
-    /// <summary>Never vote for it, unless you have.</summary>
+    /// <summary>Prevent a future vote for the transaction, unless the register has already voted.</summary>
     Deny,
 
-    /// <summary>Every participant has voted: apply what it planned.</summary>
+    /// <summary>Apply the pending write, because every participant has voted.</summary>
     Commit,
 
-    /// <summary>One never will: let go.</summary>
+    /// <summary>Release the lock, because a participant will never vote.</summary>
     Abort,
 
-    /// <summary>No participant holds a lock of it any more.</summary>
+    /// <summary>Drop the commit record, because no participant holds the transaction's lock any more.</summary>
     Forget,
 }

@@ -2,9 +2,9 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Core.Transactions;
 
-/// <summary>A register's answer to a step of a transaction, with the lock that stands in the way where one does.</summary>
-/// <param name="Kind">The answer.</param>
-/// <param name="Holder">With <see cref="VoteKind.Busy"/>: whom to wait for, or to end; null where that is not one transaction.</param>
+/// <summary>A register's reply to a transaction step.</summary>
+/// <param name="Kind">The result.</param>
+/// <param name="Holder">With <see cref="VoteKind.Busy"/>, the conflicting transaction to wait for or resolve, if there is one.</param>
 public sealed record Vote(VoteKind Kind, TransactionLock? Holder = null)
 {
     /// <summary>Reads the binary form.</summary>

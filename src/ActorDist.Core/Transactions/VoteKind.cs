@@ -3,7 +3,7 @@ namespace ActorDist.Core.Transactions;
 /// <summary>A register's answer to a step of a transaction.</summary>
 public enum VoteKind : byte
 {
-    /// <summary>It holds the transaction's lock, or has settled it as committed.</summary>
+    /// <summary>The register holds the transaction's lock or has committed it.</summary>
     Voted,
 
     /// <summary>It has not voted and never will.</summary>
@@ -12,10 +12,10 @@ public enum VoteKind : byte
     /// <summary>It will not vote, and no longer knows whether it did.</summary>
     Forgotten,
 
-    /// <summary>Another transaction stands in the way.</summary>
+    /// <summary>Another transaction holds a conflicting lock.</summary>
     Busy,
 
-    /// <summary>The lock was there and is settled.</summary>
+    /// <summary>The commit or abort released the lock.</summary>
     Settled,
 
     /// <summary>There was nothing to do.</summary>

@@ -3,9 +3,9 @@ using System.Runtime.InteropServices;
 namespace ActorDist.Core.Transactions;
 
 /// <summary>
-/// One register's part in transactions over several (Gray and Lamport, "Consensus on Transaction Commit": each participant's vote is a consensus of
-/// its own, and here a register is one). A transaction is committed when all its registers have voted for it; nobody decides it, so nobody's death
-/// blocks it.
+/// A register's role in multi-register transactions. As in Gray and Lamport's "Consensus on Transaction Commit", each participant's vote is
+/// decided by its own consensus. A transaction is committed once all of its registers have voted for it, so a coordinator crash cannot
+/// block it.
 /// </summary>
 internal static class Voting
 {
@@ -63,7 +63,9 @@ internal static class Voting
             : new Voted(new Vote(VoteKind.Never), register.Locks) { Versions = distance };
     }
 
-    /// <summary>Where the fence may be collected, what it has denied under the last lock is denied by a version from here on.</summary>
+    /// <summary>
+    /// When an absent register loses its last lock, converts its fence into versions, because tombstone collection would lose the fence.
+    /// </summary>
     private static Voted Unlock(in Voter register, RegisterLocks locks) => register.Exists || locks.IsLocked || locks.Fence == 0
         ? new Voted(new Vote(VoteKind.Settled), locks)
         : new Voted(new Vote(VoteKind.Settled), locks with { Fence = 0 }) { Versions = locks.Fence };
@@ -82,7 +84,7 @@ internal static class Voting
     }
 }
 
-/// <summary>A register as a step finds it.</summary>
+/// <summary>A register's state before a transaction step.</summary>
 /// <param name="Version">Its version.</param>
 /// <param name="Forgotten">Votes for the step's transaction at this version or before may have been forgotten.</param>
 /// <param name="Exists">Whether it has content.</param>
@@ -91,15 +93,13 @@ internal static class Voting
 [StructLayout(LayoutKind.Auto)]
 internal readonly record struct Voter(long Version, long Forgotten, bool Exists, RegisterLocks Locks, bool HasVotedFor);
 
-/// <summary>What a step changes.</summary>
-/// <param name="Vote">The answer.</param>
-/// <param name="Locks">What the register knows of transactions after it.</param>
+/// <summary>The result of a transaction step: the reply and the register's new transaction state.</summary>
 internal sealed record Voted(Vote Vote, RegisterLocks Locks)
 {
-    /// <summary>What becomes of its content; null where that stays.</summary>
+    /// <summary>The write to apply, or null to keep the content.</summary>
     public PlannedWrite? Write { get; init; }
 
-    /// <summary>Whether the transaction is to be remembered like an operation.</summary>
+    /// <summary>Whether to add the transaction to the register's deduplication records.</summary>
     public bool IsCommitted { get; init; }
 
     /// <summary>By how much the version rises.</summary>

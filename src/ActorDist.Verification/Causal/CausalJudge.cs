@@ -10,9 +10,9 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.Causal;
 
 /// <summary>
-/// Causal consistency of registers whose writes are unique, by the bad patterns of Bouajjani, Enea, Guerraoui and Hamza (POPL 2017,
-/// section 5): a history is causal exactly if it has none of them. Each process is a session in the order of its calls; real time between
-/// processes does not count. O(n p) in the operations and processes.
+/// Checks causal consistency of registers with unique writes. A history is causal if and only if it has none of the bad patterns of
+/// Bouajjani, Enea, Guerraoui and Hamza (POPL 2017, section 5). Each process is a session, and real time between processes is ignored. The
+/// cost is O(n p) for n operations and p processes.
 /// </summary>
 /// <param name="model">Which causal model.</param>
 /// <param name="initial">The value of every key before the history, null for none.</param>
@@ -29,9 +29,9 @@ public sealed class CausalJudge(CausalModel model, long? initial = null, SearchB
     /// <summary>The property's name.</summary>
     public string Property => model == CausalModel.CausalConsistency ? "causal" : "causal-convergence";
 
-    /// <summary>Judges a history.</summary>
-    /// <param name="operations">In any order; those that failed are ignored.</param>
-    /// <returns>Unknown where a value was written twice to a key, there is a cas, or the memory would not do.</returns>
+    /// <summary>Checks a history.</summary>
+    /// <param name="operations">The operations in any order. Failed ones are ignored.</param>
+    /// <returns>Unknown if a value was written twice to a key, the history has a CAS, or the memory budget is too small.</returns>
     public Judgement Judge(IReadOnlyList<Operation> operations)
     {
         ArgumentNullException.ThrowIfNull(operations);
@@ -81,8 +81,8 @@ public sealed class CausalJudge(CausalModel model, long? initial = null, SearchB
     }
 
     /// <summary>
-    /// Patterns WriteCOInitRead and WriteCORead: the read saw a value although its causal past holds a write that replaced it. A write
-    /// in the past that replaced nothing is in conflict with the one that was read, and went before it if all are to agree.
+    /// Finds the patterns WriteCOInitRead and WriteCORead: the read's causal past has a write that replaced the value read. Every other
+    /// write in that past gets a conflict edge, because convergence requires it to precede the write that was read.
     /// </summary>
     private Judgement? FindOverwritten(UniqueWriteHistory history, CausalPast past, DirectedGraph graph, int read)
     {
@@ -133,14 +133,14 @@ public sealed class CausalJudge(CausalModel model, long? initial = null, SearchB
             history.Size);
     }
 
-    /// <summary>Of a path only the operations at which it enters or leaves a process.</summary>
+    /// <summary>The operations at which a path enters or leaves a process.</summary>
     private static IEnumerable<int> Ends(UniqueWriteHistory history, List<int> path) => path.Where((node, index) =>
         index == 0 || index == path.Count - 1
         || history.Operations[path[index - 1]].Process != history.Operations[node].Process
         || history.Operations[path[index + 1]].Process != history.Operations[node].Process);
 }
 
-/// <summary>What each operation depends on, as a vector: of each process, how many of its operations.</summary>
+/// <summary>The causal past of each operation, as a vector clock over the processes.</summary>
 internal sealed class CausalPast
 {
     private readonly UniqueWriteHistory _history;
@@ -197,7 +197,7 @@ internal sealed class CausalPast
     /// <summary>The operation before one in its process, or -1.</summary>
     public int Previous(int operation) => _previous[operation];
 
-    /// <summary>Fills the vectors in a topological order. False where the graph has a cycle.</summary>
+    /// <summary>Fills the vectors in topological order. Returns false if the graph has a cycle.</summary>
     public bool TryFill(DirectedGraph graph)
     {
         _past = new int[_history.Operations.Length * Processes];
@@ -232,7 +232,7 @@ internal sealed class CausalPast
     public bool IsBefore(int earlier, int later) =>
         earlier != later && _past[(later * Processes) + _process[earlier]] > _place[earlier];
 
-    /// <summary>Of each process its last write, to the key that a read is about, in the causal past of the read.</summary>
+    /// <summary>Each process's last write to the read's key within the read's causal past.</summary>
     public IEnumerable<int> LatestWritesBefore(int read)
     {
         var key = _history.Operations[read].Key;

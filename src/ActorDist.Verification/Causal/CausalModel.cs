@@ -6,6 +6,6 @@ public enum CausalModel
     /// <summary>CC: no client sees an effect without its cause. Clients may disagree for ever about the order of concurrent writes.</summary>
     CausalConsistency,
 
-    /// <summary>CCv: and all clients agree on one order of the writes. What stores that converge give (causal+).</summary>
+    /// <summary>CCv, or causal+: causal consistency in which all clients also agree on one order of the writes.</summary>
     CausalConvergence,
 }

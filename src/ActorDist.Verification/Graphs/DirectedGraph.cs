@@ -44,8 +44,8 @@ internal sealed class DirectedGraph(int nodes)
     }
 
     /// <summary>
-    /// Tarjan's strongly connected components (1972), without recursion, over edges of some kinds: those of more than one node, each the
-    /// nodes of a set of cycles.
+    /// The strongly connected components with more than one node, over edges of the given kinds. Uses an iterative form of Tarjan's
+    /// algorithm (1972).
     /// </summary>
     public List<int[]> Cyclic(int kinds)
     {
@@ -121,8 +121,8 @@ internal sealed class DirectedGraph(int nodes)
     }
 
     /// <summary>
-    /// A shortest path over edges of some kinds, both ends included; null where there is none or the steps are spent. From a node to
-    /// itself it is a shortest cycle, whose first node is not repeated at its end.
+    /// A shortest path over edges of the given kinds, including both ends. Null if there is none or the step budget runs out. From a node
+    /// to itself, it is a shortest cycle without the repeated last node.
     /// </summary>
     /// <param name="from">Where it begins.</param>
     /// <param name="to">Where it ends.</param>

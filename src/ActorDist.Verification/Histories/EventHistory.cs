@@ -2,19 +2,17 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Verification.Histories;
 
-/// <summary>Turns events into operations and back. Events of the nemesis are no operations.</summary>
+/// <summary>Converts between events and operations. Nemesis events are skipped.</summary>
 public static class EventHistory
 {
     private const string OnlyKey = "";
 
     /// <summary>
-    /// Pairs invocations with completions. Where every event has a time, times are kept and equal ones count as concurrent; otherwise the
-    /// position of an event in the list is its time. Invocations without completion are unknown.
+    /// Pairs invocations with completions. If every event has a time, equal times count as concurrent. Otherwise list positions serve as
+    /// times. An invocation without a completion has an unknown outcome.
     /// </summary>
-    /// <exception cref="FormatException">
-    /// The events are no history of this model: a process with two operations at once or after its retirement, a completion that fits
-    /// no invocation, a value that the model does not have. The message names the event by its index.
-    /// </exception>
+    /// <exception cref="FormatException">A process has overlapping operations or continues after an :info, a completion matches no
+    /// invocation, or a value is invalid for the model. The message gives the event's index.</exception>
     public static IReadOnlyList<Operation<TInput, TOutput>> ToOperations<TInput, TOutput>(
         IReadOnlyList<HistoryEvent> events, IOperationCodec<TInput, TOutput> codec)
     {

@@ -1,20 +1,17 @@
 namespace ActorDist.Core.Recipes.Granting;
 
 /// <summary>
-/// What locks, semaphores and elections share. Grants are fair: strictly in the order in which the register took the contenders in, so
-/// that nobody overtakes one who waits, not even with fewer permits.
-/// <para>
-/// A holder that is paused longer than its session's lease loses what it holds without noticing. From then on the grant is another's, and
-/// the two may act at the same time; nothing that a lock service does can prevent it. Only the resource can, by refusing a fencing token
-/// below the highest that it has seen (<see cref="Fencing.Fence"/>); tokens rise with each grant.
-/// </para>
+/// The base of locks, semaphores and elections. Grants are strictly first in, first out, even if a later request needs fewer permits.
+/// <para>A holder that is paused beyond its session's lease loses its grant without noticing, and may then act concurrently with the next
+/// holder. No lock service can prevent that. The resource must reject outdated fencing tokens (<see cref="Fencing.Fence"/>). Tokens rise
+/// with each grant.</para>
 /// </summary>
 /// <param name="kind">First part of the keys.</param>
 /// <param name="operations">Operations beside acquire, release and evict.</param>
 public abstract class GrantMachine(string kind, params RecipeOperation[] operations) : RecipeMachine<GrantState>(
     kind, [RecipeOperation.Acquire, RecipeOperation.Release, RecipeOperation.Evict, .. operations])
 {
-    /// <summary>All permits of the recipe that a command means.</summary>
+    /// <summary>The recipe's total number of permits, according to a command.</summary>
     protected abstract int LimitOf(RecipeCommand command);
 
     /// <summary>The permits that a command asks for.</summary>
@@ -47,7 +44,9 @@ public abstract class GrantMachine(string kind, params RecipeOperation[] operati
             _ => Evict(state, command, version),
         };
 
-    /// <summary>Who is queued asks nothing more. A grant brings its release, and the one who made room queues again.</summary>
+    /// <summary>
+    /// Predicts two commands per new grant: its release and the previous holder's next acquire. Queued waiters send none.
+    /// </summary>
     private protected override int? SequelsOf(GrantState state, long version) =>
         state.WaiterList.Count == 0 ? null : 2 * state.HolderList.Count(holder => holder.Token == version);
 
@@ -69,7 +68,7 @@ public abstract class GrantMachine(string kind, params RecipeOperation[] operati
         var place = state.WaiterList.FindIndex(waiter => waiter.Is(command.Session, command.Name));
         if (place >= 0)
         {
-            // Another request of this session stands there, perhaps one that its client heard nothing of.
+            // An earlier request of this contender is already queued. Its reply may have been lost.
             return state.WaiterList[place].Permits == permits
                 ? WaitInPlace(state, place, command, ticket)
                 : Unchanged(RecipeStatus.Mismatch, number: state.WaiterList[place].Permits);

@@ -3,18 +3,18 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Core.Recipes.Granting;
 
 /// <summary>
-/// Permits, who holds them, and who waits in which order. A lock has one permit; a read-write lock has as many as contenders fit, of which
-/// a reader takes one and a writer all; a semaphore has its limit.
+/// The holders and waiters of a set of permits. A lock has one permit, and a semaphore has its limit. A read-write lock has one per
+/// possible contender: a reader takes one and a writer takes all.
 /// </summary>
 public sealed class GrantState : IRecipeState<GrantState>
 {
-    /// <summary>All permits there are.</summary>
+    /// <summary>The total number of permits.</summary>
     public int Limit { get; set; }
 
-    /// <summary>Who holds permits, in the order of the grants.</summary>
+    /// <summary>The holders, in grant order.</summary>
     public IReadOnlyList<Contender> Holders => HolderList;
 
-    /// <summary>Who waits, the next first.</summary>
+    /// <summary>The waiters, in queue order.</summary>
     public IReadOnlyList<Contender> Waiters => WaiterList;
 
     internal List<Contender> HolderList { get; } = [];

@@ -1,8 +1,7 @@
 namespace ActorDist.Core.Recipes.Granting;
 
 /// <summary>
-/// Kind <c>lock</c>: at most one contender holds the grant with the highest token, and waiters get it in their order. It is re-entrant
-/// where the command says so. What a paused holder may still do: see <see cref="GrantMachine"/>.
+/// Kind <c>lock</c>: a fair mutex, re-entrant if the command requests it. See <see cref="GrantMachine"/> for paused holders.
 /// </summary>
 public sealed class LockMachine() : GrantMachine(KindName)
 {

@@ -1,9 +1,9 @@
 namespace ActorDist.Core.Recipes.Granting;
 
 /// <summary>
-/// Kind <c>rwlock</c>: one writer, or any number of readers. A reader that comes after a waiting writer waits for it, so writers do not
-/// starve; readers granted by one step share a token, which is below every later writer's. A command asks to write with the number 1,
-/// to read with 0. What a paused holder may still do: see <see cref="GrantMachine"/>; a paused reader may read what a writer has changed.
+/// Kind <c>rwlock</c>: one writer or many readers. Readers queue behind a waiting writer, so writers do not starve. Readers granted
+/// together share a token, which is below every later writer's. The command's number is 1 to write and 0 to read. A paused reader may
+/// overlap with a writer (see <see cref="GrantMachine"/>).
 /// </summary>
 public sealed class ReadWriteLockMachine() : GrantMachine(KindName)
 {

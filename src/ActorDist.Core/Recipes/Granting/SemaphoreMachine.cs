@@ -1,9 +1,9 @@
 namespace ActorDist.Core.Recipes.Granting;
 
 /// <summary>
-/// Kind <c>semaphore</c>: at most so many permits are granted at a time. All who use it must agree on the limit while anybody does; a
-/// command with another is refused. What a paused holder may still do: see <see cref="GrantMachine"/>; its permits are then counted for
-/// another, so that more than the limit may act at a time unless the resource checks tokens.
+/// Kind <c>semaphore</c>: grants up to a limit of permits at a time. While it is in use, a command with a different limit is rejected. A
+/// paused holder's permits can be reassigned, so the limit can be exceeded unless the resource checks tokens (see
+/// <see cref="GrantMachine"/>).
 /// </summary>
 public sealed class SemaphoreMachine() : GrantMachine(KindName)
 {

@@ -1,6 +1,6 @@
 namespace ActorDist.Core.Recipes.Partitioning;
 
-/// <summary>An item and who has it.</summary>
+/// <summary>A work item and its owner.</summary>
 /// <param name="Name">The item.</param>
 /// <param name="Owner">The member that may work on it.</param>
 /// <param name="Epoch">Version of the register when the owner got it: its fencing token.</param>
@@ -10,6 +10,6 @@ public sealed record PartitionItem(string Name, string Owner, long Epoch, string
     /// <summary>Whether its owner must drain and release it.</summary>
     public bool IsMoving => Next.Length > 0;
 
-    /// <summary>Who has it once all is quiet.</summary>
+    /// <summary>The item's owner after any pending move.</summary>
     public string Heir => IsMoving ? Next : Owner;
 }

@@ -3,14 +3,11 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Core.Recipes.Partitioning;
 
 /// <summary>
-/// Kind <c>partition</c>: divides a fixed set of items among the members that there are. Every item has exactly one owner in its epoch.
-/// When members come and go, only the items that must move are released, the others are worked on undisturbed: the owner drains a moving
-/// item and releases it, and only then is it granted to the next, under a higher epoch. An owner that does not release within the drain
-/// deadline, which the waiting member measures on its own clock, has the item revoked; one whose session ends has all revoked.
-/// <para>
-/// An owner that is paused through any of these may go on with an item that is another's by then. Its epoch is lower: whatever it changes
-/// must check the epoch of the item (<see cref="Fencing.Fence"/>), and nothing else can prevent it.
-/// </para>
+/// Kind <c>partition</c>: divides a fixed set of items among the current members. Each item has one owner per epoch. A membership change
+/// disturbs only the items that must move. The owner drains and releases such an item, and then the next owner gets it with a higher epoch.
+/// The item is revoked if the owner misses the drain deadline, measured on the waiting member's clock, or if its session ends. <para>A
+/// paused owner may keep working on an item that has moved. Resources must therefore check the item's epoch
+/// (<see cref="Fencing.Fence"/>).</para>
 /// </summary>
 public sealed class PartitionMachine() : RecipeMachine<PartitionState>(
     KindName, RecipeOperation.Join, RecipeOperation.Leave, RecipeOperation.Release, RecipeOperation.Revoke, RecipeOperation.Evict)
@@ -79,7 +76,7 @@ public sealed class PartitionMachine() : RecipeMachine<PartitionState>(
         return Changed(RecipeStatus.Ok, version, state.MemberList.Count);
     }
 
-    /// <summary>The drained items that move go on; the others are no longer the member's to release.</summary>
+    /// <summary>Transfers drained items to their next owners. Items that are not moving or belong to another member are ignored.</summary>
     private static (RecipeReply Reply, bool IsChanged) Release(PartitionState state, RecipeCommand command, long version)
     {
         var place = state.Find(command.Name);

@@ -1,6 +1,6 @@
 namespace ActorDist.Core.Recipes.Partitioning;
 
-/// <summary>One among whom the items are divided.</summary>
-/// <param name="Session">Its session; when that ends, its items go to others.</param>
-/// <param name="Name">Its identity, which nobody else has.</param>
+/// <summary>A member that can own items.</summary>
+/// <param name="Session">Its session. Its items are reassigned when the session ends.</param>
+/// <param name="Name">A unique name.</param>
 public sealed record PartitionMember(string Session, string Name);

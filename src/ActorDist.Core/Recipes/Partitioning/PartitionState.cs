@@ -18,7 +18,7 @@ public sealed class PartitionState : IRecipeState<PartitionState>
     /// <inheritdoc/>
     public bool IsEmpty => Members.Count == 0;
 
-    /// <summary>Whether every item is where it stays.</summary>
+    /// <summary>Whether no item is moving.</summary>
     public bool IsSettled => !ItemList.Exists(item => item.IsMoving);
 
     /// <inheritdoc/>
@@ -66,9 +66,9 @@ public sealed class PartitionState : IRecipeState<PartitionState>
         }
     }
 
-    /// <summary>Where a member stands; -1 for nowhere.</summary>
+    /// <summary>The index of a member, or -1.</summary>
     internal int Find(string member) => MemberList.FindIndex(known => string.Equals(known.Name, member, StringComparison.Ordinal));
 
-    /// <summary>The member of a number from 1; empty for 0.</summary>
+    /// <summary>The name for a 1-based member index, or an empty string for 0.</summary>
     private string Member(int number) => number == 0 ? "" : Members[number - 1].Name;
 }

@@ -46,7 +46,7 @@ internal static class StickyAllocation
         }
     }
 
-    /// <summary>An heir that is gone inherits nothing; what an owner that is gone had is its heir's at once.</summary>
+    /// <summary>Cancels a move to a departed member, and gives a departed owner's item to its next owner immediately.</summary>
     private static void Disown(PartitionState state, int index, long version)
     {
         var item = state.ItemList[index];
@@ -55,7 +55,9 @@ internal static class StickyAllocation
         state.ItemList[index] = state.Find(item.Owner) < 0 ? item with { Owner = item.Next, Epoch = version, Next = "" } : item;
     }
 
-    /// <summary>Of a share, the item whose move disturbs least: one that its new share still owns, one that moves anyway, the last.</summary>
+    /// <summary>
+    /// Picks the least disruptive item to move: one that the recipient still owns, else one already moving, else the last.
+    /// </summary>
     private static int Cheapest(PartitionState state, List<int> share, string to)
     {
         var back = share.FindIndex(item => string.Equals(state.ItemList[item].Owner, to, StringComparison.Ordinal));

@@ -28,6 +28,6 @@ public sealed record QueueItem(
 
     internal static long HashOf(string session) => 1 + (long)(StableHash.Of(Encoding.UTF8.GetBytes(session)) % 127);
 
-    /// <summary>The item when its delivery has failed: it waits again in its old place, or is a dead letter.</summary>
+    /// <summary>The item after a failed delivery: ready again at its old position, or a dead letter.</summary>
     internal QueueItem Returned() => this with { Session = "", Token = 0, IsDead = Deliveries >= Limit };
 }

@@ -1,9 +1,9 @@
 namespace ActorDist.Core.Recipes.Queueing;
 
 /// <summary>
-/// Kind <c>queue</c>: first in, first out, each item delivered <b>at most once</b>: taking removes it before the taker has seen it, so it is
-/// lost with a taker that dies, or is paused for ever, before it is done. A take whose answer was lost gives the same item when it is
-/// presented again under the same operation ID. Where items must not be lost there is <see cref="WorkQueueMachine"/>.
+/// Kind <c>queue</c>: a FIFO queue with <b>at-most-once</b> delivery. A take removes the item, so it is lost if the consumer dies before
+/// finishing it. Retrying a take with the same operation ID returns the same item. Use <see cref="WorkQueueMachine"/> if items must not be
+/// lost.
 /// </summary>
 public sealed class QueueMachine() : RecipeMachine<QueueState>(KindName, RecipeOperation.Put, RecipeOperation.Take)
 {

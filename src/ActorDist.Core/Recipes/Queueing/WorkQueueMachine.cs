@@ -3,14 +3,11 @@ using ActorDist.Core.StateMachines;
 namespace ActorDist.Core.Recipes.Queueing;
 
 /// <summary>
-/// Kind <c>work-queue</c>: each item is delivered <b>at least once</b>, in the order in which items were put. A taken item is leased to the
-/// taker's session: it is gone when the taker acknowledges it, and is delivered again, in its old place, when the taker rejects it or its
-/// session ends. After as many failed deliveries as the item was put with it is a dead letter, which stays until it is requeued or dropped.
-/// <para>
-/// A taker that is paused longer than its lease may go on working on an item that has been delivered to another: the work is then done
-/// twice. Its acknowledgement is refused, since it carries the token of the old delivery; whatever else the work changes must check that
-/// token (<see cref="Fencing.Fence"/>) or be harmless when repeated.
-/// </para>
+/// Kind <c>work-queue</c>: a FIFO queue with <b>at-least-once</b> delivery. A taken item is leased to the consumer's session and removed
+/// when acknowledged. If it is rejected or the session ends, it is redelivered from its old position. At its delivery limit it becomes a
+/// dead letter, which stays until it is requeued or dropped. <para>A consumer paused beyond its lease may keep working on a redelivered
+/// item. Its acknowledgement is rejected because its token is stale. Other side effects must check that token (<see cref="Fencing.Fence"/>)
+/// or be idempotent.</para>
 /// </summary>
 public sealed class WorkQueueMachine() : RecipeMachine<QueueState>(
     KindName, RecipeOperation.Put, RecipeOperation.Take, RecipeOperation.Acknowledge, RecipeOperation.Reject, RecipeOperation.Evict,
@@ -24,7 +21,7 @@ public sealed class WorkQueueMachine() : RecipeMachine<QueueState>(
 
     private const int ReservedDeliveries = 32;
 
-    /// <summary>More than a waiting item takes beside its data.</summary>
+    /// <summary>An upper bound on a waiting item's encoded bytes, excluding its data.</summary>
     private const int MaxItemOverhead = 20;
 
     /// <inheritdoc/>

@@ -5,19 +5,13 @@ using ActorDist.Core.StateMachines;
 namespace ActorDist.Core.Recipes.Sessions;
 
 /// <summary>
-/// Kind <c>session</c>: a group of sessions in one register, so that one command renews many.
-/// <para>
-/// Leases without comparing clocks: a renewal changes the session's <see cref="Session.Renewed"/>. A sweeper that has seen the same
-/// renewal stand for a whole lease on its own monotonic clock proposes <see cref="RecipeOperation.Expire"/> with that renewal, which is
-/// refused if another has come meanwhile. The holder counts its lease from before it sent the renewal, so it stops believing in its
-/// session before any sweeper can expire it, as long as the two clocks run at about the same rate; nothing else is asked of them.
-/// </para>
-/// <para>
-/// A session that has ended never lives again. What it held is given up by <see cref="RecipeOperation.Evict"/> on each of its
-/// <see cref="Session.Keys"/>, which it attached before it used them; it is forgotten once its commands have timed
-/// out. A holder that is paused past its lease finds its session ended; what it does before it looks must be fenced
-/// (<see cref="Fencing.Fence"/>).
-/// </para>
+/// Kind <c>session</c>: a group of sessions in one register, so that one command renews many. <para>Leases do not compare clocks. Each
+/// renewal changes <see cref="Session.Renewed"/>. A sweeper that sees no change for a whole lease on its monotonic clock proposes
+/// <see cref="RecipeOperation.Expire"/>, which fails if a renewal came first. The client counts its lease from before it sent the renewal,
+/// so it gives up before any sweeper can expire it, provided that both clocks run at about the same rate.</para> <para>An ended session
+/// cannot be revived. <see cref="RecipeOperation.Evict"/> removes it from each of its <see cref="Session.Keys"/>, which it attached before
+/// use. Its record is removed once its commands have timed out. A client paused beyond its lease may act before it notices, so its actions
+/// must be fenced (<see cref="Fencing.Fence"/>).</para>
 /// </summary>
 public sealed class SessionMachine() : RecipeMachine<SessionGroupState>(
     KindName, RecipeOperation.Open, RecipeOperation.Renew, RecipeOperation.Close, RecipeOperation.Expire, RecipeOperation.Attach,

@@ -65,7 +65,7 @@ public ref struct SpanReader(ReadOnlySpan<byte> buffer)
         return value;
     }
 
-    /// <summary>A length and that many bytes; returns where they lie in the buffer.</summary>
+    /// <summary>Reads length-prefixed bytes and returns their range in the buffer.</summary>
     public Range Bytes(string field, int limit)
     {
         var length = Unsigned(field);

@@ -3,11 +3,11 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Core.StateMachines.Receipts;
 
-/// <summary>What an operation that a client named was answered, kept outside the register that it changed.</summary>
-/// <param name="Request">What it asked for (<see cref="KeyedRequest"/>).</param>
-/// <param name="Version">Version of its register right after it.</param>
-/// <param name="Reply">The state machine's answer.</param>
-/// <param name="Period">When the receipt was written (<see cref="ReceiptLedger.Period"/>).</param>
+/// <summary>An idempotency record: the result of a keyed operation, stored outside the register that it changed.</summary>
+/// <param name="Request">The request's fingerprint (<see cref="KeyedRequest"/>).</param>
+/// <param name="Version">The register's version after the operation.</param>
+/// <param name="Reply">The state machine's reply.</param>
+/// <param name="Period">When the record was written (<see cref="ReceiptLedger.Period"/>).</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct Receipt(ulong Request, long Version, ReadOnlyMemory<byte> Reply, long Period)
 {

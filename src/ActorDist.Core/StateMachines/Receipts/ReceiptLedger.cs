@@ -4,17 +4,17 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Core.StateMachines.Receipts;
 
 /// <summary>
-/// The age of receipts and how many there are, for the whole cluster. Time is counted in periods that somebody saw pass on a clock of its own, so
-/// a node whose clock is wrong makes no receipt older than it is.
+/// The cluster-wide clock and count of idempotency records. Time advances in periods that a node has measured locally, so a wrong wall
+/// clock cannot expire records early.
 /// </summary>
-/// <param name="Period">How many periods have passed.</param>
-/// <param name="Count">About how many receipts there are.</param>
+/// <param name="Period">The number of elapsed periods.</param>
+/// <param name="Count">The approximate number of records.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct ReceiptLedger(long Period, long Count)
 {
     private const byte Format = 1;
 
-    /// <summary>Reads the binary form; nothing is a ledger that was never written.</summary>
+    /// <summary>Decodes a ledger. Empty input gives the initial ledger.</summary>
     /// <exception cref="FormatException">The bytes are not a ledger of a known format.</exception>
     public static ReceiptLedger Decode(ReadOnlySpan<byte> encoded)
     {

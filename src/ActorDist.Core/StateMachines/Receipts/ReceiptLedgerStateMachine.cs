@@ -3,7 +3,9 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Core.StateMachines.Receipts;
 
-/// <summary>Kind <c>receipt-ledger</c>: the one <see cref="ReceiptLedger"/> of a cluster. Every command is answered by the ledger after it.</summary>
+/// <summary>
+/// Kind <c>receipt-ledger</c>: the cluster's single <see cref="ReceiptLedger"/>. Every command returns the resulting ledger.
+/// </summary>
 public sealed class ReceiptLedgerStateMachine : IStateMachine
 {
     /// <summary>First part of the key.</summary>
@@ -19,7 +21,7 @@ public sealed class ReceiptLedgerStateMachine : IStateMachine
         Advance,
     }
 
-    /// <summary>Its register.</summary>
+    /// <summary>The key of the ledger's register.</summary>
     public static RegisterKey Key { get; } = new(KindName, "all");
 
     /// <inheritdoc/>
@@ -28,12 +30,10 @@ public sealed class ReceiptLedgerStateMachine : IStateMachine
     /// <summary>Reads the ledger.</summary>
     public static byte[] Get() => Encode(Operation.Get);
 
-    /// <summary>So many receipts were written.</summary>
+    /// <summary>Adds to the count of idempotency records.</summary>
     public static byte[] Add(long written) => Encode(Operation.Add, written);
 
-    /// <summary>A period has passed, and so many receipts are there. Changes nothing where somebody else has said so.</summary>
-    /// <param name="from">The period that has passed.</param>
-    /// <param name="count">How many receipts there are.</param>
+    /// <summary>Ends the given period and sets the record count. Has no effect if another node has already ended it.</summary>
     public static byte[] Advance(long from, long count) => Encode(Operation.Advance, from, count);
 
     /// <inheritdoc/>

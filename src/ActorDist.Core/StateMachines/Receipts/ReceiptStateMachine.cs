@@ -4,8 +4,7 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Core.StateMachines.Receipts;
 
 /// <summary>
-/// Kind <c>receipt</c>: under the identity of an operation that a client named, what it was answered. The first one stands; it goes only when
-/// its time is over.
+/// Kind <c>receipt</c>: an idempotency record, keyed by operation ID. The first write wins, and the record normally stays until it expires.
 /// </summary>
 public sealed class ReceiptStateMachine : IStateMachine
 {
@@ -28,19 +27,19 @@ public sealed class ReceiptStateMachine : IStateMachine
     /// <inheritdoc/>
     public string Kind => KindName;
 
-    /// <summary>The register of an operation's receipt.</summary>
+    /// <summary>The key of an operation's idempotency record.</summary>
     public static RegisterKey KeyOf(OpId operation) => new(KindName, $"{operation.Session:x16}{operation.Sequence:x16}");
 
-    /// <summary>Reads the receipt; answered by its binary form, empty where there is none.</summary>
+    /// <summary>Reads the encoded record. The reply is empty if there is none.</summary>
     public static byte[] Get() => [Format, (byte)Operation.Get];
 
-    /// <summary>Writes the receipt unless one stands.</summary>
+    /// <summary>Writes the record unless one exists.</summary>
     public static byte[] Write(in Receipt receipt) => [Format, (byte)Operation.Write, .. receipt.Encode()];
 
-    /// <summary>The same, answered by the one that stands.</summary>
+    /// <summary>Writes the record unless one exists, and returns the stored record.</summary>
     public static byte[] Claim(in Receipt receipt) => [Format, (byte)Operation.Claim, .. receipt.Encode()];
 
-    /// <summary>Writes a receipt in the place of another.</summary>
+    /// <summary>Replaces the record if it equals the expected one.</summary>
     public static byte[] Replace(in Receipt standing, in Receipt receipt)
     {
         var (old, changed) = (standing.Encode(), receipt.Encode());
@@ -49,10 +48,10 @@ public sealed class ReceiptStateMachine : IStateMachine
         return [Format, (byte)Operation.Replace, .. length, .. old, .. changed];
     }
 
-    /// <summary>Removes exactly this receipt.</summary>
+    /// <summary>Removes the record if it equals the given one.</summary>
     public static byte[] Withdraw(in Receipt receipt) => [Format, (byte)Operation.Withdraw, .. receipt.Encode()];
 
-    /// <summary>Removes the receipt if it was written in a period, or before it.</summary>
+    /// <summary>Removes the record if it was written in or before the given period.</summary>
     public static byte[] Remove(long through)
     {
         var buffer = new byte[HeadBytes + SpanWriter.SizeOf((ulong)through)];

@@ -3,7 +3,7 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Core.StateMachines.Registers;
 
-/// <summary>A command of kind <c>register</c> taken apart; ranges lie in the encoded body.</summary>
+/// <summary>A parsed command of kind <c>register</c>. The ranges refer to the encoded body.</summary>
 [StructLayout(LayoutKind.Auto)]
 internal readonly record struct DecodedCommand(RegisterOperation Operation, long? IfVersion, Range Expected, Range Value, long Delta)
 {

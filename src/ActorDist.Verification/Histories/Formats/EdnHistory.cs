@@ -7,9 +7,8 @@ namespace ActorDist.Verification.Histories.Formats;
 public static class EdnHistory
 {
     /// <summary>Reads events.</summary>
-    /// <exception cref="FormatException">
-    /// The text is no EDN (the message names the line) or a value no event (it names the event).
-    /// </exception>
+    /// <exception cref="FormatException">The text is not EDN, or a value is not an event. The message gives the line or event
+    /// index.</exception>
     public static IReadOnlyList<HistoryEvent> Read(TextReader reader) => Read(reader, new EventCollector());
 
     internal static IReadOnlyList<HistoryEvent> Read(TextReader reader, EventCollector events)
