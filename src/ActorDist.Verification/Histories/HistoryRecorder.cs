@@ -1,12 +1,11 @@
 namespace ActorDist.Verification.Histories;
 
 /// <summary>
-/// Records a history while it happens. Thread-safe. A process has one operation open at a time; a process whose operation ended unknown is
-/// retired, because that operation may still take effect beside the next one, and goes on under a new number (Jepsen does the same).
+/// Records a history. Thread-safe. A process has one open operation at a time. As in Jepsen, an unknown outcome retires the process and its
+/// client continues under a new number, because the operation may still take effect later.
 /// </summary>
-/// <param name="processes">
-/// How many processes run at once: at first they are numbered from 0, and a retired one is succeeded by its number plus this.
-/// </param>
+/// <param name="processes">The number of concurrent processes, numbered from 0. A retired process's successor has its number plus
+/// this.</param>
 /// <typeparam name="TInput">The model's requests.</typeparam>
 /// <typeparam name="TOutput">The model's replies.</typeparam>
 public sealed class HistoryRecorder<TInput, TOutput>(int processes)
@@ -26,8 +25,8 @@ public sealed class HistoryRecorder<TInput, TOutput>(int processes)
         }
     }
 
-    /// <summary>An operation was sent. Take the time before sending.</summary>
-    /// <returns>The operation's number, for its end.</returns>
+    /// <summary>Records an invocation. Take the time before sending the request.</summary>
+    /// <returns>The operation's number, used to record its outcome.</returns>
     /// <exception cref="ArgumentOutOfRangeException">The process number is negative.</exception>
     /// <exception cref="InvalidOperationException">The process is retired or has an operation open.</exception>
     public int Invoke(int process, string key, TInput input, long time)
@@ -46,7 +45,7 @@ public sealed class HistoryRecorder<TInput, TOutput>(int processes)
         }
     }
 
-    /// <summary>The operation was done and answered. Take the time after the reply arrived.</summary>
+    /// <summary>Records a success. Take the time after the reply arrives.</summary>
     /// <exception cref="InvalidOperationException">The operation is not open.</exception>
     public void Ok(int operation, TOutput output, long time)
     {
@@ -54,7 +53,7 @@ public sealed class HistoryRecorder<TInput, TOutput>(int processes)
             _operations[operation] = Close(operation) with { Output = output, Return = time, Outcome = OperationOutcome.Ok };
     }
 
-    /// <summary>The operation certainly was not and will not be done.</summary>
+    /// <summary>Records a definite failure: the operation will never take effect.</summary>
     /// <exception cref="InvalidOperationException">The operation is not open.</exception>
     public void Fail(int operation, long time)
     {
@@ -62,8 +61,8 @@ public sealed class HistoryRecorder<TInput, TOutput>(int processes)
             _operations[operation] = Close(operation) with { Return = time, Outcome = OperationOutcome.Failed };
     }
 
-    /// <summary>The operation may or may not have been done, or may still be. Retires its process.</summary>
-    /// <returns>The process that goes on in its place.</returns>
+    /// <summary>Records an unknown outcome and retires the process.</summary>
+    /// <returns>The process number that the client must use next.</returns>
     /// <exception cref="InvalidOperationException">The operation is not open.</exception>
     public int Unknown(int operation, long time)
     {
@@ -76,7 +75,7 @@ public sealed class HistoryRecorder<TInput, TOutput>(int processes)
         }
     }
 
-    /// <summary>Copies what was recorded into a buffer, which may be kept and reused; operations still open stand as unknown.</summary>
+    /// <summary>Replaces a buffer's contents with the history. Open operations have an unknown outcome.</summary>
     public void CopyTo(ICollection<Operation<TInput, TOutput>> buffer)
     {
         ArgumentNullException.ThrowIfNull(buffer);

@@ -4,16 +4,15 @@ using System.Text.Json.Nodes;
 namespace ActorDist.Verification.Histories;
 
 /// <summary>
-/// Histories of <c>jepsen.independent</c>, where one test runs many small ones: the value of every event is <c>[key value]</c>, and each
-/// key is judged by itself.
+/// Supports histories from <c>jepsen.independent</c>, in which every value is <c>[key value]</c> and each key is checked separately.
 /// </summary>
 public static class IndependentHistories
 {
     /// <summary>
-    /// Takes the keys out of the values and sets them as <see cref="HistoryEvent.Key"/>. Null where the history is none of these; events
-    /// of the nemesis are left out.
+    /// Moves each key from the value to <see cref="HistoryEvent.Key"/> and drops nemesis events. Returns null if the history is not in this
+    /// format.
     /// </summary>
-    /// <exception cref="FormatException">Invocations have keys and a completion has none, or another.</exception>
+    /// <exception cref="FormatException">An ok completion lacks its invocation's key.</exception>
     public static IReadOnlyList<HistoryEvent>? TryUnwrap(IReadOnlyList<HistoryEvent> events)
     {
         ArgumentNullException.ThrowIfNull(events);
@@ -31,7 +30,7 @@ public static class IndependentHistories
             if (each.Value is JsonArray { Count: 2 } pair && pair[0] is { } found && string.Equals(NameOf(found, names), key, StringComparison.Ordinal))
                 return (each, key, pair[1]);
 
-            // An operation that was not done may have lost its value on the way.
+            // A failed or unknown completion may omit its key and value.
             return each.Type == EventType.Ok
                 ? throw new FormatException(
                     $"Event {each.Index}: process {each.Process} used key {key}, but its reply is not of the form [{key} value].")
@@ -39,7 +38,7 @@ public static class IndependentHistories
         }));
     }
 
-    /// <summary>A pair of scalars that is no key and value is only what a compare-and-swap asks: expected and new value.</summary>
+    /// <summary>Whether the value is a [key value] pair. For a CAS, a pair of scalars is the expected and new value instead.</summary>
     private static bool HasKey(HistoryEvent invocation) =>
         invocation.Value is JsonArray { Count: 2 } pair && pair[0] is JsonValue
         && (invocation.Function is not "cas" || pair[1] is not JsonValue);

@@ -1,16 +1,14 @@
 namespace ActorDist.Verification.Histories;
 
-/// <summary>One operation of a history: what a client asked, what it was told, and when.</summary>
-/// <param name="Key">The object that was addressed. Histories are judged key by key.</param>
-/// <param name="Process">The logical single-threaded client that issued it, 0 or more.</param>
+/// <summary>One operation of a history: its request, reply and times.</summary>
+/// <param name="Key">The target object. Histories are checked per key.</param>
+/// <param name="Process">The non-negative ID of the single-threaded client.</param>
 /// <param name="Input">The request.</param>
-/// <param name="Output">The reply; meaningless unless <paramref name="Outcome"/> is <see cref="OperationOutcome.Ok"/>.</param>
-/// <param name="Call">When it was invoked, on the one monotonic clock of the recorder. Any unit.</param>
-/// <param name="Return">
-/// When the reply arrived or the caller gave up, same clock; <see cref="Never"/> where it still waits. Means nothing to a judge unless
-/// the operation is <see cref="OperationOutcome.Ok"/>.
-/// </param>
-/// <param name="Outcome">How it ended.</param>
+/// <param name="Output">The reply. Valid only if <paramref name="Outcome"/> is <see cref="OperationOutcome.Ok"/>.</param>
+/// <param name="Call">The invocation time on the recorder's monotonic clock, in any unit.</param>
+/// <param name="Return">When the reply arrived or the caller gave up, or <see cref="Never"/> if it is still waiting. Checkers use it only
+/// for <see cref="OperationOutcome.Ok"/>.</param>
+/// <param name="Outcome">How the operation ended.</param>
 /// <typeparam name="TInput">The model's requests.</typeparam>
 /// <typeparam name="TOutput">The model's replies.</typeparam>
 public readonly record struct Operation<TInput, TOutput>(

@@ -11,6 +11,6 @@ public enum OperationOutcome
     /// <summary>It took effect between call and return, and the reply is known.</summary>
     Ok = 1,
 
-    /// <summary>Definite failure: it did not happen and never will. Judges leave it out.</summary>
+    /// <summary>Definite failure: the operation will never take effect. Checkers ignore it.</summary>
     Failed = 2,
 }

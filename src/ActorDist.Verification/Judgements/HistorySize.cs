@@ -3,7 +3,7 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Verification.Judgements;
 
-/// <summary>How much a judge looked at.</summary>
+/// <summary>The size of a checked history.</summary>
 /// <param name="Operations">Operations judged: those that failed do not count.</param>
 /// <param name="UnknownOperations">How many of them had an unknown outcome.</param>
 [StructLayout(LayoutKind.Auto)]

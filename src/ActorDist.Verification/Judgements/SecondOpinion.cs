@@ -1,20 +1,15 @@
 namespace ActorDist.Verification.Judgements;
 
 /// <summary>
-/// Puts two judges of one property side by side. Judges have been wrong for years without anybody noticing, so that a disagreement is
-/// neither of the two verdicts but an error that is shown.
+/// Cross-checks two checkers of the same property. Checker bugs can go unnoticed for years, so a disagreement is reported as an error.
 /// </summary>
 public static class SecondOpinion
 {
     /// <summary>
-    /// The joint judgement: that of the first where the two agree, that of the one who knows where the other does not, and unknown with
-    /// <see cref="UnknownReason.JudgesDisagree"/> where one says held and the other violated.
+    /// Combines two results. Returns the first if they agree, and the decided one if the other is unknown. If they contradict each other,
+    /// returns unknown with <see cref="UnknownReason.JudgesDisagree"/> and names both checkers.
     /// </summary>
-    /// <param name="first">One judge's judgement.</param>
-    /// <param name="firstName">Who that is, for the sentence.</param>
-    /// <param name="second">The other's.</param>
-    /// <param name="secondName">Who that is.</param>
-    /// <exception cref="ArgumentException">The judgements are about different properties.</exception>
+    /// <exception cref="ArgumentException">The results are for different properties.</exception>
     public static Judgement Combine(Judgement first, string firstName, Judgement second, string secondName)
     {
         ArgumentNullException.ThrowIfNull(first);

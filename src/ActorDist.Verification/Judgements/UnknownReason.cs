@@ -3,7 +3,7 @@ namespace ActorDist.Verification.Judgements;
 /// <summary>Why a judge ended without an answer.</summary>
 public enum UnknownReason
 {
-    /// <summary>It has an answer.</summary>
+    /// <summary>The verdict is not unknown.</summary>
     None,
 
     /// <summary>The time budget was spent.</summary>

@@ -3,7 +3,7 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Verification.Judgements;
 
-/// <summary>One operation of a witness, as a person reads it.</summary>
+/// <summary>One operation of a counterexample, formatted for display.</summary>
 /// <param name="Process">The client.</param>
 /// <param name="Call">When it was called, in the history's own unit.</param>
 /// <param name="Return">When it returned; null where it was never answered.</param>
@@ -11,7 +11,7 @@ namespace ActorDist.Verification.Judgements;
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct WitnessOperation(int Process, long Call, long? Return, string Text)
 {
-    /// <summary>An operation of a history under a description.</summary>
+    /// <summary>Creates an entry from an operation and its description.</summary>
     public static WitnessOperation From<TInput, TOutput>(in Operation<TInput, TOutput> operation, string text) => new(
         operation.Process, operation.Call, operation.Outcome == OperationOutcome.Ok ? operation.Return : null, text);
 }

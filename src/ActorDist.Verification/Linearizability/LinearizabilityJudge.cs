@@ -7,8 +7,8 @@ using ActorDist.Verification.Models;
 namespace ActorDist.Verification.Linearizability;
 
 /// <summary>
-/// The full judge of linearizability: keys are searched in parallel, a violation comes with a witness and a sentence. Safe to share
-/// between threads. Within the step budget the result of a history is always the same.
+/// Checks linearizability, searching keys in parallel, and explains a violation with a counterexample. Thread-safe. The result is
+/// deterministic if only the step budget limits the search.
 /// </summary>
 /// <param name="model">What one key must behave like.</param>
 /// <param name="budget">What a judgement may spend; <see cref="SearchBudget.Default"/> where null.</param>

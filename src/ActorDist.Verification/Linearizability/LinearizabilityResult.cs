@@ -4,7 +4,7 @@ using ActorDist.Verification.Models;
 
 namespace ActorDist.Verification.Linearizability;
 
-/// <summary>What the judge found, with what it looked at.</summary>
+/// <summary>The result and statistics of a linearizability check.</summary>
 /// <param name="Verdict">Held, violated or unknown.</param>
 /// <param name="Reason">Why it is unknown; <see cref="UnknownReason.None"/> otherwise.</param>
 /// <param name="Sentence">The verdict in one plain sentence; after a violation it names the reply that was impossible.</param>
@@ -27,7 +27,7 @@ public sealed record LinearizabilityResult<TInput, TOutput>(
     TimeSpan Elapsed,
     Witness<TInput, TOutput>? Witness)
 {
-    /// <summary>The same in the form that all judges share.</summary>
+    /// <summary>Converts the result to the form that all checkers share.</summary>
     /// <param name="model">The model that describes operations.</param>
     public Judgement ToJudgement<TState>(ISequentialModel<TState, TInput, TOutput> model)
     {

@@ -7,14 +7,14 @@ using ActorDist.Verification.Models;
 namespace ActorDist.Verification.Linearizability;
 
 /// <summary>
-/// The search of Wing and Gong (1993) as improved by Lowe (2017) over the history of ONE key: try every operation that may come next,
-/// remember configurations, go back at the first return that cannot be passed. Single-threaded, deterministic, and reusable: buffers are
-/// kept, so judging many small histories with one instance allocates next to nothing.
+/// The linearizability search of Wing and Gong (1993), as improved by Lowe (2017), for one key. It tries each operation that may come next,
+/// memoizes configurations, and backtracks at the first return that it cannot explain. It is single-threaded and deterministic. An instance
+/// reuses its buffers, so checking many small histories allocates very little.
 /// </summary>
 /// <remarks>
-/// Reductions beyond the papers, each without loss: an observation that fits is linearized at once and never reconsidered;
-/// operations with unknown outcome are tried only where no completed one can go on, and only if they change the state; of several
-/// with the same request the one called first goes first; and a configuration that needed more of them than another is not pursued.
+/// It adds four reductions that preserve the verdict. A matching observation is linearized immediately and never reconsidered. Unknown
+/// operations are tried after completed ones, and only if they change the state. Identical unknown requests are tried in call order. A
+/// configuration is pruned if an equivalent one used fewer unknown operations.
 /// </remarks>
 /// <typeparam name="TState">The model's state.</typeparam>
 /// <typeparam name="TInput">The model's requests.</typeparam>
@@ -56,8 +56,8 @@ public sealed class LinearizabilitySearch<TState, TInput, TOutput>
     public long Steps { get; private set; }
 
     /// <summary>
-    /// After a violation: index, in the operations given to <see cref="Run"/>, of the one whose reply is impossible; -1 otherwise.
-    /// Its return is the earliest event that no order of the operations gets past, given all replies, also those still to come.
+    /// The index of the operation with the impossible reply in the input of <see cref="Run"/>, or -1 without a violation. Its return is the
+    /// earliest event that no linearization can explain, taking later replies into account.
     /// </summary>
     public int ImpossibleOperation { get; private set; }
 
@@ -180,7 +180,7 @@ public sealed class LinearizabilitySearch<TState, TInput, TOutput>
         return null;
     }
 
-    /// <summary>Finds a step among the operations with unknown outcome that were called before the return in the way.</summary>
+    /// <summary>Finds a step among the unknown operations that were called before the blocking return.</summary>
     private bool TryFindUnknownStep(ReadOnlySpan<Operation<TInput, TOutput>> operations, out Frame step, out TState next)
     {
         step = default;
@@ -222,7 +222,7 @@ public sealed class LinearizabilitySearch<TState, TInput, TOutput>
         _nextUnknown = 0;
     }
 
-    /// <summary>Takes back the last step that had alternatives. False where there is none.</summary>
+    /// <summary>Backtracks to the last step with alternatives. Returns false if there is none.</summary>
     private bool TryGoBack(ReadOnlySpan<Operation<TInput, TOutput>> operations)
     {
         Frame step;

@@ -5,9 +5,9 @@ using ActorDist.Verification.Models;
 namespace ActorDist.Verification.Linearizability;
 
 /// <summary>
-/// The light judge: the verdict alone, over any number of keys, one after the other on the calling thread. Keep one instance a thread
-/// and reuse it: it allocates next to nothing, so a simulator can judge hundreds of thousands of histories. Where it finds a violation,
-/// <see cref="LinearizabilityJudge{TState,TInput,TOutput}"/> explains it.
+/// A lightweight linearizability checker that returns only a verdict and checks keys sequentially. Reuse one instance per thread. It
+/// allocates very little, so a simulator can check hundreds of thousands of histories. Use
+/// <see cref="LinearizabilityJudge{TState,TInput,TOutput}"/> to explain a violation.
 /// </summary>
 /// <typeparam name="TState">The model's state.</typeparam>
 /// <typeparam name="TInput">The model's requests.</typeparam>

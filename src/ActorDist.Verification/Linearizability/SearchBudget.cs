@@ -1,17 +1,12 @@
 namespace ActorDist.Verification.Linearizability;
 
 /// <summary>
-/// What a search may spend before it answers unknown. Deciding linearizability is NP-complete (Gibbons and Korach, 1997), so no
-/// search is without a bound.
+/// The limits at which a search returns unknown. They are needed because checking linearizability is NP-complete (Gibbons and Korach,
+/// 1997).
 /// </summary>
-/// <param name="Time">Longest wall-clock time of one judgement, over all its keys.</param>
-/// <param name="Steps">
-/// Most model steps for one key. The same history with the same step budget always gets the same verdict, which a time
-/// budget cannot promise.
-/// </param>
-/// <param name="MemoryBytes">
-/// Most bytes for the remembered configurations of one judgement, over all keys that are searched at once.
-/// </param>
+/// <param name="Time">Maximum wall-clock time of one check, over all keys.</param>
+/// <param name="Steps">Maximum model steps per key. Unlike the time limit, it gives a deterministic verdict.</param>
+/// <param name="MemoryBytes">Maximum bytes of memoized configurations, over all keys searched concurrently.</param>
 public sealed record SearchBudget(TimeSpan Time, long Steps, long MemoryBytes)
 {
     /// <summary>One minute, no bound on steps, 512 MiB.</summary>

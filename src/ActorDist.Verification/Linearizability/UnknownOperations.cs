@@ -63,7 +63,7 @@ internal sealed class UnknownOperations<TInput>(EventList events)
         }
     }
 
-    /// <summary>Makes any request, also null, a key of a dictionary.</summary>
+    /// <summary>Wraps a request so that even null can be a dictionary key.</summary>
     [StructLayout(LayoutKind.Auto)]
     private readonly record struct Request(TInput Input);
 }

@@ -6,14 +6,12 @@ using ActorDist.Verification.Models;
 namespace ActorDist.Verification.Linearizability;
 
 /// <summary>
-/// Delta debugging (Zeller and Hildebrandt 2002) of a violation. A step never deletes an operation that could have had an effect. It
-/// forgets how the operation ended: that can only make a history easier to explain, so what stays unexplainable is evidence.
+/// Minimizes a violation by delta debugging (Zeller and Hildebrandt 2002). It marks operations as unknown instead of deleting them. That
+/// can only make a history easier to linearize, so any remaining violation is real.
 /// </summary>
 internal sealed class WitnessReduction<TState, TInput, TOutput>(ISequentialModel<TState, TInput, TOutput> model)
 {
-    /// <summary>
-    /// Steps bound the effort, so that a history always gets the same witness; time is there for the degenerate case only.
-    /// </summary>
+    /// <summary>A step limit keeps the counterexample deterministic. The time limit is only a safety net.</summary>
     private const long MostSteps = 2_000_000;
 
     private static readonly SearchBudget Attempt = new(TimeSpan.FromSeconds(10), Steps: 50_000, MemoryBytes: 64L << 20);
@@ -69,7 +67,7 @@ internal sealed class WitnessReduction<TState, TInput, TOutput>(ISequentialModel
         return new Witness<TInput, TOutput>(culprit.Key, culprit, part, Forgotten: 0, IsMinimal: false) { IsExcerpt = true };
     }
 
-    /// <summary>What was called until the impossible reply arrived; nothing later can help to get past it.</summary>
+    /// <summary>Loads the operations called before the impossible reply. Later ones cannot explain it.</summary>
     private void Load(ReadOnlySpan<Operation<TInput, TOutput>> operations, int impossible)
     {
         for (var index = 0; index < operations.Length; index++)
@@ -85,9 +83,7 @@ internal sealed class WitnessReduction<TState, TInput, TOutput>(ISequentialModel
         }
     }
 
-    /// <summary>
-    /// Tries to forget each run of kept operations of a size, the latest first. False where the effort was spent before the end.
-    /// </summary>
+    /// <summary>Tries to mark each run of this size as unknown, latest first. Returns false if the budget runs out.</summary>
     private bool ForgetRuns(int size, CancellationToken cancellation, out bool progress)
     {
         progress = false;

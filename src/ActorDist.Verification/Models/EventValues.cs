@@ -3,18 +3,18 @@ using System.Text.Json.Nodes;
 
 namespace ActorDist.Verification.Models;
 
-/// <summary>What a codec reads from the values of events, with the errors that a person gets to see.</summary>
+/// <summary>Parses event values for codecs, with user-facing error messages.</summary>
 public static class EventValues
 {
-    /// <summary>From here on a floating-point number may stand for several integers.</summary>
+    /// <summary>From this magnitude on, a double cannot represent every integer.</summary>
     private const double MostExact = 1L << 53;
 
-    /// <summary>An integer.</summary>
-    /// <exception cref="FormatException">It is none.</exception>
+    /// <summary>Reads an integer.</summary>
+    /// <exception cref="FormatException">The value is not an integer.</exception>
     public static long Integer(JsonNode? node) =>
         AsInteger(node) ?? throw new FormatException($"'{Shown(node)}' is not a 64-bit integer");
 
-    /// <summary>An integer, also as tables write it: as text, or with a point and a zero. Null where it is none.</summary>
+    /// <summary>Reads an integer, also in forms such as "3" and 3.0. Returns null for any other value.</summary>
     public static long? AsInteger(JsonNode? node)
     {
         if (node is not JsonValue value)
@@ -27,8 +27,8 @@ public static class EventValues
             && string.Equals(integer.ToString(CultureInfo.InvariantCulture), text, StringComparison.Ordinal) ? integer : null;
     }
 
-    /// <summary>An array of integers; nil counts as empty.</summary>
-    /// <exception cref="FormatException">It is none.</exception>
+    /// <summary>Reads an array of integers. Nil counts as empty.</summary>
+    /// <exception cref="FormatException">The value is not an array of integers.</exception>
     public static long[] Integers(JsonNode? node) => node switch
     {
         null => [],
@@ -36,8 +36,8 @@ public static class EventValues
         _ => throw new FormatException($"'{Shown(node)}' is not a list of integers"),
     };
 
-    /// <summary>A name: text, or any other scalar as it is written.</summary>
-    /// <exception cref="FormatException">It is nil or no scalar.</exception>
+    /// <summary>Reads a string or any other scalar as a name.</summary>
+    /// <exception cref="FormatException">The value is nil or not a scalar.</exception>
     public static string Name(JsonNode? node) => node switch
     {
         JsonValue value when value.TryGetValue<string>(out var text) => text,
@@ -45,13 +45,13 @@ public static class EventValues
         _ => throw new FormatException($"'{Shown(node)}' is not a name"),
     };
 
-    /// <summary>The fields of a map.</summary>
-    /// <exception cref="FormatException">It is no map.</exception>
+    /// <summary>Reads a map.</summary>
+    /// <exception cref="FormatException">The value is not a map.</exception>
     public static JsonObject Map(JsonNode? node) =>
         node as JsonObject ?? throw new FormatException($"'{Shown(node)}' is not a map");
 
-    /// <summary>An array.</summary>
-    /// <exception cref="FormatException">It is none.</exception>
+    /// <summary>Reads an array.</summary>
+    /// <exception cref="FormatException">The value is not an array.</exception>
     public static JsonArray Array(JsonNode? node) =>
         node as JsonArray ?? throw new FormatException($"'{Shown(node)}' is not a list");
 

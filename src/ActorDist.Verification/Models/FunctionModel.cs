@@ -2,15 +2,13 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Verification.Models;
 
-/// <summary>A model as a function: what a request is answered in a state, and what state it leaves.</summary>
+/// <summary>A model defined by a function from a state and a request to the next state and the reply.</summary>
 /// <param name="initial">The state before the first operation.</param>
 /// <param name="step">The next state and the answer. It must not change the state that it is given.</param>
 /// <typeparam name="TState">The object's state; compared by its own equality, so use immutable values.</typeparam>
 /// <typeparam name="TInput">Requests; compared by their own equality.</typeparam>
-/// <typeparam name="TOutput">
-/// Replies, compared by content: arrays and lists in order, sets and dictionaries in any order, records, tuples and plain classes field by
-/// field. Any other type that overrides <c>Equals</c> is compared with it.
-/// </typeparam>
+/// <typeparam name="TOutput"> Replies, compared by content: arrays and lists in order, sets and dictionaries in any order, records, tuples
+/// and plain classes field by field. Any other type that overrides <c>Equals</c> is compared with it. </typeparam>
 public sealed class FunctionModel<TState, TInput, TOutput>(TState initial, Func<TState, TInput, (TState Next, TOutput Output)> step)
     : ISequentialModel<TState, TInput, TOutput>
 {

@@ -15,9 +15,9 @@ public interface ISequentialModel<TState, TInput, TOutput>
     TState Initial { get; }
 
     /// <summary>
-    /// Applies an operation. False where the reply of an operation that is <see cref="OperationOutcome.Ok"/> is impossible in this state.
-    /// The effect of an <see cref="OperationOutcome.Unknown"/> operation is that of a success; where it could not succeed,
-    /// <paramref name="next"/> is the unchanged state.
+    /// Applies an operation. Returns false if an <see cref="OperationOutcome.Ok"/> reply is impossible in this state. An
+    /// <see cref="OperationOutcome.Unknown"/> operation is applied as if it succeeded. If it cannot succeed, <paramref name="next"/> is the
+    /// unchanged state.
     /// </summary>
     bool Step(in TState state, in Operation<TInput, TOutput> operation, out TState next);
 

@@ -1,12 +1,12 @@
 namespace ActorDist.Verification.Models;
 
-/// <summary>How models show and count text.</summary>
+/// <summary>String formatting and size estimates for models.</summary>
 internal static class Text
 {
     private const int LongestShown = 60;
     private const int StringHeader = 22;
 
-    /// <summary>The text in quotation marks, its middle left out where it is long.</summary>
+    /// <summary>Quotes a string, abbreviating the middle if it is long.</summary>
     public static string Quote(string? text)
     {
         if (text is null)

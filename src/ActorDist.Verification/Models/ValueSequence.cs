@@ -19,7 +19,7 @@ public sealed class ValueSequence : IReadOnlyList<long>, IEquatable<ValueSequenc
         _hash = hash.ToHashCode();
     }
 
-    /// <summary>The one without values.</summary>
+    /// <summary>The empty sequence.</summary>
     public static ValueSequence Empty { get; } = new([]);
 
     /// <summary>How many values there are.</summary>
@@ -34,17 +34,17 @@ public sealed class ValueSequence : IReadOnlyList<long>, IEquatable<ValueSequenc
     /// <summary>A sequence of these values, in this order.</summary>
     public static ValueSequence Of(params ReadOnlySpan<long> values) => values.IsEmpty ? Empty : new ValueSequence(values.ToArray());
 
-    /// <summary>The same with one value more at the end.</summary>
+    /// <summary>Returns a copy with a value appended.</summary>
     public ValueSequence Append(long value) => new([.. _values, value]);
 
-    /// <summary>The same with one value more at a position.</summary>
+    /// <summary>Returns a copy with a value inserted.</summary>
     public ValueSequence Insert(int position, long value) => new([.. _values.AsSpan(0, position), value, .. _values.AsSpan(position)]);
 
-    /// <summary>The same without the value at a position.</summary>
+    /// <summary>Returns a copy without the value at a position.</summary>
     public ValueSequence RemoveAt(int position) =>
         _values.Length == 1 ? Empty : new([.. _values.AsSpan(0, position), .. _values.AsSpan(position + 1)]);
 
-    /// <summary>Position of a value in a sequence that is sorted; where it is absent, the complement of where it belongs.</summary>
+    /// <summary>The index of a value in a sorted sequence, or the bitwise complement of its insertion point.</summary>
     public int BinarySearch(long value) => Array.BinarySearch(_values, value);
 
     /// <inheritdoc/>

@@ -65,7 +65,7 @@ public sealed class SequentialJudge<TState, TInput, TOutput>(
         _ => "the check was cancelled",
     };
 
-    /// <summary>The witness is what each process waited with where the longest order ended, and what it had done last before.</summary>
+    /// <summary>Reports each process's blocked operation and its predecessor, at the end of the longest valid order.</summary>
     private Judgement Violated(Search search, HistorySize size)
     {
         var blocked = search.Blocked;
@@ -82,7 +82,7 @@ public sealed class SequentialJudge<TState, TInput, TOutput>(
             size);
     }
 
-    /// <summary>Depth first over how far each process has come; configurations that were left without success are remembered.</summary>
+    /// <summary>A depth-first search over the positions of all processes, which memoizes visited configurations.</summary>
     private sealed class Search
     {
         private const int BytesPerConfiguration = 96;
@@ -120,11 +120,11 @@ public sealed class SequentialJudge<TState, TInput, TOutput>(
 
         public long Bytes { get; private set; }
 
-        /// <summary>What waited in each process where the longest order ended.</summary>
+        /// <summary>The next operation of each process at the end of the longest valid order.</summary>
         public IReadOnlyList<Operation<TInput, TOutput>> Blocked =>
             [.. Indexes.Where(IsWaiting).Select(process => _processes[process][_furthest[process]])];
 
-        /// <summary>What those processes had done last before.</summary>
+        /// <summary>The last operation of each process in the longest valid order.</summary>
         public IReadOnlyList<Operation<TInput, TOutput>> Before =>
             [.. Indexes.Where(process => _furthest[process] > 0).Select(process => _processes[process][_furthest[process] - 1])];
 

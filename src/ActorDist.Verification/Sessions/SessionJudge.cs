@@ -7,16 +7,15 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.Sessions;
 
 /// <summary>
-/// The session guarantees of registers whose writes are unique. Of each key there is one order of versions, which nobody tells; each
-/// guarantee by itself says of some pairs which comes first, and it is violated exactly if these pairs, with the initial value before
-/// all, form a cycle. A session is a process. Guarantees across keys are what <c>CausalJudge</c> judges.
+/// Checks a session guarantee for registers with unique writes. Each process is a session. A key's version order is unknown, but the
+/// guarantee implies the order of some pairs. It is violated if those pairs form a cycle, with the initial value first. Use
+/// <c>CausalJudge</c> for guarantees across keys.
 /// </summary>
 /// <remarks>
-/// The order of writes shows only to those who read. So monotonic writes is judged by what sessions saw one after the other; where
-/// these themselves go back (monotonic reads is violated), it is unknown.
+/// The order of writes is visible only through reads. The verdict for monotonic writes is therefore unknown if monotonic reads is violated.
 /// </remarks>
-/// <param name="guarantee">Which guarantee.</param>
-/// <param name="initial">The value of every key before the history, null for none.</param>
+/// <param name="guarantee">The guarantee to check.</param>
+/// <param name="initial">The initial value of every key, or null for none.</param>
 public sealed class SessionJudge(SessionGuarantee guarantee, long? initial = null)
 {
     private const int MostEdges = 5_000_000;

@@ -5,8 +5,8 @@ using ActorDist.Verification.UniqueWrites;
 namespace ActorDist.Verification.Sessions;
 
 /// <summary>
-/// Which versions of one key come before which, and why. "Everything the session wrote (or read) so far" is a node of its own, one a
-/// step, so that the graph stays linear in the history.
+/// The ordering constraints between one key's versions. Each prefix of a session's writes or reads gets an auxiliary node, which keeps the
+/// graph linear in the size of the history.
 /// </summary>
 internal sealed class VersionOrder
 {
@@ -44,10 +44,10 @@ internal sealed class VersionOrder
     /// <summary>Edges of the graph.</summary>
     public int Edges => _graph.Edges;
 
-    /// <summary>How often a session did something that the guarantee speaks of.</summary>
+    /// <summary>The number of operations that the guarantee applied to.</summary>
     public int Tested { get; private set; }
 
-    /// <summary>Whether the sessions that should observe the order go back themselves.</summary>
+    /// <summary>Whether the reads contradict each other, so that they cannot reveal the order of writes.</summary>
     public bool IsObservedOrderCyclic => _graph.Cyclic(Observed).Count > 0;
 
     /// <summary>The pairs of a shortest cycle; null where there is none.</summary>
@@ -120,7 +120,7 @@ internal sealed class VersionOrder
         }
     }
 
-    /// <summary>The session's writes so far are no newer than what it reads; a write is not older than itself.</summary>
+    /// <summary>Orders the session's earlier writes before the version that it read, except that version's own write.</summary>
     private void AddReadOfOwn(List<(int Operation, int SoFar)> writes, int read)
     {
         var own = writes.FindIndex(write => write.Operation == _history.Sources[read]);
@@ -140,7 +140,7 @@ internal sealed class VersionOrder
         return node;
     }
 
-    /// <summary>What the first operation wrote or saw is no newer than what the second did.</summary>
+    /// <summary>Orders the first operation's version before the second's, if they differ.</summary>
     private void Add(int first, int second, int kind)
     {
         if (first >= 0 && NodeOf(first) != NodeOf(second))
@@ -156,12 +156,10 @@ internal sealed class VersionOrder
     private int NodeOf(int operation) => _nodeOf[_history.Sources[operation]];
 }
 
-/// <summary>Two operations of one session, the first of which must not have dealt with something newer than the second.</summary>
-/// <param name="First">The earlier one.</param>
-/// <param name="Second">The later one.</param>
+/// <summary>Two operations of one session. The first one's version must not be newer than the second's.</summary>
 [StructLayout(LayoutKind.Auto)]
 internal readonly record struct VersionPair(int First, int Second)
 {
-    /// <summary>No pair: the edge follows from something else.</summary>
+    /// <summary>Marks an edge that does not come from a pair of operations.</summary>
     public static VersionPair None { get; } = new(-1, -1);
 }

@@ -9,9 +9,8 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.Staleness;
 
 /// <summary>
-/// Measures how stale reads are, in versions and in time, where linearizability only says that one is: the quantities of k-atomicity and
-/// Delta-atomicity (Golab, Li and Shah, PODC 2011), a read by itself, in O(n log n). Both are lower bounds: of writes that ran at the same
-/// time nobody knows the order.
+/// Measures each read's staleness in versions and in time, in O(n log n). These are the quantities of k-atomicity and Delta-atomicity
+/// (Golab, Li and Shah, PODC 2011). Both are lower bounds, because the order of concurrent writes is unknown.
 /// </summary>
 /// <param name="initial">The value of every key before the history, null for none.</param>
 public sealed class StalenessMeter(long? initial = null)
@@ -75,13 +74,13 @@ public sealed class StalenessMeter(long? initial = null)
         var writes = operations.Where(each => !history.IsRead(each)).ToArray();
         var calls = Array.ConvertAll(writes, write => all[write].Call);
 
-        // When a write was done for certain: it had returned, or somebody had read its value, which tells of writes without an answer too.
+        // A write has certainly taken effect once it or a read of its value has returned. The read also covers unanswered writes.
         var done = writes.ToDictionary(write => write, write => all[write].Outcome == OperationOutcome.Ok ? all[write].Return : long.MaxValue);
         foreach (var read in operations.Where(each => history.IsRead(each) && history.Sources[each] != UniqueWriteHistory.Initial))
             done[history.Sources[read]] = Math.Min(done[history.Sources[read]], all[read].Return);
         var byReturn = Enumerable.Range(0, writes.Length).OrderBy(place => done[writes[place]]).ToArray();
 
-        // Of each write the earliest end among it and those called after it.
+        // Suffix minimum of the completion times, over the writes in call order.
         var earliest = new long[writes.Length + 1];
         earliest[^1] = long.MaxValue;
         for (var place = writes.Length - 1; place >= 0; place--)
@@ -99,7 +98,7 @@ public sealed class StalenessMeter(long? initial = null)
                 all[read].Process, all[read].Call, versions > 0 ? versions : 0, versions > 0 ? all[read].Call - earliest[after] : 0);
         }
 
-        // A Fenwick tree over the writes in the order of calls: how many of the first have returned.
+        // A Fenwick tree over the writes in call order, which counts the completed writes in a prefix.
         void Count(int place)
         {
             for (var node = place + 1; node < returned.Length; node += node & -node)
@@ -132,23 +131,23 @@ public sealed class StalenessMeter(long? initial = null)
     }
 }
 
-/// <summary>How old the value of one read was, at the least.</summary>
-/// <param name="Process">Who read.</param>
-/// <param name="Call">When the read was called: with its process, that is which read.</param>
-/// <param name="Versions">Writes that were called after the read's value had been written and were done before the read was called.</param>
-/// <param name="Age">Time from when the first of those was done to the call of the read, in the history's unit; 0 for a fresh read.</param>
+/// <summary>A lower bound on one read's staleness.</summary>
+/// <param name="Process">The reading process.</param>
+/// <param name="Call">The read's call time. Together with the process, it identifies the read.</param>
+/// <param name="Versions">Writes that started after the returned value was written and completed before the read started.</param>
+/// <param name="Age">Time from the first such completion to the read's call, in the history's unit. 0 for a fresh read.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct ReadStaleness(int Process, long Call, int Versions, long Age);
 
-/// <summary>How stale the reads of a history were.</summary>
-/// <param name="Judgement">Held where no read was stale.</param>
-/// <param name="Reads">Of each read how stale it was, in the order of calls.</param>
+/// <summary>The staleness of a history's reads.</summary>
+/// <param name="Judgement">Held if no read was stale.</param>
+/// <param name="Reads">The staleness of each read, in call order.</param>
 public sealed record StalenessResult(Judgement Judgement, IReadOnlyList<ReadStaleness> Reads)
 {
     /// <summary>Reads that were stale.</summary>
     public int Stale => Reads.Count(read => read.Versions > 0);
 
-    /// <summary>The age that a part of the reads does not exceed.</summary>
+    /// <summary>A quantile of the reads' ages.</summary>
     /// <param name="part">0.5 for the median.</param>
     public long AgeAt(double part)
     {

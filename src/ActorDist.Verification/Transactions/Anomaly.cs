@@ -2,8 +2,8 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Verification.Transactions;
 
-/// <summary>Something that went wrong in a history of transactions.</summary>
-/// <param name="Name">As Adya and Elle name it, for example <c>G1a</c> or <c>G-single-item-realtime</c>.</param>
+/// <summary>An anomaly in a transaction history.</summary>
+/// <param name="Name">Its name in Adya and Elle, such as <c>G1a</c> or <c>G-single-item-realtime</c>.</param>
 /// <param name="Sentence">The impossible reply, and why it is impossible.</param>
-/// <param name="Witness">The transactions it takes; of a cycle in its order.</param>
+/// <param name="Witness">The transactions involved, in cycle order if they form one.</param>
 public sealed record Anomaly(string Name, string Sentence, IReadOnlyList<WitnessOperation> Witness);

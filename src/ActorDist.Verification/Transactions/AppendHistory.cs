@@ -8,8 +8,8 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.Transactions;
 
 /// <summary>
-/// What a history of appends and reads of lists tells (Kingsbury and Alvaro, "Elle", VLDB 2020, section 4): every element names the
-/// transaction that appended it, and a list that was read is the order in which its elements were appended.
+/// Infers dependencies from list appends and reads (Kingsbury and Alvaro, "Elle", VLDB 2020, section 4). Each element identifies the
+/// transaction that appended it, and each read reveals the order of the appends.
 /// </summary>
 internal sealed class AppendHistory
 {
@@ -19,7 +19,7 @@ internal sealed class AppendHistory
 
     private AppendHistory(IEnumerable<Operation> operations) => _history = new TransactionHistory(operations, "appended", "appended");
 
-    /// <summary>Reads a history; null with the reason where an element was appended twice.</summary>
+    /// <summary>Analyzes a history. Returns null and a reason if it is unsupported, as with a duplicate append.</summary>
     public static TransactionHistory? TryRead(IEnumerable<Operation> operations, out string whyNot)
     {
         var lists = new AppendHistory(operations);
@@ -36,7 +36,7 @@ internal sealed class AppendHistory
         return lists._history;
     }
 
-    /// <summary>Reads what a transaction saw, and whether its own steps leave room for it.</summary>
+    /// <summary>Records a transaction's reads and checks them against its own earlier steps.</summary>
     private void CheckSteps(int index)
     {
         var lists = new Dictionary<string, SeenList>(StringComparer.Ordinal);
@@ -81,8 +81,8 @@ internal sealed class AppendHistory
     }
 
     /// <summary>
-    /// The longest read is the order of a list; every other must be a beginning of it, and where one is not, the order is known only as far
-    /// as they agree. All other appends went after that.
+    /// Infers a list's version order from its longest read. If another read is not a prefix of that one, only their common prefix is used.
+    /// Appends that were not read come afterwards.
     /// </summary>
     private ObjectVersions Order(string key)
     {
@@ -111,7 +111,7 @@ internal sealed class AppendHistory
         var placeOf = order.Versions.Select((version, index) => (version.Value, Place: index + 1)).ToDictionary();
         foreach (var read in reads)
         {
-            // A list with an element twice is damaged: which version it is cannot be told.
+            // A read with duplicate elements is corrupt and matches no version.
             if (read.List.Length <= agreed && read.List.Distinct().Count() == read.List.Length)
                 order.Reads.Add(new ObjectVersions.Observation(read.Reader, read.Step, PlaceOf(read.Others)));
         }
@@ -121,7 +121,7 @@ internal sealed class AppendHistory
         int PlaceOf(long[] list) => Array.FindLast(Array.ConvertAll(list, value => placeOf.GetValueOrDefault(value)), place => place > 0);
     }
 
-    /// <summary>The elements of one transaction stand in the order in which it appended them.</summary>
+    /// <summary>Checks that each transaction's elements appear in the order in which it appended them.</summary>
     private void CheckOwnOrder(ObjectVersions order)
     {
         var last = new Dictionary<int, ObjectVersions.Version>();
@@ -153,13 +153,13 @@ internal sealed class AppendHistory
             $"{seen[over].Value} was appended to {key} after {seen[aborted].Value}, whose transaction certainly failed");
     }
 
-    /// <summary>What a transaction knows of a list.</summary>
+    /// <summary>One transaction's view of a list.</summary>
     private sealed class SeenList
     {
-        /// <summary>What others had appended; null before the first read.</summary>
+        /// <summary>The elements from other transactions, or null before the first read.</summary>
         public long[]? Others { get; set; }
 
-        /// <summary>What it appended itself.</summary>
+        /// <summary>The transaction's own appends.</summary>
         public List<long> Own { get; } = [];
     }
 

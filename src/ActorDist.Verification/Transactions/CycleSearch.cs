@@ -20,10 +20,10 @@ internal sealed class CycleSearch(TransactionHistory history, long steps)
     private readonly Dictionary<int, int[]> _components = [];
     private long _steps = steps;
 
-    /// <summary>Whether the steps were spent before every type had been looked for.</summary>
+    /// <summary>Whether the step budget ran out before all cycle types were searched.</summary>
     public bool IsSpent => _steps < 0;
 
-    /// <summary>One anomaly a type.</summary>
+    /// <summary>Finds at most one anomaly of each type.</summary>
     public IEnumerable<Anomaly> Find()
     {
         var found = new List<Anomaly>();
@@ -34,7 +34,7 @@ internal sealed class CycleSearch(TransactionHistory history, long steps)
         AddFirst("G2-item", order => Adjacent(All | order));
         if (IsSpent)
         {
-            // The search for the type of a cycle is long; that there is one is known at once, and rules out as much.
+            // Classifying a cycle is expensive but detecting one is cheap, and an unclassified cycle still rules out serializability.
             foreach (var (kind, suffix) in Orders)
             {
                 if (found.Exists(each => string.Equals(SuffixOf(each.Name), suffix, StringComparison.Ordinal)))
@@ -77,7 +77,7 @@ internal sealed class CycleSearch(TransactionHistory history, long steps)
         return history.Cycle(name, cycle, edges);
     }
 
-    /// <summary>Of each node the number of its strong component of several nodes, from 1; 0 for none.</summary>
+    /// <summary>Each node's strongly connected component, numbered from 1, or 0 if the node is on no cycle.</summary>
     private int[] Components(int kinds)
     {
         if (_components.TryGetValue(kinds, out var numbers))
@@ -94,7 +94,7 @@ internal sealed class CycleSearch(TransactionHistory history, long steps)
         return _components[kinds] = numbers;
     }
 
-    /// <summary>Edges of a kind within the components of other kinds: each lies on a cycle.</summary>
+    /// <summary>The edges of one kind that lie on a cycle made of the given kinds.</summary>
     private IEnumerable<(int From, int To)> EdgesOnCycles(int kind, int kinds)
     {
         var components = Components(kinds);
@@ -230,7 +230,7 @@ internal sealed class CycleSearch(TransactionHistory history, long steps)
         return Path(to, from, kinds, without: -1);
     }
 
-    /// <summary>A shortest path that stays in the component and keeps off one node.</summary>
+    /// <summary>A shortest path that avoids one node.</summary>
     private List<int>? Path(int from, int to, int kinds, int without)
     {
         var cameFrom = new Dictionary<int, int> { [from] = from };

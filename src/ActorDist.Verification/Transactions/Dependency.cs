@@ -11,20 +11,20 @@ internal static class Dependency
     public const int Process = 8;
     public const int RealTime = 16;
 
-    /// <summary>Those along which what was written travels.</summary>
+    /// <summary>The dependencies along which written data flows.</summary>
     public const int Flow = WriteWrite | WriteRead;
 
-    /// <summary>Those through objects.</summary>
+    /// <summary>All data dependencies, without process and real-time order.</summary>
     public const int All = Flow | ReadWrite;
 
-    /// <summary>Of several the one that a model allows most of, which is the weakest explanation.</summary>
+    /// <summary>Picks the kind with the lowest bit to explain an edge that has several.</summary>
     public static int Weakest(int kinds) => kinds & -kinds;
 
-    /// <summary>What makes two transactions depend on each other.</summary>
+    /// <summary>The evidence for a dependency between two transactions.</summary>
     /// <param name="Key">The object.</param>
-    /// <param name="Before">What the first wrote; null for a read.</param>
-    /// <param name="After">What the second wrote, or saw last.</param>
-    /// <param name="Observer">A transaction whose read shows it; null where none does.</param>
+    /// <param name="Before">The value that the first wrote, for a write-write dependency.</param>
+    /// <param name="After">The value that the second wrote or read.</param>
+    /// <param name="Observer">A transaction whose read reveals the dependency, if any.</param>
     [StructLayout(LayoutKind.Auto)]
     internal readonly record struct Evidence(string Key, long? Before, long? After, int? Observer);
 }

@@ -6,7 +6,7 @@ namespace ActorDist.Verification.Transactions;
 /// </summary>
 public static class IsolationLevels
 {
-    /// <summary>Followed by a model, names the anomaly that no order of the writes satisfies that model.</summary>
+    /// <summary>The anomaly name prefix used if no order of the writes satisfies a model. The model's name follows it.</summary>
     internal const string NoOrderPrefix = "not-";
 
     private static readonly Dictionary<string, string[]> Weaker = new(StringComparer.Ordinal)
@@ -62,7 +62,7 @@ public static class IsolationLevels
     /// <summary>All models, the strongest first.</summary>
     public static IReadOnlyCollection<string> All => Weaker.Keys;
 
-    /// <summary>A model and all that are stronger: none of them holds where it does not.</summary>
+    /// <summary>A model and all stronger ones. A violation of the model violates them all.</summary>
     public static IReadOnlySet<string> AtLeast(string model)
     {
         var found = new HashSet<string>(StringComparer.Ordinal) { model };
@@ -73,10 +73,7 @@ public static class IsolationLevels
         return found;
     }
 
-    /// <summary>
-    /// The boundary that anomalies draw: the weakest models that they rule out, and all stronger ones, which fall with them.
-    /// </summary>
-    /// <param name="anomalies">Names as the judge gives them.</param>
+    /// <summary>The weakest models that the named anomalies rule out, and the stronger models that are ruled out as a result.</summary>
     public static (IReadOnlyList<string> Not, IReadOnlyList<string> AlsoNot) Boundary(IEnumerable<string> anomalies)
     {
         ArgumentNullException.ThrowIfNull(anomalies);

@@ -5,9 +5,8 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.Transactions;
 
 /// <summary>
-/// Judges transactions that append to lists and read them, by the cycles of their dependencies (Adya 1999; Kingsbury and Alvaro, "Elle:
-/// inferring isolation anomalies from experimental observations", VLDB 2020). Sound and not complete: what it rules out is ruled out, and
-/// what it does not is not proven.
+/// Checks list-append transactions for dependency cycles (Adya 1999; Kingsbury and Alvaro, "Elle: inferring isolation anomalies from
+/// experimental observations", VLDB 2020). It is sound but incomplete: every reported violation is real, but it may miss some.
 /// </summary>
 /// <param name="model">The model asked for, one of <see cref="IsolationLevels.All"/>.</param>
 /// <param name="steps">Edges that the search for cycles may look at before it answers unknown.</param>

@@ -4,10 +4,10 @@ using ActorDist.Verification.Models;
 namespace ActorDist.Verification.Transactions;
 
 /// <summary>One step of a transaction.</summary>
-/// <param name="Function">What it does.</param>
-/// <param name="Key">The object that it is about.</param>
-/// <param name="Value">The value written or appended, or what a read of a register found; null for nothing, or not known.</param>
-/// <param name="List">What a read of a list found; null where it is none or not known.</param>
+/// <param name="Function">Read, write or append.</param>
+/// <param name="Key">The target object.</param>
+/// <param name="Value">The value written, appended or read from a register. Null if absent or unknown.</param>
+/// <param name="List">The result of a list read. Null for other steps or if unknown.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct MicroOperation(MicroFunction Function, string Key, long? Value, ValueSequence? List)
 {
@@ -23,7 +23,7 @@ public readonly record struct MicroOperation(MicroFunction Function, string Key,
     /// <summary>A read of a register that found a value at a version; a register that was never written holds nothing at version 0.</summary>
     public static MicroOperation Read(string key, long? value, long version) => new(MicroFunction.Read, key, value, null) { Version = version };
 
-    /// <summary>A read of a list; one that found nothing found the empty list.</summary>
+    /// <summary>A read of a list. An absent list reads as empty.</summary>
     public static MicroOperation Read(string key, ValueSequence list) => new(MicroFunction.Read, key, null, list);
 
     /// <summary>A write of a register.</summary>

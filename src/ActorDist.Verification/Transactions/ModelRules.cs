@@ -4,10 +4,9 @@ using ActorDist.Verification.Graphs;
 namespace ActorDist.Verification.Transactions;
 
 /// <summary>
-/// What rules out those models that no type of cycle is named after. Most of them say of which transactions one sees the whole once it
-/// depends on a part, so what is searched is a read that misses something of them. After Cerone, Bernardi and Gotsman (CONCUR 2015),
-/// Adya (1999) for monotonic view and cursor stability, and Bailis et al. ("Highly available transactions", VLDB 2013) for monotonic
-/// atomic view.
+/// Checks the models that no named cycle type covers. Most require a transaction to see all writes of the transactions that it depends on,
+/// so the check looks for a read that misses one. Follows Cerone, Bernardi and Gotsman (CONCUR 2015), Adya (1999) for monotonic view and
+/// cursor stability, and Bailis et al. ("Highly available transactions", VLDB 2013) for monotonic atomic view.
 /// </summary>
 internal sealed class ModelRules
 {
@@ -47,10 +46,10 @@ internal sealed class ModelRules
         }
     }
 
-    /// <summary>Whether the steps were spent before everything had been looked at.</summary>
+    /// <summary>Whether the step budget ran out before the check finished.</summary>
     public bool IsSpent => _steps < 0;
 
-    /// <summary>What rules out a model; null where nothing was found, or no rule here is about it.</summary>
+    /// <summary>An anomaly that violates a model. Null if none was found or the model has no rule here.</summary>
     public Anomaly? Against(string model)
     {
         if (model is "prefix")
@@ -83,7 +82,7 @@ internal sealed class ModelRules
         return null;
     }
 
-    /// <summary>The transactions that one depends on, with its first step that does.</summary>
+    /// <summary>The transactions that the reader depends on, each with the first step at which it does.</summary>
     private Dictionary<(int Writer, ObjectVersions? Order), int> Seen(int reader, Rule rule)
     {
         var seen = new Dictionary<(int, ObjectVersions?), int>();
@@ -121,15 +120,15 @@ internal sealed class ModelRules
             yield break;
         foreach (var (order, step, place) in _writes[transaction])
         {
-            // The last that was overwritten had itself overwritten the others.
+            // A transitive rule needs only the previous version, which depends on all earlier ones.
             for (var before = place - 1; before >= (rule.IsTransitive ? Math.Max(0, place - 1) : 0); before--)
                 yield return (order.Versions[before].Writer, order, step);
         }
     }
 
     /// <summary>
-    /// Snapshots are beginnings of one order of all transactions: there is no cycle in which every anti-dependency follows a read of what
-    /// another transaction wrote (Cerone, Gotsman and Yang, "Algebraic laws for weak consistency", CONCUR 2017).
+    /// Checks that snapshots are prefixes of one total order. That fails if there is a cycle in which every anti-dependency follows a
+    /// write-read edge (Cerone, Gotsman and Yang, "Algebraic laws for weak consistency", CONCUR 2017).
     /// </summary>
     private Anomaly? NoPrefix()
     {
@@ -149,7 +148,7 @@ internal sealed class ModelRules
             : null;
     }
 
-    /// <summary>Where a write or a read of it leads, and where an anti-dependency leads from its reader.</summary>
+    /// <summary>The successors by one write-write or write-read edge, or by a write-read edge followed by an anti-dependency.</summary>
     private IEnumerable<(int To, int? Through)> Hops(int from)
     {
         foreach (var edge in _history.Graph.From(from).ToArray())
@@ -189,13 +188,13 @@ internal sealed class ModelRules
         return _history.Cycle("non-prefix", cycle, kinds);
     }
 
-    /// <summary>When a transaction sees the whole of another.</summary>
-    /// <param name="Anomaly">What it is called when it does not.</param>
-    /// <param name="ByReads">If it read something that the other wrote.</param>
-    /// <param name="ByWrites">If it overwrote something that the other wrote.</param>
-    /// <param name="IsTransitive">Also if one that it sees so does.</param>
-    /// <param name="IsOrdered">Only from that step on.</param>
-    /// <param name="IsSameObject">Only the same object.</param>
+    /// <summary>The conditions under which a transaction must see all of another's writes.</summary>
+    /// <param name="Anomaly">The name of a violation.</param>
+    /// <param name="ByReads">Applies if it read one of the other's writes.</param>
+    /// <param name="ByWrites">Applies if it overwrote one of the other's writes.</param>
+    /// <param name="IsTransitive">Also applies to indirect dependencies.</param>
+    /// <param name="IsOrdered">Applies only to reads after the dependent step.</param>
+    /// <param name="IsSameObject">Applies only to the same object.</param>
     [StructLayout(LayoutKind.Auto)]
     private readonly record struct Rule(
         string Anomaly, bool ByReads, bool ByWrites, bool IsTransitive = false, bool IsOrdered = false, bool IsSameObject = false);

@@ -2,26 +2,23 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Verification.Transactions;
 
-/// <summary>
-/// What a history tells of one object: its versions in the order in which they were installed, and who saw which. Writes that certainly
-/// failed are left out.
-/// </summary>
+/// <summary>One object's inferred version order and the reads of each version. Failed writes are excluded.</summary>
 /// <param name="key">The object.</param>
 internal sealed class ObjectVersions(string key)
 {
     /// <summary>The object.</summary>
     public string Key => key;
 
-    /// <summary>The versions, the first after nothing. A list has one for each element.</summary>
+    /// <summary>The versions in order, excluding the initial state. A list has one per element.</summary>
     public List<Version> Versions { get; } = [];
 
-    /// <summary>Writes that certainly happened and that nobody saw: all of them after <see cref="Versions"/>, in an order that nobody knows.</summary>
+    /// <summary>Committed writes that were never read. They follow <see cref="Versions"/> in an unknown order.</summary>
     public List<Version> Unseen { get; } = [];
 
-    /// <summary>Writes that certainly happened, nobody knows when: after nothing is all that can be said.</summary>
+    /// <summary>Committed writes that are known only to follow the initial state.</summary>
     public List<Version> Anywhere { get; } = [];
 
-    /// <summary>What was seen, without what the reader had written itself.</summary>
+    /// <summary>The reads, excluding each reader's own writes.</summary>
     public List<Observation> Reads { get; } = [];
 
     /// <summary>A transaction whose read shows the order; null where none does.</summary>
@@ -59,14 +56,14 @@ internal sealed class ObjectVersions(string key)
             before.Writer, after.Writer, Dependency.WriteWrite, new Dependency.Evidence(key, before.Value, after.Value, Observer));
     }
 
-    /// <summary>All that a read certainly missed which saw the first versions.</summary>
+    /// <summary>The versions that are certainly newer than the one at this position.</summary>
     public IEnumerable<Version> Missed(int place) => Versions.Skip(place).Concat(Unseen).Concat(place == 0 ? Anywhere : []);
 
-    /// <summary>Of <see cref="Missed"/> what nothing else stands before.</summary>
+    /// <summary>The members of <see cref="Missed"/> that may be the immediate successor.</summary>
     private IEnumerable<Version> Next(int place) =>
         (place < Versions.Count ? [Versions[place]] : Unseen).Concat(place == 0 ? Anywhere : []);
 
-    /// <summary>Two transactions that saw the same version and both wrote: the later did not see the earlier.</summary>
+    /// <summary>Reports a lost update if two transactions read the same version and both wrote the object.</summary>
     private void FindLostUpdate(TransactionHistory history)
     {
         var writers = Versions.Concat(Unseen).Select(version => version.Writer).ToHashSet();
@@ -79,17 +76,14 @@ internal sealed class ObjectVersions(string key)
             history.Note("lost-update", same, $"{same.Length} transactions wrote to {key} after seeing the same version of it");
     }
 
-    /// <summary>One version.</summary>
-    /// <param name="Value">What was written; the element that was appended.</param>
-    /// <param name="Writer">The transaction.</param>
-    /// <param name="Step">Its step, from 0.</param>
+    /// <summary>A written or appended value, with its transaction and 0-based step.</summary>
     [StructLayout(LayoutKind.Auto)]
     internal readonly record struct Version(long Value, int Writer, int Step);
 
     /// <summary>One read.</summary>
     /// <param name="Reader">The transaction.</param>
     /// <param name="Step">Its step, from 0.</param>
-    /// <param name="Place">How many versions had been installed in what it saw: 0 is nothing.</param>
+    /// <param name="Place">The 1-based position of the version read, or 0 for the initial state.</param>
     [StructLayout(LayoutKind.Auto)]
     internal readonly record struct Observation(int Reader, int Step, int Place);
 }

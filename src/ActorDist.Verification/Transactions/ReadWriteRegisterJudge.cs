@@ -5,10 +5,9 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.Transactions;
 
 /// <summary>
-/// Judges transactions that write registers and read them, as <see cref="ListAppendJudge"/> does for lists: Elle's rw-register. Every
-/// value is written once for its register, and replies carry versions (<see cref="MicroOperation.Version"/>), so that the order of the
-/// writes is known and need not be guessed. Reads must have theirs, where a register was written more than once; writes may. Nobody
-/// deletes. Sound and not complete.
+/// Checks register transactions (Elle's rw-register), as <see cref="ListAppendJudge"/> does for lists. Values must be unique per register,
+/// and deletes are not supported. The write order comes from <see cref="MicroOperation.Version"/>, which is required on reads of a register
+/// with several writes and optional on writes. The check is sound but incomplete.
 /// </summary>
 /// <param name="model">The model asked for, one of <see cref="IsolationLevels.All"/>.</param>
 /// <param name="steps">Edges that the search for cycles may look at before it answers unknown.</param>

@@ -11,7 +11,7 @@ namespace ActorDist.Verification.Transactions;
 /// </summary>
 internal sealed partial class RegisterHistory
 {
-    /// <summary>Reads a history; null with the reason where a value was written twice.</summary>
+    /// <summary>Analyzes a history. Returns null and a reason if it is unsupported, as with a duplicate write.</summary>
     public static TransactionHistory? TryReadUnversioned(IEnumerable<Operation> operations, out string whyNot)
     {
         var registers = new RegisterHistory(operations);

@@ -7,8 +7,8 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.Transactions;
 
 /// <summary>
-/// What a history of reads and writes of registers tells: every value names the transaction that wrote it, and the versions that replies
-/// carry are the order of the writes. A write that no reply gives a version has no place in that order.
+/// Infers dependencies from register reads and writes. Each value identifies its writer, and the versions in replies order the writes. A
+/// write without a reported version stays unordered.
 /// </summary>
 internal sealed partial class RegisterHistory
 {
@@ -20,7 +20,7 @@ internal sealed partial class RegisterHistory
 
     private RegisterHistory(IEnumerable<Operation> operations) => _history = new TransactionHistory(operations, "wrote", "written");
 
-    /// <summary>Reads a history; null with the reason where a value was written twice.</summary>
+    /// <summary>Analyzes a history. Returns null and a reason if it is unsupported, as with a duplicate write.</summary>
     public static TransactionHistory? TryRead(IEnumerable<Operation> operations, out string whyNot)
     {
         var registers = new RegisterHistory(operations);
@@ -38,7 +38,7 @@ internal sealed partial class RegisterHistory
         return registers._history;
     }
 
-    /// <summary>Reads what a transaction saw, and whether its own steps leave room for it.</summary>
+    /// <summary>Records a transaction's reads and checks them against its own earlier steps.</summary>
     private void CheckSteps(int index)
     {
         var known = new Dictionary<string, long?>(StringComparer.Ordinal);
@@ -75,7 +75,9 @@ internal sealed partial class RegisterHistory
         }
     }
 
-    /// <summary>A reply gave a value a version. A transaction raises the version of a register once, whatever it writes to it.</summary>
+    /// <summary>
+    /// Records the version that a reply reported for a value. A transaction creates one version per register, however often it writes.
+    /// </summary>
     private void Learn(int observer, string key, long value, long number)
     {
         if (_writes.Find(key, value) is not { } write || _history.DidFail(write.Writer))
@@ -117,7 +119,7 @@ internal sealed partial class RegisterHistory
         return order;
     }
 
-    /// <summary>Versions are numbered from 1, so that where none is missing the others must come after them.</summary>
+    /// <summary>Whether the known versions run from 1 without gaps, so that all other writes must follow them.</summary>
     private bool HasNoGap(ObjectVersions order) =>
         order.Versions.Count > 0 && _numbers[(order.Key, order.Versions[^1].Writer)] == order.Versions.Count;
 

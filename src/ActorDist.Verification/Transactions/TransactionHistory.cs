@@ -8,12 +8,12 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.Transactions;
 
 /// <summary>
-/// Transactions in the order of their calls, how they depend on each other, and what is wrong with them without any cycle. Whoever knows
-/// the objects (<see cref="AppendHistory"/>, <see cref="RegisterHistory"/>) fills it.
+/// Transactions in call order, with their dependencies and non-cycle anomalies. <see cref="AppendHistory"/> or
+/// <see cref="RegisterHistory"/> fills it.
 /// </summary>
-/// <param name="operations">In any order.</param>
-/// <param name="wrote">What a write is called: <c>appended</c> or <c>wrote</c>.</param>
-/// <param name="written">The same after <c>had</c>.</param>
+/// <param name="operations">The transactions in any order.</param>
+/// <param name="wrote">The verb for a write in messages: <c>appended</c> or <c>wrote</c>.</param>
+/// <param name="written">That verb's past participle.</param>
 internal sealed class TransactionHistory(IEnumerable<Operation> operations, string wrote, string written)
 {
     private readonly Operation[] _operations = [.. operations.OrderBy(each => each.Call)];
@@ -22,25 +22,27 @@ internal sealed class TransactionHistory(IEnumerable<Operation> operations, stri
     private readonly Dictionary<(int From, int To, int Kind), Dependency.Evidence> _evidence = [];
     private DirectedGraph? _graph;
 
-    /// <summary>The transactions; everything else speaks of them by their position here.</summary>
+    /// <summary>The transactions. Other members refer to them by their index here.</summary>
     public ReadOnlySpan<Operation> Operations => _operations;
 
-    /// <summary>Transactions as nodes; those that failed or that nobody saw have no edges.</summary>
+    /// <summary>The dependency graph. Transactions not known to have committed have no edges.</summary>
     public DirectedGraph Graph => _graph ??= new DirectedGraph(_operations.Length);
 
-    /// <summary>What is wrong without any cycle, one example a name.</summary>
+    /// <summary>The non-cycle anomalies, with one example of each.</summary>
     public IEnumerable<Anomaly> Anomalies => _anomalies.Values;
 
-    /// <summary>What is known of every object, once it is.</summary>
+    /// <summary>The version order of each object. Empty until the dependencies are connected.</summary>
     public IReadOnlyList<ObjectVersions> Orders { get; private set; } = [];
 
-    /// <summary>Why the absence of a violation would prove nothing; null where it says something.</summary>
+    /// <summary>Why finding no violation would be inconclusive, or null.</summary>
     public string? Doubt { get; set; }
 
     /// <summary>How many reads were answered.</summary>
     public int Reads { get; set; }
 
-    /// <summary>Somebody saw what a transaction wrote: it has happened, the whole of it, whatever its client was told.</summary>
+    /// <summary>
+    /// Records that one of a transaction's writes was read, which proves that a transaction with an unknown outcome committed.
+    /// </summary>
     public void See(int transaction) => _seen.Add(transaction);
 
     /// <summary>Whether a transaction is known to have happened.</summary>
@@ -73,14 +75,14 @@ internal sealed class TransactionHistory(IEnumerable<Operation> operations, stri
         return part.Graph;
     }
 
-    /// <summary>Adds a dependency with what shows it.</summary>
+    /// <summary>Adds a dependency and its evidence.</summary>
     public void Add(int from, int to, int kind, Dependency.Evidence evidence)
     {
         if (from != to && _evidence.TryAdd((from, to, kind), evidence))
             Graph.Add(from, to, kind);
     }
 
-    /// <summary>Notes what is wrong; the last transaction is the one that got the impossible reply.</summary>
+    /// <summary>Records an anomaly. The last transaction is the one with the impossible reply.</summary>
     public void Note(string name, ReadOnlySpan<int> transactions, string why) =>
         _anomalies.TryAdd(name, Impossible(name, transactions, why));
 
@@ -88,15 +90,15 @@ internal sealed class TransactionHistory(IEnumerable<Operation> operations, stri
     public Anomaly Impossible(string name, ReadOnlySpan<int> transactions, string why) =>
         new(name, $"{Accuse(transactions[^1])}, but {why}.", Witness(transactions.ToArray()));
 
-    /// <summary>A cycle as an anomaly.</summary>
-    /// <param name="name">Its name.</param>
-    /// <param name="cycle">Its transactions in order.</param>
-    /// <param name="kinds">Of each the kind of its edge to the next.</param>
+    /// <summary>Describes a cycle as an anomaly.</summary>
+    /// <param name="name">The anomaly's name.</param>
+    /// <param name="cycle">The transactions in order.</param>
+    /// <param name="kinds">The kind of each transaction's edge to the next.</param>
     public Anomaly Cycle(string name, IReadOnlyList<int> cycle, IReadOnlyList<int> kinds)
     {
         var evidence = cycle.Select((from, index) => _evidence.GetValueOrDefault((from, cycle[(index + 1) % cycle.Count], kinds[index]))).ToArray();
 
-        // Where no transaction of the cycle was answered, the reply to accuse is one that showed their order.
+        // If no transaction in the cycle got a reply, blame a read that revealed their order.
         var answered = cycle.Where(IsAnswered).ToArray();
         int[] observers = answered.Length > 0 ? [] : [.. evidence.Select(each => each.Observer).OfType<int>().Distinct()];
         var accused = answered.Concat(observers).MaxBy(each => _operations[each].Return);
@@ -158,9 +160,7 @@ internal sealed class TransactionHistory(IEnumerable<Operation> operations, stri
         }
     }
 
-    /// <summary>
-    /// Only the edges that others do not imply: from those that returned last before a call, of which no other had begun after them.
-    /// </summary>
+    /// <summary>Adds real-time edges, omitting those implied by transitivity.</summary>
     private void AddRealTimeOrder()
     {
         var returns = Enumerable.Range(0, _operations.Length).Where(IsAnswered).OrderBy(index => _operations[index].Return).ToArray();

@@ -5,12 +5,12 @@ using Operation = ActorDist.Verification.Histories.Operation<
 
 namespace ActorDist.Verification.Transactions;
 
-/// <summary>What the judges of transactions share: the verdict on a model, from how the transactions depend on each other.</summary>
+/// <summary>The shared core of the transaction checkers, which derives a model's verdict from the dependencies.</summary>
 /// <param name="model">One of <see cref="IsolationLevels.All"/>.</param>
 /// <param name="steps">Edges that the search for cycles may look at before it answers unknown.</param>
 internal sealed class TransactionJudge(string model, long steps)
 {
-    /// <summary>Finds the dependencies of transactions; null with the reason where that is not possible.</summary>
+    /// <summary>Infers the dependencies, or returns null and a reason if the history is unsupported.</summary>
     public delegate TransactionHistory? Reader(IEnumerable<Operation> operations, out string whyNot);
 
     /// <summary>Judges a history.</summary>
@@ -45,7 +45,7 @@ internal sealed class TransactionJudge(string model, long steps)
         return new TransactionResult(judgement, anomalies, not, alsoNot);
     }
 
-    /// <summary>All anomalies of the types that have names, and if none of them is against the model what else is.</summary>
+    /// <summary>Finds the standard anomalies. If none violates the model, also applies the model's own rule.</summary>
     private (List<Anomaly> Anomalies, bool IsSpent) Find(TransactionHistory history)
     {
         var search = new CycleSearch(history, steps);

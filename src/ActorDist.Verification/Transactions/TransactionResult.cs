@@ -2,10 +2,10 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Verification.Transactions;
 
-/// <summary>What the judge of transactions found.</summary>
-/// <param name="Judgement">The verdict on the model that was asked for.</param>
-/// <param name="Anomalies">All anomalies, one example a name, in the order in which they were looked for: worst first.</param>
-/// <param name="Not">The boundary: the weakest models that the anomalies rule out.</param>
-/// <param name="AlsoNot">The stronger models that fall with them.</param>
+/// <summary>The result of checking a transaction history.</summary>
+/// <param name="Judgement">The verdict for the requested model.</param>
+/// <param name="Anomalies">One example of each anomaly found, worst first.</param>
+/// <param name="Not">The weakest models that the anomalies rule out.</param>
+/// <param name="AlsoNot">The stronger models that are ruled out as a result.</param>
 public sealed record TransactionResult(
     Judgement Judgement, IReadOnlyList<Anomaly> Anomalies, IReadOnlyList<string> Not, IReadOnlyList<string> AlsoNot);

@@ -11,7 +11,7 @@ internal sealed class WriteIndex
     /// <summary>The objects that were written.</summary>
     public IEnumerable<string> Keys => _writes.Keys;
 
-    /// <summary>Reads all writes of one kind. Null, or why the history cannot be judged.</summary>
+    /// <summary>Indexes all writes of one kind. Returns the reason if the history is unsupported, otherwise null.</summary>
     public string? Fill(TransactionHistory history, MicroFunction kind)
     {
         var isList = kind == MicroFunction.Append;
@@ -55,11 +55,11 @@ internal sealed class WriteIndex
     public IEnumerable<ObjectVersions.Version> Of(string key) =>
         All(key).Select(each => new ObjectVersions.Version(each.Key, each.Value.Transaction, each.Value.Step));
 
-    /// <summary>Of <see cref="Of"/> the last value of each transaction, with the step in which that first wrote to the object.</summary>
+    /// <summary>Each transaction's last value for an object, with the step of its first write to that object.</summary>
     public IEnumerable<ObjectVersions.Version> LastOf(string key) =>
         All(key).Where(each => each.Value.IsLast).Select(each => new ObjectVersions.Version(each.Key, each.Value.Transaction, each.Value.FirstStep));
 
-    /// <summary>Notes what is wrong with a value that was seen, and that its writer has happened.</summary>
+    /// <summary>Checks a read for a garbage, aborted or future value. If it is valid, marks its writer as committed.</summary>
     public void CheckSeen(TransactionHistory history, int reader, int step, string key, long value)
     {
         if (FindWrite(key, value) is not { } write)
@@ -72,7 +72,7 @@ internal sealed class WriteIndex
             history.See(write.Transaction);
     }
 
-    /// <summary>Notes where what was seen of another transaction's writes ends in their middle.</summary>
+    /// <summary>Reports G1b if a read saw another transaction's intermediate write.</summary>
     public void CheckLast(TransactionHistory history, int reader, string key, ReadOnlySpan<long> seen)
     {
         if (seen.IsEmpty || FindWrite(key, seen[^1]) is not { IsLast: false } last || last.Transaction == reader)

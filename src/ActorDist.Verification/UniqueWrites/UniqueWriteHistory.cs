@@ -9,8 +9,7 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.UniqueWrites;
 
 /// <summary>
-/// A history of registers in which no value is written twice to a key, so that it is known which write each read saw. That one fact
-/// makes judging cheap that is otherwise NP-hard.
+/// A register history with unique values per key, so each read identifies its write. This makes otherwise NP-hard checks cheap.
 /// </summary>
 internal sealed class UniqueWriteHistory
 {
@@ -29,10 +28,10 @@ internal sealed class UniqueWriteHistory
     /// <summary>Reads with a reply and writes that were done or were seen by a read, in the order of their calls.</summary>
     public Operation[] Operations { get; }
 
-    /// <summary>Of each operation the write whose value it saw, or <see cref="Initial"/>; of a write itself.</summary>
+    /// <summary>For each read, the index of its write or <see cref="Initial"/>. For each write, its own index.</summary>
     public int[] Sources { get; }
 
-    /// <summary>How much the history holds.</summary>
+    /// <summary>The history's operation counts.</summary>
     public HistorySize Size { get; }
 
     /// <summary>Whether an operation is a read.</summary>
@@ -42,10 +41,10 @@ internal sealed class UniqueWriteHistory
     public IReadOnlyList<WitnessOperation> Witness(params IEnumerable<int> operations) =>
         [.. operations.Where(each => each >= 0).Distinct().Order().Select(each => WitnessOperation.From(Operations[each], Text(each)))];
 
-    /// <summary>An operation in words.</summary>
+    /// <summary>Describes an operation.</summary>
     public string Text(int operation) => Words.DescribeOperation(Operations[operation]);
 
-    /// <summary>An operation as the beginning of a sentence about its impossible reply.</summary>
+    /// <summary>The opening of a message about an operation's impossible reply.</summary>
     public string Accuse(int operation)
     {
         var each = Operations[operation];
@@ -53,18 +52,13 @@ internal sealed class UniqueWriteHistory
         return $"Process {each.Process} got an impossible reply{key}: {Text(operation)} (called at {each.Call}, returned at {each.Return})";
     }
 
-    /// <summary>The value that a source stands for.</summary>
+    /// <summary>The value of a write, formatted for messages.</summary>
     public string ValueOf(int source) => source == Initial ? "the initial value" : $"{Operations[source].Input.Value}";
 
     /// <summary>
-    /// Reads a history. False where a judgement is all that there is to say: the history is none of unique writes, or a read saw a value
-    /// that nobody wrote.
+    /// Matches each read to its write. Returns false with a final result if the history is unsupported, or if a read returned a value that
+    /// no write could have produced.
     /// </summary>
-    /// <param name="property">What is judged.</param>
-    /// <param name="operations">In any order.</param>
-    /// <param name="initial">The value before the history, null for none.</param>
-    /// <param name="history">The history.</param>
-    /// <param name="judgement">The judgement where there is no history.</param>
     public static bool TryRead(
         string property, IReadOnlyList<Operation> operations, long? initial, out UniqueWriteHistory history, out Judgement? judgement)
     {

@@ -19,7 +19,7 @@ internal sealed class EdnReader(TextReader source)
     private int _at;
     private int _depth;
 
-    /// <summary>What was not read yet.</summary>
+    /// <summary>The unread text.</summary>
     public string Rest => new string(_text, _at, _length - _at) + source.ReadToEnd();
 
     /// <summary>Reads all values, and the items of top-level sequences, one at a time.</summary>
@@ -42,8 +42,8 @@ internal sealed class EdnReader(TextReader source)
         }
     }
 
-    /// <summary>Reads the next value. False at the end of the text.</summary>
-    /// <exception cref="FormatException">The text is no EDN; the message names the line, from 1.</exception>
+    /// <summary>Reads the next value. Returns false at the end of the text.</summary>
+    /// <exception cref="FormatException">The text is not valid EDN. The message gives the line number.</exception>
     public bool TryRead(out JsonNode? value)
     {
         SkipBlank();

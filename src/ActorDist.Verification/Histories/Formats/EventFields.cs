@@ -44,8 +44,8 @@ internal static class EventFields
         _ => "info",
     };
 
-    /// <summary>The type of a name.</summary>
-    /// <exception cref="FormatException">There is none.</exception>
+    /// <summary>Parses an event type.</summary>
+    /// <exception cref="FormatException">The name is unknown.</exception>
     public static EventType ReadType(string name) => name.ToLowerInvariant() switch
     {
         "invoke" => EventType.Invoke,

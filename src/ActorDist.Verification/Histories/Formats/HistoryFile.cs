@@ -3,21 +3,21 @@ using System.Text;
 namespace ActorDist.Verification.Histories.Formats;
 
 /// <summary>
-/// Reads a history as people have it: JSON, EDN or Jepsen's log, told apart by what is in the file and not by its name, packed with gzip or
-/// not, in UTF-8 or UTF-16, with or without a byte-order mark.
+/// Reads a history in JSON, EDN or Jepsen's log format, detected from the content. The file may be gzipped, and may be UTF-8 or UTF-16 with
+/// or without a byte-order mark.
 /// </summary>
 public static class HistoryFile
 {
     private const int Shown = 60;
 
     /// <summary>Reads a file, which may be a pipe.</summary>
-    /// <exception cref="FormatException">It is no history, or a part of it is damaged; the message says what and where.</exception>
-    /// <exception cref="IOException">It cannot be read.</exception>
-    /// <exception cref="UnauthorizedAccessException">It may not be read.</exception>
+    /// <exception cref="FormatException">The file is not a history, or is damaged.</exception>
+    /// <exception cref="IOException">The file cannot be read.</exception>
+    /// <exception cref="UnauthorizedAccessException">Access is denied.</exception>
     public static IReadOnlyList<HistoryEvent> Read(string path) => Read(File.ReadAllBytes(path));
 
     /// <summary>Reads the contents of a file.</summary>
-    /// <exception cref="FormatException">They are no history, or a part is damaged; the message says what and where.</exception>
+    /// <exception cref="FormatException">The contents are not a history, or are damaged.</exception>
     public static IReadOnlyList<HistoryEvent> Read(byte[] contents) => Read(contents, new EventCollector());
 
     /// <summary>
@@ -50,7 +50,7 @@ public static class HistoryFile
                 : "it contains no events");
     }
 
-    /// <summary>In JSON the first name of the first map is in quotes, with a colon behind it.</summary>
+    /// <summary>Detects JSON by its first field name, which is quoted and followed by a colon.</summary>
     private static bool IsJson(string text)
     {
         var map = text.IndexOf('{', StringComparison.Ordinal);

@@ -5,7 +5,7 @@ using System.Text.Unicode;
 
 namespace ActorDist.Verification.Histories.Formats;
 
-/// <summary>From the bytes of a file to its text.</summary>
+/// <summary>Decompresses and decodes a history file.</summary>
 internal static class HistoryText
 {
     private static readonly (byte[] Start, string Kind, string Command)[] OtherPackings =
@@ -16,8 +16,8 @@ internal static class HistoryText
         ([0x28, 0xB5, 0x2F, 0xFD], "zstd file", "unzstd"),
     ];
 
-    /// <summary>Unpacks gzip; anything else stays as it is.</summary>
-    /// <exception cref="FormatException">It is damaged or cut off, or packed otherwise.</exception>
+    /// <summary>Decompresses gzip data. Uncompressed data is returned as is.</summary>
+    /// <exception cref="FormatException">The data is damaged, truncated or in another compression format.</exception>
     public static ArraySegment<byte> Unpack(byte[] contents)
     {
         ArgumentNullException.ThrowIfNull(contents);
@@ -30,7 +30,7 @@ internal static class HistoryText
         if (contents is not [0x1F, 0x8B, ..])
             return contents;
 
-        // GZipStream says nothing where a file is cut off. So something known is packed behind it, which only comes out if all before it does.
+        // GZipStream does not report truncation. Append a known gzip member, which decompresses only if everything before it is complete.
         var end = "the end"u8.ToArray();
         using var both = new MemoryStream();
         both.Write(contents);
@@ -55,8 +55,10 @@ internal static class HistoryText
         return found.AsSpan().EndsWith(end) ? found[..^end.Length] : throw Damaged(null);
     }
 
-    /// <summary>Text without a mark is UTF-8, unless every second of its first bytes is zero, as in UTF-16.</summary>
-    /// <exception cref="FormatException">It is neither; the message names the line, from 1.</exception>
+    /// <summary>
+    /// Converts text to UTF-8. Without a byte-order mark, it is read as UTF-16 if its first bytes alternate with zeros, otherwise as UTF-8.
+    /// </summary>
+    /// <exception cref="FormatException">The text is not valid UTF-8. The message gives the line number.</exception>
     public static ArraySegment<byte> ToUtf8(ArraySegment<byte> contents)
     {
         var (encoding, mark) = contents switch
@@ -77,7 +79,7 @@ internal static class HistoryText
         if (text.AsSpan().Contains((byte)'\n') || !text.AsSpan().Contains((byte)'\r'))
             return text;
 
-        // Where a carriage return alone ends a line, a comment would go on to the end of the file.
+        // Convert CR-only line endings, or a comment would run to the end of the file.
         var copy = text.ToArray();
         copy.AsSpan().Replace((byte)'\r', (byte)'\n');
         return copy;

@@ -5,8 +5,8 @@ using System.Text.RegularExpressions;
 namespace ActorDist.Verification.Histories.Formats;
 
 /// <summary>
-/// The lines that Jepsen logs while it runs, <c>INFO [TIME] jepsen worker 0 - jepsen.util 0 :invoke :read nil</c> in any of the forms
-/// that they have had since 2014 (Porcupine's etcd histories are of the oldest), and its <c>history.txt</c>, where the event stands alone.
+/// Reads Jepsen's log lines, such as <c>INFO [TIME] jepsen worker 0 - jepsen.util 0 :invoke :read nil</c>, in all formats used since 2014.
+/// Porcupine's etcd histories use the oldest. Also reads <c>history.txt</c>, whose lines have no log prefix.
 /// </summary>
 public static partial class JepsenLog
 {
@@ -21,7 +21,9 @@ public static partial class JepsenLog
         return damaged.Count == 0 ? events : throw new FormatException(damaged[0]);
     }
 
-    /// <summary>The same with a message that counts all damaged lines: without them the others can say anything.</summary>
+    /// <summary>
+    /// Reads the events, and reports all damaged lines in one error. A history with missing events could give a wrong verdict.
+    /// </summary>
     internal static IReadOnlyList<HistoryEvent> ReadUndamaged(TextReader reader, EventCollector collector)
     {
         var events = Read(reader, collector, out var damaged);
@@ -53,8 +55,8 @@ public static partial class JepsenLog
         return events.Events;
     }
 
-    /// <summary>The event in a line; null where it has none.</summary>
-    /// <exception cref="FormatException">It had one, and the part before it is damaged.</exception>
+    /// <summary>Extracts the event text from a line, or returns null if it has none.</summary>
+    /// <exception cref="FormatException">The line looks like an event with a damaged prefix.</exception>
     private static string? EventIn(string text)
     {
         const int Shown = 80;
@@ -78,12 +80,12 @@ public static partial class JepsenLog
             throw new FormatException($"'{fields[0]}' is not a process ID");
         var type = EventFields.ReadType(fields[1][1..]);
 
-        // What the nemesis did may be written in any way, and no judge asks.
+        // Nemesis values are free-form and no checker reads them, so keep them as text.
         var (value, error) = isNemesis ? (JsonValue.Create(fields[3]), null) : ReadValue(fields[3], type);
         return new HistoryEvent(index, Time: null, process, type, fields[2].TrimStart(':'), Key: null, value, error);
     }
 
-    /// <summary>The value, and the error behind it. What failed or is unknown may have its error in the place of the value.</summary>
+    /// <summary>Parses a value and the error after it. A failed or unknown operation may have only an error.</summary>
     private static (JsonNode? Value, JsonNode? Error) ReadValue(string text, EventType type)
     {
         using var source = new StringReader(text);
@@ -115,7 +117,7 @@ public static partial class JepsenLog
     [GeneratedRegex(@"^\s*(\d+|:nemesis)?\s*$", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex OnlyProcess();
 
-    /// <summary>In maps that are logged the type stands behind its name, and a comma behind it.</summary>
+    /// <summary>Matches an event type. A type inside a logged map is followed by a comma, so it does not match.</summary>
     [GeneratedRegex(@"(^|\s):(invoke|ok|fail|info)(\s|$)", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex TypeOfEvent();
 

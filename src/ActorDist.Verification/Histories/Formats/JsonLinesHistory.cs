@@ -5,8 +5,8 @@ using System.Text.Json;
 namespace ActorDist.Verification.Histories.Formats;
 
 /// <summary>
-/// Histories as JSON, one event a line, with Jepsen's field names, so that the tools of that family can judge them again
-/// (<c>jq -s</c> makes the array that elle-cli reads).
+/// Reads and writes histories as JSON Lines with Jepsen's field names, so that Jepsen's tools can check them too. <c>jq -s</c> produces the
+/// array that elle-cli reads.
 /// </summary>
 public static class JsonLinesHistory
 {
@@ -35,10 +35,8 @@ public static class JsonLinesHistory
         }
     }
 
-    /// <summary>
-    /// Reads events; empty lines and comments (<c>//</c>) are skipped. One array of events is read too, and events that go over several lines.
-    /// </summary>
-    /// <exception cref="FormatException">A part is no event; the message names the line, from 1.</exception>
+    /// <summary>Reads events, skipping blank lines and <c>//</c> comments. Also accepts an array of events and multi-line events.</summary>
+    /// <exception cref="FormatException">A value is not an event. The message gives the line number.</exception>
     public static IReadOnlyList<HistoryEvent> Read(TextReader reader)
     {
         ArgumentNullException.ThrowIfNull(reader);
@@ -142,7 +140,7 @@ public static class JsonLinesHistory
 
     private static FormatException Located(int line, Exception error)
     {
-        // The parser's own place is within what it was given.
+        // Strip the parser's position, which is relative to the fragment and not the file.
         var message = error is JsonException ? error.Message.Split([" Path: ", " LineNumber: "], StringSplitOptions.None)[0] : error.Message;
         return new FormatException($"Line {line}: {message}", error);
     }

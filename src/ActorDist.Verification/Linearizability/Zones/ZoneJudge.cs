@@ -8,15 +8,16 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.Linearizability.Zones;
 
 /// <summary>
-/// Linearizability of registers whose writes are unique, in O(n log n): the zones of Gibbons and Korach ("Testing shared memories", 1997,
-/// section 4.1). It shares no line with the search, so that it is a second opinion on it, and it has no budget because it needs none.
+/// Checks linearizability of registers with unique writes in O(n log n), using the zones of Gibbons and Korach ("Testing shared memories",
+/// 1997, section 4.1). It needs no budget and shares no code with the search, so it serves as a cross-check.
 /// </summary>
 /// <remarks>
-/// A value's zone lies between the first return of an operation on it and the last call of one. If the return comes first (a forward
-/// zone), the register held the value all that time; else (a backward zone) at some instant of it. So forward zones must not overlap,
-/// and none may contain a backward zone. A write of unknown outcome returns never if somebody saw it, and else does not count.
+/// A value's zone spans from the first return to the last call among the operations on that value. If the return comes first, it is a
+/// forward zone and the register held the value throughout. Otherwise it is a backward zone and the register held the value at some instant
+/// in it. Forward zones must not overlap or contain a backward zone. An unknown write is treated as never returning if it was read, and is
+/// ignored otherwise.
 /// </remarks>
-/// <param name="initial">The value before the history, null for none.</param>
+/// <param name="initial">The initial value, or null for none.</param>
 public sealed class ZoneJudge(long? initial = null)
 {
     /// <summary>The property's name.</summary>
@@ -165,7 +166,7 @@ public sealed class ZoneJudge(long? initial = null)
 
     private sealed class Zone
     {
-        /// <summary>The value from before the history was there before everything.</summary>
+        /// <summary>The initial value's zone starts before every operation.</summary>
         public Zone(int source)
         {
             Source = source;

@@ -4,9 +4,9 @@ using static ActorDist.Verification.Models.EventValues;
 
 namespace ActorDist.Verification.Models.CasRegister;
 
-/// <summary>Events <c>read</c>, <c>write</c> value and <c>cas</c> [expected value], as Jepsen writes them.</summary>
-/// <param name="failedCas">What a cas that failed says.</param>
-/// <param name="nilRead">What a read of nil says.</param>
+/// <summary>Converts Jepsen's <c>read</c>, <c>write</c> value and <c>cas</c> [expected value] events.</summary>
+/// <param name="failedCas">How to interpret a failed CAS.</param>
+/// <param name="nilRead">How to interpret a read of nil.</param>
 public sealed class CasRegisterCodec(FailedCas failedCas, NilRead nilRead) : IOperationCodec<CasRegisterInput, CasRegisterOutput>
 {
     /// <inheritdoc/>

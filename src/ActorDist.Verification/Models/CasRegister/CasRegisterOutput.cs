@@ -5,7 +5,7 @@ namespace ActorDist.Verification.Models.CasRegister;
 /// <param name="Value">What a read found, null for nothing written yet; unused otherwise.</param>
 public readonly record struct CasRegisterOutput(bool Succeeded, long? Value)
 {
-    /// <summary>A read found this, null for nothing written yet.</summary>
+    /// <summary>The reply of a read. Null means that nothing has been written.</summary>
     public static CasRegisterOutput Found(long? value) => new(Succeeded: true, value);
 
     /// <summary>A write or cas was done.</summary>

@@ -1,9 +1,6 @@
 namespace ActorDist.Verification.Models.CasRegister;
 
-/// <summary>
-/// What a cas that failed says about the register. Histories differ in this, and a verdict may depend on it, so that whoever reads a
-/// history must say which it is.
-/// </summary>
+/// <summary>How to interpret a failed CAS. Tools differ, and the choice can change the verdict, so the caller must specify it.</summary>
 public enum FailedCas
 {
     /// <summary>It was executed and saw another value than it expected (Porcupine's etcd histories).</summary>

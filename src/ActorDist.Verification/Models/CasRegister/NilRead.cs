@@ -1,6 +1,6 @@
 namespace ActorDist.Verification.Models.CasRegister;
 
-/// <summary>What an ok read of nil says. Histories differ in this too.</summary>
+/// <summary>How to interpret a successful read of nil. Tools differ in this.</summary>
 public enum NilRead
 {
     /// <summary>Nothing had been written yet (Porcupine's etcd histories).</summary>

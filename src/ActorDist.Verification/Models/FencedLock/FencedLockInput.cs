@@ -18,9 +18,9 @@ public readonly record struct FencedLockInput(FencedLockFunction Function, long 
 /// <summary>What a fenced lock can be asked.</summary>
 public enum FencedLockFunction
 {
-    /// <summary>Take it.</summary>
+    /// <summary>Acquires the lock.</summary>
     Acquire,
 
-    /// <summary>Give it back.</summary>
+    /// <summary>Releases the lock.</summary>
     Release,
 }

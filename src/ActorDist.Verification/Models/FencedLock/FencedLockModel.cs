@@ -4,10 +4,9 @@ using Operation = ActorDist.Verification.Histories.Operation<ActorDist.Verificat
 namespace ActorDist.Verification.Models.FencedLock;
 
 /// <summary>
-/// A lock that gives each holder a token larger than every token before (Kleppmann, "How to do distributed locking", 2016). The reply
-/// of an acquisition is the token, that of a release says nothing; a refusal is a failed operation and no observation. Tokens need
-/// not be consecutive. Leases that run out are releases that the history does not show, so this model is for locks without them; see
-/// <c>LockJudge</c> for the others.
+/// A lock whose fencing tokens strictly increase, possibly with gaps (Kleppmann, "How to do distributed locking", 2016). An acquire returns
+/// the token. A rejection is a failed operation and is ignored. Lease expiry does not appear in a history, so use <c>LockJudge</c> for
+/// locks with leases.
 /// </summary>
 public sealed class FencedLockModel : ISequentialModel<FencedLockState, FencedLockInput, long>
 {

@@ -2,9 +2,9 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Verification.Models.FencedLock;
 
-/// <summary>State of a fenced lock.</summary>
-/// <param name="IsHeld">Whether somebody has it.</param>
-/// <param name="Token">The holder's token; null where it is free or the holder never learned of its token.</param>
-/// <param name="Last">The largest token known to have been given; each later one is larger.</param>
+/// <summary>The state of a fenced lock.</summary>
+/// <param name="IsHeld">Whether the lock is held.</param>
+/// <param name="Token">The holder's token. Null if the lock is free or the acquire had an unknown outcome.</param>
+/// <param name="Last">The highest token known to have been granted.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct FencedLockState(bool IsHeld, long? Token, long Last);

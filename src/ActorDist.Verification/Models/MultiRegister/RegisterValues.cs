@@ -30,7 +30,7 @@ public sealed class RegisterValues : IEquatable<RegisterValues>
         }
     }
 
-    /// <summary>The same with another value of one register.</summary>
+    /// <summary>Returns a copy with one register set.</summary>
     public RegisterValues With(string key, long value)
     {
         var place = Array.FindIndex(_sorted, each => string.CompareOrdinal(each.Key, key) >= 0);

@@ -1,11 +1,11 @@
 namespace ActorDist.Verification.Models.Mutex;
 
-/// <summary>What a mutex can be asked; its replies say nothing more than that it was done.</summary>
+/// <summary>The operations of a mutex. Their replies carry no data.</summary>
 public enum MutexInput
 {
-    /// <summary>Take it; done only when nobody has it.</summary>
+    /// <summary>Acquires the mutex. Succeeds only if it is free.</summary>
     Acquire,
 
-    /// <summary>Give it back; done only when somebody has it.</summary>
+    /// <summary>Releases the mutex. Succeeds only if it is held.</summary>
     Release,
 }

@@ -4,8 +4,8 @@ using Operation = ActorDist.Verification.Histories.Operation<ActorDist.Verificat
 namespace ActorDist.Verification.Models.Mutex;
 
 /// <summary>
-/// A lock that one client at a time has; the mutex of Knossos. It does not ask who releases, since a client whose acquisition ended
-/// unknown goes on under another number. The reply is true for done; a refusal is a failed operation and no observation.
+/// The mutex model of Knossos. Any process may release, because a client changes its process number after an unknown acquire. The reply is
+/// true on success. A rejection is a failed operation and is ignored.
 /// </summary>
 public sealed class MutexModel : ISequentialModel<bool, MutexInput, bool>
 {

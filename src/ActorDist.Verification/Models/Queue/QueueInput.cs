@@ -31,6 +31,6 @@ public enum QueueOrder
     /// <summary>The one that has waited longest.</summary>
     FirstInFirstOut,
 
-    /// <summary>Any.</summary>
+    /// <summary>Any queued value.</summary>
     Unordered,
 }

@@ -3,11 +3,10 @@ using Operation = ActorDist.Verification.Histories.Operation<ActorDist.Verificat
 
 namespace ActorDist.Verification.Models.Queue;
 
-/// <summary>A queue of integers; the fifo-queue and unordered-queue of Knossos.</summary>
+/// <summary>A queue of integers, like the fifo-queue and unordered-queue models of Knossos.</summary>
 /// <remarks>
-/// An unordered queue may give anything to a dequeue of which nobody knows the reply. The model decides that as late as possible: it
-/// counts such dequeues, and what they took is settled when the queue is found empty. Nothing is lost by waiting, because an operation
-/// of unknown outcome may take effect at any time after its call.
+/// In an unordered queue, an unknown dequeue may have taken any value. The model only counts such dequeues, and resolves them when the
+/// queue is found empty. Deferring is safe because an unknown operation may take effect at any time after its call.
 /// </remarks>
 /// <param name="order">Which value a dequeue takes.</param>
 public sealed class QueueModel(QueueOrder order) : ISequentialModel<QueueState, QueueInput, long?>

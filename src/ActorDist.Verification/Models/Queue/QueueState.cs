@@ -2,8 +2,8 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Verification.Models.Queue;
 
-/// <summary>State of a queue.</summary>
-/// <param name="Values">What is in it: in the order of arrival, or sorted where there is no order.</param>
-/// <param name="Taken">How many of <paramref name="Values"/> were taken by dequeues whose reply nobody knows; of an unordered queue only.</param>
+/// <summary>The state of a queue.</summary>
+/// <param name="Values">The values in arrival order, or sorted for an unordered queue.</param>
+/// <param name="Taken">For an unordered queue, how many of the values were removed by unknown dequeues.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct QueueState(ValueSequence Values, int Taken);

@@ -24,9 +24,9 @@ public enum SetFunction
     /// <summary>Read all values.</summary>
     Read,
 
-    /// <summary>Add a value; done also where it is there already.</summary>
+    /// <summary>Adds a value. Succeeds even if it is present.</summary>
     Add,
 
-    /// <summary>Remove a value; done also where it is not there.</summary>
+    /// <summary>Removes a value. Succeeds even if it is absent.</summary>
     Remove,
 }

@@ -1,6 +1,6 @@
 namespace ActorDist.Verification.Models.VersionedRegister;
 
-/// <summary>What a versioned register answered. All but <see cref="Ok"/> say that it was left as it was.</summary>
+/// <summary>The status of a versioned register's reply. Any status except <see cref="Ok"/> means that nothing changed.</summary>
 public enum RegisterStatus
 {
     /// <summary>A read found a value, or a change was made.</summary>

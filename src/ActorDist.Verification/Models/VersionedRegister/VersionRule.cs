@@ -10,8 +10,8 @@ public enum VersionRule
     Consecutive,
 
     /// <summary>
-    /// As above while the register has a value. While it is absent its version may rise by itself, as it does when the tombstone is
-    /// collected and the key starts again above a floor.
+    /// Versions are consecutive while the register has a value. While it is absent, the version may jump, as it does when a tombstone is
+    /// collected.
     /// </summary>
     ConsecutiveWhilePresent,
 }

@@ -146,7 +146,7 @@ public sealed class VersionedRegisterModel(VersionRule rule = VersionRule.Consec
             : Changed(state, operation, value, length, out next);
     }
 
-    /// <summary>The register got a new value, or none; false where the reply denies that.</summary>
+    /// <summary>Applies a write or delete. Returns false if the reply contradicts it.</summary>
     private bool Changed(in RegisterState state, in Operation operation, string? value, long? number, out RegisterState next)
     {
         var changed = new RegisterState(value, state.Version + 1, state.IsExact);
@@ -155,7 +155,7 @@ public sealed class VersionedRegisterModel(VersionRule rule = VersionRule.Consec
     }
 
     /// <summary>
-    /// Whether status and version of the reply fit the state after the operation; a version that was told makes that state exact.
+    /// Whether the reply's status and version match the resulting state. A reported version makes the state's version exact.
     /// </summary>
     private bool Fits(in RegisterState after, in Operation operation, RegisterStatus status, out RegisterState next)
     {

@@ -4,10 +4,10 @@ using ActorDist.Verification.Models;
 
 namespace ActorDist.Verification.Workloads.Bank;
 
-/// <summary>A request to a bank: a transfer, or where <paramref name="Amount"/> is null a read of all accounts.</summary>
-/// <param name="From">Account that pays.</param>
-/// <param name="To">Account that gets.</param>
-/// <param name="Amount">How much.</param>
+/// <summary>A bank request: a transfer, or a read of all accounts.</summary>
+/// <param name="From">The account to debit.</param>
+/// <param name="To">The account to credit.</param>
+/// <param name="Amount">The amount to transfer, or null for a read.</param>
 public sealed record BankInput(string From, string To, long? Amount)
 {
     /// <summary>Reads all accounts.</summary>

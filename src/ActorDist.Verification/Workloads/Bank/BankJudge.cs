@@ -7,8 +7,8 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.Workloads.Bank;
 
 /// <summary>
-/// Transfers between accounts move money and neither make nor lose any: Jepsen's bank. A snapshot that shows another total saw half a
-/// transfer (read skew), which snapshot isolation forbids.
+/// Jepsen's bank check: transfers must preserve the total balance. A read with another total saw half of a transfer (read skew), which
+/// snapshot isolation forbids.
 /// </summary>
 /// <param name="accounts">All accounts.</param>
 /// <param name="total">Sum of all balances at all times.</param>

@@ -2,13 +2,13 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Verification.Workloads.Barriers;
 
-/// <summary>Judges barriers: nobody goes on before everybody has come, and everybody goes on then.</summary>
+/// <summary>Checks that a barrier releases no client before all have arrived.</summary>
 /// <param name="parties">How many clients a barrier waits for.</param>
 public sealed class BarrierJudge(int parties)
 {
     private const string Property = "barrier";
 
-    /// <summary>Judges passes. Who was never released is counted and no violation by itself: it may have been cut off.</summary>
+    /// <summary>Checks the passes. A client that was never released counts as unknown, because it may have been partitioned.</summary>
     public Judgement Judge(IReadOnlyList<BarrierPass> passes)
     {
         ArgumentNullException.ThrowIfNull(passes);
@@ -39,9 +39,9 @@ public sealed class BarrierJudge(int parties)
     }
 }
 
-/// <summary>One client's way through a barrier.</summary>
-/// <param name="Barrier">The barrier, one name a generation.</param>
+/// <summary>One client's pass through a barrier.</summary>
+/// <param name="Barrier">The barrier's name, unique per generation.</param>
 /// <param name="Process">The client.</param>
-/// <param name="Called">When it asked to enter, in nanoseconds.</param>
-/// <param name="Released">When it was told to go on; null where it never was.</param>
+/// <param name="Called">When it arrived, in nanoseconds.</param>
+/// <param name="Released">When it was released, or null if it never was.</param>
 public sealed record BarrierPass(string Barrier, int Process, long Called, long? Released);

@@ -6,9 +6,8 @@ using Operation = ActorDist.Verification.Histories.Operation<ActorDist.Verificat
 namespace ActorDist.Verification.Workloads.Counters;
 
 /// <summary>
-/// Every read of a counter lies between the sums that are possible: of the adds that had returned before its call all must count, of those
-/// called before its return any may. Jepsen's counter, extended to negative amounts. Necessary for linearizability and not sufficient,
-/// in O(n log n).
+/// Checks that each counter read is within the possible bounds, in O(n log n). Adds completed before the read must count, and concurrent
+/// adds may. This is Jepsen's counter check, extended to negative amounts. It is necessary but not sufficient for linearizability.
 /// </summary>
 public sealed class CounterBoundsJudge
 {
@@ -16,7 +15,7 @@ public sealed class CounterBoundsJudge
 
     private static readonly CounterModel Words = new();
 
-    /// <summary>Judges a history; keys are not told apart.</summary>
+    /// <summary>Checks a history. Keys are ignored.</summary>
     public Judgement Judge(IReadOnlyList<Operation> operations)
     {
         ArgumentNullException.ThrowIfNull(operations);
@@ -49,7 +48,7 @@ public sealed class CounterBoundsJudge
 
             if (each.Input.Amount is not null)
             {
-                // At the call it may count from now on; at the return it must.
+                // An add may count from its call, and must count from its return.
                 var mayOnly = stage == 0;
                 least += mayOnly == amount < 0 ? amount : 0;
                 most += mayOnly == amount > 0 ? amount : 0;

@@ -6,8 +6,8 @@ using Operation = ActorDist.Verification.Histories.Operation<ActorDist.Verificat
 namespace ActorDist.Verification.Workloads.Counters;
 
 /// <summary>
-/// A counter whose replicas may differ for a while: once every add has ended, the last read of each process is the sum of all adds that were
-/// acknowledged and of any of those whose outcome is unknown. What was read before says nothing. The judge of Maelstrom's counters.
+/// Checks an eventually consistent counter, as Maelstrom does. After all adds have ended, each process's last read must be the sum of all
+/// acknowledged adds and some subset of the unknown ones. Earlier reads are ignored.
 /// </summary>
 public sealed class EventualCounterJudge
 {
@@ -15,7 +15,7 @@ public sealed class EventualCounterJudge
 
     private static readonly CounterModel Words = new();
 
-    /// <summary>Judges a history; keys are not told apart.</summary>
+    /// <summary>Checks a history. Keys are ignored.</summary>
     /// <returns>Unknown where nobody read after the last add had ended.</returns>
     public Judgement Judge(IReadOnlyList<Operation> operations)
     {

@@ -3,13 +3,13 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Verification.Workloads.Counters;
 
-/// <summary>All sums that a counter can stand at where of some adds nobody knows whether they happened, as ranges without gaps.</summary>
-/// <param name="certain">The sum of those that did.</param>
+/// <summary>The possible values of a counter with unknown adds, stored as contiguous ranges.</summary>
+/// <param name="certain">The sum of the acknowledged adds.</param>
 internal sealed class ReachableSums(Int128 certain)
 {
     private List<Range> _ranges = [new(certain, certain)];
 
-    /// <summary>An add may or may not have happened.</summary>
+    /// <summary>Includes an add with an unknown outcome.</summary>
     public void Perhaps(long amount)
     {
         var merged = new List<Range>();
@@ -24,7 +24,7 @@ internal sealed class ReachableSums(Int128 certain)
         _ranges = merged;
     }
 
-    /// <summary>Whether the counter can stand there.</summary>
+    /// <summary>Whether the counter can have this value.</summary>
     public bool Contains(long sum) => _ranges.Exists(range => range.Least <= sum && sum <= range.Most);
 
     /// <inheritdoc/>

@@ -4,7 +4,7 @@ using ActorDist.Verification.Judgements;
 namespace ActorDist.Verification.Workloads.Effects;
 
 /// <summary>
-/// Exactly-once effects: one of each acknowledged request, none of a failed one, at most one of an unknown one, none that nobody asked for.
+/// Checks that each acknowledged request took effect exactly once, each unknown one at most once, and nothing else took effect.
 /// </summary>
 public sealed class ExactlyOnceJudge
 {
@@ -70,14 +70,14 @@ public sealed class ExactlyOnceJudge
     }
 }
 
-/// <summary>A request with an identifier, as its client knows it; retries under the same identifier are the same request.</summary>
-/// <param name="Id">The identifier.</param>
+/// <summary>A request as its client saw it. Retries with the same ID count as one request.</summary>
+/// <param name="Id">The request ID.</param>
 /// <param name="Process">The client.</param>
 /// <param name="Called">When it was first sent, in nanoseconds.</param>
-/// <param name="Outcome">How it ended at last.</param>
+/// <param name="Outcome">The final outcome.</param>
 public sealed record EffectRequest(string Id, int Process, long Called, OperationOutcome Outcome);
 
-/// <summary>An effect, as an independent witness saw it.</summary>
+/// <summary>A side effect, recorded by an independent observer.</summary>
 /// <param name="Id">The identifier of the request that it came from.</param>
 /// <param name="Time">When, in nanoseconds.</param>
 /// <param name="What">What was done.</param>

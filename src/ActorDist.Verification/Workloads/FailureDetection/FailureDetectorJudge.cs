@@ -3,8 +3,8 @@ using ActorDist.Verification.Judgements;
 namespace ActorDist.Verification.Workloads.FailureDetection;
 
 /// <summary>
-/// Judges a failure detector: strong completeness (every crashed node is in the end suspected by every live one, within a bound) and that
-/// no live node is suspected at the end (eventual accuracy); and measures its quality on the way.
+/// Checks a failure detector and measures its quality. Every live node must suspect every crashed node within a bound (strong
+/// completeness), and no live node may be suspected at the end (eventual accuracy).
 /// </summary>
 /// <param name="detectionBound">Longest time from a crash to its detection, in nanoseconds.</param>
 public sealed class FailureDetectorJudge(long detectionBound)
@@ -12,12 +12,12 @@ public sealed class FailureDetectorJudge(long detectionBound)
     private const string Property = "failure-detector";
     private const double NanosecondsPerSecond = 1e9;
 
-    /// <summary>Judges an observation. Every pair is trusted at the start.</summary>
-    /// <param name="nodes">All nodes, each of which watches all others.</param>
-    /// <param name="suspicions">Changes of mind.</param>
-    /// <param name="crashes">Crashes, one a node at most.</param>
-    /// <param name="start">When the observation began, in nanoseconds.</param>
-    /// <param name="end">When it ended.</param>
+    /// <summary>Checks an observation period. No node is suspected at the start.</summary>
+    /// <param name="nodes">All nodes. Each monitors all others.</param>
+    /// <param name="suspicions">The changes in suspicion.</param>
+    /// <param name="crashes">At most one crash per node.</param>
+    /// <param name="start">The start time, in nanoseconds.</param>
+    /// <param name="end">The end time, in nanoseconds.</param>
     public FailureDetectorResult Judge(
         IReadOnlyList<string> nodes, IReadOnlyList<Suspicion> suspicions, IReadOnlyList<Crash> crashes, long start, long end)
     {
@@ -107,14 +107,10 @@ public sealed class FailureDetectorJudge(long detectionBound)
         size);
 }
 
-/// <summary>A change of one node's mind about another.</summary>
-/// <param name="Monitor">Who watches.</param>
-/// <param name="Target">Who is watched.</param>
-/// <param name="Time">When, in nanoseconds.</param>
-/// <param name="IsSuspected">Whether the monitor suspects from now on.</param>
+/// <summary>A monitor started or stopped suspecting a target node. The time is in nanoseconds.</summary>
 public sealed record Suspicion(string Monitor, string Target, long Time, bool IsSuspected);
 
-/// <summary>A node's end, as it was observed from outside.</summary>
+/// <summary>A node's crash, as observed externally.</summary>
 /// <param name="Target">The node.</param>
 /// <param name="Time">When its process was seen to be gone, in nanoseconds.</param>
 public sealed record Crash(string Target, long Time);

@@ -2,12 +2,12 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Verification.Workloads.Locks;
 
-/// <summary>Judges locks: that no two clients have one at a time, and that what an earlier holder still sends is refused.</summary>
+/// <summary>Checks mutual exclusion and fencing of locks.</summary>
 public static class LockJudge
 {
     /// <summary>
-    /// Mutual exclusion. With leases it cannot be had for certain in an asynchronous system, so that a violation of it under pauses is a
-    /// finding about leases and not a mistake; <see cref="Fencing"/> is what must hold then.
+    /// Checks mutual exclusion. Leases cannot guarantee it in an asynchronous system, so a violation during pauses is expected.
+    /// <see cref="Fencing"/> must hold even then.
     /// </summary>
     public static Judgement Exclusion(IReadOnlyList<LockHold> holds)
     {
@@ -54,7 +54,7 @@ public static class LockJudge
             : Judgement.Held(Property, $"No two of {holds.Count} holds overlap.", size);
     }
 
-    /// <summary>Fencing: a resource that took a token takes no smaller one afterwards.</summary>
+    /// <summary>Checks that a resource never accepts a token lower than one it has already accepted.</summary>
     public static Judgement Fencing(IReadOnlyList<GuardedWrite> writes)
     {
         const string Property = "fencing";
@@ -103,7 +103,7 @@ public static class LockJudge
     private static string Shown(long time) => time == long.MaxValue ? "the end" : $"{time}";
 }
 
-/// <summary>A time in which a client was entitled to think that it had a lock.</summary>
+/// <summary>An interval during which a client could assume that it held a lock.</summary>
 /// <param name="Lock">The lock.</param>
 /// <param name="Process">The client.</param>
 /// <param name="Token">Its fencing token, null where there is none.</param>
@@ -111,7 +111,7 @@ public static class LockJudge
 /// <param name="Until">When it asked for the release, or by its own clock the lease ended; <see cref="long.MaxValue"/> for never.</param>
 public sealed record LockHold(string Lock, int Process, long? Token, long From, long Until);
 
-/// <summary>A write that a client made on the strength of a lock, as the guarded resource saw it.</summary>
+/// <summary>A lock-protected write, as seen by the resource.</summary>
 /// <param name="Resource">The resource.</param>
 /// <param name="Process">The client.</param>
 /// <param name="Token">The token that came with it.</param>

@@ -3,13 +3,12 @@ using ActorDist.Verification.Judgements;
 namespace ActorDist.Verification.Workloads.Locks;
 
 /// <summary>
-/// Judges what several may have at once, up to a limit: the permits of a semaphore; or a read-write lock, of which a reader has one part and a
-/// writer all.
+/// Checks the permit limit of a semaphore, or of a read-write lock in which a reader takes one permit and a writer takes all.
 /// </summary>
 /// <param name="limit">How many permits there are.</param>
 public sealed class PermitJudge(int limit)
 {
-    /// <summary>Judges that never more permits are held than there are.</summary>
+    /// <summary>Checks that the held permits never exceed the limit.</summary>
     /// <param name="holds">The holds, in any order.</param>
     public Judgement Judge(IReadOnlyList<PermitHold> holds)
     {
@@ -20,7 +19,7 @@ public sealed class PermitJudge(int limit)
         var held = new List<PermitHold>();
         foreach (var hold in holds.OrderBy(hold => hold.From))
         {
-            // What is given back at a moment may be granted at the same one.
+            // A permit may be granted at the same instant at which it is released.
             held.RemoveAll(earlier => earlier.Until <= hold.From);
             held.Add(hold);
             var sum = held.Sum(each => each.Permits);
@@ -47,7 +46,7 @@ public sealed class PermitJudge(int limit)
     }
 }
 
-/// <summary>A time in which a client was entitled to think that it had permits.</summary>
+/// <summary>An interval during which a client could assume that it held permits.</summary>
 /// <param name="Process">The client.</param>
 /// <param name="Permits">How many.</param>
 /// <param name="From">When the reply to its acquisition arrived, in nanoseconds.</param>

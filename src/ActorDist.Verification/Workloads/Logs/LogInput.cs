@@ -1,9 +1,6 @@
 namespace ActorDist.Verification.Workloads.Logs;
 
-/// <summary>A request to a set of logs that only grow, such as Kafka's partitions.</summary>
-/// <param name="Function">What it does.</param>
-/// <param name="Key">The log that is sent to; null for the others.</param>
-/// <param name="Value">What is sent; null for the others.</param>
+/// <summary>A request to append-only logs, such as Kafka partitions. Only a send has a key and a value.</summary>
 public sealed record LogInput(LogFunction Function, string? Key = null, long? Value = null);
 
 /// <summary>What a request does.</summary>
@@ -12,9 +9,9 @@ public enum LogFunction
     /// <summary>Appends a message to a log.</summary>
     Send,
 
-    /// <summary>Reads on in all logs that are assigned.</summary>
+    /// <summary>Reads the next messages from all assigned logs.</summary>
     Poll,
 
-    /// <summary>Begins to read other logs, or from another place.</summary>
+    /// <summary>Changes the consumer's assigned logs or position.</summary>
     Assign,
 }

@@ -8,9 +8,9 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.Workloads.Logs;
 
 /// <summary>
-/// Logs that only grow: each message has one place, and whoever reads goes forward and leaves out nothing that is known to be there. After the
-/// anomalies of Jepsen's Kafka workload. An acknowledged message that no poll returned is a violation if consumers skipped it or
-/// the final poll was empty. Otherwise the verdict is unknown.
+/// Checks append-only logs for the anomalies of Jepsen's Kafka workload. Each message must have one offset, and consumers must advance
+/// without skipping known messages. An acknowledged message that no poll returned is a violation if consumers skipped it or the final poll
+/// was empty. Otherwise the verdict is unknown.
 /// </summary>
 public sealed class LogJudge
 {
@@ -53,7 +53,7 @@ public sealed class LogJudge
             : Judgement.Held(Property, $"Polls returned {read} messages in order, including every acknowledged one.", size);
     }
 
-    /// <summary>A message that nobody sent, one with two places, or a place with two messages.</summary>
+    /// <summary>Finds a message that was never sent, a message at two offsets, or two messages at one offset.</summary>
     private static Finding? FindMisplaced(Operation[] operations, Dictionary<(string Key, long Value), Operation> sends, LogPlaces places)
     {
         foreach (var operation in operations.Where(each => each.Outcome == OperationOutcome.Ok))
@@ -77,7 +77,7 @@ public sealed class LogJudge
         return null;
     }
 
-    /// <summary>A process that reads or sends goes forward, and what it reads has no gaps, until it is assigned anew.</summary>
+    /// <summary>Checks that each process's offsets increase and its polls skip nothing. An assign resets the poll positions.</summary>
     private static Finding? FindWrongOrder(Operation[] operations, LogPlaces places)
     {
         foreach (var process in operations.Where(each => each.Outcome == OperationOutcome.Ok).GroupBy(each => each.Process))
@@ -106,7 +106,7 @@ public sealed class LogJudge
         return null;
     }
 
-    /// <summary>An acknowledged message that no reader got, though one got a later one of the same log.</summary>
+    /// <summary>Finds an acknowledged message that was never polled, although a later one in the same log was.</summary>
     private static Finding? FindLost(Operation[] operations, LogPlaces places)
     {
         var polled = operations.Where(IsAnsweredPoll).SelectMany(poll => poll.Output.Entries.Select(entry => (Entry: entry, By: poll))).ToArray();

@@ -5,13 +5,13 @@ using Operation = ActorDist.Verification.Histories.Operation<
 
 namespace ActorDist.Verification.Workloads.Logs;
 
-/// <summary>Which message is known to be where, and who was told so first.</summary>
+/// <summary>The known offset of each message, and the operation that first reported it.</summary>
 internal sealed class LogPlaces
 {
     private readonly Dictionary<string, SortedList<long, (LogEntry Entry, Operation By)>> _logs = new(StringComparer.Ordinal);
     private readonly Dictionary<(string Key, long Value), long> _offsetOf = [];
 
-    /// <summary>Somebody was told of a message in its place. Returns what contradicts it; null where nothing does.</summary>
+    /// <summary>Records a message's offset. Returns a conflicting earlier report, or null.</summary>
     public (LogEntry Entry, Operation By)? Add(LogEntry entry, Operation by)
     {
         ref var log = ref CollectionsMarshal.GetValueRefOrAddDefault(_logs, entry.Key, out _);
@@ -25,7 +25,7 @@ internal sealed class LogPlaces
         return null;
     }
 
-    /// <summary>The first message between two places; null where none is known.</summary>
+    /// <summary>The first known message between two offsets, or null.</summary>
     public (LogEntry Entry, Operation By)? Between(string key, long after, long before)
     {
         var log = _logs[key];
@@ -33,6 +33,6 @@ internal sealed class LogPlaces
         return next < log.Count && log.GetKeyAtIndex(next) < before ? log.GetValueAtIndex(next) : null;
     }
 
-    /// <summary>All messages up to a place.</summary>
+    /// <summary>All known messages up to an offset.</summary>
     public IEnumerable<(LogEntry Entry, Operation By)> UpTo(string key, long last) => _logs[key].Values.TakeWhile(each => each.Entry.Offset <= last);
 }

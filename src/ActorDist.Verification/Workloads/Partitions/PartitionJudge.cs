@@ -2,17 +2,14 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Verification.Workloads.Partitions;
 
-/// <summary>Judges the partition of a set over clients: every part has one owner, and is not without one for longer than allowed.</summary>
+/// <summary>Checks the division of a set among clients. No part may have two owners, or be unowned for longer than allowed.</summary>
 /// <param name="parts">All parts.</param>
 /// <param name="longestGap">Longest time without an owner, in nanoseconds.</param>
 public sealed class PartitionJudge(IReadOnlyCollection<string> parts, long longestGap)
 {
     private const string Property = "partition";
 
-    /// <summary>Judges ownership over a time.</summary>
-    /// <param name="holds">Who owned what when.</param>
-    /// <param name="start">From when on every part must have an owner.</param>
-    /// <param name="end">Until when.</param>
+    /// <summary>Checks the ownership intervals. Gaps in ownership count only between the start and end times.</summary>
     public PartitionResult Judge(IReadOnlyList<PartHold> holds, long start, long end)
     {
         ArgumentNullException.ThrowIfNull(holds);
@@ -80,14 +77,14 @@ public sealed class PartitionJudge(IReadOnlyCollection<string> parts, long longe
         new(hold.Process, hold.From, hold.Until == long.MaxValue ? null : hold.Until, $"owned {hold.Part}");
 }
 
-/// <summary>A time in which a client was entitled to think that a part of a set was its own.</summary>
+/// <summary>An interval during which a client could assume that it owned a part.</summary>
 /// <param name="Part">The part.</param>
 /// <param name="Process">The client.</param>
 /// <param name="From">When it learned so, in nanoseconds.</param>
 /// <param name="Until">When it gave it up or was told that it had lost it; <see cref="long.MaxValue"/> for never.</param>
 public sealed record PartHold(string Part, int Process, long From, long Until);
 
-/// <summary>What was found.</summary>
+/// <summary>The result of an ownership check.</summary>
 /// <param name="Judgement">The verdict.</param>
 /// <param name="WorstGap">Longest time that a part was without an owner, in nanoseconds.</param>
 public sealed record PartitionResult(Judgement Judgement, long WorstGap);

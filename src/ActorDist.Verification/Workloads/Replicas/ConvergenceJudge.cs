@@ -3,17 +3,17 @@ using ActorDist.Verification.Judgements;
 namespace ActorDist.Verification.Workloads.Replicas;
 
 /// <summary>
-/// Strong eventual consistency (Shapiro, Preguiça, Baquero and Zawirski, 2011): replicas that delivered the same updates are equal, and at
-/// the end every replica has delivered every acknowledged update and nothing that nobody made.
+/// Checks strong eventual consistency (Shapiro, Preguiça, Baquero and Zawirski, 2011). Replicas with the same updates must have equal
+/// states. Each replica must end with all acknowledged updates and none that was never sent.
 /// </summary>
 public sealed class ConvergenceJudge
 {
     private const string Property = "convergence";
 
-    /// <summary>Judges what replicas were found to be.</summary>
-    /// <param name="acknowledged">Updates that were acknowledged to a client.</param>
-    /// <param name="attempted">All updates that may have been made, the acknowledged included.</param>
-    /// <param name="views">What replicas were found to be; the last of each is its end.</param>
+    /// <summary>Checks observed replica states.</summary>
+    /// <param name="acknowledged">Updates acknowledged to a client.</param>
+    /// <param name="attempted">All updates that may have been applied, including acknowledged ones.</param>
+    /// <param name="views">The observations. Each replica's latest one is its final state.</param>
     public Judgement Judge(
         IReadOnlySet<string> acknowledged, IReadOnlySet<string> attempted, IReadOnlyList<ReplicaView> views)
     {
@@ -66,7 +66,7 @@ public sealed class ConvergenceJudge
         size);
 }
 
-/// <summary>What one replica of a CRDT was found to be.</summary>
+/// <summary>An observation of one CRDT replica.</summary>
 /// <param name="Replica">Its name.</param>
 /// <param name="Time">When it was looked at, in nanoseconds.</param>
 /// <param name="Updates">Identifiers of the updates that it had delivered.</param>

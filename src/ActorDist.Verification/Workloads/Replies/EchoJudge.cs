@@ -6,7 +6,7 @@ using Operation = ActorDist.Verification.Histories.Operation<string, string>;
 
 namespace ActorDist.Verification.Workloads.Replies;
 
-/// <summary>Every reply is what was asked.</summary>
+/// <summary>Checks that every reply echoes its request.</summary>
 public sealed class EchoJudge
 {
     private const string Property = "echo";

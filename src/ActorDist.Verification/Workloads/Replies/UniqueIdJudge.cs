@@ -4,7 +4,7 @@ using Operation = ActorDist.Verification.Histories.Operation<string, string>;
 
 namespace ActorDist.Verification.Workloads.Replies;
 
-/// <summary>No two replies are the same.</summary>
+/// <summary>Checks that all replies are distinct.</summary>
 public sealed class UniqueIdJudge
 {
     private const string Property = "unique-ids";

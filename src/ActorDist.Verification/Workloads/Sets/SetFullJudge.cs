@@ -8,9 +8,9 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.Workloads.Sets;
 
 /// <summary>
-/// What became of every element of a set that grows: Jepsen's set-full. An element is lost where a read that began after it was known to
-/// be there misses it and no later read has it; stale where later reads have it again. In an eventually consistent set it is also
-/// lost if any process misses it in its last read after all adds have ended, because another replica's read says nothing about this one.
+/// Jepsen's set-full check for a grow-only set. If a read misses an element already known to be present, the element is stale if a later
+/// read has it, and lost otherwise. In an eventually consistent set, it is also lost if any process misses it in its final read, because
+/// each replica must converge.
 /// </summary>
 /// <param name="mustBeImmediate">Whether a stale element is a violation too, as in a linearizable set, or only a lost one.</param>
 public sealed class SetFullJudge(bool mustBeImmediate)
@@ -100,7 +100,7 @@ public sealed class SetFullJudge(bool mustBeImmediate)
         return result with { Judgement = judgement, Delays = [.. delays.Order()] };
     }
 
-    /// <summary>The instant from which an element is known to be there: its add returned, or a read that has it did.</summary>
+    /// <summary>When an element was first known to be present: the earliest return of its add or of a read that contains it.</summary>
     private static long? Known(IGrouping<long, Operation> element, Operation[] reads, HashSet<long>[] contents)
     {
         var acknowledged = element.Where(add => add.Outcome == OperationOutcome.Ok).Select(add => add.Return);
@@ -156,16 +156,16 @@ public sealed class SetFullJudge(bool mustBeImmediate)
     }
 }
 
-/// <summary>What became of the elements.</summary>
+/// <summary>The result of a set-full check.</summary>
 /// <param name="Judgement">The verdict.</param>
-/// <param name="Stable">Elements that every read had from when they were known to be there.</param>
-/// <param name="Stale">Elements that a read missed and a later one had.</param>
-/// <param name="Lost">Elements that were known to be there and are not any more.</param>
+/// <param name="Stable">Elements that no read missed once they were known to be present.</param>
+/// <param name="Stale">Elements that a read missed and a later one returned.</param>
+/// <param name="Lost">Elements that were present and then disappeared.</param>
 /// <param name="NeverRead">Acknowledged elements that no read could have tested.</param>
-/// <param name="WorstDelay">Longest time from when an element was known to be there to the call of a read that missed it.</param>
+/// <param name="WorstDelay">The longest time from an element being known to the start of a read that missed it.</param>
 public sealed record SetFullResult(
     Judgement Judgement, int Stable = 0, int Stale = 0, int Lost = 0, int NeverRead = 0, long WorstDelay = 0)
 {
-    /// <summary>Of each element that is there in the end, for how long after it was known to be there reads still missed it; the shortest first.</summary>
+    /// <summary>How long reads still missed each surviving element after it was known to be present, in ascending order.</summary>
     public IReadOnlyList<long> Delays { get; init; } = [];
 }

@@ -4,16 +4,16 @@ using ActorDist.Verification.Judgements;
 namespace ActorDist.Verification.Workloads.Streams;
 
 /// <summary>
-/// A stream that tells all that happens: whoever watches, over however many connections, is told each thing once, in the order of its source, and
-/// where something is missing. What happened before a watcher was told the first thing of a source it was not promised.
+/// Checks an event stream. Across reconnections, each watcher must receive every event once and in source order, or be told of a gap.
+/// Events before the first one that it received from a source are exempt.
 /// </summary>
 public sealed class EventStreamJudge
 {
     private const string Property = "complete-stream";
 
-    /// <summary>Judges what watchers were told.</summary>
-    /// <param name="happened">What certainly happened until the last of them stopped.</param>
-    /// <param name="streams">What each was told.</param>
+    /// <summary>Checks the watchers' streams.</summary>
+    /// <param name="happened">The events known to have occurred before the last watcher stopped.</param>
+    /// <param name="streams">The messages that each watcher received.</param>
     public Judgement Judge(IReadOnlyCollection<StreamPlace> happened, IReadOnlyList<WatchedStream> streams)
     {
         ArgumentNullException.ThrowIfNull(happened);
@@ -60,10 +60,10 @@ public sealed class EventStreamJudge
         Property, anomaly, sentence + ".", [.. told.Select(each => new WitnessOperation(0, each.Time, each.Time, $"told {each.Place}"))], size);
 }
 
-/// <summary>Where something that happened stands among all that its source tells.</summary>
-/// <param name="Source">Who tells it.</param>
-/// <param name="Start">Which start of the source; later ones have higher numbers.</param>
-/// <param name="Number">1, 2 ... of that start.</param>
+/// <summary>An event's position in its source's stream.</summary>
+/// <param name="Source">The event's source.</param>
+/// <param name="Start">The source's incarnation, which rises with each restart.</param>
+/// <param name="Number">The sequence number within that incarnation, from 1.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct StreamPlace(string Source, long Start, long Number)
 {
@@ -74,24 +74,19 @@ public readonly record struct StreamPlace(string Source, long Start, long Number
     public override string ToString() => $"{Source}.{Start}.{Number}";
 }
 
-/// <summary>What a watcher was told over all its connections, in the order in which it heard it.</summary>
-/// <param name="Watcher">Its name.</param>
-/// <param name="Told">What it was told.</param>
+/// <summary>The messages that one watcher received over all of its connections, in order.</summary>
 public sealed record WatchedStream(string Watcher, IReadOnlyList<Told> Told);
 
-/// <summary>Something that a watcher was told.</summary>
-/// <param name="Time">When, in nanoseconds.</param>
+/// <summary>A message received by a watcher, with its time in nanoseconds.</summary>
 public abstract record Told(long Time);
 
-/// <summary>Something happened.</summary>
-/// <param name="Time">When it was told.</param>
-/// <param name="Place">What.</param>
+/// <summary>A received event, identified by its position.</summary>
 public sealed record ToldEvent(long Time, StreamPlace Place) : Told(Time);
 
-/// <summary>Something is missing, or may be.</summary>
-/// <param name="Time">When it was told.</param>
-/// <param name="After">The last thing before the gap; null for all that comes before its end.</param>
-/// <param name="Before">The first thing behind it; null for all that the same start of the source told later.</param>
+/// <summary>A notice that events may be missing.</summary>
+/// <param name="Time">When it was received.</param>
+/// <param name="After">The last event before the gap, or null if the gap has no lower bound.</param>
+/// <param name="Before">The first event after the gap, or null if the gap covers the rest of the incarnation.</param>
 public sealed record ToldGap(long Time, StreamPlace? After, StreamPlace? Before) : Told(Time)
 {
     /// <summary>Whether a place lies in the gap.</summary>

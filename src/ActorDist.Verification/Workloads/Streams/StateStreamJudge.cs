@@ -3,16 +3,16 @@ using ActorDist.Verification.Judgements;
 namespace ActorDist.Verification.Workloads.Streams;
 
 /// <summary>
-/// A stream that shows the newest state of something, not each: whoever watches, over however many connections, never sees a state twice in a row,
-/// is never led back behind what was acknowledged and shown without a word, and ends with the newest.
+/// Checks a stream of latest states, which may skip intermediate ones. Across reconnections, a watcher must not receive a state twice in a
+/// row, must not go back past an acknowledged state without a warning, and must end with the newest.
 /// </summary>
 public sealed class StateStreamJudge
 {
     private const string Property = "newest-state";
 
-    /// <summary>Judges what watchers were shown.</summary>
-    /// <param name="acknowledged">The numbers of the states that were acknowledged before the watchers were last asked; higher ones are newer.</param>
-    /// <param name="streams">What each was shown.</param>
+    /// <summary>Checks the watchers' streams.</summary>
+    /// <param name="acknowledged">The states acknowledged before the watchers were last read. Higher numbers are newer.</param>
+    /// <param name="streams">The states that each watcher received.</param>
     public Judgement Judge(IReadOnlyCollection<long> acknowledged, IReadOnlyList<WatchedStates> streams)
     {
         ArgumentNullException.ThrowIfNull(acknowledged);
@@ -63,9 +63,7 @@ public sealed class StateStreamJudge
             0, each.Time, each.Time, $"received state {each.State}"))], size);
 }
 
-/// <summary>What a watcher was shown over all its connections.</summary>
-/// <param name="Watcher">Its name.</param>
-/// <param name="Shown">The states in the order in which it saw them.</param>
+/// <summary>The states that one watcher received over all of its connections, in order.</summary>
 public sealed record WatchedStates(string Watcher, IReadOnlyList<ShownState> Shown);
 
 /// <summary>A state that a watcher was shown.</summary>
