@@ -5,13 +5,13 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Testbed;
 
-/// <summary>Lets a test fail by a judgement, whatever its framework.</summary>
+/// <summary>Assertions on checker results, for any test framework.</summary>
 public static partial class JudgementAssertions
 {
-    /// <summary>Throws where it did not hold, and where the history is too small to say so: a test that tested nothing is not green.</summary>
-    /// <param name="judgement">The judgement.</param>
-    /// <param name="done">What was broken meanwhile, for the message.</param>
-    /// <exception cref="NotHeldException">With the impossible answer, and the few operations that cannot be explained together.</exception>
+    /// <summary>Throws unless the verdict is held. An unknown verdict fails too, so a test that tested nothing does not pass.</summary>
+    /// <param name="judgement">The checker's result.</param>
+    /// <param name="done">The injected faults, for the error message.</param>
+    /// <exception cref="NotHeldException">Describes the impossible reply and the counterexample.</exception>
     public static void MustHold(this Judgement judgement, IEnumerable<string>? done = null)
     {
         ArgumentNullException.ThrowIfNull(judgement);
@@ -36,9 +36,9 @@ public static partial class JudgementAssertions
     private static partial Regex Timestamp();
 }
 
-/// <summary>Clients were told something impossible, or too little to say so.</summary>
+/// <summary>Thrown if a check's verdict is violated or unknown.</summary>
 public sealed class NotHeldException(Judgement judgement, string message) : Exception(message)
 {
-    /// <summary>What a judge found.</summary>
+    /// <summary>The checker's result.</summary>
     public Judgement Judgement => judgement;
 }

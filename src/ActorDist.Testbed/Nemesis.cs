@@ -2,26 +2,26 @@ using ActorDist.Cluster.Faults.Links;
 
 namespace ActorDist.Testbed;
 
-/// <summary>Something that breaks a part of a cluster by chance, and makes it whole again.</summary>
-/// <param name="Name">What it is called.</param>
-/// <param name="Begin">Breaks it.</param>
+/// <summary>A kind of random fault that can be injected and healed.</summary>
+/// <param name="Name">Its name in reports.</param>
+/// <param name="Begin">Injects one fault.</param>
 public sealed record Nemesis(string Name, Func<TestedCluster, Random, Task<BegunFault>> Begin)
 {
-    /// <summary>A minority and the others do not hear each other.</summary>
+    /// <summary>Partitions a random minority from the other nodes.</summary>
     public static Nemesis Partition { get; } = OfLinks("partition", (names, random) =>
     {
         var (few, many) = Halves(names, random);
         return (new FaultShape.Partition(few, many), $"partition {string.Join(", ", few)} / {string.Join(", ", many)}");
     });
 
-    /// <summary>What a minority sends is lost; it hears the others.</summary>
+    /// <summary>Drops messages in one direction between two random nodes.</summary>
     public static Nemesis OneWay { get; } = OfLinks("one way", (names, random) =>
     {
         var drawn = Drawn(names, random);
         return (new FaultShape.Cut(drawn[0], drawn[1], OneWay: true), $"messages from {drawn[0]} to {drawn[1]} are dropped");
     });
 
-    /// <summary>All links take 100 ms longer, more or less.</summary>
+    /// <summary>Delays all links by 100 ms, with jitter.</summary>
     public static Nemesis Slow { get; } = OfLinks(
         "slow", (_, _) => (new FaultShape.Slow(LinkRule.Slow("100ms", "50ms", rate: null, loss: null), From: null, To: null, OneWay: false), "every link is slow"));
 
@@ -34,7 +34,7 @@ public sealed record Nemesis(string Name, Func<TestedCluster, Random, Task<Begun
         return new BegunFault($"{node} was killed", () => cluster.StartAsync(node));
     });
 
-    /// <summary>A process stands still for a while.</summary>
+    /// <summary>Pauses a random node until the fault ends.</summary>
     public static Nemesis Pause { get; } = new("pause", async (cluster, random) =>
     {
         var node = cluster.Names[random.Next(cluster.Names.Count)];
@@ -64,7 +64,7 @@ public sealed record Nemesis(string Name, Func<TestedCluster, Random, Task<Begun
     }
 }
 
-/// <summary>A fault that was made.</summary>
-/// <param name="What">In words for people.</param>
-/// <param name="EndAsync">Makes it whole.</param>
+/// <summary>An active fault.</summary>
+/// <param name="What">A readable description.</param>
+/// <param name="EndAsync">Heals the fault.</param>
 public sealed record BegunFault(string What, Func<Task> EndAsync);

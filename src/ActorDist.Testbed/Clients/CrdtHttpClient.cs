@@ -4,28 +4,19 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Testbed.Clients;
 
-/// <summary>Replicated objects through a node's HTTP, with what is known of each change's outcome.</summary>
+/// <summary>An HTTP client for a node's CRDT API. It reports each update as ok, failed or unknown.</summary>
 /// <param name="node">The base of the node's routes.</param>
 internal sealed class CrdtHttpClient(Uri node)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
 
-    /// <summary>Changes an object.</summary>
-    /// <param name="type">Its type.</param>
-    /// <param name="name">Its name.</param>
-    /// <param name="act">What is done.</param>
-    /// <param name="level">Who has it on disk before the answer: local, majority or all.</param>
-    /// <param name="cancellation">Ends the wait.</param>
-    /// <exception cref="HttpRequestException">The type does not allow it: an error of the caller.</exception>
+    /// <summary>Updates a CRDT. The level (local, majority or all) sets how many replicas must store the update before the reply.</summary>
+    /// <exception cref="HttpRequestException">The update is invalid for the type.</exception>
     public Task<OperationOutcome> ChangeAsync(string type, string name, CrdtAct act, string level, CancellationToken cancellation) =>
         DoAsync(HttpMethod.Post, At(type, name, $"w={level}"), NodeHttp.Json(act), cancellation);
 
-    /// <summary>Deletes an object for good.</summary>
-    /// <param name="type">Its type.</param>
-    /// <param name="name">Its name.</param>
-    /// <param name="level">Who has that on disk before the answer: local, majority or all.</param>
-    /// <param name="cancellation">Ends the wait.</param>
-    /// <exception cref="HttpRequestException">It was deleted before.</exception>
+    /// <summary>Deletes a CRDT permanently, at the write level local, majority or all.</summary>
+    /// <exception cref="HttpRequestException">It was already deleted.</exception>
     public Task<OperationOutcome> DeleteAsync(string type, string name, string level, CancellationToken cancellation) =>
         DoAsync(HttpMethod.Delete, At(type, name, $"w={level}"), body: null, cancellation);
 
@@ -33,7 +24,7 @@ internal sealed class CrdtHttpClient(Uri node)
     public async Task<bool> IsDeletedAsync(string type, string name, CancellationToken cancellation) =>
         (await NodeHttp.SendAsync(HttpMethod.Get, At(type, name, "r=local"), body: null, Patience, cancellation)).Status == 409;
 
-    /// <summary>What the object shows; null where it is not there.</summary>
+    /// <summary>Reads a CRDT's value, or null if it does not exist.</summary>
     /// <exception cref="HttpRequestException">It could not be read.</exception>
     public async Task<JsonNode?> GetAsync(string type, string name, string level, CancellationToken cancellation)
     {
@@ -42,11 +33,11 @@ internal sealed class CrdtHttpClient(Uri node)
         return reply.Status == 404 ? null : reply.Json["value"];
     }
 
-    /// <summary>What a counter shows; null where it is not there.</summary>
+    /// <summary>Reads a counter, or null if it does not exist.</summary>
     public async Task<long?> CountAsync(string type, string name, string level, CancellationToken cancellation) =>
         (await GetAsync(type, name, level, cancellation))?.GetValue<long>();
 
-    /// <summary>The elements of a set, in their order; none where it is not there.</summary>
+    /// <summary>Reads a set's sorted elements. Empty if the set does not exist.</summary>
     public async Task<IReadOnlyList<string>> ElementsAsync(string type, string name, CancellationToken cancellation) =>
         await GetAsync(type, name, "local", cancellation) is JsonArray elements ? [.. elements.Select(element => element!.GetValue<string>())] : [];
 

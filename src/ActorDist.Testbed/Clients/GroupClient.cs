@@ -2,9 +2,7 @@ using ActorDist.Client;
 
 namespace ActorDist.Testbed.Clients;
 
-/// <summary>A node's routes of scaling groups, for one tenant.</summary>
-/// <param name="node">The base of the node's routes.</param>
-/// <param name="tenant">Whose groups.</param>
+/// <summary>An HTTP client for one tenant's scaling groups on a node.</summary>
 internal sealed class GroupClient(Uri node, string tenant)
 {
     private static readonly TimeSpan ChangeTimeout = TimeSpan.FromSeconds(20);
@@ -12,13 +10,13 @@ internal sealed class GroupClient(Uri node, string tenant)
 
     private readonly Uri _groups = new(node, $"v1.0/{tenant}/groups");
 
-    /// <summary>Creates a group without servers, with policies that add or remove so many.</summary>
-    /// <param name="name">Its name.</param>
-    /// <param name="most">The most servers that it may have.</param>
-    /// <param name="changes">One policy each.</param>
-    /// <param name="key">The same again names the same group.</param>
-    /// <param name="cancellation">Ends it.</param>
-    /// <exception cref="HttpRequestException">The node did not answer in time, or refused.</exception>
+    /// <summary>Creates an empty scaling group.</summary>
+    /// <param name="name">The group's name.</param>
+    /// <param name="most">Its maximum number of servers.</param>
+    /// <param name="changes">The capacity change of each policy to create.</param>
+    /// <param name="key">The idempotency key.</param>
+    /// <param name="cancellation">Cancels the request.</param>
+    /// <exception cref="HttpRequestException">The request timed out or was rejected.</exception>
     public async Task<GroupHandle> CreateAsync(
         string name, int most, IReadOnlyList<int> changes, string key, CancellationToken cancellation)
     {
@@ -26,7 +24,7 @@ internal sealed class GroupClient(Uri node, string tenant)
         return new GroupHandle(tenant, created.Id, name, created.ScalingPolicies.ToDictionary(policy => policy.Change, policy => policy.Id));
     }
 
-    /// <summary>What <see cref="CreateAsync"/> sends.</summary>
+    /// <summary>The request body of <see cref="CreateAsync"/>.</summary>
     public static object Definition(string name, int most, IReadOnlyList<int> changes) => new
     {
         GroupConfiguration = new { Name = name, Cooldown = 0, MinEntities = 0, MaxEntities = most, Metadata = new { } },
@@ -34,16 +32,16 @@ internal sealed class GroupClient(Uri node, string tenant)
         ScalingPolicies = changes.Select(change => new { Name = $"by {change:+0;-0}", Type = "webhook", Cooldown = 0, Change = change }),
     };
 
-    /// <summary>Asks once for a policy to be executed.</summary>
+    /// <summary>Executes a policy, without retrying.</summary>
     public async Task<SubmitReply> ExecuteAsync(GroupHandle group, int change, string key, TimeSpan timeout, CancellationToken cancellation) =>
         SubmitReply.Of(await PostAsync(new Uri($"{_groups}/{group.Id}/policies/{group.Policies[change]}/execute"), body: null, key, timeout, cancellation));
 
-    /// <summary>What a group has and should have, as a majority of the replicas has it.</summary>
+    /// <summary>Reads a group's active and desired capacity from a majority of the replicas.</summary>
     /// <exception cref="HttpRequestException">The node did not answer in time, or there is no such group.</exception>
     public async Task<GroupStateView> StateAsync(GroupHandle group, CancellationToken cancellation) =>
         (await NodeHttp.GetAsync<StateBody>(new Uri($"{_groups}/{group.Id}/state"), ReadTimeout, cancellation)).Group;
 
-    /// <summary>Whether the group's owner has ended all that was asked: no server is created or deleted any more.</summary>
+    /// <summary>Whether the group has converged, with no servers left to create or delete.</summary>
     /// <exception cref="HttpRequestException">The node did not answer in time, or there is no such group.</exception>
     public async Task<bool> IsConvergedAsync(GroupHandle group, CancellationToken cancellation) =>
         !(await NodeHttp.GetAsync<ExplainBody>(new Uri($"{_groups}/{group.Id}/explain"), ReadTimeout, cancellation)).Dirty;
@@ -62,22 +60,18 @@ internal sealed class GroupClient(Uri node, string tenant)
     private sealed record ExplainBody(bool Dirty);
 }
 
-/// <summary>A group that was created.</summary>
-/// <param name="Tenant">Whose.</param>
-/// <param name="Id">Its ID.</param>
-/// <param name="Name">Its name.</param>
-/// <param name="Policies">The IDs of its policies by what they change.</param>
+/// <summary>A created group, with its policy IDs keyed by capacity change.</summary>
 internal sealed record GroupHandle(string Tenant, string Id, string Name, IReadOnlyDictionary<int, string> Policies)
 {
-    /// <summary>How the cloud's ledger names it.</summary>
+    /// <summary>The group's key in the cloud's ledger.</summary>
     public string Key => $"{Tenant}/{Id}";
 }
 
 /// <summary>A group as a node returned it. <c>Key</c> is TENANT/ID, as in the cloud's ledger.</summary>
 internal sealed record SeenGroup(string Key, GroupStateView State);
 
-/// <summary>What a group has and should have.</summary>
-/// <param name="ActiveCapacity">Servers that are up and stay.</param>
-/// <param name="DesiredCapacity">How many there should be.</param>
+/// <summary>A group's capacity and status.</summary>
+/// <param name="ActiveCapacity">Running servers that are not being removed.</param>
+/// <param name="DesiredCapacity">The target number of servers.</param>
 /// <param name="Status">ACTIVE, ERROR or DELETING.</param>
 internal sealed record GroupStateView(int ActiveCapacity, int DesiredCapacity, string Status);

@@ -1,35 +1,30 @@
 namespace ActorDist.Testbed.Clients;
 
-/// <summary>The cluster as one node sees it: GET /cluster/members.</summary>
+/// <summary>One node's view of the cluster, from GET /cluster/members.</summary>
 /// <param name="SelfNode">The node's own address.</param>
 /// <param name="Members">The members.</param>
-/// <param name="Unreachable">Those that somebody's failure detector suspects.</param>
-/// <param name="Leader">The leader's address, where there is one.</param>
-/// <param name="Oldest">The oldest member's address, where there is one: the shard coordinator's node.</param>
+/// <param name="Unreachable">The members that any failure detector suspects.</param>
+/// <param name="Leader">The leader's address, if any.</param>
+/// <param name="Oldest">The address of the oldest member, which hosts the shard coordinator.</param>
 internal sealed record MembersView(
     string SelfNode, IReadOnlyList<MemberView> Members, IReadOnlyList<UnreachableView> Unreachable, string? Leader = null, string? Oldest = null)
 {
-    /// <summary>The member of a name, or null where it is none.</summary>
+    /// <summary>The member with this name, or null.</summary>
     public MemberView? Member(string name) => Members.FirstOrDefault(m => string.Equals(m.Name, name, StringComparison.Ordinal));
 
-    /// <summary>Whether somebody suspects the node.</summary>
+    /// <summary>Whether the node is marked unreachable.</summary>
     public bool Suspects(string name) => Unreachable.Any(u => string.Equals(u.Name, name, StringComparison.Ordinal));
 
     /// <summary>The oldest member's name, or null where there is none.</summary>
     public string? OldestName => Members.FirstOrDefault(m => string.Equals(m.Node, Oldest, StringComparison.Ordinal))?.Name;
 }
 
-/// <summary>One member.</summary>
-/// <param name="Node">Its address.</param>
-/// <param name="Name">n1, n2 ...</param>
-/// <param name="NodeUid">Another one for each start of the same address.</param>
-/// <param name="Status">Joining, Up, Leaving, Exiting, Down.</param>
+/// <summary>A member's address, name (such as n1), incarnation UID and Akka status.</summary>
 internal sealed record MemberView(string Node, string Name, string NodeUid, string Status)
 {
-    /// <summary>Whether it takes part.</summary>
     public bool IsUp => string.Equals(Status, "Up", StringComparison.Ordinal);
 
-    /// <summary>Whether it was taken for dead and awaits its removal.</summary>
+    /// <summary>Whether the member was downed and is awaiting removal.</summary>
     public bool IsDown => string.Equals(Status, "Down", StringComparison.Ordinal);
 }
 

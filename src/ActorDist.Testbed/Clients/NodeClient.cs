@@ -5,8 +5,8 @@ using ActorDist.Verification.Workloads.Streams;
 namespace ActorDist.Testbed.Clients;
 
 /// <summary>
-/// A node's HTTP routes. Reads throw <see cref="HttpRequestException"/> where the node does not answer; a submission never throws for
-/// that, since not knowing is an answer of its own.
+/// An HTTP client for one node. Reads throw <see cref="HttpRequestException"/> if the node does not answer. A submission reports that as
+/// its outcome instead.
 /// </summary>
 /// <param name="node">The base of the node's routes.</param>
 internal sealed class NodeClient(Uri node)
@@ -14,35 +14,35 @@ internal sealed class NodeClient(Uri node)
     private const int PageSize = 1000;
     private static readonly TimeSpan ChangeTimeout = TimeSpan.FromSeconds(60);
 
-    /// <summary>A list asks a quorum for each of its requests.</summary>
+    /// <summary>Longer than other reads, because listing needs a quorum read per request.</summary>
     private static readonly TimeSpan ListTimeout = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(5);
 
     public Uri Address => node;
 
-    /// <summary>Whether the node says that it takes part and serves; false also where it does not answer.</summary>
+    /// <summary>Whether the node reports that it is ready. False if it does not answer.</summary>
     public async Task<bool> IsReadyAsync(CancellationToken cancellation) => (await AskAsync("ready", ReadTimeout, cancellation)).IsDone;
 
-    /// <summary>What stands in the node's way, or is wanting, as it says itself; nothing where it does not answer.</summary>
+    /// <summary>The problems listed by the node's readiness check. Empty if it does not answer.</summary>
     public async Task<IReadOnlyList<string>> ReasonsAsync(CancellationToken cancellation) =>
         (await AskAsync("ready", ReadTimeout, cancellation)).Json["reasons"] is JsonArray reasons ? [.. reasons.Select(reason => $"{reason}")] : [];
 
     /// <summary>The cluster as the node sees it.</summary>
     public Task<MembersView> MembersAsync(CancellationToken cancellation) => GetAsync<MembersView>("cluster/members", cancellation);
 
-    /// <summary>The last event of each node that has reported to this one; asking makes them report.</summary>
+    /// <summary>The latest event position of each node that has reported to this one. The request triggers new reports.</summary>
     public async Task<IReadOnlyList<StreamPlace>> EventsAsync(CancellationToken cancellation) =>
         [.. (await GetAsync<Overview>("cluster/overview?peers=unusual", cancellation)).Nodes.Select(each => each.Report)
             .Select(report => new StreamPlace(report.Node, report.Incarnation, report.EventsRecorded))];
 
-    /// <summary>The evidence of crashes that the node has.</summary>
+    /// <summary>The node's phi values and crash evidence.</summary>
     public Task<PhiView> PhiAsync(CancellationToken cancellation) => GetAsync<PhiView>("cluster/phi", cancellation);
 
-    /// <summary>The replicas of the registers, as this node and all that answer it say.</summary>
+    /// <summary>The replica set, with a report from each node that answered.</summary>
     public Task<ReplicasView> ReplicasAsync(CancellationToken cancellation) => GetAsync<ReplicasView>("v1/replicas", cancellation);
 
-    /// <summary>Changes the set of replicas; returns when that is through.</summary>
+    /// <summary>Changes the replica set and waits for the change to complete.</summary>
     /// <exception cref="HttpRequestException">The change was refused or did not end in time.</exception>
     public async Task ChangeReplicasAsync(
         IReadOnlyList<string> add, IReadOnlyList<string> remove, CancellationToken cancellation)
@@ -54,16 +54,14 @@ internal sealed class NodeClient(Uri node)
     /// <summary>Where the shards of request IDs live.</summary>
     public Task<ShardsView> ShardsAsync(CancellationToken cancellation) => GetAsync<ShardsView>("cluster/shards/request", cancellation);
 
-    /// <summary>Where the shards of those who converge groups live.</summary>
+    /// <summary>The placement of the converger shards, which reconcile scaling groups.</summary>
     public Task<ShardsView> ConvergersAsync(CancellationToken cancellation) => GetAsync<ShardsView>("cluster/shards/converger", cancellation);
 
     /// <summary>The groups, with every acknowledged request counted.</summary>
     public async Task<IReadOnlyList<GroupView>> GroupsAsync(CancellationToken cancellation) =>
         (await GetAsync<GroupsView>("v1/groups", ListTimeout, cancellation)).Groups;
 
-    /// <summary>Every effect, that of each acknowledged request among them.</summary>
-    /// <param name="cancellation">Ends it.</param>
-    /// <param name="prefix">Only of requests whose IDs begin so.</param>
+    /// <summary>Lists the executed requests whose IDs have a prefix. Every acknowledged request is included.</summary>
     public async Task<IReadOnlyList<ScalingRequest>> EffectsAsync(CancellationToken cancellation, string prefix = "")
     {
         var effects = new List<ScalingRequest>();
@@ -80,8 +78,7 @@ internal sealed class NodeClient(Uri node)
     }
 
     /// <summary>
-    /// Asks the owner of a request ID what became of it; true where the owner answered, whatever it said. Nothing is executed, so what
-    /// was lost stays lost.
+    /// Whether the owner of a request ID answers a status query. The query executes nothing, so it cannot mask a lost request.
     /// </summary>
     public async Task<bool> OwnerAnswersAsync(string requestId, TimeSpan timeout, CancellationToken cancellation) =>
         (await AskAsync($"v1/requests/{Uri.EscapeDataString(requestId)}", timeout, cancellation)).Status is 200 or 404;

@@ -7,19 +7,21 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Testbed.Clients;
 
-/// <summary>The routes of nodes as ActorDist.Client asks them, but each request is sent to one node once: it is one operation of a history.</summary>
+/// <summary>
+/// HTTP helpers built on ActorDist.Client. Each request goes to one node without retries, so that it is one operation in a history.
+/// </summary>
 internal static class NodeHttp
 {
-    /// <summary>What requests go through that need no connection of their own.</summary>
+    /// <summary>The shared connection pool.</summary>
     public static readonly SingleRequests Shared = new(new SocketsHttpHandler
     {
         SslOptions = LabCredentials.ClientOptions(),
         ConnectTimeout = TimeSpan.FromSeconds(2),
-        // A connection that has been idle may have been to the last start of a node that was killed since.
+        // An idle connection may belong to a node process that has since been killed.
         PooledConnectionIdleTimeout = TimeSpan.FromSeconds(1),
     });
 
-    /// <summary>The bodies: camel case; what is missing or null against the declaration is no answer.</summary>
+    /// <summary>Camel-case JSON. A missing required field or an unexpected null is an error.</summary>
     public static JsonSerializerOptions Format { get; } = new(JsonSerializerDefaults.Web)
     {
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
@@ -27,17 +29,11 @@ internal static class NodeHttp
         RespectRequiredConstructorParameters = true,
     };
 
-    /// <summary>A body.</summary>
+    /// <summary>Serializes a request body.</summary>
     public static HttpContent Json(object body) =>
         new ByteArrayContent(JsonSerializer.SerializeToUtf8Bytes(body, body.GetType(), Format)) { Headers = { ContentType = new("application/json", "utf-8") } };
 
-    /// <summary>Sends a request.</summary>
-    /// <param name="method">GET asks only.</param>
-    /// <param name="at">Where.</param>
-    /// <param name="body">Its body; null for none.</param>
-    /// <param name="patience">How long the answer is waited for.</param>
-    /// <param name="cancellation">Ends the wait.</param>
-    /// <param name="headers">Those that have a value are sent.</param>
+    /// <summary>Sends one request with a timeout. Headers with a null value are omitted.</summary>
     public static async Task<Reply> SendAsync(
         HttpMethod method, Uri at, HttpContent? body, TimeSpan patience, CancellationToken cancellation, params IEnumerable<(string Name, string? Value)> headers)
     {
@@ -51,11 +47,8 @@ internal static class NodeHttp
         return await Shared.SendAsync(LabCredentials.Authorize(RequestTrail.Note(request)), patience, cancellation);
     }
 
-    /// <summary>Opens a stream.</summary>
-    /// <param name="at">Where.</param>
-    /// <param name="seen">The ID of the last message that the reader has; empty for none.</param>
-    /// <param name="cancellation">Ends it.</param>
-    /// <exception cref="HttpRequestException">There is none.</exception>
+    /// <summary>Opens an event stream, resuming after the given event ID unless it is empty.</summary>
+    /// <exception cref="HttpRequestException">The stream could not be opened.</exception>
     public static async Task<HttpResponseMessage> OpenAsync(Uri at, string seen, CancellationToken cancellation)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, at);
@@ -65,19 +58,19 @@ internal static class NodeHttp
         return stream ?? throw Refusal(reply!, at);
     }
 
-    /// <summary>Reads.</summary>
+    /// <summary>Sends a GET and parses the reply.</summary>
     /// <exception cref="HttpRequestException">There was no answer in time, or none of the expected form.</exception>
     public static async Task<T> GetAsync<T>(Uri at, TimeSpan patience, CancellationToken cancellation)
     {
         var reply = await SendAsync(HttpMethod.Get, at, body: null, patience, cancellation);
-        // The connection may have been to a process that is no more: reading again does no harm.
+        // The pooled connection may belong to a dead process. A read is safe to retry.
         if (reply.Silence is { InnerException: IOException })
             reply = await SendAsync(HttpMethod.Get, at, body: null, patience, cancellation);
         return reply.Read<T>(at);
     }
 
-    /// <summary>Reads the answer to a request that was done, or one of another status which the caller knows.</summary>
-    /// <exception cref="HttpRequestException">It was not, or the answer has not the expected form.</exception>
+    /// <summary>Parses a reply that succeeded or has one of the expected statuses.</summary>
+    /// <exception cref="HttpRequestException">The status or the body is unexpected.</exception>
     public static T Read<T>(this Reply reply, Uri at, params ReadOnlySpan<int> known)
     {
         try
@@ -90,16 +83,14 @@ internal static class NodeHttp
         }
     }
 
-    /// <summary>Hands an answer on that says that it was done, or that has another status which the caller knows.</summary>
-    /// <exception cref="HttpRequestException">It was not, or it is not known; its status is that of the answer, where there was one.</exception>
+    /// <summary>Returns the reply if it succeeded or has one of the expected statuses.</summary>
+    /// <exception cref="HttpRequestException">It has another status, which the exception carries, or the node did not answer.</exception>
     public static Reply Demand(this Reply reply, Uri at, params ReadOnlySpan<int> known) => reply.IsDone || known.Contains(reply.Status) ? reply : throw Refusal(reply, at);
 
-    /// <summary>What histories say of a request: what was refused was certainly not done.</summary>
-    /// <param name="reply">What came back.</param>
-    /// <param name="isRead">A read changes nothing, whatever became of it.</param>
+    /// <summary>Maps a reply to a history outcome. Rejections and unanswered reads count as failed, because they have no effect.</summary>
     public static OperationOutcome Known(this Reply reply, bool isRead = false) => reply.Outcome switch
     {
-        // With 300 several values stand side by side after a change.
+        // Status 300 is a success that left siblings.
         Outcome.Decided => reply.IsDone || reply.Status == 300 ? OperationOutcome.Ok : OperationOutcome.Failed,
         Outcome.Unknown when !isRead => OperationOutcome.Unknown,
         _ => OperationOutcome.Failed,

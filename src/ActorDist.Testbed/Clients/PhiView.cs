@@ -3,20 +3,20 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Testbed.Clients;
 
-/// <summary>A node's suspicion of its peers, GET /cluster/phi.</summary>
-/// <param name="Evidence">Members that may have crashed, and the last ones that were looked at.</param>
+/// <summary>A node's suspicion of its peers, from GET /cluster/phi.</summary>
+/// <param name="Evidence">Current and recent crash investigations.</param>
 /// <param name="Members">The other members.</param>
 internal sealed record PhiView(IReadOnlyList<EvidenceView> Evidence, IReadOnlyList<SuspicionView> Members)
 {
     /// <summary>The phi at which a member becomes unreachable.</summary>
     public double Threshold { get; init; }
 
-    /// <summary>What is known of a start of a node last; null where there was no reason to look at it.</summary>
+    /// <summary>The latest crash evidence on a node's incarnation, or null if it was not probed.</summary>
     public EvidenceView? Of(string name, string uid) => Evidence.LastOrDefault(row =>
         string.Equals(row.Name, name, StringComparison.Ordinal) && string.Equals($"{row.Uid}", uid, StringComparison.Ordinal));
 }
 
-/// <summary>How a node's failure detector judges a member.</summary>
+/// <summary>A failure detector's view of one member.</summary>
 /// <param name="Address">The member.</param>
 /// <param name="Phi">Suspicion; null where this node does not watch it.</param>
 /// <param name="SinceLastHeartbeatMs">Milliseconds since the last answer to a heartbeat; null as for <paramref name="Phi"/>.</param>
@@ -27,15 +27,15 @@ internal sealed record SuspicionView(
     double? SinceLastHeartbeatMs,
     bool IsUnreachable);
 
-/// <summary>The evidence about one start of a member, as one node has it.</summary>
+/// <summary>One node's crash evidence on a member's incarnation.</summary>
 /// <param name="Name">The member.</param>
-/// <param name="Uid">Which start of it.</param>
+/// <param name="Uid">Its incarnation.</param>
 /// <param name="State">Probing, Ambiguous, Refused, Vetoed or Decided.</param>
-/// <param name="IsOpen">Whether it is still looked at.</param>
-/// <param name="Reason">The first sign.</param>
-/// <param name="RefusedBy">Who found its port refused.</param>
-/// <param name="VetoedBy">Who found it alive or its port open.</param>
-/// <param name="DecidedBy">Who downed it on evidence; null where nobody did.</param>
+/// <param name="IsOpen">Whether probing continues.</param>
+/// <param name="Reason">Why probing started.</param>
+/// <param name="RefusedBy">Members whose connections its port refused.</param>
+/// <param name="VetoedBy">Members that found it alive or its port open.</param>
+/// <param name="DecidedBy">The member that downed it, or null.</param>
 internal sealed record EvidenceView(
     string Name,
     long Uid,
@@ -46,10 +46,10 @@ internal sealed record EvidenceView(
     IReadOnlyList<string> VetoedBy,
     string? DecidedBy = null)
 {
-    /// <summary>Whether a majority's refusals downed it.</summary>
+    /// <summary>Whether the member was downed on this evidence.</summary>
     public bool IsDecided => string.Equals(State, "Decided", StringComparison.Ordinal);
 
-    /// <summary>In one line of people's words.</summary>
+    /// <summary>A one-line summary.</summary>
     public override string ToString() => $"{State.ToLowerInvariant()}: {Reason}; refused by {Names.Of(RefusedBy)}; vetoed by {Names.Of(VetoedBy)}"
         + (DecidedBy is null ? "" : $"; downed by {DecidedBy}");
 }

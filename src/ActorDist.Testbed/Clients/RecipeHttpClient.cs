@@ -6,10 +6,10 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Testbed.Clients;
 
-/// <summary>Recipes through a node's HTTP routes.</summary>
-/// <param name="node">The node.</param>
-/// <param name="patience">How long an answer is waited for; null for longer than any command may wait.</param>
-/// <param name="http">What calls go through; null for what others share.</param>
+/// <summary>An HTTP client for a node's recipes.</summary>
+/// <param name="node">The node's base URI.</param>
+/// <param name="patience">The request timeout. The default exceeds any command's wait.</param>
+/// <param name="http">The connection pool, or null for the shared one.</param>
 internal sealed class RecipeHttpClient(Uri node, TimeSpan? patience = null, SingleRequests? http = null)
 {
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(100);
@@ -30,11 +30,7 @@ internal sealed class RecipeHttpClient(Uri node, TimeSpan? patience = null, Sing
     public async Task<bool> CloseAsync(string session, CancellationToken cancellation) =>
         (await SendAsync(HttpMethod.Delete, $"sessions/{session}", body: null, cancellation)).Status is 200 or 404;
 
-    /// <summary>Sends a command.</summary>
-    /// <param name="key">kind/name.</param>
-    /// <param name="operation">The operation's word.</param>
-    /// <param name="body">What it needs.</param>
-    /// <param name="cancellation">Ends the wait.</param>
+    /// <summary>Sends an operation to the recipe with the key kind/name.</summary>
     /// <exception cref="HttpRequestException">The node did not answer.</exception>
     public async Task<RecipeHttpReply> DoAsync(string key, string operation, object body, CancellationToken cancellation)
     {
@@ -42,10 +38,10 @@ internal sealed class RecipeHttpClient(Uri node, TimeSpan? patience = null, Sing
         return reply.Silence is null ? Read(reply) : throw new HttpRequestException($"{node}: {reply.Error}", reply.Silence);
     }
 
-    /// <summary>Sends a command; what has no answer is a reply too.</summary>
+    /// <summary>Sends a command, without throwing if the node does not answer.</summary>
     public Task<Reply> TryAsync(string key, string operation, object body, CancellationToken cancellation) => PostAsync($"{key}/{operation}", body, cancellation);
 
-    /// <summary>What a recipe answered.</summary>
+    /// <summary>Parses a recipe's reply.</summary>
     public static RecipeHttpReply Read(Reply reply) => new(
         (HttpStatusCode)reply.Status, reply.Text("outcome") ?? "", (long?)reply.Json["token"] ?? 0, reply.Text("value"), reply.Text("error"))
     {

@@ -10,7 +10,7 @@ namespace ActorDist.Testbed.Clients;
 /// <param name="Error">Why it was not done.</param>
 internal sealed record RecipeHttpReply(HttpStatusCode Code, string Outcome, long Token, string? Value, string? Error)
 {
-    /// <summary>The version of the recipe's state that the answer is of.</summary>
+    /// <summary>The recipe's version at the time of the reply.</summary>
     public long Version { get; init; }
 
     /// <summary>Whether it was done or granted.</summary>

@@ -6,18 +6,11 @@ using ActorDist.Verification.Models.VersionedRegister;
 
 namespace ActorDist.Testbed.Clients;
 
-/// <summary>Does operations on registers through a node's HTTP and says what is known of their outcome.</summary>
-/// <param name="node">The base of the node's routes.</param>
-/// <param name="patience">How long an answer is waited for.</param>
+/// <summary>An HTTP client for a node's registers. It reports each operation as ok, failed or unknown.</summary>
 internal sealed class RegisterHttpClient(Uri node, TimeSpan patience)
 {
-    /// <summary>Does one operation.</summary>
-    /// <param name="name">The register's name.</param>
-    /// <param name="command">What is asked.</param>
-    /// <param name="cancellation">Ends the wait.</param>
-    /// <param name="idempotencyKey">Null for none.</param>
-    /// <returns>Whether it was done, certainly not done, or neither is known; and the reply if it was done.</returns>
-    /// <exception cref="HttpRequestException">The node took it for malformed: an error of the caller.</exception>
+    /// <summary>Runs one operation. The reply is valid only if the outcome is ok.</summary>
+    /// <exception cref="HttpRequestException">The node rejected the request as malformed.</exception>
     public async Task<(OperationOutcome Outcome, RegisterReply Reply)> DoAsync(
         string name, RegisterCommand command, CancellationToken cancellation, string? idempotencyKey = null)
     {
@@ -41,10 +34,8 @@ internal sealed class RegisterHttpClient(Uri node, TimeSpan patience)
             : (reply.Known(isRead: command.Function == RegisterFunction.Get), default);
     }
 
-    /// <summary>Reads a replica's own copy, for which it waits for nobody; a node that is none asks them.</summary>
-    /// <param name="name">The register's name.</param>
-    /// <param name="cancellation">Ends the wait.</param>
-    /// <returns>The value, null for none, and how old the node says it may be, null where it cannot say; null for no answer.</returns>
+    /// <summary>Reads a replica's local copy without a quorum. A node that is not a replica asks the replicas.</summary>
+    /// <returns>The value (null if absent) and its maximum age (null if unknown), or null if the read failed.</returns>
     public async Task<(string? Value, TimeSpan? Age)?> GetStaleAsync(string name, CancellationToken cancellation)
     {
         var at = new Uri(At(name) + "?read=stale");

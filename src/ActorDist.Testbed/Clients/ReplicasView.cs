@@ -6,7 +6,7 @@ namespace ActorDist.Testbed.Clients;
 /// <param name="Reports">What each node that answered says of its own replica.</param>
 internal sealed record ReplicasView(long Epoch, IReadOnlyList<string> Replicas, IReadOnlyList<ReplicasView.Report> Reports)
 {
-    /// <summary>Whether the set is being changed: the replicas are those of before and after.</summary>
+    /// <summary>Whether a change is in progress. If so, the list has both the old and the new replicas.</summary>
     public bool Joint { get; init; }
 
     /// <summary>One node's answer.</summary>

@@ -2,14 +2,14 @@ using ActorDist.Client;
 
 namespace ActorDist.Testbed.Clients;
 
-/// <summary>An answer to a submission, or what stood in its place.</summary>
+/// <summary>The result of submitting a scaling request.</summary>
 /// <param name="Outcome">How it ended.</param>
-/// <param name="Effect">What was executed under the ID, where it was.</param>
+/// <param name="Effect">The request executed under the ID, if any.</param>
 /// <param name="Owner">The node that owns the ID and answered.</param>
-/// <param name="Error">Why it was not executed, or why nobody knows.</param>
+/// <param name="Error">The reason for any outcome other than executed.</param>
 internal sealed record SubmitReply(SubmitOutcome Outcome, ScalingRequest? Effect = null, string? Owner = null, string? Error = null)
 {
-    /// <summary>Of what came back.</summary>
+    /// <summary>Classifies an HTTP reply.</summary>
     internal static SubmitReply Of(Reply reply) => reply.IsDone ? new(SubmitOutcome.Executed) : new(
         reply.Outcome switch
         {
@@ -29,7 +29,7 @@ internal enum SubmitOutcome
     /// <summary>Certainly not executed; the same ID may be tried again.</summary>
     Failed,
 
-    /// <summary>Refused for its body; trying again is useless.</summary>
+    /// <summary>Rejected because of its content. A retry will not help.</summary>
     Refused,
 
     /// <summary>It may or may not have been executed.</summary>

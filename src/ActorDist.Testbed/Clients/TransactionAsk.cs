@@ -6,56 +6,56 @@ namespace ActorDist.Testbed.Clients;
 /// <param name="Success">Its steps.</param>
 internal sealed record TransactionAsk(params IReadOnlyList<AskedStep> Success)
 {
-    /// <summary>Its name, under which it is done once; null for none.</summary>
+    /// <summary>The idempotency key, or null.</summary>
     public string? Name { get; init; }
 
-    /// <summary>What it may see of others; null for the usual level.</summary>
+    /// <summary>The isolation level, or null for the default.</summary>
     public string? Isolation { get; init; }
 
-    /// <summary>What must hold, else <see cref="Failure"/> is done.</summary>
+    /// <summary>The conditions. If one is false, <see cref="Failure"/> runs instead.</summary>
     public IReadOnlyList<AskedCondition>? Compare { get; init; }
 
-    /// <summary>Steps where that does not hold.</summary>
+    /// <summary>The steps to run if a condition is false.</summary>
     public IReadOnlyList<AskedStep>? Failure { get; init; }
 
-    /// <summary>What was read before and must still stand, as far as the level says so.</summary>
+    /// <summary>Earlier reads to validate at commit, as far as the isolation level requires.</summary>
     public IReadOnlyList<AskedRead>? Read { get; init; }
 
-    /// <summary>Gives it a timestamp, where clocks are wrong by at most so much.</summary>
+    /// <summary>The assumed maximum clock error. If set, the transaction gets a commit timestamp.</summary>
     public long? ClockBoundMs { get; init; }
 
-    /// <summary>Whether it waits until that has passed everywhere; null for yes.</summary>
+    /// <summary>Whether to delay the reply until the commit timestamp has passed on all clocks. Null means true.</summary>
     public bool? CommitWait { get; init; }
 
-    /// <summary>Whether it changes nothing, so that an end without an answer is one without effect.</summary>
+    /// <summary>Whether the transaction is read-only, so that a timeout counts as a definite failure.</summary>
     internal bool OnlyReads => Name is null && Success.Concat(Failure ?? []).All(step => step.Get is not null);
 
-    /// <summary>The same at a level.</summary>
+    /// <summary>A copy with the given isolation level.</summary>
     internal TransactionAsk At(Isolation level) => this with { Isolation = level.Name() };
 }
 
-/// <summary>A condition on a register; what is null is not compared.</summary>
+/// <summary>A condition on a register. Null fields are not compared.</summary>
 internal sealed record AskedCondition(string Key, string? Value = null, long? Version = null, bool? Exists = null);
 
-/// <summary>A register as it was read.</summary>
+/// <summary>The version at which a register was read.</summary>
 internal sealed record AskedRead(string Key, long Version);
 
 /// <summary>A step: one of its first five fields names the register.</summary>
 internal sealed record AskedStep
 {
-    /// <summary>Reads it.</summary>
+    /// <summary>The register to read.</summary>
     public string? Get { get; init; }
 
-    /// <summary>Replaces it.</summary>
+    /// <summary>The register to overwrite.</summary>
     public string? Put { get; init; }
 
-    /// <summary>Adds to its number.</summary>
+    /// <summary>The register to increment.</summary>
     public string? Increment { get; init; }
 
-    /// <summary>Adds to its end.</summary>
+    /// <summary>The register to append to.</summary>
     public string? Append { get; init; }
 
-    /// <summary>Removes it.</summary>
+    /// <summary>The register to delete.</summary>
     public string? Delete { get; init; }
 
     /// <summary>For put and append.</summary>

@@ -2,17 +2,13 @@ using ActorDist.Client;
 
 namespace ActorDist.Testbed.Clients;
 
-/// <summary>Transactions through a node's HTTP, and what is known of their outcome.</summary>
-/// <param name="node">The base of the node's routes.</param>
-/// <param name="patience">How long an answer is waited for.</param>
+/// <summary>An HTTP client for a node's transactions. It reports each as ok, failed or unknown.</summary>
 internal sealed class TransactionHttpClient(Uri node, TimeSpan patience)
 {
     private readonly Uri _at = new(node, "v1/transactions");
 
-    /// <summary>Does one.</summary>
-    /// <param name="ask">The transaction.</param>
-    /// <param name="cancellation">Ends the wait.</param>
-    /// <exception cref="HttpRequestException">The node took it for malformed: an error of the caller.</exception>
+    /// <summary>Runs one transaction.</summary>
+    /// <exception cref="HttpRequestException">The node rejected the request as malformed.</exception>
     public async Task<TransactionReply> SendAsync(TransactionAsk ask, CancellationToken cancellation)
     {
         var reply = await NodeHttp.SendAsync(HttpMethod.Post, _at, NodeHttp.Json(ask), patience, cancellation);

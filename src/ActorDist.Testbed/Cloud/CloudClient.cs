@@ -4,8 +4,7 @@ using System.Text.Json.Serialization;
 
 namespace ActorDist.Testbed.Cloud;
 
-/// <summary>Looks at a simulated cloud from outside, as a witness, and switches its faults.</summary>
-/// <param name="address">Its routes.</param>
+/// <summary>A client that inspects the simulated cloud independently of the nodes, and controls its faults.</summary>
 internal sealed class CloudClient(Uri address)
 {
     /// <summary>How the cloud writes and reads JSON; a field that it does not know is refused.</summary>
@@ -43,7 +42,7 @@ internal sealed class CloudClient(Uri address)
     public async Task<CloudTotals> TotalsAsync(CancellationToken cancellation) =>
         (await Http.GetFromJsonAsync<CloudTotals>(new Uri(address, "v1/totals"), Format, cancellation))!;
 
-    /// <summary>All that it did and refused for a group, or for all, in its order.</summary>
+    /// <summary>The cloud's ledger of performed and rejected calls, in order. A null group selects all groups.</summary>
     /// <exception cref="HttpRequestException">It did not answer.</exception>
     public async Task<IReadOnlyList<LedgerEntry>> LedgerAsync(string? group, CancellationToken cancellation)
     {
@@ -77,7 +76,7 @@ internal sealed class CloudClient(Uri address)
         return servers;
     }
 
-    /// <summary>Deletes a server behind its group's back, as its operator may.</summary>
+    /// <summary>Deletes a server as a cloud operator would, without telling the autoscaler.</summary>
     /// <exception cref="HttpRequestException">It did not answer, or has no such server.</exception>
     public async Task DeleteByOperatorAsync(string server, CancellationToken cancellation)
     {
@@ -85,12 +84,12 @@ internal sealed class CloudClient(Uri address)
         reply.EnsureSuccessStatusCode();
     }
 
-    /// <summary>The nodes of a load balancer, whoever made them.</summary>
+    /// <summary>All nodes of a load balancer, including those added by the operator.</summary>
     /// <exception cref="HttpRequestException">It did not answer.</exception>
     public async Task<IReadOnlyList<CloudNode>> NodesAsync(string balancer, CancellationToken cancellation) =>
         (await Http.GetFromJsonAsync<NodesBody>(new Uri(address, $"v1/load-balancers/{balancer}"), Format, cancellation))!.Nodes;
 
-    /// <summary>Sets how many connections a node of a load balancer has, and makes it where there is none.</summary>
+    /// <summary>Sets a load balancer node's connection count, creating the node if needed.</summary>
     /// <exception cref="HttpRequestException">It did not answer, or refused.</exception>
     public async Task PutNodeByOperatorAsync(string balancer, string server, int port, int connections, CancellationToken cancellation)
     {
@@ -99,7 +98,7 @@ internal sealed class CloudClient(Uri address)
         reply.EnsureSuccessStatusCode();
     }
 
-    /// <summary>Takes a node from a load balancer behind the group's back.</summary>
+    /// <summary>Removes a load balancer node without telling the autoscaler.</summary>
     /// <exception cref="HttpRequestException">It did not answer, or has no such node.</exception>
     public async Task RemoveNodeByOperatorAsync(string balancer, string server, CancellationToken cancellation)
     {
@@ -124,10 +123,10 @@ internal sealed class CloudClient(Uri address)
     }
 }
 
-/// <summary>Sums over all groups of a cloud.</summary>
-/// <param name="Servers">Servers that exist.</param>
-/// <param name="Created">Servers that were ever created.</param>
-/// <param name="Groups">Groups that have a fence.</param>
-/// <param name="Refused">Calls with an epoch that was over.</param>
-/// <param name="Calls">Calls of its routes since it was started.</param>
+/// <summary>Totals over all groups of a cloud.</summary>
+/// <param name="Servers">Existing servers.</param>
+/// <param name="Created">Servers ever created.</param>
+/// <param name="Groups">Groups that have a fencing token.</param>
+/// <param name="Refused">Calls rejected for a stale epoch.</param>
+/// <param name="Calls">API calls since the cloud started.</param>
 internal sealed record CloudTotals(long Servers, long Created, long Groups, long Refused, long Calls);

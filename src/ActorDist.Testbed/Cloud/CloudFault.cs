@@ -2,24 +2,24 @@ using ActorDist.Core;
 
 namespace ActorDist.Testbed.Cloud;
 
-/// <summary>Something that the cloud shall do wrong.</summary>
+/// <summary>A fault to inject into the simulated cloud.</summary>
 /// <param name="Kind">One of <see cref="Kinds"/>.</param>
 /// <param name="Operation">create, delete, disown, attach, drain, detach, list, fence or any.</param>
-/// <param name="Group">Only for this group; null: for all.</param>
-/// <param name="Times">For so many calls, then no more; null: until it is taken away.</param>
-/// <param name="Delay">slow: how much later the call is looked at; throttled: how long to wait; listed-late and deleted-late: how late.</param>
-/// <param name="Status">refused: the HTTP status, 400 to 499.</param>
-/// <param name="Limit">quota: how many servers a group may have; short-pages: how many a page has.</param>
+/// <param name="Group">The affected group, or null for all.</param>
+/// <param name="Times">The number of calls affected, or null to last until cleared.</param>
+/// <param name="Delay">The delay for slow, listed-late and deleted-late, or the Retry-After for throttled.</param>
+/// <param name="Status">The HTTP status for refused, from 400 to 499.</param>
+/// <param name="Limit">The servers per group for quota, or per page for short-pages.</param>
 internal sealed record CloudFault(
     string Kind, string Operation = "any", string? Group = null, int? Times = null, string? Delay = null, int? Status = null, int? Limit = null)
 {
-    /// <summary>The most faults at once.</summary>
+    /// <summary>Maximum number of active faults.</summary>
     public const int MaxFaults = 100;
 
     /// <summary>The longest delay.</summary>
     public static readonly TimeSpan MaxDelay = TimeSpan.FromMinutes(5);
 
-    /// <summary>What can be done wrong: the kinds, each with what it means.</summary>
+    /// <summary>The fault kinds and their descriptions.</summary>
     public static IReadOnlyDictionary<string, string> Kinds { get; } = new Dictionary<string, string>(StringComparer.Ordinal)
     {
         ["slow"] = "the call is delayed by --delay",
@@ -38,7 +38,7 @@ internal sealed record CloudFault(
         ["short-pages"] = "listings return --limit servers per page",
     };
 
-    /// <summary>What a fault may apply to.</summary>
+    /// <summary>The operations that a fault can target.</summary>
     public static IReadOnlyList<string> Operations { get; } = ["any", "create", "delete", "disown", "attach", "drain", "detach", "list", "fence"];
 
     /// <summary>The only operation that a kind is about; null for those that apply to any.</summary>
@@ -50,14 +50,14 @@ internal sealed record CloudFault(
         _ => null,
     };
 
-    /// <summary>The delay, of those kinds that have one.</summary>
-    /// <exception cref="FormatException">It is no duration; <see cref="Validate"/> says so before.</exception>
+    /// <summary>Parses the delay.</summary>
+    /// <exception cref="FormatException">It is not a duration. Call <see cref="Validate"/> first.</exception>
     public TimeSpan DelayTime() =>
         DurationText.TryParse(Delay ?? "", out var delay)
             ? delay
             : throw new FormatException($"'{Delay}' is not a duration such as 500ms.");
 
-    /// <summary>What is wrong with it, or null.</summary>
+    /// <summary>Returns a validation error, or null.</summary>
     public string? Validate() => this switch
     {
         _ when !Kinds.ContainsKey(Kind) => $"kind must be one of {string.Join(", ", Kinds.Keys)}; it is '{Kind}'.",

@@ -1,6 +1,6 @@
 namespace ActorDist.Testbed.Cloud;
 
-/// <summary>The bounds of what the cloud is asked and of what it holds.</summary>
+/// <summary>The simulated cloud's request and storage limits.</summary>
 internal static class CloudLimits
 {
     /// <summary>The longest name, group tag, token or server ID, in characters.</summary>

@@ -25,12 +25,12 @@ using ActorDist.Verification.Workloads.Sets;
 
 namespace ActorDist.Testbed.Judging;
 
-/// <summary>The judges that can be asked about a history in a file, by name.</summary>
+/// <summary>The checkers available for history files, by name.</summary>
 internal static class HistoryJudges
 {
     private static readonly Dictionary<string, Judge> Judges = Named();
 
-    /// <summary>Those that look at each key by itself anyway, and share what they may spend among all.</summary>
+    /// <summary>The checkers that split a history by key themselves, and share one budget across all keys.</summary>
     private static readonly HashSet<string> Local = new(StringComparer.Ordinal)
     {
         "cas-register", "key-value", "versioned-register", "multi-register", "mutex", "fenced-lock", "fifo-queue", "unordered-queue", "set", "counter",
@@ -38,15 +38,14 @@ internal static class HistoryJudges
 
     private delegate Judgement Judge(IReadOnlyList<HistoryEvent> events, HistoryReading reading, CancellationToken cancellation);
 
-    /// <summary>All names.</summary>
+    /// <summary>The names of all checkers.</summary>
     public static IReadOnlyCollection<string> Names => Judges.Keys;
 
-    /// <summary>Judges events; a history of independent ones key by key.</summary>
-    /// <param name="name">One of <see cref="Names"/>.</param>
-    /// <param name="events">The history.</param>
-    /// <param name="reading">What the history's author left open.</param>
-    /// <param name="cancellation">Ends a search as unknown.</param>
-    /// <exception cref="FormatException">The events are no history of that model.</exception>
+    /// <summary>
+    /// Runs one of <see cref="Names"/> on a history. A jepsen.independent history is checked per key. Cancellation gives an unknown
+    /// verdict.
+    /// </summary>
+    /// <exception cref="FormatException">The events are invalid for that model.</exception>
     public static Judgement Run(
         string name, IReadOnlyList<HistoryEvent> events, HistoryReading reading, CancellationToken cancellation = default) =>
         IndependentHistories.TryUnwrap(events) is { } independent
@@ -107,7 +106,7 @@ internal static class HistoryJudges
         return judges;
     }
 
-    /// <summary>For judges of a single object: each key by itself, and of their verdicts the worst.</summary>
+    /// <summary>Runs a single-object checker on each key and returns the worst verdict.</summary>
     private static Judge KeyByKey(Judge judge) => (events, reading, cancellation) =>
     {
         var keys = events.Where(each => each.Process != HistoryEvent.Nemesis).GroupBy(each => each.Key, StringComparer.Ordinal).ToArray();

@@ -3,10 +3,10 @@ using ActorDist.Verification.Models.CasRegister;
 
 namespace ActorDist.Testbed.Judging;
 
-/// <summary>What a history of registers does not say by itself, and a verdict may depend on.</summary>
-/// <param name="Initial">The value before the history, null for none.</param>
-/// <param name="FailedCas">What a cas that failed says.</param>
-/// <param name="NilRead">What a read of nil says.</param>
+/// <summary>Assumptions that a history file does not record but that can affect the verdict.</summary>
+/// <param name="Initial">The initial value, or null for none.</param>
+/// <param name="FailedCas">How to interpret a failed CAS.</param>
+/// <param name="NilRead">How to interpret a read of nil.</param>
 internal sealed record HistoryReading(long? Initial, FailedCas FailedCas, NilRead NilRead)
 {
     /// <summary>The initial value, if it is not an integer.</summary>

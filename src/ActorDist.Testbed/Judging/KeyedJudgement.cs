@@ -2,7 +2,7 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Testbed.Judging;
 
-/// <summary>One judgement of many keys, each judged by itself.</summary>
+/// <summary>Combines per-key results into one.</summary>
 internal static class KeyedJudgement
 {
     /// <summary>

@@ -3,7 +3,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Testbed.Links;
 
-/// <summary>Breaks links by the fault switch of the nodes themselves, which needs no rights: every node that runs is told its part.</summary>
+/// <summary>Injects link faults through each running node's own fault switch, which needs no privileges.</summary>
 /// <param name="nodes">The nodes.</param>
 internal sealed class FaultSwitchLinks(Func<IReadOnlyList<NodeProcess>> nodes) : ILinks
 {
@@ -33,7 +33,7 @@ internal sealed class FaultSwitchLinks(Func<IReadOnlyList<NodeProcess>> nodes) :
             }
             catch (HttpRequestException)
             {
-                // It ends, or is busy: the next look may find it.
+                // The node is shutting down or busy. The next poll may reach it.
                 return [];
             }
         }
@@ -63,7 +63,7 @@ internal sealed class FaultSwitchLinks(Func<IReadOnlyList<NodeProcess>> nodes) :
             }
             catch (HttpRequestException e) when (e.GetBaseException() is SocketException { SocketErrorCode: SocketError.ConnectionRefused })
             {
-                // Its door is not open yet, or not any more, as of one that was cut off and ends itself: no link of its is broken.
+                // The node is not listening yet, or is shutting down after a partition, so it has no links to change.
                 return [];
             }
             catch (HttpRequestException e)

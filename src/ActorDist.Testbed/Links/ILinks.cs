@@ -2,19 +2,19 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Testbed.Links;
 
-/// <summary>Whatever can break the links between the nodes of a cluster.</summary>
+/// <summary>Injects faults into the links between a cluster's nodes.</summary>
 internal interface ILinks
 {
-    /// <summary>Breaks links, besides those that are broken.</summary>
-    /// <exception cref="ClusterException">The fault could not be made, or only in part; <see cref="HealAsync"/> ends what was made.</exception>
+    /// <summary>Adds a link fault to those already active.</summary>
+    /// <exception cref="ClusterException">The fault was not fully applied. <see cref="HealAsync"/> removes any part that was.</exception>
     Task BreakAsync(LinkFault fault, CancellationToken cancellation);
 
-    /// <summary>Counts what was lost until now, for who ends while links are broken takes its count with it.</summary>
-    /// <returns>What was lost or delayed so far, in words; null if nothing was.</returns>
+    /// <summary>Collects the loss counters. Call it during a fault, because a node that exits loses its counters.</summary>
+    /// <returns>A description of the dropped and delayed traffic, or null if there was none.</returns>
     Task<string?> LookAsync(CancellationToken cancellation);
 
-    /// <summary>Makes every link whole.</summary>
-    /// <returns>What was lost or delayed since links were broken, in words; null where nothing was.</returns>
-    /// <exception cref="ClusterException">A fault could not be ended.</exception>
+    /// <summary>Heals all links.</summary>
+    /// <returns>A description of the traffic dropped or delayed by the faults, or null if there was none.</returns>
+    /// <exception cref="ClusterException">A fault could not be removed.</exception>
     Task<string?> HealAsync(CancellationToken cancellation);
 }

@@ -1,27 +1,27 @@
 namespace ActorDist.Testbed.Links;
 
-/// <summary>Links between nodes that lose what is sent over them, or take their time.</summary>
+/// <summary>A fault that drops or delays traffic between nodes.</summary>
 internal abstract record LinkFault
 {
     private LinkFault()
     {
     }
 
-    /// <summary>The links that it breaks, each one way.</summary>
+    /// <summary>The directed links that the fault affects.</summary>
     /// <param name="nodes">The names of all nodes.</param>
     public abstract IEnumerable<(string From, string To)> On(IReadOnlyList<string> nodes);
 
-    /// <summary>What becomes of such a link, as a rule of POST /v1/faults/node.</summary>
+    /// <summary>The rule for one affected link, in the format of POST /v1/faults/node.</summary>
     internal virtual object Rule(string from, string to) => new { From = from, To = to, Cut = true };
 
-    /// <summary>Two sides do not hear each other.</summary>
+    /// <summary>Drops all traffic between two groups of nodes.</summary>
     public sealed record Partition(IReadOnlyList<string> A, IReadOnlyList<string> B) : LinkFault
     {
         /// <inheritdoc/>
         public override IEnumerable<(string From, string To)> On(IReadOnlyList<string> nodes) => Both(A, B);
     }
 
-    /// <summary>What one node sends to another is lost, and not what that one sends.</summary>
+    /// <summary>Drops traffic in one direction between two nodes.</summary>
     public sealed record OneWay(string From, string To) : LinkFault
     {
         /// <inheritdoc/>

@@ -1,14 +1,17 @@
 namespace ActorDist.Testbed.Links;
 
-/// <summary>What the nodes' own sockets lost and delayed since a first look. One end of a link may count alone, and takes its count with it when it ends.</summary>
-/// <param name="first">What was seen at the first look.</param>
+/// <summary>
+/// Accumulates the frames that the nodes dropped and delayed. Only one end of a link may count them, and its counters are lost when it
+/// exits.
+/// </summary>
+/// <param name="first">The baseline counters.</param>
 internal sealed class LinkLosses(IEnumerable<LinkSight> first)
 {
     private readonly Dictionary<(string, string, string, string), LinkSight> _known = first.Where(IsBetweenTwo).ToDictionary(Of);
     private long _lost;
     private long _delayed;
 
-    /// <summary>What was lost and delayed until the last look, in words; null where nothing was.</summary>
+    /// <summary>A description of the totals so far, or null if both are zero.</summary>
     public string? InWords => (_lost, _delayed) switch
     {
         (0, 0) => null,
@@ -17,11 +20,10 @@ internal sealed class LinkLosses(IEnumerable<LinkSight> first)
         _ => $"{_lost} frames were lost and {_delayed} delayed",
     };
 
-    /// <summary>Takes another look.</summary>
-    /// <param name="links">What is seen now; a node that was started again meanwhile counts from 0.</param>
+    /// <summary>Adds a new sample of the counters. A restarted node counts from 0 again.</summary>
     public void Look(IEnumerable<LinkSight> links)
     {
-        // What a node sends to itself goes over no link.
+        // A node's messages to itself cross no link.
         foreach (var link in links.Where(IsBetweenTwo))
         {
             var earlier = _known.GetValueOrDefault(Of(link));

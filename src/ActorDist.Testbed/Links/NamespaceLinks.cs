@@ -4,16 +4,16 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Testbed.Links;
 
 /// <summary>
-/// A network namespace of its own for each node, joined by a bridge in the laboratory's own namespace (<see cref="OwnNamespace"/>); links are
-/// cut by iptables where packets arrive, so that the sender is told nothing, as on a real network. The nodes' addresses are of 127.1.0.0/24:
-/// a node listens without TLS on loopback only, and the kernel routes such addresses where it is told to (<c>route_localnet</c>).
+/// Gives each node a network namespace, bridged in the lab's own namespace (<see cref="OwnNamespace"/>). iptables drops packets at the
+/// receiver, so the sender gets no error, as on a real network. Nodes use 127.1.0.0/24 because they listen without TLS only on loopback
+/// addresses. <c>route_localnet</c> makes those routable.
 /// </summary>
 internal sealed class NamespaceLinks : ILinks, IAsyncDisposable
 {
-    /// <summary>Why no link can be slowed.</summary>
+    /// <summary>The error message for a slow-link fault.</summary>
     internal const string NoSlowLinks = "iptables can cut links but cannot slow them. Use --world processes";
 
-    /// <summary>Where the nodes find what listens in the laboratory's own namespace.</summary>
+    /// <summary>The address at which nodes reach services in the lab's namespace.</summary>
     internal const string LabHost = "127.1.0.254";
 
     private const string Bridge = "actordist0";
@@ -26,10 +26,8 @@ internal sealed class NamespaceLinks : ILinks, IAsyncDisposable
     {
     }
 
-    /// <summary>Makes the bridge and the namespaces.</summary>
-    /// <param name="nodes">Who gets one.</param>
-    /// <param name="cancellation">Ends it.</param>
-    /// <exception cref="ClusterException">There is no right to, or ip or iptables is missing.</exception>
+    /// <summary>Creates the bridge and a namespace for each node.</summary>
+    /// <exception cref="ClusterException">The process lacks privileges, or ip or iptables is missing.</exception>
     public static async Task<NamespaceLinks> CreateAsync(IEnumerable<NodeSpec> nodes, CancellationToken cancellation)
     {
         var links = new NamespaceLinks();
@@ -51,7 +49,7 @@ internal sealed class NamespaceLinks : ILinks, IAsyncDisposable
         }
     }
 
-    /// <summary>The same node, in its namespace and at its address there.</summary>
+    /// <summary>A copy of the spec with the node's namespace and its address there.</summary>
     public NodeSpec Inside(NodeSpec node) => node with { Host = AddressOf(node), Namespace = NameOf(node.Name) };
 
     /// <inheritdoc/>
@@ -92,7 +90,7 @@ internal sealed class NamespaceLinks : ILinks, IAsyncDisposable
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        // What is left with the laboratory's own namespace, the kernel removes.
+        // The kernel removes the bridge together with the lab's namespace.
         foreach (var name in _made)
             await RunAsync($"ip netns del {name}", CancellationToken.None);
         _made.Clear();
@@ -117,11 +115,11 @@ internal sealed class NamespaceLinks : ILinks, IAsyncDisposable
         await LocalNetAsync(inside, cancellation);
         await RunAsync($"{inside}ip addr add {AddressOf(node)}/24 dev eth0", cancellation);
         await RunAsync($"{inside}ip link set eth0 up", cancellation);
-        // Whether links can be cut is found out before nodes are started.
+        // Verify that iptables works before any node starts.
         await RunAsync($"{inside}iptables -w -L INPUT -n", cancellation);
     }
 
-    /// <summary>Of 127.0.0.0/8 leaves one address to the loopback device, so that the others can be routed.</summary>
+    /// <summary>Restricts the loopback device to one address, so that the rest of 127.0.0.0/8 can be routed.</summary>
     private async Task LocalNetAsync(string inside, CancellationToken cancellation)
     {
         await RunAsync($"{inside}ip addr flush dev lo", cancellation);

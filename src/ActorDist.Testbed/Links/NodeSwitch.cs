@@ -4,8 +4,8 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Testbed.Links;
 
 /// <summary>
-/// A node's own fault switch (/v1/faults/node). It is asked directly and asks no other node, for one that has just come back knows nobody
-/// yet while the others still cut it off.
+/// A client for one node's fault switch (/v1/faults/node). Each node is called directly, because a restarted node may still be partitioned
+/// and know no peers.
 /// </summary>
 /// <param name="node">The node.</param>
 internal sealed class NodeSwitch(NodeProcess node)
@@ -14,25 +14,21 @@ internal sealed class NodeSwitch(NodeProcess node)
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan LookPatience = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Breaks those links of the node that are among these.</summary>
-    /// <returns>What it had seen until then.</returns>
-    /// <exception cref="HttpRequestException">It refused, or did not answer.</exception>
+    /// <summary>Applies the rules that concern this node's links, and returns its counters.</summary>
+    /// <exception cref="HttpRequestException">The node rejected the request or did not answer.</exception>
     public Task<NodeSight> BreakAsync(IReadOnlyList<object> rules, CancellationToken cancellation) =>
         SendAsync(HttpMethod.Post, Route, new { Rules = rules }, cancellation);
 
-    /// <summary>Makes every link of the node whole.</summary>
-    /// <returns>What it has seen until now.</returns>
-    /// <exception cref="HttpRequestException">It refused, or did not answer.</exception>
+    /// <summary>Heals the node's links and returns its counters.</summary>
+    /// <exception cref="HttpRequestException">The node rejected the request or did not answer.</exception>
     public Task<NodeSight> HealAsync(CancellationToken cancellation) => SendAsync(HttpMethod.Delete, Route, body: null, cancellation);
 
-    /// <summary>Sets the clock wrong that only hybrid clocks and last-write-wins read, or right again.</summary>
-    /// <param name="skew">How wrong, such as -5s; 0s for right.</param>
-    /// <param name="cancellation">Ends it.</param>
-    /// <exception cref="HttpRequestException">It refused, or did not answer.</exception>
+    /// <summary>Offsets the clock used by hybrid clocks and last-write-wins, for example by -5s. 0s removes the skew.</summary>
+    /// <exception cref="HttpRequestException">The node rejected the request or did not answer.</exception>
     public Task<NodeSight> SkewAsync(string skew, CancellationToken cancellation) =>
         SendAsync(HttpMethod.Put, $"{Route}/clock", new { Skew = skew }, cancellation);
 
-    /// <summary>What it has seen until now, where it answers at once.</summary>
+    /// <summary>Reads the node's counters, with a short timeout.</summary>
     /// <exception cref="HttpRequestException">It refused, or did not answer.</exception>
     public Task<NodeSight> LookAsync(CancellationToken cancellation) => SendAsync(HttpMethod.Get, Route, body: null, cancellation, LookPatience);
 
@@ -43,16 +39,8 @@ internal sealed class NodeSwitch(NodeProcess node)
     }
 }
 
-/// <summary>What a node says of its faults.</summary>
-/// <param name="ClockSkew">How wrong its clock is.</param>
-/// <param name="Links">What its own sockets saw since it started.</param>
+/// <summary>A node's clock skew, and its link counters since it started.</summary>
 internal sealed record NodeSight(string ClockSkew, IReadOnlyList<LinkSight> Links);
 
-/// <summary>What one end of a link saw on one channel.</summary>
-/// <param name="From">The sender.</param>
-/// <param name="To">The receiver.</param>
-/// <param name="SeenBy">Which of the two counted.</param>
-/// <param name="Channel">What carries the frames.</param>
-/// <param name="Dropped">Frames that were lost.</param>
-/// <param name="Delayed">Frames that had to wait.</param>
+/// <summary>The dropped and delayed frames on one channel of a directed link, as counted by the node <c>SeenBy</c>.</summary>
 internal sealed record LinkSight(string From, string To, string SeenBy, string Channel, long Dropped, long Delayed);

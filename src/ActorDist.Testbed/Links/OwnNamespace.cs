@@ -3,27 +3,27 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Testbed.Links;
 
-/// <summary>The laboratory in a network namespace of its own: what it does to addresses and routes, the machine never sees.</summary>
+/// <summary>Runs the lab in its own network namespace, so that its addresses and routes do not affect the host.</summary>
 internal static class OwnNamespace
 {
     private const string Marker = "ACTORDIST_LAB_NAMESPACE";
 
-    /// <summary>Whether this process is in one already.</summary>
+    /// <summary>Whether this process is already in the lab's namespace.</summary>
     public static bool IsEntered => Environment.GetEnvironmentVariable(Marker) is not null;
 
-    /// <summary>Runs this very command line again in a namespace of its own, and returns its exit code.</summary>
-    /// <exception cref="ClusterException">There is no right to.</exception>
+    /// <summary>Reruns the current command line in a new namespace and returns its exit code.</summary>
+    /// <exception cref="ClusterException">The unshare tool could not be started.</exception>
     public static async Task<int> RunAgainAsync(CancellationToken cancellation)
     {
         var start = new ProcessStartInfo("unshare") { UseShellExecute = false };
         start.Environment[Marker] = "1";
-        // The first word is the assembly: dotnet needs it, an executable of its own does not.
+        // The first argument is the assembly path, which the dotnet host needs and a standalone executable does not.
         var words = Environment.GetCommandLineArgs();
         var isHosted = string.Equals(Path.GetFileNameWithoutExtension(Environment.ProcessPath), "dotnet", StringComparison.Ordinal);
         foreach (var word in (string[])["--net", Environment.ProcessPath!, .. isHosted ? words : words[1..]])
             start.ArgumentList.Add(word);
         using var process = Tool.Start(start);
-        // Ctrl+C reaches it too; it ends its processes and then itself.
+        // The child also receives Ctrl+C, so wait for it to stop its processes and exit.
         await process.WaitForExitAsync(CancellationToken.None);
         cancellation.ThrowIfCancellationRequested();
         return process.ExitCode;
