@@ -13,12 +13,12 @@ namespace ActorDist.Testbed;
 /// </summary>
 /// <remarks>
 /// Prefer <see cref="TestedCluster.Record"/>, which also requires final reads. A recording from this constructor uses the cluster that the
-/// calling method last started or broke. It requires only that the injected faults took effect and that the cluster answered after
-/// healing, if it was asked.
+/// calling method last started or broke. It requires only that the injected faults took effect and that the cluster answered after healing,
+/// if it was asked.
 /// </remarks>
-/// <param name="certainlyNotDone">The errors after which it certainly was not done and will not be; none where null.</param>
-/// <typeparam name="TInput">What is asked.</typeparam>
-/// <typeparam name="TOutput">What is answered.</typeparam>
+/// <param name="certainlyNotDone">Selects the errors that prove an operation had no effect. By default none do.</param>
+/// <typeparam name="TInput">The request.</typeparam>
+/// <typeparam name="TOutput">The reply.</typeparam>
 public sealed class Recording<TInput, TOutput>(Predicate<Exception>? certainlyNotDone = null)
 {
     private readonly Lock _lock = new();
@@ -30,7 +30,7 @@ public sealed class Recording<TInput, TOutput>(Predicate<Exception>? certainlyNo
 
     internal TestedCluster? Cluster { get; init; }
 
-    /// <summary>All operations; those that are under way may have been done.</summary>
+    /// <summary>All recorded operations. Those still running have an unknown outcome.</summary>
     public IReadOnlyList<Operation<TInput, TOutput>> Operations
     {
         get
@@ -60,11 +60,11 @@ public sealed class Recording<TInput, TOutput>(Predicate<Exception>? certainlyNo
         }
     }
 
-    /// <summary>Asks something and records it.</summary>
-    /// <param name="key">The object that is asked: each is judged by itself.</param>
-    /// <param name="input">What is asked, as the model has it.</param>
-    /// <param name="ask">Asks it.</param>
-    /// <returns>Whether there was an answer; else the error is among <see cref="Errors"/>.</returns>
+    /// <summary>Runs and records an operation.</summary>
+    /// <param name="key">The target object. Each key is checked separately.</param>
+    /// <param name="input">The request in the model's terms.</param>
+    /// <param name="ask">Sends the request.</param>
+    /// <returns>Whether it was answered. If not, the exception is in <see cref="Errors"/>.</returns>
     public Task<bool> TryAsync(string key, TInput input, Func<Task<TOutput>> ask) => RecordAsync(node: null, key, input, ask);
 
     private async Task<bool> RecordAsync(string? node, string key, TInput input, Func<Task<TOutput>> ask)
@@ -77,7 +77,7 @@ public sealed class Recording<TInput, TOutput>(Predicate<Exception>? certainlyNo
             if (node is not null)
                 _nodeOfProcess[_lastProcess] = node;
 
-            // Judges order what one process does by its calls; here each operation is a process of its own, ordered by time alone.
+            // Checkers assume that a process is sequential, so each operation gets its own process and is ordered only by time.
             _operations.Add(new Operation<TInput, TOutput>(
                 key, _lastProcess++, input, default!, Stopwatch.GetTimestamp(), Operation<TInput, TOutput>.Never, OperationOutcome.Unknown));
         }
@@ -120,11 +120,11 @@ public sealed class Recording<TInput, TOutput>(Predicate<Exception>? certainlyNo
         return CoverageOf(operations).Apply(checker(operations));
     }
 
-    /// <summary>Whether each object behaved as one that answers one request after the other: linearizability, by any model.</summary>
+    /// <summary>Checks that each key's history is linearizable under a model.</summary>
     public Judgement Judge<TState>(ISequentialModel<TState, TInput, TOutput> model) =>
         JudgeBy(operations => new LinearizabilityJudge<TState, TInput, TOutput>(model).Judge(operations).ToJudgement(model));
 
-    /// <summary>The same, by a model of your own: what a request is answered in a state, and what state it leaves.</summary>
+    /// <summary>Checks linearizability against a model given as a function.</summary>
     /// <param name="initial">The state before the first request.</param>
     /// <param name="step">The next state and the answer.</param>
     public Judgement Judge<TState>(TState initial, Func<TState, TInput, (TState Next, TOutput Output)> step) =>

@@ -7,7 +7,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace ActorDist.Testbed;
 
 /// <summary>
-/// Several nodes of your application, whose links and lives a test has in its hands. Its set-up needs one line: <c>.AddFaults()</c> beside <c>.WithRemoting</c>.
+/// A cluster of your application's nodes, which a test can partition, kill and restart. The application's set-up needs <c>.AddFaults()</c>
+/// next to <c>.WithRemoting</c>.
 /// </summary>
 public sealed partial class TestedCluster : IAsyncDisposable
 {
@@ -29,13 +30,13 @@ public sealed partial class TestedCluster : IAsyncDisposable
     /// <summary>The nodes: n1, n2 and so on.</summary>
     public IReadOnlyList<TestedNode> Nodes => _nodes;
 
-    /// <summary>Their names.</summary>
+    /// <summary>The nodes' names.</summary>
     public IReadOnlyList<string> Names => [.. _nodes.Select(node => node.Name)];
 
-    /// <summary>A node's address, for seeds: the first node's is as good as any.</summary>
+    /// <summary>The first node, which is convenient as a seed.</summary>
     public TestedNode First => _nodes[0];
 
-    /// <summary>Frames that were lost on all links until now. A cut that lost nothing has tested nothing.</summary>
+    /// <summary>The number of frames dropped on all links. A partition that dropped none has tested nothing.</summary>
     public long Lost => _nodes.Sum(node => node.Lost);
 
     /// <summary>
@@ -58,10 +59,10 @@ public sealed partial class TestedCluster : IAsyncDisposable
     public TestedNode this[string name] => _nodes.FirstOrDefault(node => string.Equals(node.Name, name, StringComparison.Ordinal))
         ?? throw new ArgumentException($"There is no node '{name}'. Known nodes: {string.Join(", ", Names)}.", nameof(name));
 
-    /// <summary>Starts nodes in this process, one after the other: each is an actor system of its own with services of its own.</summary>
-    /// <param name="count">How many.</param>
-    /// <param name="configure">What the application's own start does: <c>services.AddAkka(...)</c>, with the node's port.</param>
-    /// <param name="cancellation">Ends the start.</param>
+    /// <summary>Starts nodes one by one in this process, each with its own actor system and services.</summary>
+    /// <param name="count">The number of nodes.</param>
+    /// <param name="configure">The application's set-up, such as <c>services.AddAkka(...)</c> with the node's port.</param>
+    /// <param name="cancellation">Cancels the start.</param>
     public static Task<TestedCluster> StartAsync(int count, Action<IServiceCollection, HostedNode> configure, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(configure);
@@ -72,8 +73,8 @@ public sealed partial class TestedCluster : IAsyncDisposable
             Simulator?.CreateNode(cluster, name, folder, configure) ?? new HostedNode(cluster, name, folder, names, configure);
     }
 
-    /// <summary>Starts nodes as processes of their own.</summary>
-    /// <param name="count">How many.</param>
+    /// <summary>Starts each node as a separate process.</summary>
+    /// <param name="count">The count.</param>
     /// <param name="program">The application: an executable, or its assembly (<c>typeof(Program).Assembly.Location</c>).</param>
     /// <param name="arguments">Its arguments for each node: it must listen at the node's port.</param>
     /// <param name="cancellation">Ends the start.</param>
@@ -105,8 +106,8 @@ public sealed partial class TestedCluster : IAsyncDisposable
     public Recording<TInput, TOutput> Record<TInput, TOutput>(Predicate<Exception>? certainlyNotDone = null) =>
         new(certainlyNotDone) { Cluster = this };
 
-    /// <summary>Breaks links; those that were broken before stay so.</summary>
-    /// <exception cref="ActorDist.Cluster.Faults.FaultRefusedException">It makes no sense on these nodes; the message says why.</exception>
+    /// <summary>Adds a link fault. Faults on other links remain.</summary>
+    /// <exception cref="ActorDist.Cluster.Faults.FaultRefusedException">The fault is invalid for these nodes.</exception>
     public Task BreakAsync(FaultShape shape)
     {
         ArgumentNullException.ThrowIfNull(shape);
@@ -124,16 +125,16 @@ public sealed partial class TestedCluster : IAsyncDisposable
         return ApplyAsync();
     }
 
-    /// <summary>These nodes and the others do not hear each other.</summary>
+    /// <summary>Partitions the given nodes from the others.</summary>
     public Task PartitionAsync(params string[] side) => BreakAsync(new FaultShape.Partition(side, [.. Names.Except(side, StringComparer.Ordinal)]));
 
-    /// <summary>A node hears nobody.</summary>
+    /// <summary>Partitions one node from all others.</summary>
     public Task IsolateAsync(string node) => BreakAsync(new FaultShape.Isolate([node]));
 
-    /// <summary>What one node sends to another is lost; the other direction stays.</summary>
+    /// <summary>Drops messages from one node to another, but not in the other direction.</summary>
     public Task CutOneWayAsync(string from, string to) => BreakAsync(new FaultShape.Cut(from, to, OneWay: true));
 
-    /// <summary>Every link is whole again.</summary>
+    /// <summary>Removes all link faults.</summary>
     public async Task HealAsync()
     {
         lock (_lock)
@@ -167,8 +168,8 @@ public sealed partial class TestedCluster : IAsyncDisposable
     public Task StartAsync(string node, CancellationToken cancellation = default) =>
         this[node].IsThere ? throw new InvalidOperationException($"{node} is already running.") : RestartAsync(this[node], cancellation);
 
-    /// <summary>A process stands still, with all its connections, as in a long collection of garbage.</summary>
-    /// <exception cref="NotSupportedException">The nodes are no processes.</exception>
+    /// <summary>Pauses a node's process with its connections open, like a long garbage collection.</summary>
+    /// <exception cref="NotSupportedException">The node is not a separate process.</exception>
     public Task PauseAsync(string node)
     {
         var paused = this[node].PauseAsync();
@@ -176,15 +177,15 @@ public sealed partial class TestedCluster : IAsyncDisposable
         return paused;
     }
 
-    /// <summary>It goes on.</summary>
+    /// <summary>Resumes a paused node.</summary>
     public Task ResumeAsync(string node) => this[node].ResumeAsync();
 
-    /// <summary>Breaks things by chance, one after the other, and makes them whole: the same seed does the same in the same order.</summary>
-    /// <param name="seed">The seed.</param>
-    /// <param name="time">For how long.</param>
-    /// <param name="interval">How long something is broken, and then whole, on average.</param>
-    /// <param name="nemeses">What may be broken, for example <see cref="Nemesis.Partition"/>.</param>
-    /// <returns>What was done, for the message of a test that fails.</returns>
+    /// <summary>Injects and heals random faults, one at a time. The same seed gives the same sequence.</summary>
+    /// <param name="seed">The random seed.</param>
+    /// <param name="time">The total duration.</param>
+    /// <param name="interval">The mean duration of a fault, and of the gap between faults.</param>
+    /// <param name="nemeses">The kinds of fault, such as <see cref="Nemesis.Partition"/>.</param>
+    /// <returns>Descriptions of the injected faults, for a failure message.</returns>
     public Task<IReadOnlyList<string>> BreakAtRandomAsync(int seed, TimeSpan time, TimeSpan interval, params Nemesis[] nemeses) =>
         Use(this).RunNemesesAsync(seed, time, interval, nemeses);
 
@@ -266,7 +267,7 @@ public sealed partial class TestedCluster : IAsyncDisposable
             Faults.Recovered();
     }
 
-    /// <summary>Processes report their frame counts only in reply to an order.</summary>
+    /// <summary>Polls the node processes, which report frame counts only in reply to a control message.</summary>
     internal void RefreshCounts()
     {
         if (_line is not null && Faults.HasBrokenLinks)

@@ -189,7 +189,7 @@ public sealed class CausalBroadcast
     /// <summary>The operations that a member is known to have.</summary>
     public VectorClock DeliveredAt(ReplicaId member) => member == Origin.Replica ? Delivered : _acknowledged.GetValueOrDefault(member);
 
-    /// <summary>The store's commits up to this one are durable.</summary>
+    /// <summary>Reports that a commit is durable, which releases the output that waited for it.</summary>
     public void Durable(long commit) => _held.Release(commit, static leave => leave());
 
     /// <summary>Installs a new view. It is ignored unless its epoch is higher.</summary>

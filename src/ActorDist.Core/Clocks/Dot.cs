@@ -16,16 +16,16 @@ public readonly record struct Dot(Origin Origin, ulong Counter) : IComparable<Do
         return origin != 0 ? origin : Counter.CompareTo(other.Counter);
     }
 
-    /// <summary>Lower.</summary>
+    /// <summary>Whether the left value is less than the right.</summary>
     public static bool operator <(Dot left, Dot right) => left.CompareTo(right) < 0;
 
-    /// <summary>Higher.</summary>
+    /// <summary>Whether the left value is greater than the right.</summary>
     public static bool operator >(Dot left, Dot right) => left.CompareTo(right) > 0;
 
-    /// <summary>Lower or equal.</summary>
+    /// <summary>Whether the left value is less than or equal to the right.</summary>
     public static bool operator <=(Dot left, Dot right) => left.CompareTo(right) <= 0;
 
-    /// <summary>Higher or equal.</summary>
+    /// <summary>Whether the left value is greater than or equal to the right.</summary>
     public static bool operator >=(Dot left, Dot right) => left.CompareTo(right) >= 0;
 
     /// <summary><c>origin:counter</c>.</summary>

@@ -20,16 +20,16 @@ public readonly record struct Origin(ReplicaId Replica, ulong Epoch) : IComparab
         return replica != 0 ? replica : Epoch.CompareTo(other.Epoch);
     }
 
-    /// <summary>Lower.</summary>
+    /// <summary>Whether the left value is less than the right.</summary>
     public static bool operator <(Origin left, Origin right) => left.CompareTo(right) < 0;
 
-    /// <summary>Higher.</summary>
+    /// <summary>Whether the left value is greater than the right.</summary>
     public static bool operator >(Origin left, Origin right) => left.CompareTo(right) > 0;
 
-    /// <summary>Lower or equal.</summary>
+    /// <summary>Whether the left value is less than or equal to the right.</summary>
     public static bool operator <=(Origin left, Origin right) => left.CompareTo(right) <= 0;
 
-    /// <summary>Higher or equal.</summary>
+    /// <summary>Whether the left value is greater than or equal to the right.</summary>
     public static bool operator >=(Origin left, Origin right) => left.CompareTo(right) >= 0;
 
     /// <summary>Disk and epoch, <c>disk.epoch</c>.</summary>

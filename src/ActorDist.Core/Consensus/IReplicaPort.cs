@@ -25,7 +25,7 @@ internal interface IReplicaPort
     void Promise(RegisterKey key, Ballot ballot);
 
     /// <summary>A ballot became known to be chosen.</summary>
-    /// <param name="key">Which register.</param>
+    /// <param name="key">The register's key.</param>
     /// <param name="ballot">The ballot.</param>
     /// <param name="isNew">It was chosen just now, so the others do not know yet.</param>
     void Chosen(RegisterKey key, Ballot ballot, bool isNew);

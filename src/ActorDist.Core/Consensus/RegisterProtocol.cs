@@ -11,17 +11,17 @@ public static class RegisterProtocol
     public sealed record Prepare(RegisterKey Key, Ballot Ballot) : Message;
 
     /// <summary>Answer to <see cref="Prepare"/>; durable before it is sent.</summary>
-    /// <param name="Key">Which register.</param>
+    /// <param name="Key">The register's key.</param>
     /// <param name="Ballot">The ballot promised.</param>
     /// <param name="Previous">What was promised before.</param>
     /// <param name="Accepted">Ballot of the state accepted last.</param>
     /// <param name="State">That state.</param>
-    /// <param name="FloorVersion">Versions of a register that nobody holds start above this.</param>
+    /// <param name="FloorVersion">The version floor for a register without a record.</param>
     public sealed record Promise(
         RegisterKey Key, Ballot Ballot, Ballot Previous, Ballot Accepted, ReadOnlyMemory<byte> State, long FloorVersion) : Message;
 
     /// <summary>Paxos phase 2. Asks an acceptor to accept a state.</summary>
-    /// <param name="Key">Which register.</param>
+    /// <param name="Key">The register's key.</param>
     /// <param name="Ballot">The ballot that a quorum promised.</param>
     /// <param name="State">The state proposed.</param>
     /// <param name="Chosen">A ballot the proposer knows to be chosen, which lets the acceptor show that state to reads, linearizable ones
@@ -32,13 +32,13 @@ public static class RegisterProtocol
     public sealed record Accepted(RegisterKey Key, Ballot Ballot) : Message;
 
     /// <summary>Answer to <see cref="Prepare"/> or <see cref="Accept"/>: a higher ballot stands in the way.</summary>
-    /// <param name="Key">Which register.</param>
+    /// <param name="Key">The register's key.</param>
     /// <param name="Ballot">The ballot refused.</param>
     /// <param name="Promised">The ballot to beat.</param>
     public sealed record Refused(RegisterKey Key, Ballot Ballot, Ballot Promised) : Message;
 
     /// <summary>Asks an acceptor for its accepted state, without changing it.</summary>
-    /// <param name="Key">Which register.</param>
+    /// <param name="Key">The register's key.</param>
     /// <param name="Round">Matches the answer to the question.</param>
     /// <param name="Known">The reader holds the state of this ballot and does not need it sent.</param>
     public sealed record Read(RegisterKey Key, long Round, Ballot Known) : Message
@@ -51,18 +51,18 @@ public static class RegisterProtocol
     }
 
     /// <summary>Answer to <see cref="Read"/>; everything it reports is durable before it is sent.</summary>
-    /// <param name="Key">Which register.</param>
-    /// <param name="Round">The question's number.</param>
+    /// <param name="Key">The register's key.</param>
+    /// <param name="Round">The request's number.</param>
     /// <param name="Promised">The highest ballot promised.</param>
     /// <param name="Accepted">Ballot of the state accepted last.</param>
     /// <param name="State">That state; empty when the reader knows it.</param>
-    /// <param name="FloorVersion">Versions of a register that nobody holds start above this.</param>
+    /// <param name="FloorVersion">The version floor for a register without a record.</param>
     public sealed record Sample(
         RegisterKey Key, long Round, Ballot Promised, Ballot Accepted, ReadOnlyMemory<byte> State, long FloorVersion) : Message;
 
     /// <summary>Answers a <see cref="Read"/> with a chosen state at or above <see cref="Read.Enough"/>.</summary>
-    /// <param name="Key">Which register.</param>
-    /// <param name="Round">The question's number.</param>
+    /// <param name="Key">The register's key.</param>
+    /// <param name="Round">The request's number.</param>
     /// <param name="Chosen">The state's ballot.</param>
     /// <param name="State">The state; empty when the reader knows it.</param>
     public sealed record ChosenSample(RegisterKey Key, long Round, Ballot Chosen, ReadOnlyMemory<byte> State) : Message;

@@ -22,16 +22,16 @@ public readonly record struct ReplicaId(ulong High, ulong Low) : IComparable<Rep
         return high != 0 ? high : Low.CompareTo(other.Low);
     }
 
-    /// <summary>Lower.</summary>
+    /// <summary>Whether the left value is less than the right.</summary>
     public static bool operator <(ReplicaId left, ReplicaId right) => left.CompareTo(right) < 0;
 
-    /// <summary>Higher.</summary>
+    /// <summary>Whether the left value is greater than the right.</summary>
     public static bool operator >(ReplicaId left, ReplicaId right) => left.CompareTo(right) > 0;
 
-    /// <summary>Lower or equal.</summary>
+    /// <summary>Whether the left value is less than or equal to the right.</summary>
     public static bool operator <=(ReplicaId left, ReplicaId right) => left.CompareTo(right) <= 0;
 
-    /// <summary>Higher or equal.</summary>
+    /// <summary>Whether the left value is greater than or equal to the right.</summary>
     public static bool operator >=(ReplicaId left, ReplicaId right) => left.CompareTo(right) >= 0;
 
     /// <summary>32 hexadecimal digits.</summary>

@@ -54,7 +54,7 @@ public sealed record ReplicaOptions(ReplicaId Self, long Incarnation, string Clu
     /// <summary>Maximum bytes of state in that cache.</summary>
     public long PreparedBytes { get; init; } = 16 * 1024 * 1024;
 
-    /// <summary>Most requests that wait for the round of one register; more are refused.</summary>
+    /// <summary>Maximum number of requests that wait for the round of one register; more are refused.</summary>
     public int MaxWaiting { get; init; } = 4 * 1024;
 
     /// <summary>Maximum number of registers whose chosen ballot is cached for stale reads.</summary>
@@ -78,7 +78,7 @@ public sealed record ReplicaOptions(ReplicaId Self, long Incarnation, string Clu
     /// <summary>Milliseconds that a notice of a chosen ballot may wait for others to share its message.</summary>
     public long NoticeAfter { get; init; } = 20;
 
-    /// <summary>Most registers in a page when a replica copies.</summary>
+    /// <summary>Maximum number of registers in a page when a replica copies.</summary>
     public int PageRegisters { get; init; } = 256;
 
     /// <summary>Bytes of state after which a page ends; it holds at least one register.</summary>

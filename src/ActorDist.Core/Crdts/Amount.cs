@@ -18,15 +18,15 @@ public readonly record struct Amount(long Value) : ICrdtValue<Amount>
     /// <summary>The count.</summary>
     public override string ToString() => Value.ToString(CultureInfo.InvariantCulture);
 
-    /// <summary>Lower.</summary>
+    /// <summary>Whether the left value is less than the right.</summary>
     public static bool operator <(Amount left, Amount right) => left.Value < right.Value;
 
-    /// <summary>Higher.</summary>
+    /// <summary>Whether the left value is greater than the right.</summary>
     public static bool operator >(Amount left, Amount right) => left.Value > right.Value;
 
-    /// <summary>Lower or equal.</summary>
+    /// <summary>Whether the left value is less than or equal to the right.</summary>
     public static bool operator <=(Amount left, Amount right) => left.Value <= right.Value;
 
-    /// <summary>Higher or equal.</summary>
+    /// <summary>Whether the left value is greater than or equal to the right.</summary>
     public static bool operator >=(Amount left, Amount right) => left.Value >= right.Value;
 }

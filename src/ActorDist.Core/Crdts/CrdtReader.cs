@@ -11,7 +11,7 @@ namespace ActorDist.Core.Crdts;
 /// </summary>
 public ref struct CrdtReader
 {
-    /// <summary>Most bytes of UTF-8 of an element, key or value.</summary>
+    /// <summary>Maximum number of bytes of UTF-8 of an element, key or value.</summary>
     public const int MaxText = 64 * 1024;
 
     /// <summary>Deepest nesting of maps.</summary>

@@ -5,7 +5,7 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Core.Crdts;
 
-/// <summary>Writes binary forms of replicated types. Equal states give equal bytes.</summary>
+/// <summary>Writes binary forms of CRDTs. Equal states give equal bytes.</summary>
 public sealed class CrdtWriter
 {
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);

@@ -16,15 +16,15 @@ public readonly record struct Element(string Text) : ICrdtValue<Element>
     /// <summary>The text.</summary>
     public override string ToString() => Text;
 
-    /// <summary>Lower.</summary>
+    /// <summary>Whether the left value is less than the right.</summary>
     public static bool operator <(Element left, Element right) => left.CompareTo(right) < 0;
 
-    /// <summary>Higher.</summary>
+    /// <summary>Whether the left value is greater than the right.</summary>
     public static bool operator >(Element left, Element right) => left.CompareTo(right) > 0;
 
-    /// <summary>Lower or equal.</summary>
+    /// <summary>Whether the left value is less than or equal to the right.</summary>
     public static bool operator <=(Element left, Element right) => left.CompareTo(right) <= 0;
 
-    /// <summary>Higher or equal.</summary>
+    /// <summary>Whether the left value is greater than or equal to the right.</summary>
     public static bool operator >=(Element left, Element right) => left.CompareTo(right) >= 0;
 }

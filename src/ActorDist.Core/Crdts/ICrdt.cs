@@ -41,6 +41,6 @@ public interface ICrdt<TSelf>
     void Write(CrdtWriter writer);
 
     /// <summary>Reads its binary form.</summary>
-    /// <exception cref="FormatException">The bytes are not one.</exception>
+    /// <exception cref="FormatException">The data is malformed.</exception>
     static abstract TSelf Read(ref CrdtReader reader);
 }

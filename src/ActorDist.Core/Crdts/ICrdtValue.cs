@@ -1,6 +1,6 @@
 namespace ActorDist.Core.Crdts;
 
-/// <summary>An element, key or value of a replicated type: ordered and encoded the same way on every replica.</summary>
+/// <summary>An element, key or value of a CRDT: ordered and encoded the same way on every replica.</summary>
 /// <typeparam name="TSelf">The type itself.</typeparam>
 public interface ICrdtValue<TSelf> : IComparable<TSelf>
     where TSelf : ICrdtValue<TSelf>
@@ -9,6 +9,6 @@ public interface ICrdtValue<TSelf> : IComparable<TSelf>
     void Write(CrdtWriter writer);
 
     /// <summary>Reads its binary form.</summary>
-    /// <exception cref="FormatException">The bytes are not one.</exception>
+    /// <exception cref="FormatException">The data is malformed.</exception>
     static abstract TSelf Read(ref CrdtReader reader);
 }

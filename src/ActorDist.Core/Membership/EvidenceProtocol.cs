@@ -33,7 +33,7 @@ public static class EvidenceProtocol
     public sealed record LifeSign(MemberKey Member, int Round) : Input;
 
     /// <summary>A member says that it has downed another one.</summary>
-    /// <param name="By">Who decided.</param>
+    /// <param name="By">The deciding member.</param>
     /// <param name="About">The member that it downed.</param>
     public sealed record DecisionReceived(MemberKey By, MemberKey About) : Input;
 

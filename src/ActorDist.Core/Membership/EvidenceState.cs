@@ -15,6 +15,6 @@ public enum EvidenceState
     /// <summary>A member found it alive or its port open, so the split-brain resolver decides.</summary>
     Vetoed,
 
-    /// <summary>A majority found its port refused and nobody had a veto: it was downed.</summary>
+    /// <summary>A majority found its port refused and no member vetoed, so it was downed.</summary>
     Decided,
 }

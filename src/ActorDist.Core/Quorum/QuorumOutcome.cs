@@ -4,11 +4,9 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>How a request ended.</summary>
-/// <param name="Kind">
-/// Done: enough replicas answered. Failed: certainly nothing was written. Unknown: the write is on fewer replicas than asked, perhaps on
-/// none; it may spread later.
-/// </param>
-/// <param name="Reason">Failed or unknown: why, for people.</param>
+/// <param name="Kind"> Done: enough replicas answered. Failed: certainly nothing was written. Unknown: the write is on fewer replicas than
+/// asked, perhaps on none; it may spread later. </param>
+/// <param name="Reason">Failed or unknown: a readable reason.</param>
 public sealed record QuorumOutcome(OutcomeKind Kind, string? Reason)
 {
     /// <summary>The live values, for a get or a put that requested the body. Empty if there are none.</summary>

@@ -37,9 +37,9 @@ public static class QuorumProtocol
 
     /// <summary>Asks a replica to merge an object into its copy.</summary>
     /// <param name="Request">The coordinator's number of the request.</param>
-    /// <param name="Key">Which object.</param>
+    /// <param name="Key">The object's key.</param>
     /// <param name="Object">What to add.</param>
-    /// <param name="HintFor">The primary for which a fallback keeps it; null for a primary.</param>
+    /// <param name="HintFor">For a fallback, the primary that the hint is for. Otherwise null.</param>
     public sealed record Store(long Request, QuorumKey Key, VersionedObject Object, ReplicaId? HintFor) : Message;
 
     /// <summary>Answer to <see cref="Store"/>.</summary>

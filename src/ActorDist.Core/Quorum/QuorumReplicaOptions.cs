@@ -40,13 +40,13 @@ public sealed record QuorumReplicaOptions(ReplicaId Self, long Incarnation, stri
     /// <summary>Milliseconds by which the clock's high-water mark is raised ahead.</summary>
     public long ClockLease { get; init; } = 1000;
 
-    /// <summary>Most hints kept for others; more are refused.</summary>
+    /// <summary>Maximum number of hints kept for others; more are refused.</summary>
     public long MaxHints { get; init; } = 1_000_000;
 
     /// <summary>Milliseconds between hinted handoff passes.</summary>
     public long HandOffEvery { get; init; } = 1000;
 
-    /// <summary>Most objects in a batch of hints or repairs.</summary>
+    /// <summary>Maximum number of objects in a batch of hints or repairs.</summary>
     public int BatchObjects { get; init; } = 256;
 
     /// <summary>Bytes of values after which such a batch ends; it holds at least one object.</summary>
@@ -58,6 +58,6 @@ public sealed record QuorumReplicaOptions(ReplicaId Self, long Incarnation, stri
     /// <summary>The base-2 logarithm of a hash tree's leaf count, an even number from 2 to 20. Each leaf takes 8 bytes per peer.</summary>
     public int TreeBits { get; init; } = 16;
 
-    /// <summary>Most objects looked at in one step while the trees are built.</summary>
+    /// <summary>Maximum number of objects looked at in one step while the trees are built.</summary>
     public int BuildPage { get; init; } = 1024;
 }

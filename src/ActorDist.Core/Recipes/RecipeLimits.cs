@@ -12,25 +12,27 @@ public static class RecipeLimits
     /// <summary>Longest command, in bytes.</summary>
     public const int MaxCommandBytes = 48 * 1024;
 
-    /// <summary>Most contenders of one lock: holders and waiters together.</summary>
+    /// <summary>Maximum number of contenders of one lock: holders and waiters together.</summary>
     public const int MaxContenders = 256;
 
-    /// <summary>Most members of one group, double barrier or partition.</summary>
+    /// <summary>Maximum number of members of one group, double barrier or partition.</summary>
     public const int MaxMembers = 128;
 
-    /// <summary>Most items of one queue, dead letters included.</summary>
+    /// <summary>Maximum number of items of one queue, dead letters included.</summary>
     public const int MaxQueueItems = 1024;
 
-    /// <summary>Most items of one partition.</summary>
+    /// <summary>Maximum number of items of one partition.</summary>
     public const int MaxPartitionItems = 1024;
 
-    /// <summary>Most sessions of one group of sessions.</summary>
+    /// <summary>Maximum number of sessions of one group of sessions.</summary>
     public const int MaxSessions = 128;
 
-    /// <summary>Most recipes that a session's record lists. A session may use more; see <see cref="Sessions.Session.HasUnlistedKeys"/>.</summary>
+    /// <summary>
+    /// Maximum number of recipes that a session's record lists. A session may use more; see <see cref="Sessions.Session.HasUnlistedKeys"/>.
+    /// </summary>
     public const int MaxAttachments = 256;
 
-    /// <summary>Most sessions that one renewal may name.</summary>
+    /// <summary>Maximum number of sessions that one renewal may name.</summary>
     public const int MaxRenewals = 64;
 
     /// <summary>Shortest lease of a session, in milliseconds.</summary>
@@ -39,6 +41,6 @@ public static class RecipeLimits
     /// <summary>Longest lease of a session, in milliseconds.</summary>
     public const int MaxLease = 24 * 60 * 60 * 1000;
 
-    /// <summary>Most deliveries of an item before it is a dead letter.</summary>
+    /// <summary>Maximum number of deliveries of an item before it is a dead letter.</summary>
     public const int MaxDeliveries = 1000;
 }

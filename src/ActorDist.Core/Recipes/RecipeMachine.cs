@@ -8,7 +8,7 @@ namespace ActorDist.Core.Recipes;
 /// proposes <see cref="RecipeOperation.Evict"/> (see <see cref="Sessions.SessionMachine"/>). Fencing tokens and epochs are register
 /// versions, so they rise with each grant, even across a deletion.
 /// </summary>
-/// <param name="kind">First part of the keys.</param>
+/// <param name="kind">The key prefix.</param>
 /// <param name="operations">The operations that it serves beside <see cref="RecipeOperation.Get"/>.</param>
 /// <typeparam name="TState">The state in the register.</typeparam>
 public abstract class RecipeMachine<TState>(string kind, params RecipeOperation[] operations) : IStateMachine

@@ -12,7 +12,7 @@ public sealed class RegisterState
     /// <summary>Largest content, in bytes.</summary>
     public const int MaxContentBytes = 64 * 1024;
 
-    /// <summary>Most operations remembered; the oldest is forgotten first.</summary>
+    /// <summary>Maximum number of operations remembered; the oldest is forgotten first.</summary>
     public const int MaxOperations = 64;
 
     /// <summary>

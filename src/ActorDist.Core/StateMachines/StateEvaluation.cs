@@ -127,7 +127,7 @@ public sealed class StateEvaluation
         if (_version != expectedVersion || _locks is { IsLocked: true })
             return;
 
-        // From 0 on, a keyed operation also looks for a receipt, which the backup may have brought.
+        // A value of 0 or more makes keyed operations look for an idempotency record, which the backup may have restored.
         _forgotten = Math.Max(_forgotten, 0);
         (_version, _exists, _content) = (Math.Max(minVersion, _version + 1), with.Exists, with.Content);
     }

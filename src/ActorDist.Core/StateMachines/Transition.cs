@@ -3,7 +3,7 @@ namespace ActorDist.Core.StateMachines;
 /// <summary>Result of one application of a command.</summary>
 /// <param name="Kind">What happened to the content.</param>
 /// <param name="Content">New content when changed.</param>
-/// <param name="Reply">Answer to the client in the kind's own encoding; keep it short where it is remembered with the operation ID.</param>
+/// <param name="Reply">Answer to the client in the kind's own encoding; keep it short if it is stored with the operation ID.</param>
 public readonly record struct Transition(TransitionKind Kind, ReadOnlyMemory<byte> Content, ReadOnlyMemory<byte> Reply)
 {
     /// <summary>

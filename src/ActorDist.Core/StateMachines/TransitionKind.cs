@@ -3,7 +3,7 @@ namespace ActorDist.Core.StateMachines;
 /// <summary>What a command did to the content.</summary>
 public enum TransitionKind
 {
-    /// <summary>Nothing: a read, or a rejection.</summary>
+    /// <summary>No change: a read, or a rejection.</summary>
     Unchanged,
 
     /// <summary>The content was replaced.</summary>

@@ -42,7 +42,7 @@ public static class IsolationLevels
     public static string Name(this Isolation level) => Texts[(int)level];
 
     /// <summary>Reads a name, as SQL writes it too: <c>READ COMMITTED</c>.</summary>
-    /// <exception cref="FormatException">It is none; the message lists them.</exception>
+    /// <exception cref="FormatException">The name is unknown.</exception>
     public static Isolation Parse(string text)
     {
         const string Isolation = "isolation";

@@ -10,7 +10,7 @@ namespace ActorDist.Core.Transactions;
 public sealed record RegisterLocks(
     long Fence, TransactionLock? Writer, IReadOnlyList<TransactionLock> Readers, IReadOnlyList<TransactionLock> Open)
 {
-    /// <summary>Most read locks in a stored state. New ones count towards <see cref="MaxOpen"/>.</summary>
+    /// <summary>Maximum number of read locks in a stored state. New ones count towards <see cref="MaxOpen"/>.</summary>
     public const int MaxReaders = 32;
 
     /// <summary>Maximum number of committed transactions that may still hold locks elsewhere.</summary>

@@ -9,7 +9,7 @@ namespace ActorDist.Core.Transactions;
 /// </summary>
 public sealed class TransactionResultStateMachine : IStateMachine
 {
-    /// <summary>First part of the keys: <c>transaction/NAME</c>.</summary>
+    /// <summary>The key prefix: <c>transaction/NAME</c>.</summary>
     public const string KindName = "transaction";
 
     private const byte Format = 1;

@@ -25,7 +25,7 @@ public sealed record TransactionStep(StepKind Kind, TransactionLock Lock, Stamp 
     public static bool Is(ReadOnlySpan<byte> body) => body.Length > 0 && body[0] == Mark;
 
     /// <summary>Reads the binary form.</summary>
-    /// <exception cref="FormatException">The bytes are no step.</exception>
+    /// <exception cref="FormatException">The bytes are not a step.</exception>
     public static TransactionStep Decode(ReadOnlyMemory<byte> encoded)
     {
         var reader = new SpanReader(encoded.Span);

@@ -8,7 +8,7 @@ namespace ActorDist.Core.Transactions;
 public sealed record Vote(VoteKind Kind, TransactionLock? Holder = null)
 {
     /// <summary>Reads the binary form.</summary>
-    /// <exception cref="FormatException">The bytes are no vote.</exception>
+    /// <exception cref="FormatException">The bytes are not a vote.</exception>
     public static Vote Decode(ReadOnlyMemory<byte> encoded)
     {
         var reader = new SpanReader(encoded.Span);

@@ -5,7 +5,7 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Testbed.Clients;
 
 /// <summary>An HTTP client for a node's CRDT API. It reports each update as ok, failed or unknown.</summary>
-/// <param name="node">The base of the node's routes.</param>
+/// <param name="node">The node's base URI.</param>
 internal sealed class CrdtHttpClient(Uri node)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);

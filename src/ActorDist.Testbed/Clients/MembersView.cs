@@ -15,7 +15,7 @@ internal sealed record MembersView(
     /// <summary>Whether the node is marked unreachable.</summary>
     public bool Suspects(string name) => Unreachable.Any(u => string.Equals(u.Name, name, StringComparison.Ordinal));
 
-    /// <summary>The oldest member's name, or null where there is none.</summary>
+    /// <summary>The oldest member's name, or null if there is none.</summary>
     public string? OldestName => Members.FirstOrDefault(m => string.Equals(m.Node, Oldest, StringComparison.Ordinal))?.Name;
 }
 

@@ -8,7 +8,7 @@ namespace ActorDist.Testbed.Clients;
 /// An HTTP client for one node. Reads throw <see cref="HttpRequestException"/> if the node does not answer. A submission reports that as
 /// its outcome instead.
 /// </summary>
-/// <param name="node">The base of the node's routes.</param>
+/// <param name="node">The node's base URI.</param>
 internal sealed class NodeClient(Uri node)
 {
     private const int PageSize = 1000;

@@ -18,7 +18,7 @@ internal sealed record PhiView(IReadOnlyList<EvidenceView> Evidence, IReadOnlyLi
 
 /// <summary>A failure detector's view of one member.</summary>
 /// <param name="Address">The member.</param>
-/// <param name="Phi">Suspicion; null where this node does not watch it.</param>
+/// <param name="Phi">Suspicion; null if this node does not watch it.</param>
 /// <param name="SinceLastHeartbeatMs">Milliseconds since the last answer to a heartbeat; null as for <paramref name="Phi"/>.</param>
 /// <param name="IsUnreachable">The gossip marks it unreachable.</param>
 internal sealed record SuspicionView(

@@ -53,7 +53,7 @@ internal sealed class RecipeHttpClient(Uri node, TimeSpan? patience = null, Sing
     /// <param name="after">The version known; -1 for none.</param>
     /// <param name="wait">How long the node waits.</param>
     /// <param name="cancellation">Ends the wait.</param>
-    /// <returns>Its version; null where none came in time.</returns>
+    /// <returns>Its version; null if none came in time.</returns>
     /// <exception cref="HttpRequestException">The node did not answer.</exception>
     public async Task<long?> NewerAsync(string key, long after, TimeSpan wait, CancellationToken cancellation)
     {

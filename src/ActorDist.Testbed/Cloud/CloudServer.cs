@@ -29,7 +29,7 @@ internal sealed record CloudNode(string Balancer, string Server, int Port, strin
 /// <param name="Seq">Its number, from 1 without a gap.</param>
 /// <param name="At">When, UTC.</param>
 /// <param name="Action">created, deleted, disowned, attached, draining, detached, fenced, or refused.</param>
-/// <param name="Server">The server, where there is one.</param>
+/// <param name="Server">The server, if any.</param>
 /// <param name="Group">The group.</param>
 /// <param name="Token">The client token of a creation.</param>
 /// <param name="Epoch">The fencing token that it was asked with; 0 for the operator, who is not fenced.</param>

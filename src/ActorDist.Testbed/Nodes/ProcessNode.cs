@@ -5,7 +5,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Testbed;
 
-/// <summary>A node that is a process of its own: it can be killed and paused as in earnest.</summary>
+/// <summary>A node in its own process, which can be killed and paused with real signals.</summary>
 public sealed class ProcessNode : TestedNode
 {
     private const int LinesShown = 20;
@@ -99,7 +99,7 @@ public sealed class ProcessNode : TestedNode
         return Task.CompletedTask;
     }
 
-    /// <summary>A node that stands still hears of it when it goes on.</summary>
+    /// <summary>A paused node applies the rules when it resumes, so this does not wait for it.</summary>
     internal override Task ApplyAsync(IReadOnlyList<LinkFault> links) => IsThere ? _line.OrderAsync(Name, links, isAwaited: !_isPaused) : Task.CompletedTask;
 
     private ProcessStartInfo Prepare()

@@ -8,7 +8,7 @@ using ActorDist.Faults;
 
 namespace ActorDist.Testbed;
 
-/// <summary>The test's end of the lines to its processes: on 127.0.0.1, for those that know its secret.</summary>
+/// <summary>The test's control channel to its node processes. It listens on 127.0.0.1 and requires a shared secret.</summary>
 internal sealed class TestLine : IDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
@@ -30,7 +30,7 @@ internal sealed class TestLine : IDisposable
         _ = AnswerAsync();
     }
 
-    /// <summary>What a process has to know to call.</summary>
+    /// <summary>The connection string for a node's process: endpoint, secret and node name.</summary>
     public string Invite(string node) => $"{_door.LocalEndpoint} {_secret} {node}";
 
     /// <summary>Completes when a node that is about to start has started.</summary>
@@ -41,18 +41,14 @@ internal sealed class TestLine : IDisposable
     public IEnumerable<LineSeen> SeenBy(string node) =>
         _allCallers.Where(each => string.Equals(each.Node, node, StringComparison.Ordinal)).SelectMany(each => each.Caller.Seen);
 
-    /// <summary>A node is gone.</summary>
+    /// <summary>Closes the connection to a node that has exited.</summary>
     public void Forget(string node)
     {
         if (_callers.TryRemove(node, out var caller))
             caller.Dispose();
     }
 
-    /// <summary>Tells a node what its links shall be.</summary>
-    /// <param name="node">The node.</param>
-    /// <param name="links">Its links.</param>
-    /// <param name="isAwaited">Whether it is waited for until they are so.</param>
-    /// <param name="asksForMembers">Whether to return the node's view of the cluster.</param>
+    /// <summary>Sends a node its link rules. Optionally waits until they are applied and returns the node's view of the cluster.</summary>
     public async Task<MemberView?> OrderAsync(string node, IReadOnlyList<LinkFault> links, bool isAwaited, bool asksForMembers = false)
     {
         if (!_callers.TryGetValue(node, out var caller))
@@ -108,7 +104,7 @@ internal sealed class TestLine : IDisposable
                 {
                     _cluster[hello.Node].Address = _addresses[hello.Node] = address;
 
-                    // Everybody has to know who is where before a cut can mean anybody.
+                    // Link rules use node names, so every node needs the new address to apply them.
                     await Task.WhenAll(_callers.Keys.Select(node => OrderAsync(node, _cluster.LinksOf(node), isAwaited: false)));
                     if (!report.IsStarting && _awaited.TryRemove(hello.Node, out var awaited))
                         awaited.TrySetResult();
@@ -117,7 +113,7 @@ internal sealed class TestLine : IDisposable
         }
         catch (Exception e) when (e is IOException or JsonException or ObjectDisposedException)
         {
-            // The process was killed in the middle of a word.
+            // The process was killed in the middle of a message.
         }
     }
 
@@ -143,7 +139,7 @@ internal sealed class TestLine : IDisposable
             }
             catch (Exception e) when (e is IOException or ObjectDisposedException)
             {
-                // It is gone; whoever killed it knows.
+                // The process has exited, so the message is no longer needed.
             }
         }
 

@@ -4,7 +4,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Testbed;
 
-/// <summary>One node of the application, through all its starts.</summary>
+/// <summary>One node of the application under test. The object survives restarts.</summary>
 public abstract class TestedNode
 {
     private protected const string SetupAdvice = $"Call .AddFaults() after .WithRemoting in its set-up, or set {TestedTransport.Hocon}";
@@ -24,19 +24,19 @@ public abstract class TestedNode
     /// <summary>A port on 127.0.0.1 for Akka.Remote, the same after every start.</summary>
     public int Port { get; }
 
-    /// <summary>Another one, for whatever door the application has.</summary>
+    /// <summary>A second free port, for the application's own endpoint.</summary>
     public int HttpPort { get; }
 
-    /// <summary>A folder for what must last: it is there after a kill, and gone with the cluster.</summary>
+    /// <summary>The node's data folder. It survives a kill and is deleted with the cluster.</summary>
     public string Folder { get; private protected set; }
 
-    /// <summary>Where the actor system listens, as <c>akka.tcp://shop@127.0.0.1:4053</c>; null until it first has.</summary>
+    /// <summary>The actor system's address, such as <c>akka.tcp://shop@127.0.0.1:4053</c>. Null until it first listens.</summary>
     public string? Address { get; internal set; }
 
     /// <summary>True while the node is running or paused. False once it was killed or has shut itself down.</summary>
     public abstract bool IsThere { get; }
 
-    /// <summary>Frames that were lost on its links until now, as it saw them itself: what shows that a cut was one.</summary>
+    /// <summary>The number of frames that this node has dropped on its links. It shows whether a partition had any effect.</summary>
     public abstract long Lost { get; }
 
     /// <summary>The frame counts of its links, over all its starts.</summary>
@@ -48,7 +48,7 @@ public abstract class TestedNode
     /// <summary>The application's services whose shutdown code a kill cannot skip.</summary>
     internal virtual IReadOnlyList<string> ShutdownCode => [];
 
-    /// <summary>The address of a node, this one or another, for an actor system of a name: for seed nodes.</summary>
+    /// <summary>The Akka address of a node for the given actor system name, for use as a seed.</summary>
     public static string AddressOf(string system, TestedNode node)
     {
         ArgumentNullException.ThrowIfNull(node);
@@ -60,7 +60,7 @@ public abstract class TestedNode
 
     internal abstract Task StartAsync(CancellationToken cancellation);
 
-    /// <summary>Ends it at once, without a word to the others.</summary>
+    /// <summary>Kills the node without notifying its peers.</summary>
     internal abstract Task KillAsync();
 
     /// <summary>Shuts it down gracefully. <see cref="KillAsync"/> then releases its resources.</summary>
@@ -73,6 +73,6 @@ public abstract class TestedNode
 
     internal abstract Task ResumeAsync();
 
-    /// <summary>Makes its links what they shall be.</summary>
+    /// <summary>Applies fault rules to the node's links.</summary>
     internal abstract Task ApplyAsync(IReadOnlyList<LinkFault> links);
 }

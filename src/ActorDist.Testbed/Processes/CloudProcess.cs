@@ -16,7 +16,7 @@ internal sealed class CloudProcess(string folder, CloudSpec spec) : OwnedProcess
     /// <summary>Its HTTP routes.</summary>
     public CloudClient Client { get; } = new(spec.Http);
 
-    /// <summary>Starts it and waits until it answers. What it kept is still there.</summary>
+    /// <summary>Starts the cloud with its existing ledger and waits until it answers.</summary>
     /// <exception cref="ClusterException">It runs already, ended, or did not answer in time.</exception>
     public async Task StartAsync(CancellationToken cancellation)
     {

@@ -7,13 +7,13 @@ namespace ActorDist.Testbed.Processes;
 /// <param name="BuildTime">How long a server builds, such as 500ms.</param>
 internal sealed record CloudSpec(int Port, string BuildTime)
 {
-    /// <summary>How commands that take a node's name call the cloud.</summary>
+    /// <summary>The name that selects the cloud in commands that take a node name.</summary>
     public const string Name = "cloud";
 
     /// <summary>The documented port.</summary>
     public const int DefaultPort = 8070;
 
-    /// <summary>How long servers build where nothing else is said: long enough to be seen.</summary>
+    /// <summary>The default server build time, long enough to watch.</summary>
     public const string UsualBuildTime = "500ms";
 
     /// <summary>The loopback address that it listens on.</summary>

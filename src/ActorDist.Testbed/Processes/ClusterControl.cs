@@ -2,11 +2,11 @@ using ActorDist.Testbed.Clients;
 
 namespace ActorDist.Testbed.Processes;
 
-/// <summary>Starts and ends whole clusters, and the nodes of one, each within a bound.</summary>
+/// <summary>Starts and stops clusters and their nodes, with timeouts.</summary>
 /// <param name="home">The cluster.</param>
 internal sealed class ClusterControl(ClusterHome home)
 {
-    /// <summary>How long a node may take until it takes part; a cold machine needs a few seconds.</summary>
+    /// <summary>How long a node may take to become ready. A cold start needs a few seconds.</summary>
     public static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(60);
 
     /// <summary>How long a node may take to leave: the sum of its shutdown phases is below this.</summary>
@@ -14,10 +14,9 @@ internal sealed class ClusterControl(ClusterHome home)
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Starts every node of the cluster and waits until each sees all of them Up. Leaves nothing behind where that fails.</summary>
-    /// <exception cref="ClusterException">
-    /// A node ended, or the time is over; the message names the node and its log. Or the folder holds the disks of more replicas than are started.
-    /// </exception>
+    /// <summary>Starts all nodes and waits until each sees all of them Up. Kills them if that fails.</summary>
+    /// <exception cref="ClusterException">A node exited, the wait timed out, or too few of the folder's existing replicas were started for
+    /// a majority.</exception>
     public async Task StartAllAsync(ClusterSpec spec, IProgress<string> progress, CancellationToken cancellation)
     {
         home.Save(spec);
@@ -49,13 +48,13 @@ internal sealed class ClusterControl(ClusterHome home)
         }
     }
 
-    /// <summary>Starts the simulated cloud where the cluster has one that does not run, and waits until it answers.</summary>
-    /// <exception cref="ClusterException">It does not.</exception>
+    /// <summary>Starts the cluster's simulated cloud if it is stopped, and waits until it answers.</summary>
+    /// <exception cref="ClusterException">The cloud does not answer.</exception>
     public Task StartCloudAsync(CancellationToken cancellation) =>
         home.Cloud is { State: NodeState.Ended } cloud ? cloud.StartAsync(cancellation) : Task.CompletedTask;
 
-    /// <summary>Gives a node that the cluster does not have yet its ports.</summary>
-    /// <exception cref="ClusterException">The name is not one of a node.</exception>
+    /// <summary>Adds a node to the cluster's spec and assigns its ports, unless it is already listed.</summary>
+    /// <exception cref="ClusterException">The node name is invalid.</exception>
     public void Place(string name)
     {
         if (home.Spec.Nodes.All(node => !string.Equals(node.Name, name, StringComparison.Ordinal)))
@@ -64,12 +63,12 @@ internal sealed class ClusterControl(ClusterHome home)
         }
     }
 
-    /// <summary>Starts one node, known or new, and waits until it takes part. Leaves no process of it behind where that fails.</summary>
+    /// <summary>Starts an existing or new node and waits until it is ready. Kills it if that fails.</summary>
     /// <param name="name">The node.</param>
-    /// <param name="progress">Told what is waited for.</param>
-    /// <param name="cancellation">Ends it.</param>
-    /// <param name="through">A command that prepares its surroundings and then becomes the node (exec); null for none.</param>
-    /// <exception cref="ClusterException">It runs already, it ended, or the time is over.</exception>
+    /// <param name="progress">Receives status messages.</param>
+    /// <param name="cancellation">Cancels the wait.</param>
+    /// <param name="through">An optional wrapper command that execs the node.</param>
+    /// <exception cref="ClusterException">The node is already running, exited, or was not ready in time.</exception>
     public async Task StartAsync(
         string name, IProgress<string> progress, CancellationToken cancellation, IReadOnlyList<string>? through = null)
     {
@@ -89,16 +88,16 @@ internal sealed class ClusterControl(ClusterHome home)
     }
 
     /// <summary>Waits until all of the nodes are ready, and each sees all of them Up and suspects none.</summary>
-    /// <exception cref="ClusterException">A node ended, or the time is over; the message names the node and its log.</exception>
+    /// <exception cref="ClusterException">A node ended, or the wait timed out; the message names the node and its log.</exception>
     public static Task WaitUntilUpAsync(
         IReadOnlyList<NodeProcess> nodes, IProgress<string> progress, CancellationToken cancellation) =>
         WaitAsync(nodes, () => NotUpAsync(nodes, cancellation), progress, cancellation);
 
-    /// <summary>Ends every node, and the cloud after them: each leaves first, and is killed where it does not.</summary>
+    /// <summary>Stops all nodes and then the cloud. A node that does not leave in time is killed.</summary>
     /// <returns>The names of those that had to be killed.</returns>
     public async Task<IReadOnlyList<string>> DownAsync(CancellationToken cancellation)
     {
-        // The oldest hands the coordinators of the shards over to the next oldest, and waits for it where that one leaves too: it leaves last.
+        // The oldest member leaves last. It hands the shard coordinators to the next oldest, and would wait if that one were leaving too.
         var oldest = await OldestAsync(cancellation);
         var killed = new List<string>();
         foreach (var group in home.Alive.GroupBy(node => string.Equals(node.Name, oldest, StringComparison.Ordinal)).OrderBy(group => group.Key))
@@ -124,7 +123,7 @@ internal sealed class ClusterControl(ClusterHome home)
     public Task EndDashboardAsync(CancellationToken cancellation) =>
         home.Dashboard?.EndAsync(TimeSpan.FromSeconds(3), cancellation) ?? Task.CompletedTask;
 
-    /// <summary>The name of the oldest member, as the first node that knows one sees it; null where none does.</summary>
+    /// <summary>The name of the oldest member, as the first node that knows one sees it; null if none does.</summary>
     private async Task<string?> OldestAsync(CancellationToken cancellation)
     {
         foreach (var node in home.Running)
@@ -147,7 +146,7 @@ internal sealed class ClusterControl(ClusterHome home)
         home.Cloud?.EndAsync(timeout, cancellation) ?? Task.FromResult(true);
 
     /// <summary>
-    /// A folder of an earlier start holds the disks of replicas, of which a majority must run. Where those that run are fewer, nobody would ever be ready.
+    /// Fails early if the started nodes are not a majority of the folder's existing replicas, because none would ever become ready.
     /// </summary>
     private async Task RefuseMinorityAsync(CancellationToken cancellation)
     {

@@ -3,8 +3,8 @@ using System.Text.Json;
 namespace ActorDist.Testbed.Processes;
 
 /// <summary>
-/// The folder that says which cluster was started from here: <c>cluster.json</c> (what was asked) and a folder a node. Whoever changes
-/// the cluster holds its lock, so two commands at once cannot start the same node twice.
+/// A local cluster's folder, with its spec in <c>cluster.json</c> and a subfolder per node. Commands that change the cluster hold its lock,
+/// so two of them cannot start the same node.
 /// </summary>
 internal sealed class ClusterHome
 {
@@ -17,9 +17,8 @@ internal sealed class ClusterHome
 
     private ClusterSpec? _spec;
 
-    /// <summary>Opens a home that may still be empty.</summary>
-    /// <param name="folder">The folder; made when a cluster is started.</param>
-    /// <exception cref="ClusterException">What the folder says cannot be read.</exception>
+    /// <summary>Opens a cluster folder, which need not exist yet.</summary>
+    /// <exception cref="ClusterException">Its cluster.json cannot be read.</exception>
     public ClusterHome(string folder)
     {
         Folder = Path.GetFullPath(folder);
@@ -28,13 +27,13 @@ internal sealed class ClusterHome
         Cloud = CloudOf(_spec);
     }
 
-    /// <summary>Where it is.</summary>
+    /// <summary>The folder's full path.</summary>
     public string Folder { get; }
 
-    /// <summary>The nodes of the cluster, by their numbers; none before the first start.</summary>
+    /// <summary>The nodes in numeric order. Empty before the first start.</summary>
     public IReadOnlyList<NodeProcess> Nodes { get; private set; }
 
-    /// <summary>The simulated cloud that runs with the nodes; null where there is none.</summary>
+    /// <summary>The simulated cloud that runs with the nodes; null if there is none.</summary>
     public CloudProcess? Cloud { get; private set; }
 
     /// <summary>The lab's dashboard, or null if the cluster has none.</summary>
@@ -46,8 +45,8 @@ internal sealed class ClusterHome
     /// <summary>The nodes that can answer.</summary>
     public IReadOnlyList<NodeProcess> Running => [.. Nodes.Where(node => node.State == NodeState.Running)];
 
-    /// <summary>What was asked of the cluster.</summary>
-    /// <exception cref="ClusterException">There is none.</exception>
+    /// <summary>The cluster's saved spec.</summary>
+    /// <exception cref="ClusterException">The folder has no cluster.</exception>
     public ClusterSpec Spec => _spec ?? throw new ClusterException($"There is no cluster in {Folder}. Start one with: cluster.sh up 5");
 
     public string SpecFile => Path.Combine(Folder, "cluster.json");
@@ -67,7 +66,7 @@ internal sealed class ClusterHome
         }
     }
 
-    /// <summary>Keeps what is asked of the cluster from now on. What its nodes keep on disk stays.</summary>
+    /// <summary>Saves a new spec. The nodes' data is kept.</summary>
     public void Save(ClusterSpec spec)
     {
         Directory.CreateDirectory(Folder);

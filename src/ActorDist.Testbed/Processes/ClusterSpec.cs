@@ -2,7 +2,7 @@ using ActorDist.Core;
 
 namespace ActorDist.Testbed.Processes;
 
-/// <summary>What was asked of a cluster when it was started, kept so that a node that died comes back the same.</summary>
+/// <summary>A cluster's start-up settings, saved so that a node restarts with the same ones.</summary>
 /// <param name="Profile">The HOCON profile of every node: demo, production or lab.</param>
 /// <param name="Replicas">How many replicas majorities are counted over.</param>
 /// <param name="FreePorts">Whether nodes got free ports instead of the documented ones.</param>
@@ -11,10 +11,10 @@ namespace ActorDist.Testbed.Processes;
 internal sealed record ClusterSpec(
     string Profile, int Replicas, bool FreePorts, IReadOnlyList<string> Settings, IReadOnlyList<NodeSpec> Nodes)
 {
-    /// <summary>With fewer seeds a restarted first seed could found a cluster of its own; more gain nothing.</summary>
+    /// <summary>With fewer seeds, a restarted first seed could bootstrap a separate cluster. More seeds add nothing.</summary>
     private const int SeedCount = 3;
 
-    /// <summary>The profiles that a node has.</summary>
+    /// <summary>The available HOCON profiles.</summary>
     public static IReadOnlyList<string> Profiles { get; } = ["demo", "production", "lab", "stage"];
 
     /// <summary>The simulated cloud that runs with the nodes; null for none.</summary>
@@ -23,7 +23,7 @@ internal sealed record ClusterSpec(
     /// <summary>The port of the lab's dashboard, or null if the cluster has none.</summary>
     public int? DashboardPort { get; init; }
 
-    /// <summary>The one rule that every node breaks, by the name of the mutant; null for nodes as they are.</summary>
+    /// <summary>The name of the mutant that all nodes run, or null for the real node.</summary>
     public string? Mutant { get; init; }
 
     /// <summary>Whether the nodes bootstrap only in a folder without data. Older versions of the node lack that setting.</summary>
@@ -36,7 +36,7 @@ internal sealed record ClusterSpec(
             ? new ClusterSpec(profile, nodes, freePorts, settings, [.. Enumerable.Range(1, nodes).Select(i => Place(i, freePorts))])
             : throw new ClusterException($"A cluster has 1 to {NodeSpec.MaxNodes} nodes; {nodes} were asked for.");
 
-    /// <summary>The nodes that found the cluster.</summary>
+    /// <summary>The seed nodes.</summary>
     public IEnumerable<NodeSpec> Seeds() => Nodes.Take(SeedCount);
 
     /// <summary>The same cluster with one more node.</summary>
@@ -49,18 +49,14 @@ internal sealed record ClusterSpec(
     /// <summary>The same cluster secured as in production: mutual TLS between nodes, and HTTPS with a token for clients.</summary>
     public ClusterSpec WithTls() => this with { Nodes = [.. Nodes.Select(node => node with { Tls = true })] };
 
-    /// <summary>The same cluster with settings of one node's own.</summary>
-    /// <param name="name">The node.</param>
-    /// <param name="settings">HOCON settings over the cluster's, each <c>path=value</c>.</param>
+    /// <summary>A copy with HOCON overrides for one node, each as <c>path=value</c>.</summary>
     public ClusterSpec WithSettings(string name, params string[] settings) => this with
     {
         Nodes = [.. Nodes.Select(node => string.Equals(node.Name, name, StringComparison.Ordinal) ? node with { Settings = settings } : node)],
     };
 
-    /// <summary>The same cluster with one node's clock wrong by a skew, from its next start on.</summary>
-    /// <param name="name">The node.</param>
-    /// <param name="skew">How wrong, such as 250ms or -5s.</param>
-    /// <exception cref="ClusterException">There is no such node, or the skew is no duration.</exception>
+    /// <summary>A copy in which a node has a clock skew, such as 250ms or -5s, from its next start.</summary>
+    /// <exception cref="ClusterException">The node does not exist, or the skew is not a duration.</exception>
     public ClusterSpec WithClockSkew(string name, string skew)
     {
         if (!DurationText.TryParse(skew, out _))

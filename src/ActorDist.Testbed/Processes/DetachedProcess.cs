@@ -6,8 +6,8 @@ namespace ActorDist.Testbed.Processes;
 /// <summary>Starts a process that outlives the one that started it.</summary>
 internal static class DetachedProcess
 {
-    // The shell only points the streams elsewhere and then becomes the program (exec), so the pid is the program's own. A session of
-    // its own (setsid) keeps the terminal's Ctrl+C and hang-up away from it. macOS has no setsid, so there the program ignores them.
+    // The shell redirects the streams and execs the program, which keeps the pid. setsid shields it from the terminal's Ctrl+C and hang-up.
+    // macOS has no setsid, so the program ignores those signals there.
     private const string Launcher = """
         exec </dev/null >>"$1" 2>&1
         shift
@@ -25,7 +25,7 @@ internal static class DetachedProcess
             : ["/bin/sh", "-c", Launcher, "sh", outputFile, executable, .. arguments];
         var start = new ProcessStartInfo(words[0], words[1..]) { UseShellExecute = false };
 
-        // An executable of .NET looks for the runtime in the usual places only; this process knows where one really is.
+        // A .NET executable searches only the default locations for the runtime, so point it to the one in use.
         start.Environment.TryAdd("DOTNET_ROOT", Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "../../..")));
         return OperatingSystem.IsWindows() ? LoggedProcess.Start(start, outputFile).Process : Process.Start(start)!;
     }

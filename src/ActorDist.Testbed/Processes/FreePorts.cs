@@ -4,8 +4,8 @@ using System.Net.Sockets;
 namespace ActorDist.Testbed.Processes;
 
 /// <summary>
-/// Hands out loopback ports that nobody listens on. They lie below the range that Linux takes for outgoing connections: from inside it
-/// the kernel could give a node's port to a connection while the node is down, and a probe could even connect to itself.
+/// Allocates free loopback ports below Linux's ephemeral range. In that range, the kernel could give a stopped node's port to an outgoing
+/// connection, and a probe could connect to itself.
 /// </summary>
 internal static class FreePorts
 {
@@ -13,7 +13,7 @@ internal static class FreePorts
     private const int Last = 32000;
     private static readonly Lock Gate = new();
 
-    // Two laboratories that start at once should not walk the same ports.
+    // Start at a random port, so that concurrent labs rarely collide.
     private static int Candidate = Random.Shared.Next(First, Last);
 
     /// <summary>A port that is free now and that this process was not given before.</summary>

@@ -1,6 +1,6 @@
 namespace ActorDist.Testbed.Processes;
 
-/// <summary>How names are listed to people.</summary>
+/// <summary>Formats lists of names for messages.</summary>
 internal static class Names
 {
     /// <summary>Names with commas between them, or "none".</summary>

@@ -7,12 +7,10 @@ internal sealed class NodeProcess : OwnedProcess
 {
     private static readonly string Executable = FindExecutable("ActorDist.Node", "actordist");
 
-    /// <summary>Takes the name of a rule to break, and then what the node takes.</summary>
+    /// <summary>Takes a mutant's name, followed by the usual node arguments.</summary>
     private static readonly string MutantExecutable = FindExecutable("ActorDist.Mutants", "actordist-mutant");
 
-    /// <summary>The node of a folder, whether it runs or not.</summary>
-    /// <param name="folder">The node's folder; made at the first start.</param>
-    /// <param name="spec">Where it listens.</param>
+    /// <summary>Represents the node in a folder, which is created at the first start. The node need not be running.</summary>
     public NodeProcess(string folder, NodeSpec spec)
         : base(folder, spec.Name)
     {
@@ -34,7 +32,7 @@ internal sealed class NodeProcess : OwnedProcess
     /// <summary>Starts the node's process; does not wait for it to do anything.</summary>
     /// <param name="cluster">For the profile, the replicas and the settings.</param>
     /// <param name="seeds">The nodes whose cluster it joins.</param>
-    /// <param name="through">A command that prepares its surroundings and then becomes the node (exec); null for none.</param>
+    /// <param name="through">An optional wrapper command that execs the node.</param>
     /// <exception cref="ClusterException">It runs already, a port is taken, or the node was not built.</exception>
     public void Start(ClusterSpec cluster, IEnumerable<NodeSpec> seeds, IReadOnlyList<string>? through = null) => Launch(
         cluster.Mutant is null ? Spec.Program ?? Executable : MutantExecutable,
@@ -42,8 +40,8 @@ internal sealed class NodeProcess : OwnedProcess
         [Spec.Port, Spec.HttpPort, Spec.Http2Port, Spec.PbmPort],
         [.. Spec.Namespace is { } name ? (string[])["ip", "netns", "exec", name] : [], .. through ?? []]);
 
-    /// <summary>Removes everything that the node keeps, as a new disk would; it must not run.</summary>
-    /// <exception cref="ClusterException">It runs.</exception>
+    /// <summary>Deletes the node's data, to simulate a new disk. The node must be stopped.</summary>
+    /// <exception cref="ClusterException">The node is running.</exception>
     public void WipeDisk()
     {
         if (State != NodeState.Ended)
@@ -54,11 +52,11 @@ internal sealed class NodeProcess : OwnedProcess
         Directory.Delete(DataFolder, recursive: true);
     }
 
-    /// <summary>Copies everything that the node keeps, as people copy folders: it may run meanwhile.</summary>
+    /// <summary>Copies the node's data file by file, even while it runs, as an operator might.</summary>
     public void CopyDisk() => CopyFolder(DataFolder, CopyOfDisk);
 
-    /// <summary>Puts the copy in the place of the disk; the node must not run.</summary>
-    /// <exception cref="ClusterException">It runs.</exception>
+    /// <summary>Replaces the node's data with the earlier copy. The node must be stopped.</summary>
+    /// <exception cref="ClusterException">The node is running.</exception>
     public void PutCopyBack()
     {
         WipeDisk();
@@ -79,7 +77,7 @@ internal sealed class NodeProcess : OwnedProcess
         await ExpectAsync(() => !process.IsAlive, "did not exit after SIGTERM; see its log, or kill it", timeout, cancellation);
     }
 
-    /// <summary>The lock belongs to the process that holds it.</summary>
+    /// <summary>Copies a folder recursively, except the lock file that the running process holds.</summary>
     private static void CopyFolder(string from, string to)
     {
         Directory.CreateDirectory(to);
@@ -149,6 +147,6 @@ internal enum NodeState
     /// <summary>It runs.</summary>
     Running,
 
-    /// <summary>SIGSTOP holds it where it is.</summary>
+    /// <summary>The process is suspended by SIGSTOP.</summary>
     Paused,
 }

@@ -11,13 +11,13 @@ namespace ActorDist.Testbed.Processes;
 /// <param name="PbmPort">The command host.</param>
 internal sealed record NodeSpec(string Name, int Port, int HttpPort, int Http2Port, int PbmPort)
 {
-    /// <summary>Where a node listens unless it has a network of its own.</summary>
+    /// <summary>The default listen address, for a node without its own network namespace.</summary>
     public const string Loopback = "127.0.0.1";
 
     /// <summary>The most nodes that one machine is asked to run.</summary>
     public const int MaxNodes = 25;
 
-    /// <summary>How wrong its clock is, such as 250ms or -5s; null: it is right.</summary>
+    /// <summary>The node's clock skew, such as 250ms or -5s, or null for none.</summary>
     public string? ClockSkew { get; init; }
 
     /// <summary>HOCON settings of this node over the cluster's, each <c>path=value</c>.</summary>
@@ -32,10 +32,10 @@ internal sealed record NodeSpec(string Name, int Port, int HttpPort, int Http2Po
     /// <summary>Whether it uses TLS and a token from <see cref="LabCredentials"/>.</summary>
     public bool Tls { get; init; }
 
-    /// <summary>The network namespace that it runs in; null: the one of whoever starts it.</summary>
+    /// <summary>The node's network namespace, or null to inherit the parent's.</summary>
     public string? Namespace { get; init; }
 
-    /// <summary>The program that it runs, where that is another version of the product; null: the one that came with this.</summary>
+    /// <summary>The executable of another product version, or null for the current one.</summary>
     public string? Program { get; init; }
 
     /// <summary>The remoting address as HOST:PORT, which others name as a seed.</summary>

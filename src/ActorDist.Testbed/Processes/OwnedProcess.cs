@@ -1,21 +1,18 @@
 namespace ActorDist.Testbed.Processes;
 
 /// <summary>
-/// A process of a cluster with a folder of its own: <c>pid</c> (which process it is), <c>data</c> (what it keeps) and <c>console.log</c>
-/// (what it printed). Only the very process that was started here is ever signalled.
+/// A cluster process with its own folder, which holds <c>pid</c>, <c>data</c> and <c>console.log</c>. Only the process recorded there is
+/// ever signalled.
 /// </summary>
-/// <param name="folder">Its folder; made at the first start.</param>
-/// <param name="name">What it is called.</param>
 internal abstract class OwnedProcess(string folder, string name)
 {
     private static readonly TimeSpan SignalTimeout = TimeSpan.FromSeconds(10);
 
     private Func<int>? _exitCode;
 
-    /// <summary>What it is called.</summary>
     public string Name => name;
 
-    /// <summary>What it printed, since the folder was made.</summary>
+    /// <summary>The file with the console output of all its starts.</summary>
     public string ConsoleLog => Path.Combine(folder, "console.log");
 
     /// <summary>Where it keeps its identity, its storage and its log.</summary>
@@ -32,7 +29,7 @@ internal abstract class OwnedProcess(string folder, string name)
         _ => NodeState.Running,
     };
 
-    /// <summary>How the process ended; null while it runs, and where another process started it.</summary>
+    /// <summary>The exit code. Null if it is still running or another process started it.</summary>
     public int? ExitCode => State == NodeState.Ended ? _exitCode?.Invoke() : null;
 
     private string PidFile => Path.Combine(folder, "pid");
@@ -45,7 +42,7 @@ internal abstract class OwnedProcess(string folder, string name)
         await ExpectAsync(() => !process.IsAlive, "is still running after SIGKILL", SignalTimeout, cancellation);
     }
 
-    /// <summary>Ends it whatever it does: SIGTERM, and SIGKILL once the time is over. Returns false where that was needed.</summary>
+    /// <summary>Sends SIGTERM, then SIGKILL after the timeout. Returns false if it had to be killed.</summary>
     public async Task<bool> EndAsync(TimeSpan timeout, CancellationToken cancellation)
     {
         if (Identity is not { IsAlive: true } process)
@@ -54,7 +51,7 @@ internal abstract class OwnedProcess(string folder, string name)
         }
 
         var isAsked = process.Send(Signal.Terminate);
-        // A paused process sees its SIGTERM only when it goes on.
+        // A paused process handles SIGTERM only after it resumes.
         process.Send(Signal.Continue);
         if (isAsked ? await process.WaitEndedAsync(timeout, cancellation) : !process.IsAlive)
         {
@@ -66,14 +63,14 @@ internal abstract class OwnedProcess(string folder, string name)
         return false;
     }
 
-    /// <summary>SIGSTOP: waits until the process stands still.</summary>
+    /// <summary>Sends SIGSTOP and waits until the process is paused.</summary>
     public async Task PauseAsync(CancellationToken cancellation)
     {
         Running().Send(Signal.Stop);
         await ExpectAsync(() => State == NodeState.Paused, "did not stop after SIGSTOP", SignalTimeout, cancellation);
     }
 
-    /// <summary>SIGCONT: waits until the process goes on.</summary>
+    /// <summary>Sends SIGCONT and waits until the process has resumed.</summary>
     public async Task ResumeAsync(CancellationToken cancellation)
     {
         var process = Running();
@@ -96,7 +93,7 @@ internal abstract class OwnedProcess(string folder, string name)
     /// <param name="executable">The program.</param>
     /// <param name="arguments">Its arguments.</param>
     /// <param name="ports">Where it will listen.</param>
-    /// <param name="through">A command that prepares its surroundings and then becomes the program that its last words name (exec); null for none.</param>
+    /// <param name="through">An optional wrapper command that execs the program.</param>
     /// <exception cref="ClusterException">It runs already, a port is taken, or it was not built.</exception>
     protected void Launch(string executable, IEnumerable<string> arguments, IEnumerable<int> ports, IReadOnlyList<string>? through = null)
     {
@@ -129,15 +126,15 @@ internal abstract class OwnedProcess(string folder, string name)
         }
     }
 
-    /// <summary>The process, where it runs.</summary>
-    /// <exception cref="ClusterException">It does not.</exception>
+    /// <summary>The running process.</summary>
+    /// <exception cref="ClusterException">It is not running.</exception>
     protected ProcessIdentity Running() =>
         State != NodeState.Ended && Identity is { } identity
             ? identity
             : throw new ClusterException($"{Name} does not run. Start it with: cluster.sh start {Name}");
 
-    /// <summary>Waits for what a signal brings about.</summary>
-    /// <exception cref="ClusterException">It did not come about in time.</exception>
+    /// <summary>Waits for a signal to take effect.</summary>
+    /// <exception cref="ClusterException">The wait timed out.</exception>
     protected async Task ExpectAsync(Func<bool> condition, string otherwise, TimeSpan timeout, CancellationToken cancellation)
     {
         if (!await Polling.UntilAsync(condition, timeout, cancellation))

@@ -2,16 +2,16 @@ using System.Diagnostics;
 
 namespace ActorDist.Testbed.Processes;
 
-/// <summary>Waits, within a bound, for what a process shows only to those who look.</summary>
+/// <summary>Polls conditions with a timeout.</summary>
 internal static class Polling
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(25);
 
-    /// <summary>Looks until the condition holds; false where it does not when the time is over.</summary>
+    /// <summary>Polls until the condition holds. Returns false on timeout.</summary>
     public static Task<bool> UntilAsync(Func<bool> condition, TimeSpan timeout, CancellationToken cancellation) =>
         UntilAsync(_ => Task.FromResult(condition()), timeout, Interval, cancellation);
 
-    /// <summary>Looks every <paramref name="interval"/> until the condition holds; false where it does not when the time is over.</summary>
+    /// <summary>Polls at the given interval until the condition holds. Returns false on timeout.</summary>
     public static async Task<bool> UntilAsync(
         Func<CancellationToken, Task<bool>> condition, TimeSpan timeout, TimeSpan interval, CancellationToken cancellation)
     {

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Testbed.Processes;
 
-/// <summary>What Linux says of a process in /proc/PID/stat, see proc_pid_stat(5).</summary>
+/// <summary>Fields of /proc/PID/stat. See proc_pid_stat(5).</summary>
 /// <param name="State">R running, S sleeping, D waiting for the disk, T stopped by a signal, Z ended but not yet reaped, X ended.</param>
 /// <param name="Threads">How many threads it has.</param>
 /// <param name="StartTicks">When it started, in clock ticks since boot: together with the pid it names one process for ever.</param>
@@ -19,7 +19,7 @@ internal readonly record struct ProcStat(char State, int Threads, long StartTick
     /// </summary>
     public bool HasEnded => State == 'X' || (State == 'Z' && Threads <= 1);
 
-    /// <summary>Reads the process's entry, or null where there is no process of that pid.</summary>
+    /// <summary>Reads the process's entry, or null if there is no process of that pid.</summary>
     public static ProcStat? Read(int pid)
     {
         try

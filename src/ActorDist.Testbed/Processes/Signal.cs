@@ -3,15 +3,15 @@ namespace ActorDist.Testbed.Processes;
 /// <summary>The signals that break a node, by their numbers on Linux (x86-64 and arm64).</summary>
 internal enum Signal
 {
-    /// <summary>Ends the process at once; it can do nothing about it.</summary>
+    /// <summary>Ends the process immediately. It cannot be caught.</summary>
     Kill = 9,
 
     /// <summary>Asks the process to end: a node leaves the cluster first.</summary>
     Terminate = 15,
 
-    /// <summary>Lets a stopped process go on.</summary>
+    /// <summary>Resumes a paused process.</summary>
     Continue = 18,
 
-    /// <summary>Stops the process where it is: it keeps its memory and its connections and says nothing.</summary>
+    /// <summary>Pauses the process. It keeps its memory and connections but does not respond.</summary>
     Stop = 19,
 }

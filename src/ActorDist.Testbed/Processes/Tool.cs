@@ -3,12 +3,11 @@ using System.Diagnostics;
 
 namespace ActorDist.Testbed.Processes;
 
-/// <summary>Short commands of the operating system.</summary>
+/// <summary>Runs short-lived system commands.</summary>
 internal static class Tool
 {
-    /// <summary>Runs one to its end.</summary>
-    /// <returns>What it printed.</returns>
-    /// <exception cref="ClusterException">There is no such command, or it failed; the message has what it said.</exception>
+    /// <summary>Runs a command to completion and returns its output.</summary>
+    /// <exception cref="ClusterException">The command was not found or failed. The message includes its error output.</exception>
     public static async Task<string> RunAsync(CancellationToken cancellation, params string[] words)
     {
         var start = new ProcessStartInfo(words[0], words[1..]) { UseShellExecute = false, RedirectStandardOutput = true, RedirectStandardError = true };
@@ -20,7 +19,7 @@ internal static class Tool
             : throw new ClusterException($"{string.Join(' ', words)}: {(await error).Trim()}");
     }
 
-    /// <summary>Starts one.</summary>
+    /// <summary>Starts a command.</summary>
     /// <exception cref="ClusterException">There is no such command.</exception>
     public static Process Start(ProcessStartInfo start)
     {

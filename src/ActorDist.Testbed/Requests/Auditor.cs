@@ -30,7 +30,7 @@ internal sealed class Auditor
     /// <param name="request">A request with a new ID.</param>
     /// <param name="send">Makes all attempts, and returns what the client was told.</param>
     /// <param name="nextNode">Chooses the node for each attempt to read.</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     public Task SendAsync(ScalingRequest request, Func<Task<OperationOutcome>> send, Func<NodeClient> nextNode, CancellationToken cancellation)
     {
         return InTurnAsync(_lanes, (request.GroupId, Math.Abs(request.Change)), SendAndReadAsync, cancellation);

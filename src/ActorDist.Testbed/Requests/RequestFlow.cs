@@ -8,8 +8,7 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Testbed.Requests;
 
 /// <summary>
-/// The senders: many at once, each sends a request under its ID until some node acknowledges it, to another node at each try. Times are
-/// those of one clock.
+/// Sends scaling requests concurrently. Each is retried with the same ID, rotating through the nodes, until it is acknowledged.
 /// </summary>
 /// <param name="nodes">The nodes to send to.</param>
 /// <param name="clock">The run's clock.</param>
@@ -29,7 +28,7 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
     private int _retries;
     private int _failed;
 
-    /// <summary>How long a request that is sent again is waited for. Where a slow cluster needs longer than this, it is given ever more to do.</summary>
+    /// <summary>The timeout of each retry. If it is shorter than the cluster's latency, retries pile up and add load.</summary>
     public TimeSpan RetryTimeout { get; init; } = AttemptTimeout;
 
     /// <summary>How long a request is retried.</summary>
@@ -44,16 +43,16 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
     /// <summary>The acknowledgements so far, by request ID.</summary>
     public IReadOnlyDictionary<string, Acknowledgement> Acknowledged => _acknowledged;
 
-    /// <summary>Refusals of requests that are in order, and answers that are not about what was sent.</summary>
+    /// <summary>Rejections of valid requests, and replies that belong to a different request.</summary>
     public IReadOnlyCollection<string> WrongAnswers => _wrongAnswers;
 
     /// <summary>How often a request had to be sent again.</summary>
     public int Retries => _retries;
 
-    /// <summary>How often a try was certainly not executed; the request is sent again all the same.</summary>
+    /// <summary>The number of attempts that failed definitely and were retried.</summary>
     public int Failed => _failed;
 
-    /// <summary>Sends to this node too.</summary>
+    /// <summary>Adds a target node.</summary>
     public void Use(NodeClient joined) => _targets = [.. _targets, joined];
 
     /// <summary>Replaces the nodes to send to.</summary>
@@ -62,7 +61,7 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
     /// <summary>Drops an acknowledgement, so that an endless run needs bounded memory. Returns false if there was none.</summary>
     public bool Forget(string requestId) => _acknowledged.TryRemove(requestId, out _);
 
-    /// <summary>Sends to this node no more.</summary>
+    /// <summary>Removes a target node.</summary>
     public void Avoid(NodeClient dead) => _targets = [.. _targets.Where(target => target != dead)];
 
     /// <summary>Sends requests and ends when each was acknowledged, refused or given up.</summary>
@@ -84,8 +83,8 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
     }
 
     /// <summary>
-    /// Lets requests out one by one with a gap between them; at once when <paramref name="hurry"/> is done. The first gaps are shorter, so that some fall into
-    /// an outage of a few tenths of a second that begins with them.
+    /// Yields requests at intervals, or without delay once <paramref name="hurry"/> completes. The first intervals are shorter, so that
+    /// some requests hit even a sub-second outage at the start.
     /// </summary>
     public static async IAsyncEnumerable<ScalingRequest> PacedAsync(
         IEnumerable<ScalingRequest> requests, TimeSpan gap, Task hurry, [EnumeratorCancellation] CancellationToken cancellation)
@@ -103,7 +102,7 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
         }
     }
 
-    /// <summary>Submits an acknowledged request once more, until the answer is clear; null where it never is.</summary>
+    /// <summary>Resubmits an acknowledged request until it is executed or rejected. Returns null on timeout.</summary>
     public async Task<SubmitReply?> RepeatAsync(ScalingRequest request, CancellationToken cancellation)
     {
         SubmitReply? answer = null;
@@ -169,8 +168,8 @@ internal sealed class RequestFlow(IReadOnlyList<NodeClient> nodes, Stopwatch clo
     }
 }
 
-/// <summary>A node's word that a request was executed.</summary>
+/// <summary>A node's confirmation that a request was executed.</summary>
 /// <param name="By">The node that owned the ID.</param>
-/// <param name="SentAt">When the try that it answers was sent.</param>
-/// <param name="At">When it came.</param>
+/// <param name="SentAt">When the successful attempt was sent.</param>
+/// <param name="At">When the reply arrived.</param>
 internal sealed record Acknowledgement(string By, TimeSpan SentAt, TimeSpan At);

@@ -6,8 +6,8 @@ namespace ActorDist.Testbed.Requests;
 internal static class ShardHomes
 {
     /// <summary>
-    /// The node of each shard; null while not all regions answer, or while two have named the same shard: each answers at a time of its own,
-    /// and a shard may have moved between.
+    /// The node of each shard. Null if a region did not answer or two report the same shard, which can happen if it moves between their
+    /// replies.
     /// </summary>
     public static IReadOnlyDictionary<string, string>? Of(ShardsView view)
     {
@@ -15,7 +15,7 @@ internal static class ShardHomes
         return view.Complete && view.Regions.All(region => region.Shards.All(shard => homes.TryAdd(shard.ShardId, region.Name))) ? homes : null;
     }
 
-    /// <summary>The shards that live elsewhere now, by their numbers.</summary>
+    /// <summary>The shards that have moved, sorted by number.</summary>
     public static IReadOnlyList<ShardMove> Moves(IReadOnlyDictionary<string, string> before, IReadOnlyDictionary<string, string> after) =>
     [
         .. before

@@ -2,25 +2,26 @@ using ActorDist.Testbed.Clients;
 
 namespace ActorDist.Testbed.Requests;
 
-/// <summary>Finds out when every shard answers again, by asking the owner of requests whose shards were in use before the kill.</summary>
+/// <summary>Detects the end of a failover by querying requests from before the kill until all their shards answer.</summary>
 internal static class TakeoverProbe
 {
-    // Every request known before the kill is asked for, so every shard in use is. Past this many, a random ID more finds no shard that
-    // these do not: with 50 shards the chance that one is missed is below one in ten million.
+    // Enough random request IDs to cover every shard. With 50 shards, the probability of missing one is below one in ten million.
     private const int MaxProbes = 1000;
     private const int AtOnce = 256;
 
-    /// <summary>A question that was on its way to the dead node is lost: waiting long for its answer would be counted as the cluster's time.</summary>
+    /// <summary>A query routed to the dead node is lost, so a long timeout would inflate the measured failover time.</summary>
     private static readonly TimeSpan UsualAttempt = TimeSpan.FromSeconds(1);
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Asks until the owner of every request answered; false where one did not within the time.</summary>
+    /// <summary>Polls until every request's owner has answered. Returns false on timeout.</summary>
     public static Task<bool> WaitAsync(
         IEnumerable<string> requestIds, IReadOnlyList<NodeClient> survivors, TimeSpan timeout, CancellationToken cancellation) =>
         WaitAsync(requestIds, survivors, timeout, UsualAttempt, cancellation);
 
-    /// <summary>Asks until the owner of every request answered, each time for so long; false where one did not within the time.</summary>
+    /// <summary>
+    /// Polls until every request's owner has answered, with a custom timeout per attempt. Returns false on the overall timeout.
+    /// </summary>
     public static async Task<bool> WaitAsync(
         IEnumerable<string> requestIds,
         IReadOnlyList<NodeClient> survivors,

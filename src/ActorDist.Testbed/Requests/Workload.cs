@@ -2,7 +2,7 @@ using ActorDist.Testbed.Clients;
 
 namespace ActorDist.Testbed.Requests;
 
-/// <summary>The scaling requests of a demonstration: the same seed, the same requests.</summary>
+/// <summary>Generates a demo's scaling requests deterministically from a seed.</summary>
 internal static class Workload
 {
     private const int MaxChange = 5;

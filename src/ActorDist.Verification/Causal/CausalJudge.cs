@@ -15,8 +15,8 @@ namespace ActorDist.Verification.Causal;
 /// cost is O(n p) for n operations and p processes.
 /// </summary>
 /// <param name="model">Which causal model.</param>
-/// <param name="initial">The value of every key before the history, null for none.</param>
-/// <param name="budget">Bounds the memory; <see cref="SearchBudget.Default"/> where null.</param>
+/// <param name="initial">The initial value, null for none.</param>
+/// <param name="budget">Bounds the memory; <see cref="SearchBudget.Default"/> if null.</param>
 public sealed class CausalJudge(CausalModel model, long? initial = null, SearchBudget? budget = null)
 {
     private const int ProgramOrder = 1;

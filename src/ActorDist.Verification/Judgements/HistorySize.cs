@@ -4,7 +4,7 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Verification.Judgements;
 
 /// <summary>The size of a checked history.</summary>
-/// <param name="Operations">Operations judged: those that failed do not count.</param>
+/// <param name="Operations">Operations checked, excluding failed ones.</param>
 /// <param name="UnknownOperations">How many of them had an unknown outcome.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct HistorySize(int Operations, int UnknownOperations)

@@ -1,6 +1,6 @@
 namespace ActorDist.Verification.Judgements;
 
-/// <summary>Why a judge ended without an answer.</summary>
+/// <summary>Why a checker ended without an answer.</summary>
 public enum UnknownReason
 {
     /// <summary>The verdict is not unknown.</summary>
@@ -18,12 +18,12 @@ public enum UnknownReason
     /// <summary>The caller cancelled.</summary>
     Cancelled,
 
-    /// <summary>The history is outside what the judge can decide, for example because two writes wrote the same value.</summary>
+    /// <summary>The history is outside what the checker can decide, for example because two writes wrote the same value.</summary>
     NotJudgeable,
 
     /// <summary>Nothing in the history could have shown a violation, so that its absence proves nothing.</summary>
     NothingTested,
 
-    /// <summary>Two judges of the same property gave different answers: one of them is wrong.</summary>
+    /// <summary>Two checkers of the same property gave different answers: one of them is wrong.</summary>
     JudgesDisagree,
 }

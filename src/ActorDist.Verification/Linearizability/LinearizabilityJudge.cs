@@ -10,8 +10,8 @@ namespace ActorDist.Verification.Linearizability;
 /// Checks linearizability, searching keys in parallel, and explains a violation with a counterexample. Thread-safe. The result is
 /// deterministic if only the step budget limits the search.
 /// </summary>
-/// <param name="model">What one key must behave like.</param>
-/// <param name="budget">What a judgement may spend; <see cref="SearchBudget.Default"/> where null.</param>
+/// <param name="model">The sequential model of one key.</param>
+/// <param name="budget">The search limits; <see cref="SearchBudget.Default"/> if null.</param>
 /// <typeparam name="TState">The model's state.</typeparam>
 /// <typeparam name="TInput">The model's requests.</typeparam>
 /// <typeparam name="TOutput">The model's replies.</typeparam>
@@ -20,9 +20,9 @@ public sealed class LinearizabilityJudge<TState, TInput, TOutput>(
 {
     private readonly SearchBudget _budget = budget ?? SearchBudget.Default;
 
-    /// <summary>Judges a history.</summary>
+    /// <summary>Checks a history.</summary>
     /// <param name="operations">In any order; those that failed are ignored.</param>
-    /// <param name="cancellation">Ends the judgement as unknown.</param>
+    /// <param name="cancellation">Ends the check as unknown.</param>
     /// <exception cref="ArgumentException">A completed operation returns before its call.</exception>
     public LinearizabilityResult<TInput, TOutput> Judge(
         IReadOnlyList<Operation<TInput, TOutput>> operations, CancellationToken cancellation = default)

@@ -8,11 +8,11 @@ namespace ActorDist.Verification.Linearizability;
 /// <param name="Verdict">Held, violated or unknown.</param>
 /// <param name="Reason">Why it is unknown; <see cref="UnknownReason.None"/> otherwise.</param>
 /// <param name="Sentence">The verdict in one plain sentence; after a violation it names the reply that was impossible.</param>
-/// <param name="Operations">Operations judged: those that failed do not count.</param>
+/// <param name="Operations">Operations checked, excluding failed ones.</param>
 /// <param name="UnknownOperations">How many of them had an unknown outcome.</param>
 /// <param name="Keys">How many keys they addressed.</param>
 /// <param name="Steps">Model steps taken to find the verdict, over all keys.</param>
-/// <param name="Elapsed">Wall-clock time taken, the witness included.</param>
+/// <param name="Elapsed">Wall-clock time taken, including minimization.</param>
 /// <param name="Witness">The evidence of a violation.</param>
 /// <typeparam name="TInput">The model's requests.</typeparam>
 /// <typeparam name="TOutput">The model's replies.</typeparam>

@@ -64,9 +64,9 @@ public sealed class LinearizabilitySearch<TState, TInput, TOutput>
     /// <summary>After a violation: up to five of the states the object could have been in when the impossible reply arrived.</summary>
     public IReadOnlyList<TState> PossibleStates => _blockedStates;
 
-    /// <summary>Judges the history of one key. Operations that failed are ignored.</summary>
+    /// <summary>Checks the history of one key. Operations that failed are ignored.</summary>
     /// <param name="operations">In any order. Keys are not looked at.</param>
-    /// <param name="budget">What the search may spend.</param>
+    /// <param name="budget">The search limits.</param>
     /// <param name="cancellation">Ends the search with <see cref="UnknownReason.Cancelled"/>.</param>
     /// <exception cref="ArgumentException">A completed operation returns before its call.</exception>
     public Verdict Run(

@@ -20,7 +20,7 @@ public sealed class PartitionedSearch<TState, TInput, TOutput>(ISequentialModel<
     /// <summary>Why the last <see cref="Run"/> answered unknown.</summary>
     public UnknownReason Reason { get; private set; }
 
-    /// <summary>Judges a history: violated if one key is, else unknown if one key is, else held.</summary>
+    /// <summary>Checks a history: violated if one key is, else unknown if one key is, else held.</summary>
     /// <param name="operations">In any order; those that failed are ignored.</param>
     /// <exception cref="ArgumentException">A completed operation returns before its call.</exception>
     public Verdict Run(ReadOnlySpan<Operation<TInput, TOutput>> operations)

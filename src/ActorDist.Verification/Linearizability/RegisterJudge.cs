@@ -8,8 +8,8 @@ using Operation = ActorDist.Verification.Histories.Operation<
 namespace ActorDist.Verification.Linearizability;
 
 /// <summary>
-/// Linearizability of registers by two judges that share no code: the search, and the zones where writes are unique. Where they disagree
-/// that is what is reported.
+/// Checks linearizability of registers with two independent checkers: the search and, if writes are unique, the zone checker.
+/// If they disagree, the verdict is unknown and says so.
 /// </summary>
 /// <example>
 /// A read that misses a write which had returned before it began:
@@ -21,16 +21,16 @@ namespace ActorDist.Verification.Linearizability;
 /// recorder.Ok(read, CasRegisterOutput.Found(null), time: 40);
 /// List&lt;Operation&lt;CasRegisterInput, CasRegisterOutput&gt;&gt; history = [];
 /// recorder.CopyTo(history);
-/// var judgement = new RegisterJudge().Judge(history); // Violated, with the two of them as witness
+/// var judgement = new RegisterJudge().Judge(history); // Violated, with both operations as the counterexample
 /// </code>
 /// </example>
 /// <param name="initial">The value before the history, null for none.</param>
-/// <param name="budget">What the search may spend; <see cref="SearchBudget.Default"/> where null.</param>
+/// <param name="budget">The search limits; <see cref="SearchBudget.Default"/> if null.</param>
 public sealed class RegisterJudge(long? initial = null, SearchBudget? budget = null)
 {
     private readonly CasRegisterModel _model = new(initial);
 
-    /// <summary>Judges a history.</summary>
+    /// <summary>Checks a history.</summary>
     /// <param name="operations">In any order; those that failed are ignored.</param>
     /// <param name="cancellation">Ends the search as unknown; the zones then answer alone.</param>
     /// <exception cref="ArgumentException">A completed operation returns before its call.</exception>

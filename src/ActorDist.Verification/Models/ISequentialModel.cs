@@ -3,8 +3,8 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Verification.Models;
 
 /// <summary>
-/// The sequential specification of one object: what each request may reply and do when requests come one at a time. A judge asks
-/// whether a concurrent history can be explained by it. Implementations are stateless and safe to share between threads.
+/// The sequential specification of one object: what each request may reply and do when requests come one at a time. A checker asks whether
+/// a concurrent history can be explained by it. Implementations are stateless and safe to share between threads.
 /// </summary>
 /// <typeparam name="TState">The object's state; compared and hashed by its own equality, so use immutable values.</typeparam>
 /// <typeparam name="TInput">Requests; compared by their own equality to recognise interchangeable operations.</typeparam>

@@ -8,11 +8,11 @@ namespace ActorDist.Verification.Sequential;
 
 /// <summary>
 /// Sequential consistency (Lamport 1979): one order of all operations that keeps the order of each process and explains every reply; real
-/// time between processes does not count. It is not local, so all keys are searched together, and deciding it is NP-complete: the
-/// search is bounded and answers unknown at the bound.
+/// time between processes does not count. It is not local, so all keys are searched together, and deciding it is NP-complete: the search is
+/// bounded and answers unknown at the bound.
 /// </summary>
-/// <param name="model">What one key must behave like.</param>
-/// <param name="budget">What the search may spend; <see cref="SearchBudget.Default"/> where null.</param>
+/// <param name="model">The sequential model of one key.</param>
+/// <param name="budget">The search limits; <see cref="SearchBudget.Default"/> if null.</param>
 /// <typeparam name="TState">The model's state.</typeparam>
 /// <typeparam name="TInput">The model's requests.</typeparam>
 /// <typeparam name="TOutput">The model's replies.</typeparam>
@@ -24,7 +24,7 @@ public sealed class SequentialJudge<TState, TInput, TOutput>(
 
     private readonly SearchBudget _budget = budget ?? SearchBudget.Default;
 
-    /// <summary>Judges a history.</summary>
+    /// <summary>Checks a history.</summary>
     /// <param name="operations">In any order; those that failed are ignored. A process is one client, in the order of its calls.</param>
     /// <param name="cancellation">Ends the search as unknown.</param>
     public Judgement Judge(IReadOnlyList<Operation<TInput, TOutput>> operations, CancellationToken cancellation = default)

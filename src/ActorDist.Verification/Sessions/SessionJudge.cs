@@ -29,9 +29,9 @@ public sealed class SessionJudge(SessionGuarantee guarantee, long? initial = nul
         _ => "writes-follow-reads",
     };
 
-    /// <summary>Judges a history.</summary>
+    /// <summary>Checks a history.</summary>
     /// <param name="operations">In any order; those that failed are ignored.</param>
-    /// <returns>Unknown where a value was written twice to a key, there is a cas, or no session could have shown a violation.</returns>
+    /// <returns>Unknown if a value was written twice to a key, there is a cas, or no session could have shown a violation.</returns>
     public Judgement Judge(IReadOnlyList<Operation> operations)
     {
         ArgumentNullException.ThrowIfNull(operations);

@@ -50,7 +50,7 @@ internal sealed class VersionOrder
     /// <summary>Whether the reads contradict each other, so that they cannot reveal the order of writes.</summary>
     public bool IsObservedOrderCyclic => _graph.Cyclic(Observed).Count > 0;
 
-    /// <summary>The pairs of a shortest cycle; null where there is none.</summary>
+    /// <summary>The pairs of a shortest cycle; null if there is none.</summary>
     public IReadOnlyList<VersionPair>? FindCycle()
     {
         var components = _graph.Cyclic(Observed | Demanded);

@@ -12,7 +12,7 @@ namespace ActorDist.Verification.Staleness;
 /// Measures each read's staleness in versions and in time, in O(n log n). These are the quantities of k-atomicity and Delta-atomicity
 /// (Golab, Li and Shah, PODC 2011). Both are lower bounds, because the order of concurrent writes is unknown.
 /// </summary>
-/// <param name="initial">The value of every key before the history, null for none.</param>
+/// <param name="initial">The initial value, null for none.</param>
 public sealed class StalenessMeter(long? initial = null)
 {
     private const string Property = "fresh-reads";

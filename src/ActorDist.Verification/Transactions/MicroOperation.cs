@@ -11,7 +11,7 @@ namespace ActorDist.Verification.Transactions;
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct MicroOperation(MicroFunction Function, string Key, long? Value, ValueSequence? List)
 {
-    /// <summary>The version of the register that was read or written, as the reply gave it; null where it gave none.</summary>
+    /// <summary>The version of the register that was read or written, as the reply gave it; null if it gave none.</summary>
     public long? Version { get; init; }
 
     /// <summary>A read whose result is not known yet.</summary>

@@ -21,7 +21,7 @@ internal sealed class ObjectVersions(string key)
     /// <summary>The reads, excluding each reader's own writes.</summary>
     public List<Observation> Reads { get; } = [];
 
-    /// <summary>A transaction whose read shows the order; null where none does.</summary>
+    /// <summary>A transaction whose read shows the order; null if none does.</summary>
     public int? Observer { get; init; }
 
     /// <summary>Reads that returned one of <see cref="Anywhere"/>.</summary>

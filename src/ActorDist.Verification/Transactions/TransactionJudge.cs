@@ -7,13 +7,13 @@ namespace ActorDist.Verification.Transactions;
 
 /// <summary>The shared core of the transaction checkers, which derives a model's verdict from the dependencies.</summary>
 /// <param name="model">One of <see cref="IsolationLevels.All"/>.</param>
-/// <param name="steps">Edges that the search for cycles may look at before it answers unknown.</param>
+/// <param name="steps">Maximum edges that the cycle search visits before it returns unknown.</param>
 internal sealed class TransactionJudge(string model, long steps)
 {
     /// <summary>Infers the dependencies, or returns null and a reason if the history is unsupported.</summary>
     public delegate TransactionHistory? Reader(IEnumerable<Operation> operations, out string whyNot);
 
-    /// <summary>Judges a history.</summary>
+    /// <summary>Checks a history.</summary>
     public TransactionResult Judge(IReadOnlyList<Operation> operations, Reader read)
     {
         ArgumentNullException.ThrowIfNull(operations);

@@ -16,8 +16,8 @@ public sealed class UnversionedRegisterJudge(string model = "strict-serializable
     public static bool Fits(IReadOnlyList<Operation> operations) =>
         !operations.Any(each => each.Output?.Any(step => step.Version is not null) ?? false);
 
-    /// <summary>Judges a history.</summary>
-    /// <param name="operations">In any order. Failed ones count: nothing of them may be seen.</param>
+    /// <summary>Checks a history.</summary>
+    /// <param name="operations">In any order. Include failed ones, whose writes must not be visible.</param>
     /// <exception cref="ArgumentException">There is no such model.</exception>
     public TransactionResult Judge(IReadOnlyList<Operation> operations) =>
         new TransactionJudge(model, steps).Judge(operations, RegisterHistory.TryReadUnversioned);

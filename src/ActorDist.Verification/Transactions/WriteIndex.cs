@@ -47,7 +47,7 @@ internal sealed class WriteIndex
         return null;
     }
 
-    /// <summary>The write of a value; null where nobody wrote it.</summary>
+    /// <summary>The write of a value; null if nobody wrote it.</summary>
     public ObjectVersions.Version? Find(string key, long value) =>
         FindWrite(key, value) is { } write ? new ObjectVersions.Version(value, write.Transaction, write.Step) : null;
 

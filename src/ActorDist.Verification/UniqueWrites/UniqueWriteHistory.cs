@@ -37,7 +37,7 @@ internal sealed class UniqueWriteHistory
     /// <summary>Whether an operation is a read.</summary>
     public bool IsRead(int operation) => Operations[operation].Input.Function == CasRegisterFunction.Read;
 
-    /// <summary>A part of the history as a witness, in the order of calls, without repetition.</summary>
+    /// <summary>A part of the history as a counterexample, in the order of calls, without repetition.</summary>
     public IReadOnlyList<WitnessOperation> Witness(params IEnumerable<int> operations) =>
         [.. operations.Where(each => each >= 0).Distinct().Order().Select(each => WitnessOperation.From(Operations[each], Text(each)))];
 

@@ -17,7 +17,7 @@ public interface IAcceptorStore
     bool IsFull => false;
 
     /// <summary>Reads a register as last saved.</summary>
-    /// <param name="key">Which register.</param>
+    /// <param name="key">The register's key.</param>
     /// <param name="commit">The commit that makes it durable, or any number not above <see cref="DurableCommit"/> if it is.</param>
     /// <returns>Null when there is no record, or it was removed.</returns>
     RegisterRecord? Load(RegisterKey key, out long commit);

@@ -3,7 +3,7 @@ using System.Numerics;
 namespace ActorDist.Core.Consensus;
 
 /// <summary>Diagnostics for a register's current round.</summary>
-/// <param name="Key">Which register.</param>
+/// <param name="Key">The register's key.</param>
 /// <param name="Phase">What it waits for.</param>
 /// <param name="Ballot">Ballot of the attempt.</param>
 /// <param name="Heard">Replicas that answered favourably, as bits by position in the configuration.</param>

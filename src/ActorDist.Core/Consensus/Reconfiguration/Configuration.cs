@@ -11,7 +11,7 @@ namespace ActorDist.Core.Consensus;
 /// </summary>
 public sealed class Configuration
 {
-    /// <summary>Most replicas in one configuration, old and new together.</summary>
+    /// <summary>Maximum number of replicas in one configuration, old and new together.</summary>
     public const int MaxMembers = 16;
 
     /// <summary>Longest name of a member, in UTF-8 bytes.</summary>

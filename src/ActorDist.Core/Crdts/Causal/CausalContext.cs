@@ -68,7 +68,7 @@ public sealed class CausalContext
     }
 
     /// <summary>Reads its binary form.</summary>
-    /// <exception cref="FormatException">The bytes are not one.</exception>
+    /// <exception cref="FormatException">The data is malformed.</exception>
     public static CausalContext Read(ref CrdtReader reader)
     {
         var clock = reader.Clock();

@@ -63,7 +63,7 @@ public sealed class CausalState<TStore>
     }
 
     /// <summary>Reads its binary form.</summary>
-    /// <exception cref="FormatException">The bytes are not one.</exception>
+    /// <exception cref="FormatException">The data is malformed.</exception>
     public static CausalState<TStore> Read(ref CrdtReader reader)
     {
         var context = CausalContext.Read(ref reader);

@@ -37,7 +37,7 @@ public sealed class DotMap<TKey, TStore> : IDotStore<DotMap<TKey, TStore>>
     /// <inheritdoc/>
     public IEnumerable<Dot> Dots => _stores.SelectMany(entry => entry.Store.Dots);
 
-    /// <summary>The keys in their order.</summary>
+    /// <summary>The sorted keys.</summary>
     public IEnumerable<TKey> Keys => _stores.Select(entry => entry.Key);
 
     /// <summary>The store of a key, or an empty store if the key is absent.</summary>
@@ -52,7 +52,7 @@ public sealed class DotMap<TKey, TStore> : IDotStore<DotMap<TKey, TStore>>
         (var place, false) => new(_stores.SetItem(place, new Entry(key, store))),
     };
 
-    /// <summary>Whether a key is there.</summary>
+    /// <summary>Whether a key is present.</summary>
     public bool Contains(TKey key) => PlaceOf(key) >= 0;
 
     /// <inheritdoc/>

@@ -26,15 +26,15 @@ public readonly record struct Presence(bool IsThere) : ICrdtValue<Presence>
     public static bool Of(DotMap<Presence, DotSet> store) =>
         store.Contains(new Presence(IsThere: true)) && !store.Contains(new Presence(IsThere: false));
 
-    /// <summary>Lower.</summary>
+    /// <summary>Whether the left value is less than the right.</summary>
     public static bool operator <(Presence left, Presence right) => left.CompareTo(right) < 0;
 
-    /// <summary>Higher.</summary>
+    /// <summary>Whether the left value is greater than the right.</summary>
     public static bool operator >(Presence left, Presence right) => left.CompareTo(right) > 0;
 
-    /// <summary>Lower or equal.</summary>
+    /// <summary>Whether the left value is less than or equal to the right.</summary>
     public static bool operator <=(Presence left, Presence right) => left.CompareTo(right) <= 0;
 
-    /// <summary>Higher or equal.</summary>
+    /// <summary>Whether the left value is greater than or equal to the right.</summary>
     public static bool operator >=(Presence left, Presence right) => left.CompareTo(right) >= 0;
 }

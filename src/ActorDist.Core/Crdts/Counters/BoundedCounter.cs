@@ -52,7 +52,7 @@ public sealed class BoundedCounter : ICrdt<BoundedCounter>
 
     /// <summary>Adds.</summary>
     /// <returns>The delta.</returns>
-    /// <exception cref="OverflowException">The origin would have counted past 64 bits.</exception>
+    /// <exception cref="OverflowException">The origin's total would exceed 64 bits.</exception>
     public BoundedCounter Increment(Origin origin, ulong by) => Grant(origin, origin, by);
 
     /// <summary>Subtracts an amount.</summary>

@@ -34,12 +34,12 @@ public sealed class ResettableCounter : ICrdt<ResettableCounter>
 
     /// <summary>Adds.</summary>
     /// <returns>The delta.</returns>
-    /// <exception cref="OverflowException">The origin would have counted past 64 bits.</exception>
+    /// <exception cref="OverflowException">The origin's total would exceed 64 bits.</exception>
     public ResettableCounter Increment(Origin origin, ulong by) => new(Added.Plus(origin, by), default, default, default);
 
     /// <summary>Subtracts.</summary>
     /// <returns>The delta.</returns>
-    /// <exception cref="OverflowException">The origin would have counted past 64 bits.</exception>
+    /// <exception cref="OverflowException">The origin's total would exceed 64 bits.</exception>
     public ResettableCounter Decrement(Origin origin, ulong by) => new(default, Subtracted.Plus(origin, by), default, default);
 
     /// <summary>Cancels all updates that this replica has observed.</summary>

@@ -20,10 +20,10 @@ public sealed class AddWinsGraph : CausalCrdt<AddWinsGraph, DotMap<GraphItem, Do
     /// <inheritdoc/>
     public static AddWinsGraph Empty { get; } = new(CausalState<DotMap<GraphItem, DotSet>>.Empty);
 
-    /// <summary>The vertices in their order.</summary>
+    /// <summary>The sorted vertices.</summary>
     public IEnumerable<string> Vertices => Store.Keys.Where(item => item.To is null).Select(item => item.From);
 
-    /// <summary>The edges in their order.</summary>
+    /// <summary>The sorted edges.</summary>
     public IEnumerable<GraphItem> Edges => Store.Keys.Where(item => item.To is not null);
 
     /// <summary>Adds a vertex.</summary>

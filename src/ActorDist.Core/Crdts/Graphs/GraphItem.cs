@@ -38,15 +38,15 @@ public readonly record struct GraphItem(string From, string? To = null) : ICrdtV
     /// <summary>The vertex, or <c>from->to</c>.</summary>
     public override string ToString() => To is null ? From : $"{From}->{To}";
 
-    /// <summary>Lower.</summary>
+    /// <summary>Whether the left value is less than the right.</summary>
     public static bool operator <(GraphItem left, GraphItem right) => left.CompareTo(right) < 0;
 
-    /// <summary>Higher.</summary>
+    /// <summary>Whether the left value is greater than the right.</summary>
     public static bool operator >(GraphItem left, GraphItem right) => left.CompareTo(right) > 0;
 
-    /// <summary>Lower or equal.</summary>
+    /// <summary>Whether the left value is less than or equal to the right.</summary>
     public static bool operator <=(GraphItem left, GraphItem right) => left.CompareTo(right) <= 0;
 
-    /// <summary>Higher or equal.</summary>
+    /// <summary>Whether the left value is greater than or equal to the right.</summary>
     public static bool operator >=(GraphItem left, GraphItem right) => left.CompareTo(right) >= 0;
 }

@@ -22,10 +22,10 @@ public sealed class TwoPhaseGraph : ICrdt<TwoPhaseGraph>
     /// <summary>All vertices and edges that were ever removed: the tombstones.</summary>
     public ImmutableSortedSet<GraphItem> Removed { get; }
 
-    /// <summary>The vertices in their order.</summary>
+    /// <summary>The sorted vertices.</summary>
     public IEnumerable<string> Vertices => Added.Where(item => item.To is null && Contains(item)).Select(item => item.From);
 
-    /// <summary>The edges in their order.</summary>
+    /// <summary>The sorted edges.</summary>
     public IEnumerable<GraphItem> Edges => Added.Where(item => item.To is not null && Contains(item));
 
     /// <summary>Whether a vertex, or an edge and both its ends, are there.</summary>

@@ -30,15 +30,15 @@ public readonly record struct MapField(string Name, FieldType Type) : ICrdtValue
     /// <summary><c>name:type</c>.</summary>
     public override string ToString() => $"{Name}:{Type.ToString().ToLowerInvariant()}";
 
-    /// <summary>Lower.</summary>
+    /// <summary>Whether the left value is less than the right.</summary>
     public static bool operator <(MapField left, MapField right) => left.CompareTo(right) < 0;
 
-    /// <summary>Higher.</summary>
+    /// <summary>Whether the left value is greater than the right.</summary>
     public static bool operator >(MapField left, MapField right) => left.CompareTo(right) > 0;
 
-    /// <summary>Lower or equal.</summary>
+    /// <summary>Whether the left value is less than or equal to the right.</summary>
     public static bool operator <=(MapField left, MapField right) => left.CompareTo(right) <= 0;
 
-    /// <summary>Higher or equal.</summary>
+    /// <summary>Whether the left value is greater than or equal to the right.</summary>
     public static bool operator >=(MapField left, MapField right) => left.CompareTo(right) >= 0;
 }

@@ -78,7 +78,7 @@ public sealed class ResetRemoveMap : CausalCrdt<ResetRemoveMap, DotMap<MapField,
 
     /// <summary>Adds to a counter.</summary>
     /// <returns>The delta.</returns>
-    /// <exception cref="OverflowException">The origin would have counted past 64 bits.</exception>
+    /// <exception cref="OverflowException">The origin's total would exceed 64 bits.</exception>
     public ResetRemoveMap Increment(Origin origin, long by, params ReadOnlySpan<string> path)
     {
         var own = Find(FieldType.Counter, path).Counter.Values.Where(pair => pair.Key.Origin == origin).ToArray();

@@ -6,7 +6,7 @@ namespace ActorDist.Core.Crdts.Operations;
 /// </summary>
 public sealed class OperationSet : DottedElements
 {
-    /// <summary>The elements in their order.</summary>
+    /// <summary>The sorted elements.</summary>
     public IEnumerable<string> Elements => Entries.Values.Distinct().Order().Select(element => element.Text);
 
     /// <summary>Builds an add operation without applying it.</summary>

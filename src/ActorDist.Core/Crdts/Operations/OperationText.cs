@@ -11,7 +11,7 @@ namespace ActorDist.Core.Crdts.Operations;
 /// <param name="origin">The origin of local edits. See <see cref="TextDocument(Origin)"/>.</param>
 public sealed class OperationText(Origin origin) : IDelivery
 {
-    /// <summary>Most UTF-16 units that one operation inserts or deletes, so that its payload stays below a frame.</summary>
+    /// <summary>Maximum number of UTF-16 units that one operation inserts or deletes, so that its payload stays below a frame.</summary>
     public const int MaxEdit = 8 * 1024;
 
     private TextDocument _document = new(origin);
@@ -24,7 +24,7 @@ public sealed class OperationText(Origin origin) : IDelivery
 
     /// <summary>Inserts text locally and builds the operation to broadcast.</summary>
     /// <returns>The payload.</returns>
-    /// <exception cref="ArgumentException">The position is past the end, or a surrogate without its partner; nothing changed.</exception>
+    /// <exception cref="ArgumentException">The position is past the end, or the text has a lone surrogate; nothing changed.</exception>
     public byte[] Insert(int index, string text)
     {
         ArgumentNullException.ThrowIfNull(text);

@@ -20,10 +20,10 @@ public sealed class AddWinsSet : CausalCrdt<AddWinsSet, DotMap<Element, DotSet>>
     /// <inheritdoc/>
     public static AddWinsSet Empty { get; } = new(CausalState<DotMap<Element, DotSet>>.Empty);
 
-    /// <summary>The elements in their order.</summary>
+    /// <summary>The sorted elements.</summary>
     public IEnumerable<string> Elements => Store.Keys.Select(key => key.Text);
 
-    /// <summary>Whether an element is there.</summary>
+    /// <summary>Whether an element is present.</summary>
     public bool Contains(string element) => Store.Contains(new Element(element));
 
     /// <summary>Adds an element.</summary>

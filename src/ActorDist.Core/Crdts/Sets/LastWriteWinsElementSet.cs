@@ -20,10 +20,10 @@ public sealed class LastWriteWinsElementSet : ICrdt<LastWriteWinsElementSet>
     /// <summary>The last add and remove times of every element, including removed ones.</summary>
     public ImmutableSortedDictionary<Element, ElementTimes> Times { get; }
 
-    /// <summary>The elements in their order.</summary>
+    /// <summary>The sorted elements.</summary>
     public IEnumerable<string> Elements => Times.Where(pair => pair.Value.IsThere).Select(pair => pair.Key.Text);
 
-    /// <summary>Whether an element is there.</summary>
+    /// <summary>Whether an element is present.</summary>
     public bool Contains(string element) => Times.TryGetValue(new Element(element), out var times) && times.IsThere;
 
     /// <summary>Adds an element.</summary>

@@ -20,10 +20,10 @@ public sealed class RemoveWinsSet : CausalCrdt<RemoveWinsSet, DotMap<Element, Do
     /// <inheritdoc/>
     public static RemoveWinsSet Empty { get; } = new(CausalState<DotMap<Element, DotMap<Presence, DotSet>>>.Empty);
 
-    /// <summary>The elements in their order.</summary>
+    /// <summary>The sorted elements.</summary>
     public IEnumerable<string> Elements => Store.Keys.Where(key => Presence.Of(Store[key])).Select(key => key.Text);
 
-    /// <summary>Whether an element is there.</summary>
+    /// <summary>Whether an element is present.</summary>
     public bool Contains(string element) => Presence.Of(Store[new Element(element)]);
 
     /// <summary>Adds an element.</summary>

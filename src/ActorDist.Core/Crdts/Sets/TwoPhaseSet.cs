@@ -19,10 +19,10 @@ public sealed class TwoPhaseSet : ICrdt<TwoPhaseSet>
     /// <summary>All that was ever removed: the tombstones.</summary>
     public ImmutableSortedSet<Element> Removed { get; }
 
-    /// <summary>The elements in their order.</summary>
+    /// <summary>The sorted elements.</summary>
     public IEnumerable<string> Elements => Added.Where(element => !Removed.Contains(element)).Select(element => element.Text);
 
-    /// <summary>Whether an element is there.</summary>
+    /// <summary>Whether an element is present.</summary>
     public bool Contains(string element) => Added.Contains(new Element(element)) && !Removed.Contains(new Element(element));
 
     /// <summary>Adds an element. Has no effect if the element was ever removed.</summary>

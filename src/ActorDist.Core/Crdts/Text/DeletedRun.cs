@@ -4,7 +4,7 @@ namespace ActorDist.Core.Crdts.Text;
 
 /// <summary>Consecutive operations of one origin that delete characters with consecutive IDs.</summary>
 /// <param name="Seq">Number of the first operation.</param>
-/// <param name="Length">How many.</param>
+/// <param name="Length">The count.</param>
 /// <param name="Target">The lowest of the deleted ids.</param>
 /// <param name="IsBackward">Whether the highest id was deleted first, as the backspace key does.</param>
 [StructLayout(LayoutKind.Auto)]

@@ -35,7 +35,7 @@ internal ref struct RunReader(TextBatch batch, int[] next, SpanReader lengths, S
     }
 
     /// <summary>Fails unless everything was read.</summary>
-    /// <exception cref="FormatException">Something is left.</exception>
+    /// <exception cref="FormatException">Unread data remains.</exception>
     public readonly void End()
     {
         _lengths.End("text lengths");

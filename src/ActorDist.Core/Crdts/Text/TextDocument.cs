@@ -13,13 +13,13 @@ namespace ActorDist.Core.Crdts.Text;
 /// </remarks>
 public sealed class TextDocument
 {
-    /// <summary>Most operations of one origin.</summary>
+    /// <summary>Maximum number of operations of one origin.</summary>
     public const int MaxOperations = 1 << 30;
 
-    /// <summary>Most visible UTF-16 units.</summary>
+    /// <summary>Maximum number of visible UTF-16 units.</summary>
     public const int MaxLength = 1 << 29;
 
-    /// <summary>Most origins that may have changed a document.</summary>
+    /// <summary>Maximum number of origins that may have changed a document.</summary>
     public const int MaxOrigins = VectorClockEncoding.MaxEntries;
 
     private TextSequence _sequence = new();

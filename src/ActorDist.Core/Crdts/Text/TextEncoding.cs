@@ -16,7 +16,7 @@ internal static class TextEncoding
     /// <summary>The format that is written, and the newest that is read.</summary>
     public const byte Format = 1;
 
-    /// <summary>Most bytes before compression.</summary>
+    /// <summary>Maximum number of bytes before compression.</summary>
     public const int MaxBytes = 1 << 29;
 
     private const int HeaderLength = 2 + sizeof(ulong);

@@ -18,16 +18,16 @@ internal struct TextRun
     /// <summary>Whether the run is a deletion.</summary>
     public bool IsDelete;
 
-    /// <summary>Of a deletion: whether the highest id was deleted first.</summary>
+    /// <summary>For a deletion, whether the highest id was deleted first.</summary>
     public bool IsBackward;
 
-    /// <summary>Of an insertion: the left origin of its first character. Of a deletion: the lowest deleted id.</summary>
+    /// <summary>For an insertion, the left origin of its first character. For a deletion, the lowest deleted id.</summary>
     public CharId Left;
 
-    /// <summary>Of an insertion: the right origin.</summary>
+    /// <summary>For an insertion, the right origin.</summary>
     public CharId Right;
 
-    /// <summary>Of an insertion: where its text begins in the batch's text.</summary>
+    /// <summary>For an insertion, where its text begins in the batch's text.</summary>
     public int Text;
 
     /// <summary>Number after the last operation.</summary>

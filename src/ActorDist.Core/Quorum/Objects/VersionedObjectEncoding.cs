@@ -53,7 +53,7 @@ public static class VersionedObjectEncoding
     /// <exception cref="FormatException">The bytes are not an object.</exception>
     public static VersionedObject Decode(ReadOnlySpan<byte> bytes) => DecodeInPlace(bytes.ToArray());
 
-    /// <summary>Decodes; values stay in the bytes, which must not change afterwards.</summary>
+    /// <summary>Decodes without copying values. The buffer must not be modified afterwards.</summary>
     /// <exception cref="FormatException">The bytes are not an object.</exception>
     public static VersionedObject DecodeInPlace(ReadOnlyMemory<byte> bytes)
     {

@@ -9,7 +9,7 @@ namespace ActorDist.Core.Quorum;
 /// </summary>
 public sealed class ReplicaRing
 {
-    /// <summary>Most replicas.</summary>
+    /// <summary>Maximum number of replicas.</summary>
     public const int MaxMembers = 64;
 
     private readonly ulong[] _nameHashes;

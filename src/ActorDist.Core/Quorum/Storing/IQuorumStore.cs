@@ -20,14 +20,14 @@ public interface IQuorumStore
 
     /// <summary>Reads an object as last saved.</summary>
     /// <param name="hintFor">The primary for which it is kept as a hint; null for this replica's own objects.</param>
-    /// <param name="key">Which object.</param>
+    /// <param name="key">The object's key.</param>
     /// <param name="commit">The commit that makes it durable, or any number not above <see cref="DurableCommit"/> if it is.</param>
     /// <returns>Null when there is none, or it was removed.</returns>
     QuorumRecord? Load(ReplicaId? hintFor, QuorumKey key, out long commit);
 
     /// <summary>Saves an object, or removes it.</summary>
     /// <param name="hintFor">The primary for which it is kept as a hint; null for this replica's own objects.</param>
-    /// <param name="key">Which object.</param>
+    /// <param name="key">The object's key.</param>
     /// <param name="record">The object; null to remove it.</param>
     /// <returns>The commit that will make the change durable.</returns>
     long Save(ReplicaId? hintFor, QuorumKey key, QuorumRecord? record);
@@ -37,7 +37,7 @@ public interface IQuorumStore
     /// <param name="firstHash">Only keys whose hash is not below this.</param>
     /// <param name="lastHash">Only keys whose hash is not above this.</param>
     /// <param name="after">Only keys after this one; null for the start.</param>
-    /// <param name="limit">At most so many.</param>
+    /// <param name="limit">The maximum number of results.</param>
     /// <param name="commit">The commit that makes all of them durable.</param>
     IReadOnlyList<KeyValuePair<QuorumKey, QuorumRecord>> Scan(
         ReplicaId? hintFor, ulong firstHash, ulong lastHash, QuorumKey? after, int limit, out long commit);

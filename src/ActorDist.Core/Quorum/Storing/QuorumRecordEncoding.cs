@@ -19,7 +19,7 @@ public static class QuorumRecordEncoding
     /// <exception cref="FormatException">The bytes are not a record.</exception>
     public static QuorumRecord Decode(ReadOnlySpan<byte> bytes) => DecodeInPlace(bytes.ToArray());
 
-    /// <summary>Decodes; values stay in the bytes, which must not change afterwards.</summary>
+    /// <summary>Decodes without copying values. The buffer must not be modified afterwards.</summary>
     /// <exception cref="FormatException">The bytes are not a record.</exception>
     public static QuorumRecord DecodeInPlace(ReadOnlyMemory<byte> bytes)
     {

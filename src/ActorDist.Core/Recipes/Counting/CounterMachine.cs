@@ -6,7 +6,7 @@ namespace ActorDist.Core.Recipes.Counting;
 /// </summary>
 public sealed class CounterMachine() : RecipeMachine<CounterState>(KindName, RecipeOperation.Add, RecipeOperation.Set)
 {
-    /// <summary>First part of the keys: <c>counter/name</c>.</summary>
+    /// <summary>The key prefix: <c>counter/name</c>.</summary>
     public const string KindName = "counter";
 
     /// <inheritdoc/>

@@ -6,7 +6,7 @@ namespace ActorDist.Core.Recipes.Fencing;
 /// </summary>
 public sealed class FencedMachine() : RecipeMachine<FencedState>(KindName, RecipeOperation.Put)
 {
-    /// <summary>First part of the keys: <c>fenced/name</c>.</summary>
+    /// <summary>The key prefix: <c>fenced/name</c>.</summary>
     public const string KindName = "fenced";
 
     /// <inheritdoc/>

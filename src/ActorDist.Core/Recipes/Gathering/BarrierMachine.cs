@@ -6,7 +6,7 @@ namespace ActorDist.Core.Recipes.Gathering;
 /// </summary>
 public sealed class BarrierMachine() : RecipeMachine<BarrierState>(KindName, RecipeOperation.Set, RecipeOperation.Lift)
 {
-    /// <summary>First part of the keys: <c>barrier/name</c>.</summary>
+    /// <summary>The key prefix: <c>barrier/name</c>.</summary>
     public const string KindName = "barrier";
 
     /// <inheritdoc/>

@@ -7,7 +7,7 @@ namespace ActorDist.Core.Recipes.Gathering;
 /// </summary>
 public sealed class DoubleBarrierMachine() : RosterMachine(KindName)
 {
-    /// <summary>First part of the keys: <c>double-barrier/name</c>.</summary>
+    /// <summary>The key prefix: <c>double-barrier/name</c>.</summary>
     public const string KindName = "double-barrier";
 
     /// <inheritdoc/>

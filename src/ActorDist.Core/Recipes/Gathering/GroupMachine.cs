@@ -7,7 +7,7 @@ namespace ActorDist.Core.Recipes.Gathering;
 /// </summary>
 public sealed class GroupMachine() : RosterMachine(KindName)
 {
-    /// <summary>First part of the keys: <c>group/name</c>.</summary>
+    /// <summary>The key prefix: <c>group/name</c>.</summary>
     public const string KindName = "group";
 
     /// <inheritdoc/>

@@ -4,7 +4,7 @@ namespace ActorDist.Core.Recipes.Gathering;
 /// The base of groups and double barriers. A name belongs to one session at a time, which detects two processes configured with the same
 /// name. A member's token is the register's version when it joined.
 /// </summary>
-/// <param name="kind">First part of the keys.</param>
+/// <param name="kind">The key prefix.</param>
 public abstract class RosterMachine(string kind)
     : RecipeMachine<RosterState>(kind, RecipeOperation.Join, RecipeOperation.Leave, RecipeOperation.Evict)
 {

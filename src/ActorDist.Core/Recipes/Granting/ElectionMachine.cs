@@ -7,7 +7,7 @@ namespace ActorDist.Core.Recipes.Granting;
 /// </summary>
 public sealed class ElectionMachine() : GrantMachine(KindName, RecipeOperation.Proclaim)
 {
-    /// <summary>First part of the keys: <c>election/name</c>.</summary>
+    /// <summary>The key prefix: <c>election/name</c>.</summary>
     public const string KindName = "election";
 
     /// <inheritdoc/>

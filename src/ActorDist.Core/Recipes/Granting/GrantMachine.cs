@@ -6,7 +6,7 @@ namespace ActorDist.Core.Recipes.Granting;
 /// holder. No lock service can prevent that. The resource must reject outdated fencing tokens (<see cref="Fencing.Fence"/>). Tokens rise
 /// with each grant.</para>
 /// </summary>
-/// <param name="kind">First part of the keys.</param>
+/// <param name="kind">The key prefix.</param>
 /// <param name="operations">Operations beside acquire, release and evict.</param>
 public abstract class GrantMachine(string kind, params RecipeOperation[] operations) : RecipeMachine<GrantState>(
     kind, [RecipeOperation.Acquire, RecipeOperation.Release, RecipeOperation.Evict, .. operations])

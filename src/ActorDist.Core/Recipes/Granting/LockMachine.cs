@@ -5,7 +5,7 @@ namespace ActorDist.Core.Recipes.Granting;
 /// </summary>
 public sealed class LockMachine() : GrantMachine(KindName)
 {
-    /// <summary>First part of the keys: <c>lock/name</c>.</summary>
+    /// <summary>The key prefix: <c>lock/name</c>.</summary>
     public const string KindName = "lock";
 
     /// <inheritdoc/>

@@ -7,7 +7,7 @@ namespace ActorDist.Core.Recipes.Granting;
 /// </summary>
 public sealed class ReadWriteLockMachine() : GrantMachine(KindName)
 {
-    /// <summary>First part of the keys: <c>rwlock/name</c>.</summary>
+    /// <summary>The key prefix: <c>rwlock/name</c>.</summary>
     public const string KindName = "rwlock";
 
     /// <summary>Whether a holder or waiter is a writer.</summary>

@@ -7,7 +7,7 @@ namespace ActorDist.Core.Recipes.Granting;
 /// </summary>
 public sealed class SemaphoreMachine() : GrantMachine(KindName)
 {
-    /// <summary>First part of the keys: <c>semaphore/name</c>.</summary>
+    /// <summary>The key prefix: <c>semaphore/name</c>.</summary>
     public const string KindName = "semaphore";
 
     /// <inheritdoc/>

@@ -12,7 +12,7 @@ namespace ActorDist.Core.Recipes.Partitioning;
 public sealed class PartitionMachine() : RecipeMachine<PartitionState>(
     KindName, RecipeOperation.Join, RecipeOperation.Leave, RecipeOperation.Release, RecipeOperation.Revoke, RecipeOperation.Evict)
 {
-    /// <summary>First part of the keys: <c>partition/name</c>.</summary>
+    /// <summary>The key prefix: <c>partition/name</c>.</summary>
     public const string KindName = "partition";
 
     /// <inheritdoc/>

@@ -7,7 +7,7 @@ namespace ActorDist.Core.Recipes.Queueing;
 /// </summary>
 public sealed class QueueMachine() : RecipeMachine<QueueState>(KindName, RecipeOperation.Put, RecipeOperation.Take)
 {
-    /// <summary>First part of the keys: <c>queue/name</c>.</summary>
+    /// <summary>The key prefix: <c>queue/name</c>.</summary>
     public const string KindName = "queue";
 
     /// <inheritdoc/>

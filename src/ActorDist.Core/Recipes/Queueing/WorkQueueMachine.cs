@@ -13,7 +13,7 @@ public sealed class WorkQueueMachine() : RecipeMachine<QueueState>(
     KindName, RecipeOperation.Put, RecipeOperation.Take, RecipeOperation.Acknowledge, RecipeOperation.Reject, RecipeOperation.Evict,
     RecipeOperation.Requeue, RecipeOperation.Drop)
 {
-    /// <summary>First part of the keys: <c>work-queue/name</c>.</summary>
+    /// <summary>The key prefix: <c>work-queue/name</c>.</summary>
     public const string KindName = "work-queue";
 
     /// <summary>The most that a take adds to the state.</summary>

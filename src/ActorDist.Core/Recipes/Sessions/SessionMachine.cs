@@ -17,7 +17,7 @@ public sealed class SessionMachine() : RecipeMachine<SessionGroupState>(
     KindName, RecipeOperation.Open, RecipeOperation.Renew, RecipeOperation.Close, RecipeOperation.Expire, RecipeOperation.Attach,
     RecipeOperation.Forget), IStateMachine
 {
-    /// <summary>First part of the keys: <c>session/group</c>.</summary>
+    /// <summary>The key prefix: <c>session/group</c>.</summary>
     public const string KindName = "session";
 
     /// <summary>Bytes of keys per group. The rest of the register fits the other fields of all sessions at their longest.</summary>

@@ -14,7 +14,7 @@ public readonly record struct Receipt(ulong Request, long Version, ReadOnlyMemor
     private const byte Format = 1;
 
     /// <summary>Reads the binary form.</summary>
-    /// <exception cref="FormatException">The bytes are not a receipt of a known format.</exception>
+    /// <exception cref="FormatException">The bytes are not an idempotency record of a known format.</exception>
     public static Receipt Decode(ReadOnlyMemory<byte> encoded)
     {
         var reader = new SpanReader(encoded.Span);

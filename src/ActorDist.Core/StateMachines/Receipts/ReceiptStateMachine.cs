@@ -8,7 +8,7 @@ namespace ActorDist.Core.StateMachines.Receipts;
 /// </summary>
 public sealed class ReceiptStateMachine : IStateMachine
 {
-    /// <summary>First part of the keys.</summary>
+    /// <summary>The key prefix.</summary>
     public const string KindName = "receipt";
 
     private const byte Format = 1;

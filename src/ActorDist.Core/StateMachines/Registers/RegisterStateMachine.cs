@@ -6,7 +6,7 @@ namespace ActorDist.Core.StateMachines.Registers;
 /// <summary>Kind <c>register</c>: bytes with get, put, compare-and-swap, increment, append and delete.</summary>
 public sealed class RegisterStateMachine : IStateMachine
 {
-    /// <summary>First part of the keys: <c>register/name</c>.</summary>
+    /// <summary>The key prefix: <c>register/name</c>.</summary>
     public const string KindName = "register";
 
     private const int LongestInteger = 20;

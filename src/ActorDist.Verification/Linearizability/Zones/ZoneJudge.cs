@@ -23,9 +23,9 @@ public sealed class ZoneJudge(long? initial = null)
     /// <summary>The property's name.</summary>
     public const string Property = "linearizable";
 
-    /// <summary>Judges a history, key by key.</summary>
+    /// <summary>Checks a history, key by key.</summary>
     /// <param name="operations">In any order; those that failed are ignored.</param>
-    /// <returns>Unknown where a value was written twice to a key, or there is a cas.</returns>
+    /// <returns>Unknown if a value was written twice to a key, or there is a cas.</returns>
     /// <exception cref="ArgumentException">A completed operation returns before its call.</exception>
     public Judgement Judge(IReadOnlyList<Operation> operations)
     {

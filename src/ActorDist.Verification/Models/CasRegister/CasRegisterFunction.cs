@@ -1,6 +1,6 @@
 namespace ActorDist.Verification.Models.CasRegister;
 
-/// <summary>What a cas-register can be asked.</summary>
+/// <summary>The operations of a cas-register.</summary>
 public enum CasRegisterFunction
 {
     /// <summary>Read the value.</summary>

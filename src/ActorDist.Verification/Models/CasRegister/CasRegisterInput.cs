@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace ActorDist.Verification.Models.CasRegister;
 
 /// <summary>A request to a cas-register. Build it with the static methods.</summary>
-/// <param name="Function">What is asked.</param>
+/// <param name="Function">The request.</param>
 /// <param name="Value">The new value of a write or cas.</param>
 /// <param name="Expected">The value a cas expects.</param>
 [StructLayout(LayoutKind.Auto)]

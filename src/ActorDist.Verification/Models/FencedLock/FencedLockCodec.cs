@@ -3,7 +3,7 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Verification.Models.FencedLock;
 
-/// <summary>Events <c>acquire</c>, whose reply is the token, and <c>release</c> token.</summary>
+/// <summary>Converts the events <c>acquire</c>, whose reply is the token, and <c>release</c> token.</summary>
 public sealed class FencedLockCodec : IOperationCodec<FencedLockInput, long>
 {
     /// <inheritdoc/>

@@ -3,8 +3,8 @@ using System.Runtime.InteropServices;
 namespace ActorDist.Verification.Models.FencedLock;
 
 /// <summary>A request to a fenced lock. Build it with the static methods.</summary>
-/// <param name="Function">What is asked.</param>
-/// <param name="Token">The token under which a release is asked; 0 otherwise.</param>
+/// <param name="Function">The request.</param>
+/// <param name="Token">The token to release, or 0 for an acquire.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct FencedLockInput(FencedLockFunction Function, long Token)
 {
@@ -15,7 +15,7 @@ public readonly record struct FencedLockInput(FencedLockFunction Function, long 
     public static FencedLockInput Release(long token) => new(FencedLockFunction.Release, token);
 }
 
-/// <summary>What a fenced lock can be asked.</summary>
+/// <summary>The operations of a fenced lock.</summary>
 public enum FencedLockFunction
 {
     /// <summary>Acquires the lock.</summary>

@@ -1,6 +1,6 @@
 namespace ActorDist.Verification.Models.KeyValue;
 
-/// <summary>What a key of a key-value store can be asked.</summary>
+/// <summary>The operations of a key of a key-value store.</summary>
 public enum KeyValueFunction
 {
     /// <summary>Read the value.</summary>

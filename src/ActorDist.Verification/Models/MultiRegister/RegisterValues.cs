@@ -15,7 +15,7 @@ public sealed class RegisterValues : IEquatable<RegisterValues>
     /// <summary>Bytes on the heap.</summary>
     public int HeapBytes => BytesPerRegister * (_sorted.Length + 2);
 
-    /// <summary>The value of a register, null where it was never written.</summary>
+    /// <summary>The value of a register, null if it was never written.</summary>
     public long? this[string key]
     {
         get

@@ -3,7 +3,7 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Verification.Models.Mutex;
 
-/// <summary>Events <c>acquire</c> and <c>release</c>, without values.</summary>
+/// <summary>Converts the events <c>acquire</c> and <c>release</c>, without values.</summary>
 public sealed class MutexCodec : IOperationCodec<MutexInput, bool>
 {
     /// <inheritdoc/>

@@ -3,7 +3,7 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Verification.Models.Queue;
 
-/// <summary>Events <c>enqueue</c> value and <c>dequeue</c>, whose reply is a value or nil for an empty queue.</summary>
+/// <summary>Converts the events <c>enqueue</c> value and <c>dequeue</c>, whose reply is a value or nil for an empty queue.</summary>
 public sealed class QueueCodec : IOperationCodec<QueueInput, long?>
 {
     /// <inheritdoc/>

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace ActorDist.Verification.Models.Queue;
 
 /// <summary>A request to a queue. Build it with the static methods. The reply of a dequeue is a value, or null for empty.</summary>
-/// <param name="Function">What is asked.</param>
+/// <param name="Function">The request.</param>
 /// <param name="Value">The value to enqueue; 0 otherwise.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct QueueInput(QueueFunction Function, long Value)
@@ -15,7 +15,7 @@ public readonly record struct QueueInput(QueueFunction Function, long Value)
     public static QueueInput Dequeue() => new(QueueFunction.Dequeue, 0);
 }
 
-/// <summary>What a queue can be asked.</summary>
+/// <summary>The operations of a queue.</summary>
 public enum QueueFunction
 {
     /// <summary>Add a value.</summary>

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace ActorDist.Verification.Models.ValueSet;
 
 /// <summary>A request to a set. Build it with the static methods. The reply of a read is the sorted values.</summary>
-/// <param name="Function">What is asked.</param>
+/// <param name="Function">The request.</param>
 /// <param name="Value">The value it is about; 0 for a read.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct SetInput(SetFunction Function, long Value)
@@ -18,7 +18,7 @@ public readonly record struct SetInput(SetFunction Function, long Value)
     public static SetInput Remove(long value) => new(SetFunction.Remove, value);
 }
 
-/// <summary>What a set can be asked.</summary>
+/// <summary>The operations of a set.</summary>
 public enum SetFunction
 {
     /// <summary>Read all values.</summary>

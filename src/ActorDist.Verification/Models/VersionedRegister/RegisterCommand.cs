@@ -1,7 +1,7 @@
 namespace ActorDist.Verification.Models.VersionedRegister;
 
 /// <summary>A request to a versioned register. Build it with the static methods; unused fields stay at their defaults.</summary>
-/// <param name="Function">What is asked.</param>
+/// <param name="Function">The request.</param>
 /// <param name="Value">The new value, or the suffix to append.</param>
 /// <param name="Expected">The value a compare-and-swap expects.</param>
 /// <param name="Amount">What an increment adds.</param>

@@ -1,6 +1,6 @@
 namespace ActorDist.Verification.Models.VersionedRegister;
 
-/// <summary>What a versioned register can be asked.</summary>
+/// <summary>The operations of a versioned register.</summary>
 public enum RegisterFunction
 {
     /// <summary>Read the value.</summary>

@@ -14,7 +14,9 @@ public sealed record BankInput(string From, string To, long? Amount)
     public static BankInput Read { get; } = new("", "", null);
 }
 
-/// <summary>Events <c>read</c>, whose reply is a map of balances, and <c>transfer</c> {from, to, amount}, as Jepsen writes them.</summary>
+/// <summary>
+/// Converts the events <c>read</c>, whose reply is a map of balances, and <c>transfer</c> {from, to, amount}, as Jepsen writes them.
+/// </summary>
 public sealed class BankCodec : IOperationCodec<BankInput, IReadOnlyDictionary<string, long?>>
 {
     private static readonly Dictionary<string, long?> Nothing = new(StringComparer.Ordinal);

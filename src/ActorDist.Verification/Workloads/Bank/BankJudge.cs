@@ -17,7 +17,7 @@ public sealed class BankJudge(IReadOnlyCollection<string> accounts, long total, 
 {
     private const string Property = "bank";
 
-    /// <summary>Judges the reads of a history, the earliest violation first.</summary>
+    /// <summary>Checks the reads of a history, the earliest violation first.</summary>
     public Judgement Judge(IReadOnlyList<Operation> operations)
     {
         ArgumentNullException.ThrowIfNull(operations);

@@ -16,7 +16,7 @@ public sealed class EventualCounterJudge
     private static readonly CounterModel Words = new();
 
     /// <summary>Checks a history. Keys are ignored.</summary>
-    /// <returns>Unknown where nobody read after the last add had ended.</returns>
+    /// <returns>Unknown if nobody read after the last add had ended.</returns>
     public Judgement Judge(IReadOnlyList<Operation> operations)
     {
         ArgumentNullException.ThrowIfNull(operations);

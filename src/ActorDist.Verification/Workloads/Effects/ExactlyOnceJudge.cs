@@ -10,7 +10,7 @@ public sealed class ExactlyOnceJudge
 {
     private const string Property = "exactly-once";
 
-    /// <summary>Judges effects against requests.</summary>
+    /// <summary>Checks effects against requests.</summary>
     public Judgement Judge(IReadOnlyList<EffectRequest> requests, IReadOnlyList<Effect> effects)
     {
         ArgumentNullException.ThrowIfNull(requests);

@@ -106,7 +106,7 @@ public static class LockJudge
 /// <summary>An interval during which a client could assume that it held a lock.</summary>
 /// <param name="Lock">The lock.</param>
 /// <param name="Process">The client.</param>
-/// <param name="Token">Its fencing token, null where there is none.</param>
+/// <param name="Token">Its fencing token, null if there is none.</param>
 /// <param name="From">When the reply to its acquisition arrived, in nanoseconds.</param>
 /// <param name="Until">When it asked for the release, or by its own clock the lease ended; <see cref="long.MaxValue"/> for never.</param>
 public sealed record LockHold(string Lock, int Process, long? Token, long From, long Until);

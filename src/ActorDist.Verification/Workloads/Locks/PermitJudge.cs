@@ -48,7 +48,7 @@ public sealed class PermitJudge(int limit)
 
 /// <summary>An interval during which a client could assume that it held permits.</summary>
 /// <param name="Process">The client.</param>
-/// <param name="Permits">How many.</param>
+/// <param name="Permits">The count.</param>
 /// <param name="From">When the reply to its acquisition arrived, in nanoseconds.</param>
 /// <param name="Until">When it asked for the release, or by its own clock the lease ended.</param>
 public sealed record PermitHold(int Process, int Permits, long From, long Until);

@@ -16,7 +16,7 @@ public sealed class LogJudge
 {
     private const string Property = "log";
 
-    /// <summary>Judges a history in which every message is sent once to its log.</summary>
+    /// <summary>Checks a history in which every message is sent once to its log.</summary>
     public Judgement Judge(IReadOnlyList<Operation> operations)
     {
         ArgumentNullException.ThrowIfNull(operations);

@@ -11,7 +11,7 @@ public sealed class EchoJudge
 {
     private const string Property = "echo";
 
-    /// <summary>Judges a history.</summary>
+    /// <summary>Checks a history.</summary>
     public Judgement Judge(IReadOnlyList<Operation> operations)
     {
         ArgumentNullException.ThrowIfNull(operations);

@@ -9,7 +9,7 @@ public sealed class UniqueIdJudge
 {
     private const string Property = "unique-ids";
 
-    /// <summary>Judges a history.</summary>
+    /// <summary>Checks a history.</summary>
     public Judgement Judge(IReadOnlyList<Operation> operations)
     {
         ArgumentNullException.ThrowIfNull(operations);

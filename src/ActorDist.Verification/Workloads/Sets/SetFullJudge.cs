@@ -19,9 +19,9 @@ public sealed class SetFullJudge(bool mustBeImmediate)
 
     private static readonly SetModel Words = new();
 
-    /// <summary>Judges a history of adds and reads.</summary>
+    /// <summary>Checks a history of adds and reads.</summary>
     /// <param name="operations">In any order.</param>
-    /// <returns>Unknown where there is a remove, or no read began after an add was acknowledged.</returns>
+    /// <returns>Unknown if there is a remove, or no read began after an add was acknowledged.</returns>
     public SetFullResult Judge(IReadOnlyList<Operation> operations)
     {
         ArgumentNullException.ThrowIfNull(operations);
