@@ -32,15 +32,9 @@ public sealed class GroupNames(ScalingGroups groups, TimeProvider time)
             return new GroupAnswer(found, OutcomeKind.Done, null, "");
         }
 
+        // Who comes while it is made waits for the same one, whether it names the usual tenant or none.
         var slash = called.IndexOf('/', StringComparison.Ordinal);
         var meant = slash > 0 ? (called[..slash], called[(slash + 1)..]) : (UsualTenant, called);
-        if (await groups.Vacated.IsReservedAsync(slash > 0 ? meant.Item1 : null, meant.Item2))
-        {
-            return new GroupAnswer(called, OutcomeKind.Failed, null,
-                $"Group {called} was renamed in the last 10 minutes. Give a group that name or create one, then send the request again.");
-        }
-
-        // Concurrent callers share one creation, whether they name the default tenant or none.
         var making = _making.GetOrAdd(meant, static (group, names) => new Lazy<Task<GroupAnswer>>(() => names.CreateAsync(group.Tenant, group.Name)), this);
         try
         {

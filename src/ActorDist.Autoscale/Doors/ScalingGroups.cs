@@ -35,8 +35,6 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
 
     internal GroupFinder Finder { get; } = new(new GroupReads(consensus), time);
 
-    internal VacatedNames Vacated { get; } = new(consensus, time);
-
     internal IConvergence Convergence => convergence;
 
     /// <summary>Null in a process without scaling requests.</summary>
@@ -103,17 +101,6 @@ public sealed class ScalingGroups(IConsensus consensus, IConvergence convergence
                 && await Requests.JoinAsync(group, key, scale.Change, scale.ExpectedName) is { } answer)
             {
                 return answer;
-            }
-
-            try
-            {
-                if (unstamped is GroupCommand.Configure configure && MayCheckNames())
-                    await Vacated.ReserveAsync(group, configure.Configuration.Name);
-            }
-            catch (QuorumUnavailableException e)
-            {
-                // An earlier attempt under this key may have succeeded.
-                return new GroupAnswer(group, key is null ? OutcomeKind.Failed : OutcomeKind.Unknown, null, e.Message);
             }
 
             var asked = Fingerprint(unstamped);

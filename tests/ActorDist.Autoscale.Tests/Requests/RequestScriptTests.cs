@@ -118,13 +118,12 @@ public sealed class RequestScriptTests
     }
 
     [Fact]
-    public void A_name_creates_a_new_group_ten_minutes_after_its_first_one_was_renamed()
+    public void A_name_creates_a_new_group_after_its_first_one_was_renamed()
     {
         _cluster.Run(() => _node.Store.WriteAsync(new("first", "auto", 1)));
         _cluster.Run(() => _node.RenameAsync(_cluster.AppliedTo[0].Group, "archive"));
 
-        var later = new ModelNode(_cluster) { SkewMs = 10 * TimeSpan.MillisecondsPerMinute };
-        Assert.Equal(EffectWrite.Written, _cluster.Run(() => later.Store.WriteAsync(new("second", "auto", 1))));
+        Assert.Equal(EffectWrite.Written, _cluster.Run(() => new ModelNode(_cluster).Store.WriteAsync(new("second", "auto", 1))));
         Assert.Equal(1, Size(_cluster.AppliedTo[0].Group));
     }
 
@@ -227,20 +226,6 @@ public sealed class RequestScriptTests
 
         Assert.Equal("1 -> 2 False", Report("claimed", 1, _node));
         Assert.Equal(("0 -> 1 True", 2), (Report("decided", 1, _node), Size(_web)));
-    }
-
-    [Theory]
-    [InlineData("acme/web", 0)]
-    [InlineData("web", 299_000)]
-    public void A_request_between_two_renames_creates_no_group_and_can_be_resent(string name, long laterMs)
-    {
-        var (next, node) = (Create("next"), new ModelNode(_cluster) { SkewMs = laterMs });
-        _cluster.Run(() => _node.RenameAsync(_web, "previous"));
-        Assert.Equal(EffectWriteStatus.Failed, _cluster.Run(() => node.Store.WriteAsync(new("between", name, 1))).Status);
-        _cluster.Run(() => _node.RenameAsync(next, "web"));
-
-        Assert.Equal(EffectWrite.Written, _cluster.Run(() => node.Store.WriteAsync(new("between", name, 1))));
-        Assert.Equal([("between", next, "web")], _cluster.AppliedTo);
     }
 
     [Theory]

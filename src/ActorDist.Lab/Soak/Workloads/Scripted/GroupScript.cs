@@ -17,12 +17,8 @@ internal sealed class GroupScript(Script script)
 
     private static readonly TimeSpan EarliestResend = TimeSpan.FromMilliseconds(100);
 
-    private static readonly TimeSpan Reservation = TimeSpan.FromMinutes(5);
-
-    private readonly TimeSpan _began = script.Now;
     private readonly string _path = $"v1.0/{script.Name}/groups";
     private readonly List<Group> _groups = [];
-    private readonly HashSet<string> _vacated = new(StringComparer.Ordinal);
     private readonly List<(string Id, Request Body, bool IsExecuted)> _requests = [];
 
     public async Task RunAsync()
@@ -42,30 +38,6 @@ internal sealed class GroupScript(Script script)
             });
             await CompareAsync();
         }
-
-        if (_groups is [var first, ..])
-            await VacateAsync(first);
-    }
-
-    /// <summary>A request for a name that was just given up creates no group. It may stay undecided, so it is the last step.</summary>
-    private async Task VacateAsync(Group group)
-    {
-        var (body, began) = (new Request($"{script.Name}/{group.Name}", 1), script.Now);
-        await ConfigureAsync(group, "last");
-        var reply = await script.ProbeAsync(HttpMethod.Put, $"v1/requests/{script.Name}-vacated", body);
-        if (script.ClocksAgree && script.Now - began < Reservation && script.Now - _began < script.KeyLifetime)
-            script.Require(!reply.IsDone, $"a request for {body.GroupId} was executed just after that group was renamed");
-    }
-
-    private async Task CreateAsync(string name)
-    {
-        var created = await script.PostAsync(_path, new
-        {
-            GroupConfiguration = new { name, Cooldown = 0, MinEntities = 0, MaxEntities = MaxSize },
-            LaunchConfiguration = ScriptedGroup.Launch(script, ScriptedGroup.FirstPort),
-        });
-        script.Expect($"the status of creating {name}", 201, created.Status);
-        _groups.Add(new Group { Name = name, Max = MaxSize });
     }
 
     private async Task CompareAsync()
@@ -84,8 +56,6 @@ internal sealed class GroupScript(Script script)
 
     private async Task SubmitAsync(string name)
     {
-        if (Find(name) is null && _vacated.Contains(name))
-            await CreateAsync(name);
         var (id, change, sent) = ($"{script.Name}-{script.Step}", script.Any(2, 1, 1, -1), script.Now);
         var body = new Request($"{script.Name}/{name}", change);
         var reply = await script.SendAsync(HttpMethod.Put, $"v1/requests/{id}", body, isKeyed: false);
@@ -150,12 +120,9 @@ internal sealed class GroupScript(Script script)
         script.Expect($"the status of {id} with another body", 409, (await script.SendAsync(HttpMethod.Put, $"v1/requests/{id}", other, isKeyed: false)).Status);
     }
 
-    private async Task ConfigureAsync(Group group, string? name = null)
+    private async Task ConfigureAsync(Group group)
     {
-        name ??= script.Any<string>([group.Name, .. Names.Append("old").Where(each => Find(each) is null)]);
-        if (!string.Equals(name, group.Name, StringComparison.Ordinal))
-            _vacated.Add(group.Name);
-        group.Name = name;
+        group.Name = script.Any<string>([group.Name, .. Names.Append("old").Where(name => Find(name) is null)]);
         (group.Cooldown, group.Min) = (script.Any(0, 1, 3), script.Any(0, 0, 1, 2));
         group.Max = script.Any(group.Min + 1, MaxSize);
         group.Size = Math.Clamp(group.Size, group.Min, group.Max);

@@ -59,11 +59,8 @@ internal sealed class Script(
     public Task<Reply> PostAsync(string path, object? body = null) => SendAsync(HttpMethod.Post, path, body);
 
     /// <summary>Sends one attempt beside the script's requests, such as a long poll.</summary>
-    public Task<Reply> PollAsync(string path) => ProbeAsync(HttpMethod.Get, path, body: null);
-
-    /// <summary>Sends one attempt that need not be decided.</summary>
-    public Task<Reply> ProbeAsync(HttpMethod method, string path, object? body) => NodeHttp.SendAsync(
-        method, new Uri(Any(place.Nodes).Spec.Http, path), body is null ? null : NodeHttp.Json(body), Timeout, CancellationToken.None);
+    public Task<Reply> PollAsync(string path) =>
+        NodeHttp.SendAsync(HttpMethod.Get, new Uri(Any(place.Nodes).Spec.Http, path), body: null, Timeout, CancellationToken.None);
 
     /// <exception cref="ScriptEndedException">The request stayed undecided.</exception>
     public Task<Reply> SendAsync(HttpMethod method, string path, object? body = null, bool isKeyed = true) =>
