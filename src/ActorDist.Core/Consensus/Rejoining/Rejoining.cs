@@ -102,7 +102,7 @@ public sealed class Rejoining
         var majority = step.Says.HasMajority ? null : others.Find(other => other is { IsMember: true, HasMajority: true } && BelongsTo(self, other.Standing));
 
         // Nodes that each list themselves as the first seed form one membership each. The one with the lowest disk ID waits for the others.
-        var island = self.Cluster is not null || together.Count > 0 ? null
+        var island = self.Cluster is not null || together.Any(disk => disk != self.Self.Id) ? null
             : others.Where(other => other is { IsMember: true, Standing.Cluster: null } && _seeds.Contains(other.Standing.Self.Id))
                 .MinBy(other => other.Standing.Self.Id);
         if ((majority ?? island)?.Standing.Self is not { } target)
