@@ -37,6 +37,10 @@ internal sealed class Timeline
         _coordinator ??= oldest;
         foreach (var name in members)
             _members.TryAdd(name, new MemberStory(name, isMember: true));
+
+        // The list may already show the effects of a fault that is still pending.
+        if (_shards.Count > 0 && _pending.Exists(each => each.Input is FaultRecord))
+            return;
         foreach (var (shard, node) in shards)
             _shards[shard] = node;
     }

@@ -137,18 +137,25 @@ internal sealed class TimelineWatch : IAsyncDisposable
         var canList = view.Unreachable.Count == 0 && _home.Nodes.Except(_home.Running).All(node => view.Member(node.Name) is null);
         var homes = canList && await Witness.ShardsAsync(witness, cancellation) is { } shards ? ShardHomes.Of(shards) : null;
         lock (_gate)
+        {
+            ReadFaults();
             _timeline.Know(view.Members.Where(each => each.IsUp).Select(each => each.Name), view.OldestName, homes?.ToArray() ?? []);
+        }
     }
 
     private void Advance()
+    {
+        ReadFaults();
+        _timeline.Advance(DateTimeOffset.UtcNow - Lag);
+    }
+
+    private void ReadFaults()
     {
         foreach (var fault in FaultLog.Read(_home).Where(fault => fault.At > _lastFaultAt))
         {
             _timeline.Add(fault);
             _lastFaultAt = fault.At;
         }
-
-        _timeline.Advance(DateTimeOffset.UtcNow - Lag);
     }
 
     private async Task ReadEventsAsync(NodeProcess node, CancellationToken stay)
