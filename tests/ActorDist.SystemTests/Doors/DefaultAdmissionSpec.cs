@@ -15,6 +15,7 @@ public sealed class DefaultAdmissionSpec() : ClusterTest(RealCluster.Of(3))
         await SubmitAsync(http, 0);
         await Task.WhenAll(peers.Select(node => node.PauseAsync(Cancellation)));
         var burst = Task.WhenAll(Enumerable.Range(1, 200).Select(id => SubmitAsync(http, id)));
+        // The pause lasts this long in virtual time, so that most of the burst must queue.
         await Task.Delay(800, Cancellation);
         await Task.WhenAll(peers.Select(node => node.ResumeAsync(Cancellation)));
 
@@ -30,6 +31,7 @@ public sealed class DefaultAdmissionSpec() : ClusterTest(RealCluster.Of(3))
         var (blocked, healthy) = (OwnedBy("n3"), OwnedBy("n2"));
         await Home.Node("n3").PauseAsync(Cancellation);
 
+        // 100 requests per second for the paused node, in virtual time.
         List<Task> waiting = [];
         for (var round = 0; round < 50; round++)
         {

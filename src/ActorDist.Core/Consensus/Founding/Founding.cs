@@ -68,7 +68,7 @@ public sealed class Founding(bool isFounder, int replicas)
         }
 
         var heard = others.Select(id => _heard.GetValueOrDefault(id)).OfType<Standing>().ToList();
-        // If seed lists differ, the first seed with the lowest disk ID bootstraps. A node that has begun continues, whoever joins later.
+        // If seed lists differ, the first seed with the lowest disk ID bootstraps. A bootstrap that has begun stays with its node.
         var rivals = heard.Where(standing => isFounder && standing.IsFirstSeed).Select(standing => standing.Self.Id).ToList();
         var isFirst = isFounder && rivals.Append(self.Self.Id).Min() == self.Self.Id;
         var begun = IsOldest is null && rivals.Count == 0 ? null
