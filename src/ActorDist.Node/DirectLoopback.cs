@@ -3,8 +3,7 @@ using System.Net;
 namespace ActorDist;
 
 /// <summary>
-/// The machine's proxy for everything but the machine itself: many companies' shells have http_proxy, and .NET would ask that proxy for
-/// 127.0.0.1, which is another machine there.
+/// Bypasses the system proxy for loopback addresses. If http_proxy is set, .NET would otherwise send requests for 127.0.0.1 to the proxy.
 /// </summary>
 internal sealed class DirectLoopback(IWebProxy others) : IWebProxy
 {
@@ -15,7 +14,7 @@ internal sealed class DirectLoopback(IWebProxy others) : IWebProxy
         set => others.Credentials = value;
     }
 
-    /// <summary>Makes it the proxy of every HTTP client of this process, those of libraries too. Once is enough.</summary>
+    /// <summary>Makes this the default proxy of all HTTP clients in the process. Idempotent.</summary>
     public static void Install()
     {
         if (HttpClient.DefaultProxy is not DirectLoopback)

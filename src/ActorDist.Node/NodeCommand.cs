@@ -93,8 +93,8 @@ public static class NodeCommand
     }
 
     /// <summary>
-    /// Runs the command as a process's main. SIGTERM and SIGINT are the host's: the command line's own handler would still be busy with one when
-    /// a node that leaves quickly has ended, and break it then (exit code 134 instead of 0).
+    /// Runs the command and leaves SIGTERM and SIGINT to the host. System.CommandLine's own signal handler races with a fast shutdown,
+    /// which makes the process exit with 134 instead of 0.
     /// </summary>
     public static Task<int> InvokeAsync(RootCommand command, IReadOnlyList<string> arguments) =>
         command.Parse(arguments).InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = null });

@@ -3,10 +3,7 @@ using ActorDist.Cluster.Tls;
 
 namespace ActorDist.Node.Access;
 
-/// <summary>Says in the log when a certificate was renewed, cannot be, or will soon have expired, and in the metrics how long it lasts.</summary>
-/// <param name="certificates">Each with the door that shows it.</param>
-/// <param name="time">For the day.</param>
-/// <param name="log">The node's log.</param>
+/// <summary>Logs certificate renewals, failed reloads and upcoming expiry, and exports the remaining lifetime as a metric.</summary>
 internal sealed partial class CertificateWatch(
     IReadOnlyDictionary<string, NodeCertificate> certificates, TimeProvider time, ILogger<CertificateWatch> log) : BackgroundService
 {

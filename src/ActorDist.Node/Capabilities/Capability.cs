@@ -6,47 +6,46 @@ using Akka.Hosting;
 namespace ActorDist.Node.Capabilities;
 
 /// <summary>
-/// Something that every node can do, with all that the node needs for it. The node is made of a list of them (<see cref="NodeCapabilities"/>) and
-/// knows nothing else of any. Each reads its settings when it is made, and refuses wrong ones before anything runs.
+/// A feature module of the node, with its services, actors, commands and routes. The host assembles a node from the list in
+/// <see cref="NodeCapabilities"/>. Each capability validates its settings in its constructor, before anything runs.
 /// </summary>
 public abstract class Capability
 {
-    /// <summary>What becomes of keys of its kinds, the same on every node of a cluster.</summary>
+    /// <summary>The state machines for this capability's register kinds. They must be the same on every node.</summary>
     public virtual IEnumerable<IStateMachine> StateMachines => [];
 
-    /// <summary>Panels of the web page that not every node has.</summary>
+    /// <summary>The optional dashboard panels that this capability enables.</summary>
     public virtual IEnumerable<string> Panels => [];
 
     /// <summary>
-    /// Where those of its routes begin whose answers the node itself keeps under an <c>Idempotency-Key</c>. Not those whose changes are commands of a
-    /// state machine, which the replicas know by that key.
+    /// The route prefixes whose responses the node stores by <c>Idempotency-Key</c>. Omit routes that run state machine commands, because
+    /// the replicas deduplicate those.
     /// </summary>
     public virtual IEnumerable<string> RoutesAnsweredOnce => [];
 
-    /// <summary>Adds its parts. Those of capabilities before it in the list may be replaced.</summary>
-    /// <param name="services">The node's services.</param>
-    /// <param name="node">What the node stands on; it is among the services too.</param>
+    /// <summary>
+    /// Registers services, possibly replacing those of earlier capabilities. The node's foundation is also available as a service.
+    /// </summary>
     public virtual void AddServices(IServiceCollection services, NodeFoundation node)
     {
     }
 
-    /// <summary>Adds its actors and serializers. They start after those of capabilities before it in the list.</summary>
-    /// <param name="akka">The actor system's builder.</param>
-    /// <param name="services">The node's services.</param>
+    /// <summary>Registers actors and serializers. The actors start after those of earlier capabilities.</summary>
     public virtual void AddActors(AkkaConfigurationBuilder akka, IServiceProvider services)
     {
     }
 
-    /// <summary>Its commands for people.</summary>
-    /// <param name="services">The node's services; the actor system runs.</param>
+    /// <summary>Creates the pbm palettes. Called after the actor system has started.</summary>
     public virtual IEnumerable<CommandPaletteHandler> Palettes(IServiceProvider services) => [];
 
-    /// <summary>The names of its things by their kind, for commands that take one and for completion.</summary>
-    /// <param name="services">The node's services; the actor system runs.</param>
+    /// <summary>
+    /// Returns a name lister per resource kind, for pbm commands and tab completion. Called after the actor system has started.
+    /// </summary>
     public virtual IEnumerable<KeyValuePair<string, NameLister>> Names(IServiceProvider services) => [];
 
-    /// <summary>Maps its routes. Those with a <see cref="Http.Description.RouteDescription"/> are in the OpenAPI documents.</summary>
-    /// <param name="routes">Where.</param>
+    /// <summary>
+    /// Maps the HTTP routes. Those with a <see cref="Http.Description.RouteDescription"/> appear in the OpenAPI documents.
+    /// </summary>
     public virtual void MapRoutes(IEndpointRouteBuilder routes)
     {
     }

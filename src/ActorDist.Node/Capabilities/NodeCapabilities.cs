@@ -2,12 +2,11 @@ using Akka.Configuration;
 
 namespace ActorDist.Node.Capabilities;
 
-/// <summary>All that a node can do: a new capability is a line here.</summary>
+/// <summary>The built-in capabilities. Register new ones here.</summary>
 internal static class NodeCapabilities
 {
-    /// <summary>Makes them, each after those whose parts it needs.</summary>
-    /// <param name="config">The node's settings.</param>
-    /// <exception cref="ConfigurationException">A setting is wrong; the message names it.</exception>
+    /// <summary>Creates the capabilities in dependency order.</summary>
+    /// <exception cref="ConfigurationException">A setting is invalid.</exception>
     public static IReadOnlyList<Capability> Of(Config config) =>
     [
         new FaultCapability(config),

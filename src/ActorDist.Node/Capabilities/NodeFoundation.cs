@@ -4,21 +4,21 @@ using ActorDist.Node.Configuration;
 
 namespace ActorDist.Node.Capabilities;
 
-/// <summary>What a node's capabilities stand on.</summary>
+/// <summary>The settings and resources that all capabilities share.</summary>
 public sealed class NodeFoundation
 {
     /// <summary>The node's settings.</summary>
     public required NodeSettings Settings { get; init; }
 
-    /// <summary>Its data directory, which no other process has.</summary>
+    /// <summary>The data directory, locked by this process.</summary>
     public required DataDirectory Directory { get; init; }
 
-    /// <summary>Its database in there.</summary>
+    /// <summary>The node's database.</summary>
     public required INodeStorage Storage { get; init; }
 
     /// <summary>The state machines of all capabilities.</summary>
     public required IReadOnlyList<IStateMachine> StateMachines { get; init; }
 
-    /// <summary>Ends the node where a capability cannot go on; the first call counts.</summary>
+    /// <summary>Shuts the node down after a fatal error. Only the first call has an effect.</summary>
     public required Action<Exception> OnFatal { get; init; }
 }

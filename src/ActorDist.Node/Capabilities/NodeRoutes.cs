@@ -6,14 +6,14 @@ using ActorDist.Node.Page;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>All that a node serves over HTTP, but for its metrics.</summary>
+/// <summary>Maps all HTTP routes of a node except the metrics.</summary>
 public static class NodeRoutes
 {
-    /// <summary>Maps the routes of a node whose settings are the usual ones.</summary>
-    /// <param name="routes">Where.</param>
-    /// <param name="hasFaults">Whether faults are enabled; where they are not, their routes say so.</param>
-    /// <param name="hasDistributedData">Whether Akka.DistributedData is there to be compared with.</param>
-    /// <param name="stage">How the node is shown to people; null for not at all.</param>
+    /// <summary>Maps the routes of a node with default settings.</summary>
+    /// <param name="routes">The route builder.</param>
+    /// <param name="hasFaults">Enables fault injection. Otherwise its routes return 403.</param>
+    /// <param name="hasDistributedData">Enables the Akka.DistributedData benchmark routes.</param>
+    /// <param name="stage">The guided tour's settings, or null.</param>
     public static void MapNodeRoutes(this IEndpointRouteBuilder routes, bool hasFaults, bool hasDistributedData, StageSettings? stage = null)
     {
         var options = new NodeOptions
@@ -25,15 +25,12 @@ public static class NodeRoutes
         static string Switch(bool isOn) => isOn ? "on" : "off";
     }
 
-    /// <summary>Maps every capability's routes, the page, and the description of them all.</summary>
-    /// <param name="routes">Where.</param>
-    /// <param name="capabilities">What the node can do.</param>
-    /// <param name="stage">How the node is shown to people; null for not at all.</param>
+    /// <summary>Maps every capability's routes, the dashboard and the OpenAPI documents.</summary>
     internal static void MapNodeRoutes(this IEndpointRouteBuilder routes, IReadOnlyList<Capability> capabilities, StageSettings? stage)
     {
         foreach (var capability in capabilities)
             capability.MapRoutes(routes);
-        // The panels of the page that not every node has.
+        // The optional dashboard panels.
         string[] panels = [.. capabilities.SelectMany(each => each.Panels), .. stage is { Enabled: true } ? (string[])["stage"] : []];
         routes.MapOverviewRoutes(panels, stage?.Url);
         routes.MapPage();

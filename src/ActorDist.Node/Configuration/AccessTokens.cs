@@ -7,8 +7,8 @@ using ActorDist.Node.Configuration;
 namespace ActorDist.Node.Access;
 
 /// <summary>
-/// The tokens that open a node's doors: that of its settings, and those of a file that may change while it runs, so that a token can be
-/// replaced without a moment at which nobody gets in.
+/// The tokens that a node accepts: a fixed one from the settings, and those in a token file. The file is reloaded at run time, so tokens
+/// can be rotated without downtime.
 /// </summary>
 public sealed class AccessTokens
 {
@@ -22,7 +22,7 @@ public sealed class AccessTokens
     /// <summary>Whether no token is needed, which the settings allow on loopback only.</summary>
     public bool IsEmpty => _fixed.Length == 0 && _file is null;
 
-    /// <summary>What this node shows to others: the first of the file, else that of its settings.</summary>
+    /// <summary>The token that this node sends to peers: the first in the file, or else the fixed one.</summary>
     public string Own => InFile is [var first, ..] ? first : _fixed;
 
     internal bool HasFile => _file is not null;
@@ -33,13 +33,13 @@ public sealed class AccessTokens
     /// <summary>The file's valid tokens. One failed reload may be a write in progress. The second revokes them all.</summary>
     internal string[] InFile => _file?.Value is { } tokens && _file.Failures < 2 ? tokens : [];
 
-    /// <summary>One token for ever, or none where it is empty.</summary>
+    /// <summary>Accepts one fixed token. An empty token disables authentication.</summary>
     public static AccessTokens Of(string token) => new(token, file: null);
 
-    /// <summary>A token of the settings beside those of a file.</summary>
-    /// <param name="token">The token of the settings, or empty.</param>
-    /// <param name="path">The file, one token a line; empty for none.</param>
-    /// <param name="time">For how often the file is looked at.</param>
+    /// <summary>Combines a fixed token with a token file.</summary>
+    /// <param name="token">The fixed token, or empty.</param>
+    /// <param name="path">A file with one token per line, or empty for no file.</param>
+    /// <param name="time">The clock for the reload interval.</param>
     /// <exception cref="SettingException">The file has no token or cannot be read.</exception>
     public static AccessTokens Open(string token, string path, TimeProvider time)
     {
@@ -62,7 +62,7 @@ public sealed class AccessTokens
             e is IOException or UnauthorizedAccessException or FormatException ? $"actordist.token-file {path} cannot be used: {e.Message}" : null;
     }
 
-    /// <summary>Whether what somebody shows opens the door.</summary>
+    /// <summary>Whether a client's token is valid. Always true if no token is configured.</summary>
     public bool Accept(string? shown)
     {
         if (IsEmpty)

@@ -12,17 +12,7 @@ using Akka.Configuration;
 
 namespace ActorDist.Node.Configuration;
 
-/// <summary>What each of a node's capabilities is set to, for programs that read it all. A node's capabilities each read their own.</summary>
-/// <param name="Takeover">How dead members are found and removed.</param>
-/// <param name="Requests">Scaling requests and their shards.</param>
-/// <param name="Registers">Consensus a key.</param>
-/// <param name="Quorum">The available store.</param>
-/// <param name="Recipes">Sessions and what they hold.</param>
-/// <param name="Crdts">Replicated objects.</param>
-/// <param name="Cloud">Where servers are created and deleted.</param>
-/// <param name="Convergence">How scaling groups become what they should be.</param>
-/// <param name="Clock">The wall clock, which may be set wrong on purpose.</param>
-/// <param name="Faults">Whether links and processes can be broken on demand.</param>
+/// <summary>The settings of the capabilities, for programs that need them together. In a node, each capability reads its own.</summary>
 public sealed record CapabilitySettings(
     TakeoverSettings Takeover,
     ScalingRequestSettings Requests,
@@ -35,7 +25,7 @@ public sealed record CapabilitySettings(
     NodeClock Clock,
     FaultSettings Faults)
 {
-    /// <summary>Reads and checks them all.</summary>
+    /// <summary>Reads and validates the settings.</summary>
     public static CapabilitySettings From(Config config) => new(
         TakeoverSettings.From(config),
         ScalingRequestSettings.From(config),

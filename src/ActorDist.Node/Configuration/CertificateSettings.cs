@@ -5,14 +5,14 @@ using Akka.Configuration;
 
 namespace ActorDist.Node.Configuration;
 
-/// <summary>Which certificate each of a node's doors speaks TLS with: its own where it has one, else that of <c>actordist.tls</c>.</summary>
+/// <summary>Selects each listener's TLS certificate: its own if configured, or else the one in <c>actordist.tls</c>.</summary>
 internal static class CertificateSettings
 {
     private const string AkkaTls = "akka.remote.dot-netty.tcp.ssl.";
     private const string MutualTls = AkkaTls + "require-mutual-authentication";
 
-    /// <summary>What peers are shown, and which are let in; null for plain TCP.</summary>
-    /// <exception cref="SettingException">There is no certificate, or none that can be used.</exception>
+    /// <summary>The TLS setup for peer connections, or null for plain TCP.</summary>
+    /// <exception cref="SettingException">The certificate is missing or unusable.</exception>
     public static TlsSetup? OfPeers(Config config)
     {
         if (!config.Switch("akka.remote.dot-netty.tcp.enable-ssl") && Text(config, "actordist.tls.certificate").Length == 0)
@@ -38,8 +38,8 @@ internal static class CertificateSettings
         };
     }
 
-    /// <summary>What browsers, programs and <c>pbm</c> are shown at an address; null for none, on loopback.</summary>
-    /// <exception cref="SettingException">It cannot be used.</exception>
+    /// <summary>The certificate for an HTTP or <c>pbm</c> listener, or null without TLS.</summary>
+    /// <exception cref="SettingException">The certificate is unusable.</exception>
     public static NodeCertificate? OfDoor(Config config, IPAddress address)
     {
         var certificate = Text(config, "actordist.http.certificate");

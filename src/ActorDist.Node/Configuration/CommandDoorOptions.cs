@@ -8,7 +8,7 @@ using Akka.Configuration;
 
 namespace ActorDist.Node.Commands;
 
-/// <summary>Settings and limits of the command door; the keys <c>petabridge.cmd { host, port, token }</c>.</summary>
+/// <summary>The settings and limits of the pbm listener, including <c>petabridge.cmd { host, port, token }</c>.</summary>
 public sealed record CommandDoorOptions
 {
     /// <summary>Address to listen on: an IP address or <c>localhost</c>.</summary>
@@ -17,37 +17,36 @@ public sealed record CommandDoorOptions
     /// <summary>Port to listen on; 0 lets the system choose.</summary>
     public int Port { get; init; } = 9110;
 
-    /// <summary>Secret that every client must present, or empty for none. Our own key; Petabridge.Cmd has no such.</summary>
+    /// <summary>The secret that every client must present, or empty for none. Petabridge.Cmd does not have this setting.</summary>
     public string Token { get; init; } = "";
 
-    /// <summary>Secrets that may change while the node runs, in the place of <see cref="Token"/>; null for that one alone.</summary>
+    /// <summary>Tokens that can be rotated at run time. If set, they replace <see cref="Token"/>.</summary>
     public AccessTokens? Tokens { get; init; }
 
-    /// <summary>What the door speaks TLS with to clients of other machines; null for none, on loopback.</summary>
+    /// <summary>The TLS certificate for remote clients. May be null on loopback.</summary>
     public NodeCertificate? Certificate { get; init; }
 
-    /// <summary>What a client must present one of.</summary>
     internal AccessTokens Accepted => Tokens ?? AccessTokens.Of(Token);
 
-    /// <summary>Clients connected at once.</summary>
+    /// <summary>The maximum number of connected clients.</summary>
     public int MaxClients { get; init; } = ListenerSettings.Default.MaxClients;
 
-    /// <summary>Longest line taken from a client, in bytes without the line feed.</summary>
+    /// <summary>The maximum length of a request line, in bytes without the line feed.</summary>
     public int MaxLineBytes { get; init; } = ListenerSettings.Default.MaxLineBytes;
 
     /// <summary>Largest single answer, in bytes.</summary>
     public int MaxAnswerBytes { get; init; } = ListenerSettings.Default.MaxAnswerBytes;
 
-    /// <summary>Bytes of answers that may wait for a client that reads slowly; past it the client is dropped.</summary>
+    /// <summary>The maximum bytes queued for a slow client before it is disconnected.</summary>
     public int MaxQueuedBytes { get; init; } = ListenerSettings.Default.MaxQueuedBytes;
 
-    /// <summary>A new connection must say hello within this time.</summary>
+    /// <summary>The time that a new connection has to send its hello frame.</summary>
     public TimeSpan HelloTimeout { get; init; } = ListenerSettings.Default.HelloTimeout;
 
-    /// <summary>A client that sends nothing for this long is gone; clients ping every 30 s.</summary>
+    /// <summary>A client that sends nothing for this long is disconnected. Clients ping every 30 s.</summary>
     public TimeSpan SilenceTimeout { get; init; } = ListenerSettings.Default.SilenceTimeout;
 
-    /// <summary>A client that takes no byte of an answer for this long is dropped.</summary>
+    /// <summary>A client that stops reading a response for this long is disconnected.</summary>
     public TimeSpan WriteTimeout { get; init; } = ListenerSettings.Default.WriteTimeout;
 
     /// <summary>Reads <c>petabridge.cmd</c>; keys that are absent keep the defaults above.</summary>
@@ -78,7 +77,7 @@ public sealed record CommandDoorOptions
             : null;
     }
 
-    /// <summary>Where to listen, once <see cref="Validate"/> found nothing wrong.</summary>
+    /// <summary>The endpoint to listen on. Call <see cref="Validate"/> first.</summary>
     public IPEndPoint EndPoint =>
         TryGetAddress(out var address) ? new IPEndPoint(address, Port) : throw new InvalidOperationException(Validate());
 

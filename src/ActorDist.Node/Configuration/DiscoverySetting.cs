@@ -6,22 +6,19 @@ using Akka.Configuration;
 
 namespace ActorDist.Node.Configuration;
 
-/// <summary>The one setting that says how a node finds the others.</summary>
+/// <summary>Parses <c>actordist.discovery</c>, which selects how a node finds its peers.</summary>
 internal static class DiscoverySetting
 {
     private const string Path = "actordist.discovery";
 
-    /// <summary>Reads it.</summary>
-    /// <param name="config">All settings.</param>
-    /// <param name="family">Which kind of address this node listens at.</param>
-    /// <returns>Null where the node has a list of seeds.</returns>
-    /// <exception cref="SettingException">It says nothing that there is, or another setting is missing for it.</exception>
+    /// <returns>Null if the node uses a static seed list.</returns>
+    /// <exception cref="SettingException">The value is invalid, or a setting that it requires is missing.</exception>
     public static PeerSearch? Read(Config config, AddressFamily family)
     {
         var text = config.GetString(Path).Trim();
         if (string.Equals(text, "list", StringComparison.Ordinal))
             return null;
-        // HOCON takes a colon in quotes only, which is easily forgotten in the environment; a space does there.
+        // Also accept a space. HOCON requires quotes around a colon, and they are easy to forget in an environment variable.
         IPeerList list = text.Split([':', ' '], 2, StringSplitOptions.TrimEntries) switch
         {
             ["dns", var name] when HostAddress.ParseHost(name) is { } host => new DnsPeers(host.CanonicalHost),

@@ -4,15 +4,15 @@ using System.Text.Json.Serialization;
 namespace ActorDist.Node.Hosting;
 
 /// <summary>
-/// The file endpoints.json in the data directory: where a running node really listens, for scripts that gave it port 0. It is there
-/// from the moment that all doors are open until the node ends.
+/// The file endpoints.json, which lists the ports that a node has bound, for scripts that configure port 0. It exists from the time all
+/// listeners are open until shutdown.
 /// </summary>
 /// <param name="directory">The data directory.</param>
 public sealed class EndpointsFile(string directory)
 {
     private readonly string _path = Path.Combine(directory, "endpoints.json");
 
-    /// <summary>Writes the file in one step, so that nobody reads half of it.</summary>
+    /// <summary>Writes the file atomically.</summary>
     public void Write(Endpoints endpoints) =>
         Testbed.Processes.AtomicFile.WriteAllText(_path, JsonSerializer.Serialize(endpoints, EndpointsJson.Default.Endpoints));
 

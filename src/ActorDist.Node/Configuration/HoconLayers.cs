@@ -6,21 +6,22 @@ using Akka.Configuration;
 namespace ActorDist.Node.Configuration;
 
 /// <summary>
-/// Puts the layers of settings on top of each other: actordist.conf, a profile, the node's own file, the environment, the command line. HOCON's own
-/// include and substitution break in this version of the library (the first throws, the second overflows the stack), so the layers
-/// are laid here and a file that uses either is refused.
+/// Layers the settings in rising priority: actordist.conf, a profile, the node's file, the environment, the command line. Files that use
+/// HOCON includes or substitutions are rejected: in this library version, includes throw and substitutions overflow the stack.
 /// </summary>
 public static class HoconLayers
 {
     /// <summary>The profiles that ship beside actordist.conf.</summary>
     public static readonly IReadOnlyList<string> Profiles = ["demo", "production", "lab", Stage];
 
-    /// <summary>Where the files are that ship with the program.</summary>
+    /// <summary>The directory of the bundled HOCON files.</summary>
     internal static readonly string Shipped = Path.Combine(AppContext.BaseDirectory, "hocon");
 
     private const string Stage = "stage";
 
-    /// <summary>Settings that are paths: relative ones in a node's own file are beside it, so that its folder can be moved.</summary>
+    /// <summary>
+    /// Settings that hold paths. In a node's settings file they are relative to that file, so that its folder can be moved.
+    /// </summary>
     private static readonly string[] Paths =
     [
         "actordist.node.data", "actordist.token-file", "actordist.tls.certificate", "actordist.tls.certificate-key", "actordist.tls.authority",
@@ -45,7 +46,7 @@ public static class HoconLayers
         var defaults = ReadFile(Path.Combine(folder, "actordist.conf"));
         var known = new KnownSettings(defaults);
         var settings = defaults;
-        // The stage is the laboratory with other rules of who leaves.
+        // The stage profile extends the lab profile with different downing rules.
         foreach (var file in options.Profile is Stage ? ["lab.conf", "stage.conf"] : (string[])[options.Profile + ".conf"])
         {
             var profile = ReadFile(Path.Combine(folder, file));
@@ -98,7 +99,9 @@ public static class HoconLayers
     private static Config Parse(string text, string source, bool isFile = false) =>
         ConfigurationFactory.ParseString(HoconSyntax.Normalize(text, source, isFile));
 
-    /// <summary>ACTORDIST__AKKA__CLUSTER__GOSSIP_INTERVAL=777ms is akka.cluster.gossip-interval = 777ms; ACTORDIST_TOKEN is both tokens.</summary>
+    /// <summary>
+    /// Maps ACTORDIST__AKKA__CLUSTER__GOSSIP_INTERVAL to akka.cluster.gossip-interval. ACTORDIST_TOKEN sets both the HTTP and pbm tokens.
+    /// </summary>
     private static IEnumerable<(string Source, string Path, string Value)> FromEnvironment(IDictionary environment)
     {
         if (environment["ACTORDIST_TOKEN"] is string { Length: > 0 } token)

@@ -28,7 +28,7 @@ internal sealed class HoconSyntax
 
     private bool AtWord => !char.IsWhiteSpace(Next) && !AtComment && !Reserved.Contains(Next, StringComparison.Ordinal);
 
-    /// <summary>Returns the text with line breaks for separating commas, which Akka accepts only in some places.</summary>
+    /// <summary>Replaces separating commas with line breaks, because Akka accepts commas only in some places.</summary>
     /// <exception cref="SettingException">The text is malformed.</exception>
     public static string Normalize(string text, string source, bool isFile)
     {

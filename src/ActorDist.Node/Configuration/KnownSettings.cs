@@ -10,12 +10,12 @@ using Akka.Remote;
 namespace ActorDist.Node.Configuration;
 
 /// <summary>
-/// Tells settings that somebody reads from misspelt ones: a setting is known if actordist.conf or a reference file of Akka has it, or
-/// lies in one of the sections whose keys are free.
+/// Detects misspelt settings. A setting is known if it is in actordist.conf, in one of Akka's reference files, or in a section with
+/// user-defined keys.
 /// </summary>
 public sealed class KnownSettings
 {
-    /// <summary>Sections whose keys are names that users make up.</summary>
+    /// <summary>Sections with user-defined keys.</summary>
     private static readonly string[] FreeSections =
     [
         "akka.actor.serializers", "akka.actor.serialization-bindings", "akka.actor.serialization-identifiers", "akka.actor.deployment",
@@ -24,7 +24,7 @@ public sealed class KnownSettings
 
     private readonly Config _known;
 
-    /// <summary>Knows what actordist.conf has and what Akka has.</summary>
+    /// <summary>Collects the known settings from actordist.conf and Akka's reference files.</summary>
     /// <param name="defaults">actordist.conf.</param>
     public KnownSettings(Config defaults)
     {
@@ -37,10 +37,8 @@ public sealed class KnownSettings
             .WithFallback(ConfigurationFactory.Default());
     }
 
-    /// <summary>Refuses a layer that has an unknown setting or a value of the wrong type.</summary>
-    /// <param name="layer">The layer.</param>
-    /// <param name="source">Where it comes from, for the error.</param>
-    /// <exception cref="SettingException">Names the setting.</exception>
+    /// <summary>Rejects a layer with an unknown setting or a value of the wrong type. The source names the layer in the error.</summary>
+    /// <exception cref="SettingException">A setting is invalid.</exception>
     public void Check(Config layer, string source)
     {
         foreach (var (path, value) in Leaves(layer.Root, ""))

@@ -1,6 +1,6 @@
 namespace ActorDist.Node.Configuration;
 
-/// <summary>What the command line says. An option that was not given is null, and the HOCON files decide.</summary>
+/// <summary>The command-line options. An omitted option is null, which leaves the configured value in effect.</summary>
 public sealed record NodeOptions
 {
     /// <summary>The node's name: n1, n2 ...</summary>
@@ -9,7 +9,7 @@ public sealed record NodeOptions
     /// <summary>The name or address that peers reach this node at.</summary>
     public string? Host { get; init; }
 
-    /// <summary>Where to listen for peers, where that is not the host itself.</summary>
+    /// <summary>The address to listen on for peers, if it differs from the advertised host.</summary>
     public string? Bind { get; init; }
 
     /// <summary>The port for peers.</summary>
@@ -24,13 +24,13 @@ public sealed record NodeOptions
     /// <summary>The command host's port; 0 takes a free one.</summary>
     public int? Pbm { get; init; }
 
-    /// <summary>Members to join through, as host:port. None: the node is its own seed.</summary>
+    /// <summary>The seed nodes, as host:port. A node without seeds uses itself.</summary>
     public IReadOnlyList<string> Seeds { get; init; } = [];
 
-    /// <summary>How the others are found: list, dns:NAME or kubernetes:SERVICE.</summary>
+    /// <summary>The peer discovery method: list, dns:NAME or kubernetes:SERVICE.</summary>
     public string? Discovery { get; init; }
 
-    /// <summary>How many replicas the cluster is planned for.</summary>
+    /// <summary>The size of the initial replica set.</summary>
     public int? Replicas { get; init; }
 
     /// <summary>The node's own settings file.</summary>
@@ -39,12 +39,12 @@ public sealed record NodeOptions
     /// <summary>The data directory.</summary>
     public string? Data { get; init; }
 
-    /// <summary>How wrong the node's clock is.</summary>
+    /// <summary>A deliberate offset of the last-write-wins clock, such as 250ms.</summary>
     public string? ClockSkew { get; init; }
 
-    /// <summary>demo, production or lab.</summary>
+    /// <summary>The settings profile: demo, production, lab or stage.</summary>
     public string Profile { get; init; } = "production";
 
-    /// <summary>Further settings as path=value, the last word on each.</summary>
+    /// <summary>Settings as path=value, which override all other sources.</summary>
     public IReadOnlyList<string> Overrides { get; init; } = [];
 }

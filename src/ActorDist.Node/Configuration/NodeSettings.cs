@@ -12,14 +12,14 @@ using Akka.Configuration;
 
 namespace ActorDist.Node.Configuration;
 
-/// <summary>The settings that the node process itself reads, checked.</summary>
+/// <summary>The validated settings of the node process.</summary>
 public sealed partial record NodeSettings
 {
     // Applied when Peers is read, because an initializer may set them before Config.
     private readonly IPEndPoint? _remote;
     private readonly IReadOnlyList<string>? _seeds;
 
-    /// <summary>All settings, for those who read their own sections.</summary>
+    /// <summary>The full configuration, from which components read their own sections.</summary>
     public required Config Config { get; init; }
 
     /// <summary>The node's name.</summary>
@@ -40,13 +40,13 @@ public sealed partial record NodeSettings
         init => (field, _remote, _seeds) = (value, null, null);
     }
 
-    /// <summary>The wall clock, which may be set wrong on purpose.</summary>
+    /// <summary>The wall clock, which can be skewed for experiments.</summary>
     public NodeClock Clock { get; init; } = new();
 
-    /// <summary>Where connections of peers are taken in.</summary>
+    /// <summary>The endpoint for peer connections.</summary>
     public IPEndPoint Remote { get => Peers.Listen; init => _remote = value; }
 
-    /// <summary>The members to join through as host:port, itself where none was given.</summary>
+    /// <summary>The seed nodes as host:port. Defaults to this node.</summary>
     public IReadOnlyList<string> Seeds { get => [.. Peers.Seeds.Select(seed => $"{seed.Host}:{seed.Port}")]; init => _seeds = value; }
 
     /// <summary>Where HTTP listens.</summary>
@@ -55,26 +55,26 @@ public sealed partial record NodeSettings
     /// <summary>Where HTTP/2 without TLS listens, at the same address.</summary>
     public required IPEndPoint Http2 { get; init; }
 
-    /// <summary>Where browsers reach the node through a proxy; null for no such place.</summary>
+    /// <summary>The node's external URL behind a proxy, or null.</summary>
     public Uri? PublicUrl { get; init; }
 
-    /// <summary>Whether and how it is shown to people.</summary>
+    /// <summary>The guided tour's settings.</summary>
     public StageSettings Stage { get; init; } = new(false, null);
 
-    /// <summary>What HTTP speaks TLS with, renewed when its files are; null for none.</summary>
+    /// <summary>The HTTPS certificate, reloaded when its files change. Null without TLS.</summary>
     public NodeCertificate? HttpTls { get; init; }
 
-    /// <summary>The certificate that HTTP speaks TLS with at the moment; null for none.</summary>
+    /// <summary>The current HTTPS certificate, or null.</summary>
     public X509Certificate2? HttpCertificate
     {
         get => HttpTls?.Certificate;
         init => HttpTls = value is null ? null : NodeCertificate.Of(value);
     }
 
-    /// <summary>The token that changing routes want, or empty.</summary>
+    /// <summary>The token required for HTTP writes, or empty.</summary>
     public required string HttpToken { get; init; }
 
-    /// <summary>The tokens that changing routes take, which may change while the node runs.</summary>
+    /// <summary>The tokens accepted for HTTP writes. They can be rotated at run time.</summary>
     public AccessTokens HttpTokens { get => field ?? AccessTokens.Of(HttpToken); init; }
 
     /// <summary>Whether HTTP reads require a token too.</summary>
@@ -83,7 +83,7 @@ public sealed partial record NodeSettings
     /// <summary>Where the command host listens, and its limits.</summary>
     public required CommandDoorOptions Pbm { get; init; }
 
-    /// <summary>The certificates of the doors that have one.</summary>
+    /// <summary>The TLS certificates, by listener name.</summary>
     internal IReadOnlyDictionary<string, NodeCertificate> Certificates =>
         new (string Door, NodeCertificate? Certificate)[] { ("peers", Peers.Tls?.Certificate), ("http", HttpTls), ("pbm", Pbm.Certificate) }
             .Where(door => door.Certificate is not null)
@@ -126,14 +126,14 @@ public sealed partial record NodeSettings
         });
     }
 
-    /// <summary>Whether a node may be called so.</summary>
+    /// <summary>Whether a string is a valid node name.</summary>
     internal static bool IsName(string name) => NameForm().IsMatch(name);
 
-    /// <summary>Refuses ports that somebody else holds, before anything starts.</summary>
+    /// <summary>Checks that all configured ports are free.</summary>
     /// <exception cref="SettingException">Names the port and its setting.</exception>
     public void CheckPorts() => new NodePorts(this).Check(running: null);
 
-    /// <summary>Refuses to show a node to others than those who sit at this machine: they may break it.</summary>
+    /// <summary>Requires loopback listeners in the stage profile, because any client can then inject faults.</summary>
     private static NodeSettings OnStage(NodeSettings settings) =>
         settings.Stage.Enabled && Array.Find([settings.Remote, settings.Http, settings.Pbm.EndPoint], door => !IPAddress.IsLoopback(door.Address)) is { } open
             ? throw new SettingException(
@@ -203,7 +203,6 @@ public sealed partial record NodeSettings
         return new IPEndPoint(address, Port(config, portSetting, leastPort));
     }
 
-    /// <summary>A port.</summary>
     internal static int Port(Config config, string setting, int least)
     {
         var text = config.GetString(setting);

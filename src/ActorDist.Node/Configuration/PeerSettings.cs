@@ -9,11 +9,11 @@ using Akka.Configuration;
 
 namespace ActorDist.Node.Configuration;
 
-/// <summary>How this node and its peers reach each other.</summary>
-/// <param name="Listen">Where connections of peers are taken in.</param>
-/// <param name="Self">What peers know this node by.</param>
-/// <param name="Seeds">The members to join through, itself where none was given.</param>
-/// <param name="Tls">What peers are shown and which are let in; null for plain TCP, on loopback.</param>
+/// <summary>The settings for connections between nodes.</summary>
+/// <param name="Listen">The endpoint to bind.</param>
+/// <param name="Self">The address advertised to peers.</param>
+/// <param name="Seeds">The seed nodes. Defaults to this node.</param>
+/// <param name="Tls">The TLS setup, or null for plain TCP on loopback.</param>
 public sealed record PeerSettings(IPEndPoint Listen, Address Self, IReadOnlyList<Address> Seeds, TlsSetup? Tls)
 {
     /// <summary>The actor system's name, the same on every node of a cluster.</summary>
@@ -21,16 +21,16 @@ public sealed record PeerSettings(IPEndPoint Listen, Address Self, IReadOnlyList
 
     private const string Tcp = "akka.remote.dot-netty.tcp.";
 
-    /// <summary>Whether this node is the first of its seeds, which founds a cluster where no other answers.</summary>
+    /// <summary>Whether this node is the first seed, which bootstraps a cluster if no other seed responds.</summary>
     public bool IsFirstSeed => Search is null && Seeds[0].Equals(Self);
 
-    /// <summary>Where this node looks for the others; null where it has the list of seeds.</summary>
+    /// <summary>The discovery settings, or null with a static seed list.</summary>
     public PeerSearch? Search { get; init; }
 
-    /// <summary>Reads and checks the settings.</summary>
+    /// <summary>Reads and validates the settings.</summary>
     /// <param name="config">All settings.</param>
-    /// <param name="seeds">The command line's seeds; where there are none, <c>akka.cluster.seed-nodes</c> has them.</param>
-    /// <exception cref="SettingException">Names the setting and what to do.</exception>
+    /// <param name="seeds">The command line's seeds. If empty, <c>akka.cluster.seed-nodes</c> is used.</param>
+    /// <exception cref="SettingException">A setting is invalid.</exception>
     public static PeerSettings From(Config config, IReadOnlyList<string> seeds)
     {
         var tls = CertificateSettings.OfPeers(config);
@@ -64,12 +64,13 @@ public sealed record PeerSettings(IPEndPoint Listen, Address Self, IReadOnlyList
         .ParseString($"{Tcp}hostname = \"{Listen.Address}\"\n{Tcp}public-hostname = \"{Self.Host}\"")
         .WithFallback(config);
 
-    /// <summary>What others reach a door of this node at: where it listens, or this node's own name where that is every address.</summary>
-    /// <param name="door">host:port of where it listens.</param>
+    /// <summary>Returns the host:port to advertise for a listener, replacing a wildcard address with this node's host name.</summary>
     public string Reachable(string door) =>
         HostAddress.Parse(door) is { IsWildcard: true } wildcard ? $"{Self.Host}:{wildcard.Port}" : door;
 
-    /// <summary>The same as an IP address if possible, because older nodes do not resolve names for crash probes.</summary>
+    /// <summary>
+    /// Returns the endpoint to advertise, as an IP address if possible, because older nodes do not resolve names for crash probes.
+    /// </summary>
     public string Reachable(IPEndPoint door)
     {
         var reachable = Reachable(door.ToString());
@@ -82,7 +83,7 @@ public sealed record PeerSettings(IPEndPoint Listen, Address Self, IReadOnlyList
         }
         catch (SocketException)
         {
-            // Peers resolve the name themselves until it answers.
+            // The name does not resolve yet, so leave it to the peers to resolve.
             return reachable;
         }
     }
@@ -117,7 +118,7 @@ public sealed record PeerSettings(IPEndPoint Listen, Address Self, IReadOnlyList
 
     private static Address Seed(string source, string text, string protocol)
     {
-        // As pbm cluster show and Akka's own files write it, the protocol and the system stand in front.
+        // Accept full Akka addresses too, as printed by pbm cluster show.
         var authority = text.Trim();
         if (authority.IndexOf("://", StringComparison.Ordinal) is >= 0 and var scheme)
         {

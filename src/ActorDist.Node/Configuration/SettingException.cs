@@ -1,4 +1,4 @@
 namespace ActorDist.Node.Configuration;
 
-/// <summary>A setting that keeps the node from starting. The message is the one line that a person gets to see.</summary>
+/// <summary>An invalid setting that prevents start-up. The operator sees only the one-line message.</summary>
 public sealed class SettingException(string message) : Exception(message);

@@ -1,6 +1,6 @@
 namespace ActorDist.Node.Configuration;
 
-/// <summary>How a node is shown to people.</summary>
-/// <param name="Enabled">Whether it is: everything may be broken from its page, which says so.</param>
-/// <param name="Url">Where the tour is directed from; null for nowhere.</param>
+/// <summary>The settings of the guided tour.</summary>
+/// <param name="Enabled">Whether the dashboard shows the stage panel, from which faults can be injected.</param>
+/// <param name="Url">The tour's URL, or null.</param>
 public sealed record StageSettings(bool Enabled, Uri? Url);

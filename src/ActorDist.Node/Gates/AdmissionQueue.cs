@@ -74,8 +74,8 @@ internal sealed class AdmissionQueue(int places, TimeSpan maxWait)
     }
 
     /// <summary>
-    /// For an operation whose caller has gone. A waiting one is dropped. The store still finishes a started one, unobserved, so that
-    /// keeps its place for as long as operations usually take.
+    /// Handles a caller's disconnect. A queued operation is dropped. A started one continues in the store, so it keeps its slot for the
+    /// average operation time.
     /// </summary>
     public void Abandon(Operation operation, TimeSpan now)
     {
@@ -85,7 +85,9 @@ internal sealed class AdmissionQueue(int places, TimeSpan maxWait)
             operation.Until = operation.Started + _usualDuration;
     }
 
-    /// <summary>Tells overload from a burst. A burst stops arriving, so its queue is shrinking by the time that the waits are long.</summary>
+    /// <summary>
+    /// Distinguishes overload from a burst. After a burst, the queue is already shrinking by the time that waits get long.
+    /// </summary>
     private bool KeepsGrowing(TimeSpan now)
     {
         var last = _sample;
@@ -125,7 +127,7 @@ internal sealed class AdmissionQueue(int places, TimeSpan maxWait)
 
         public TimeSpan Started { get; set; }
 
-        /// <summary>When it is rejected if it waits, or loses its place if it runs.</summary>
+        /// <summary>The deadline at which a queued operation is rejected, or a running one loses its slot.</summary>
         public TimeSpan Until { get; set; }
 
         /// <summary>Its position in the order of starts.</summary>

@@ -36,7 +36,7 @@ internal static class HttpGate
             : AdmitAsync(http, next, admission.Value, store));
     }
 
-    /// <summary>For a request that will now wait for another client. Such waits have their own limit.</summary>
+    /// <summary>Releases the permit of a request that is about to block on another client. Such waits have their own limit.</summary>
     public static void ReleasePermit(HttpContext http) => (http.Items[PermitItem] as IDisposable)?.Dispose();
 
     private static string? StoreOf(PathString path) =>

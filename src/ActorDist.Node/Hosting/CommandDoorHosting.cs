@@ -6,10 +6,10 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 
 namespace ActorDist.Node.Commands;
 
-/// <summary>Puts the command door on the node's Kestrel.</summary>
+/// <summary>Hosts the pbm listener in the node's Kestrel.</summary>
 public static class CommandDoorHosting
 {
-    /// <summary>Registers what the door needs. The command host itself is part of the actor system (AddCommandHost).</summary>
+    /// <summary>Registers the listener's services. The command host itself runs in the actor system (see AddCommandHost).</summary>
     public static IServiceCollection AddCommandDoor(
         this IServiceCollection services, CommandDoorOptions options, Func<IServiceProvider, CommandDoorIdentity> identity) =>
         services.AddSingleton(options).AddSingleton(identity).AddSingleton(provider => new CommandDoor(
@@ -38,8 +38,7 @@ public static class CommandDoorHosting
     }
 
     /// <summary>
-    /// A client begins with a frame, or with a TLS handshake: the first byte tells. This machine's own clients need no TLS; the door turns
-    /// others away who come without.
+    /// Detects TLS from the first byte. Local clients may connect without TLS. The listener rejects remote clients that do.
     /// </summary>
     private static async Task ChooseAsync(ConnectionContext connection, CommandDoor door, ConnectionDelegate tls, TimeSpan patience)
     {

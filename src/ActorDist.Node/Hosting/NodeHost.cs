@@ -39,11 +39,7 @@ internal static class NodeHost
     /// <summary>How long SIGTERM may take: the sum of the phases that leave the cluster.</summary>
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(30);
 
-    /// <summary>Builds the node; nothing runs yet.</summary>
-    /// <param name="settings">Where the node listens and whom it joins.</param>
-    /// <param name="capabilities">What it can do.</param>
-    /// <param name="resources">What it has opened.</param>
-    /// <param name="replace">Puts parts in the place of the node's own, before anything is made.</param>
+    /// <summary>Builds the node without starting it. <paramref name="replace"/> can override services before any is created.</summary>
     public static WebApplication Build(
         NodeSettings settings, IReadOnlyList<Capability> capabilities, NodeResources resources, Action<IServiceCollection> replace)
     {
@@ -57,7 +53,7 @@ internal static class NodeHost
         };
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { ApplicationName = "actordist" });
         builder.Logging.AddProvider(new SerilogLoggerProvider(resources.Log));
-        // Where this category is on at any level, ASP.NET makes an activity and a scope for each request. It logs nothing that the node does not say itself.
+        // If this category is enabled at any level, ASP.NET allocates an activity and a scope per request. Its messages are redundant.
         builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None);
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
         {
@@ -103,12 +99,12 @@ internal static class NodeHost
         return app;
     }
 
-    /// <summary>Says where the node listens, to its peers and in its data directory. Called once everything runs.</summary>
+    /// <summary>Publishes the node's endpoints to its peers and to the endpoints file. Called after start-up.</summary>
     public static void Announce(WebApplication app, NodeSettings settings, NodeIdentity identity, EndpointsFile file)
     {
         var system = app.Services.GetRequiredService<ActorSystem>();
         var address = Akka.Cluster.Cluster.Get(system).SelfAddress.ToString();
-        // In the order in which Build listens.
+        // The addresses are in the order in which Build adds the listeners.
         var doors = app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses
             .Select(url => new Uri(url))
             .ToArray();

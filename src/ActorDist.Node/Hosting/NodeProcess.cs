@@ -6,10 +6,10 @@ using ActorDist.Node.Logging;
 
 namespace ActorDist.Node.Hosting;
 
-/// <summary>One node from its start to its end: settings, data directory and ports are checked before anything runs.</summary>
+/// <summary>Runs a node from start-up to shutdown. Settings, data directory and ports are checked first.</summary>
 public static class NodeProcess
 {
-    /// <summary>The process's exit code where its settings or its machine keep it from starting.</summary>
+    /// <summary>The exit code if the settings or the machine prevent start-up.</summary>
     internal const int ExitCannotStart = 2;
 
     private const int ExitFailed = 1;
@@ -20,17 +20,17 @@ public static class NodeProcess
     /// <returns>The process's exit code.</returns>
     public static Task<int> RunAsync(NodeOptions options, CancellationToken cancellation) => RunAsync(options, static _ => { }, cancellation);
 
-    /// <summary>Runs a node that can do more.</summary>
+    /// <summary>Runs a node with additional capabilities.</summary>
     /// <param name="options">The command line.</param>
-    /// <param name="more">What it can do beside what every node can; the same on all nodes of a cluster.</param>
+    /// <param name="more">The additional capabilities. They must be the same on every node.</param>
     /// <param name="cancellation">Makes the node leave.</param>
     /// <returns>The process's exit code.</returns>
     public static Task<int> RunAsync(NodeOptions options, IReadOnlyList<Capability> more, CancellationToken cancellation) =>
         RunAsync(options, more, static _ => { }, cancellation);
 
-    /// <summary>Runs a node of which some parts are others.</summary>
+    /// <summary>Runs a node with some services replaced.</summary>
     /// <param name="options">The command line.</param>
-    /// <param name="replace">Puts them in the place of the node's own, before anything is made.</param>
+    /// <param name="replace">Overrides service registrations before any service is created.</param>
     /// <param name="cancellation">Makes the node leave.</param>
     /// <returns>The process's exit code.</returns>
     public static Task<int> RunAsync(NodeOptions options, Action<IServiceCollection> replace, CancellationToken cancellation) =>
@@ -48,16 +48,16 @@ public static class NodeProcess
             }
             catch (OperationCanceledException) when (isAgain && cancellation.IsCancellationRequested)
             {
-                // While it waited for room.
+                // Cancelled while waiting for free disk space.
                 return 0;
             }
 
-            // What the start that has ended left for the end of the process.
+            // Clear the exit code that the previous run set.
             Environment.ExitCode = 0;
         }
     }
 
-    /// <summary>One start of the node; null where it is to start again.</summary>
+    /// <summary>Runs the node once. Returns the exit code, or null to restart.</summary>
     private static async Task<int?> RunOnceAsync(
         NodeOptions options, IReadOnlyList<Capability> more, Action<IServiceCollection> replace, bool isAgain, CancellationToken cancellation)
     {
@@ -91,7 +91,7 @@ public static class NodeProcess
                         log.Warning("The node has shut down: it was downed, by a command or after it lost contact with the majority");
                     return Environment.ExitCode;
                 }
-                // The last word, behind all that was logged while the node left; closing the storage may have failed too.
+                // Print the reason last, after the shutdown's log output and after closing the storage, which can also fail.
                 await Console.Error.WriteLineAsync($"actordist has ended: {reason}");
                 return failure.IsMisconfigured ? ExitCannotStart : ExitFailed;
             }
@@ -107,7 +107,7 @@ public static class NodeProcess
         }
     }
 
-    /// <summary>One that has ended on a full disk would do so again.</summary>
+    /// <summary>Waits for free disk space, so that a node that stopped on a full disk does not fail again at once.</summary>
     private static async Task WaitForRoomAsync(string data, NodeStorageOptions options, CancellationToken cancellation)
     {
         if (NodeStorage.ShortageOf(data, options) is not { } shortage)
@@ -143,8 +143,8 @@ public static class NodeProcess
         }
         catch (Exception e)
         {
-            // Whatever a part refuses to start with: a value of the wrong type, a port that was taken just now. A failure that ends the node while
-            // it starts cancels the start, which says nothing.
+            // Report any start-up error, such as a mistyped value or a port that was just taken. A fatal failure surfaces here only as a
+            // cancellation, so prefer its recorded reason.
             throw new SettingException(failure.Reason ?? e.GetBaseException().Message);
         }
 

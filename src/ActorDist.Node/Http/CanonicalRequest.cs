@@ -5,10 +5,13 @@ using Microsoft.AspNetCore.Routing.Patterns;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>A routed request in a form that is the same for all of its spellings. Hashes of both forms are stored, so keep them stable.</summary>
+/// <summary>
+/// Normalizes a request, so that equivalent retries compare equal. Hashes of the raw and normalized forms are persisted, so keep both
+/// stable.
+/// </summary>
 internal static class CanonicalRequest
 {
-    /// <summary>The path as the route spells it.</summary>
+    /// <summary>Rebuilds the path from the route template.</summary>
     public static string PathOf(HttpRequest request, RouteEndpoint endpoint) => new PathString(string.Concat(
         endpoint.RoutePattern.PathSegments.Select(segment => "/" + string.Concat(segment.Parts.Select(part => part switch
         {

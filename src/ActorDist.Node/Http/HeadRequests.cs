@@ -1,13 +1,11 @@
 namespace ActorDist.Node.Http;
 
-/// <summary>
-/// HEAD is GET without a body (RFC 9110, section 9.3.2): whatever serves GET serves it, and the server leaves out what is written.
-/// </summary>
+/// <summary>Serves HEAD with the GET handlers (RFC 9110, section 9.3.2). The server discards the body.</summary>
 public static class HeadRequests
 {
     private static readonly object Mark = new();
 
-    /// <summary>Has HEAD routed as GET.</summary>
+    /// <summary>Routes HEAD requests as GET.</summary>
     public static void UseHeadRequests(this IApplicationBuilder app) => app.Use((http, next) =>
     {
         if (HttpMethods.IsHead(http.Request.Method))
@@ -19,6 +17,6 @@ public static class HeadRequests
         return next(http);
     });
 
-    /// <summary>Whether a request asks for the headers only; a stream ends with them then.</summary>
+    /// <summary>Whether the original method was HEAD. A streaming handler must then stop after the headers.</summary>
     public static bool IsHead(HttpContext http) => http.Items.ContainsKey(Mark);
 }

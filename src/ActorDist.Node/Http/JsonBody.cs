@@ -5,19 +5,17 @@ using Microsoft.Net.Http.Headers;
 namespace ActorDist.Node.Http;
 
 /// <summary>
-/// The JSON of a request's body, for every door: in UTF-8, or as its byte-order mark or the charset of its Content-Type says; without comments
-/// and trailing commas (RFC 8259), and with each field once.
+/// Parses JSON request bodies. The encoding is UTF-8 unless a byte-order mark or the Content-Type says otherwise. Comments, trailing commas
+/// (RFC 8259) and duplicate fields are rejected.
 /// </summary>
 internal static class JsonBody
 {
     private const int MaxDepth = 16;
     private static readonly JsonDocumentOptions Rules = new() { AllowDuplicateProperties = false, MaxDepth = MaxDepth };
 
-    /// <summary>Reads the body; null where there is none, or nothing but white space.</summary>
-    /// <param name="request">The request.</param>
-    /// <param name="limit">The most bytes.</param>
-    /// <exception cref="RefusedRequestException">It is longer.</exception>
-    /// <exception cref="JsonException">It is no JSON; the message says where and why.</exception>
+    /// <summary>Reads the body. Returns null if it is empty or only white space.</summary>
+    /// <exception cref="RefusedRequestException">The body exceeds the limit in bytes.</exception>
+    /// <exception cref="JsonException">The body is not valid JSON.</exception>
     public static async ValueTask<JsonElement?> ReadAsync(HttpRequest request, int limit)
     {
         var body = Utf8(await RequestBody.ReadAsync(request, limit, "body"), request.ContentType);
@@ -34,7 +32,7 @@ internal static class JsonBody
         }
         catch (JsonException e) when (e.Message.Contains("trailing comma", StringComparison.Ordinal))
         {
-            // The library's sentence advises to change its options.
+            // The library's message suggests changing the reader options, which a client cannot do.
             throw new JsonException(
                 $"JSON does not allow a trailing comma. LineNumber: {e.LineNumber} | BytePositionInLine: {e.BytePositionInLine}.", e);
         }

@@ -10,19 +10,17 @@ using Microsoft.Extensions.Primitives;
 namespace ActorDist.Node.Http;
 
 /// <summary>
-/// Idempotency keys for stores that no register decides about: what a request was answered is kept under its key, and answered again. Where whoever
-/// served it died in the middle, it is not served again, since it may have been done.
+/// Implements idempotency keys for the stores that do not use consensus. The response is stored under the key and replayed to retries. A
+/// request interrupted by a crash is not run again, because it may have taken effect.
 /// </summary>
 internal static class NamedRequests
 {
     private const int MaxBody = 1024 * 1024;
 
-    /// <summary>What tells a client of the result, beside the status and the body.</summary>
+    /// <summary>The response headers that are stored and replayed.</summary>
     private static readonly string[] KeptHeaders = ["Content-Type", "ETag", "Quorum-Context", "Quorum-Session", "Quorum-Clock", "Quorum-Dot"];
 
-    /// <summary>Serves requests that have a key once.</summary>
-    /// <param name="app">The application.</param>
-    /// <param name="prefixes">Where the routes of those stores begin.</param>
+    /// <summary>Runs each write with an idempotency key at most once, for the routes under the given prefixes.</summary>
     public static void UseNamedRequests(this IApplicationBuilder app, params string[] prefixes)
     {
         var effects = new Lazy<NamedEffects>(app.ApplicationServices.GetRequiredService<NamedEffects>, LazyThreadSafetyMode.PublicationOnly);
@@ -143,7 +141,7 @@ internal static class NamedRequests
         await WriteAsync(response, answer);
     }
 
-    /// <summary>Whether the answer says that certainly nothing was done.</summary>
+    /// <summary>Whether the response guarantees that the request had no effect.</summary>
     private static bool IsFailed(byte[] answer)
     {
         try
@@ -159,7 +157,9 @@ internal static class NamedRequests
         }
     }
 
-    /// <summary>A body that is too long to be kept can be read again from the store.</summary>
+    /// <summary>
+    /// Serializes a response for replay. If it is too large, only the status is kept. The client can read the value from the store.
+    /// </summary>
     private static byte[] Keep(HttpResponse response, byte[] body)
     {
         var headers = KeptHeaders.Where(response.Headers.ContainsKey).ToDictionary(name => name, name => $"{response.Headers[name]}", StringComparer.Ordinal);
@@ -178,7 +178,9 @@ internal static class NamedRequests
         await WriteAsync(response, kept.Body);
     }
 
-    /// <summary>Kestrel takes even an empty write to a 204 for a mistake, and closes the connection under the client's next request.</summary>
+    /// <summary>
+    /// Kestrel treats even an empty write to a 204 response as an error and closes the connection, breaking the client's next request.
+    /// </summary>
     private static ValueTask WriteAsync(HttpResponse response, byte[] body) =>
         body.Length > 0 ? response.Body.WriteAsync(body, response.HttpContext.RequestAborted) : ValueTask.CompletedTask;
 
@@ -189,5 +191,5 @@ internal static class NamedRequests
     }
 }
 
-/// <summary>What a request with an idempotency key was answered.</summary>
+/// <summary>The stored response to a request with an idempotency key.</summary>
 internal sealed record KeptAnswer(int Status, Dictionary<string, string> Headers, byte[] Body);

@@ -14,23 +14,23 @@ using ActorDist.Node.Http.Autoscale;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>The shapes of the node's HTTP answers and bodies.</summary>
+/// <summary>The node's common JSON bodies, and helpers that write them.</summary>
 public static class NodeJson
 {
-    /// <summary>An error in words: what is wrong, with its limit, and what to do.</summary>
+    /// <summary>A human-readable error.</summary>
     public sealed record ErrorBody(string Error);
 
-    /// <summary>The answer of /alive, which a process that runs gives, ready or not.</summary>
+    /// <summary>The response of /alive, which does not depend on readiness.</summary>
     public sealed record Liveness(bool Alive);
 
-    /// <summary>The answer of /ready: the reasons why not, and what is wanting though it is.</summary>
+    /// <summary>The response of /ready. The reasons include both causes of unreadiness and warnings.</summary>
     public sealed record Readiness(bool Ready, IReadOnlyList<string> Reasons);
 
     /// <summary>The answer of /cluster/members.</summary>
     public sealed record MembersBody(
         string SelfNode, string? Leader, string? Oldest, IReadOnlyList<MemberBody> Members, IReadOnlyList<UnreachableBody> Unreachable);
 
-    /// <summary>A member, as this node's gossip has it.</summary>
+    /// <summary>A member, according to this node's gossip.</summary>
     public sealed record MemberBody(
         string Node,
         string Name,
@@ -41,7 +41,7 @@ public static class NodeJson
         string? Http2,
         string? Pbm);
 
-    /// <summary>A member that some member cannot reach, as this node's gossip has it.</summary>
+    /// <summary>A member that is marked unreachable in this node's gossip.</summary>
     public sealed record UnreachableBody(string Node, string Name);
 
     /// <summary>The answer of /cluster/phi: this node's suspicion of every other member, and its evidence of crashes.</summary>
@@ -59,12 +59,11 @@ public static class NodeJson
     /// <summary>A shard and how many entities are in its memory.</summary>
     public sealed record ShardBody(string ShardId, int Entities);
 
-    /// <summary>The answer of a change of a member: it was asked for, and happens when the cluster agrees.</summary>
+    /// <summary>Acknowledges a leave or down request, which the cluster completes asynchronously.</summary>
     public sealed record MemberChangeBody(string Node, string Name, string Operation);
 
     /// <summary>
-    /// The answer of /cluster/overview: who answers, what its page can offer beyond the usual, how many shards each type has, every node's
-    /// report, and where each listens.
+    /// The response of /cluster/overview: the optional dashboard features, shard counts, and each node's report and HTTP endpoint.
     /// </summary>
     public sealed record OverviewBody(
         string SelfNode,
@@ -74,7 +73,7 @@ public static class NodeJson
         IReadOnlyList<OverviewNodeBody> Nodes,
         IReadOnlyList<DoorBody> Doors)
     {
-        /// <summary>Where the tour of the talk is directed from.</summary>
+        /// <summary>The URL of the guided tour.</summary>
         public Uri? Tour { get; init; }
     }
 
@@ -84,12 +83,12 @@ public static class NodeJson
     /// <summary>Where a node's HTTP listens, as host:port.</summary>
     public sealed record DoorBody(string Node, string Http);
 
-    /// <summary>From which level on a node logs.</summary>
+    /// <summary>A node's minimum log level.</summary>
     public sealed record LogLevelBody(string Level);
 
-    /// <summary>In /events: the reader lost so many events.</summary>
-    /// <param name="Lost">How many are known to be missing.</param>
-    /// <param name="Gaps">Where; also where something may be missing that nobody can tell any more.</param>
+    /// <summary>Tells an /events client that it missed events.</summary>
+    /// <param name="Lost">The number of events known to be missing.</param>
+    /// <param name="Gaps">The gaps, including those of unknown size.</param>
     [method: JsonConstructor]
     public sealed record LostBody(long Lost, IReadOnlyList<GapBody>? Gaps = null)
     {
@@ -103,24 +102,24 @@ public static class NodeJson
         public void Deconstruct(out long Lost) => Lost = this.Lost;
     }
 
-    /// <summary>A place where events are missing.</summary>
-    /// <param name="After">The ID of the last event before it; absent where the reader had none of the node.</param>
-    /// <param name="Before">The ID of the first event after it; absent where the node is no member any more.</param>
-    /// <param name="Lost">How many are known to be missing.</param>
+    /// <summary>A gap in one node's events.</summary>
+    /// <param name="After">The last event ID before the gap, or null if the client had no event from that node.</param>
+    /// <param name="Before">The first event ID after the gap, or null if the node is no longer a member.</param>
+    /// <param name="Lost">The number of events known to be missing.</param>
     public sealed record GapBody(string? After, string? Before, long Lost);
 
     /// <summary>The body of PUT /v1/requests/{id}.</summary>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     public sealed record SubmitBody(string GroupId, int Change);
 
-    /// <summary>The answer about a request.</summary>
+    /// <summary>The outcome of a scaling request.</summary>
     public sealed record RequestBody(string RequestId, string Outcome, string? GroupId, int? Change, string? Owner, string? Error)
     {
         /// <summary>The shard that the ID belongs to. Only a read returns it.</summary>
         public string? Shard { get; init; }
     }
 
-    /// <summary>A page of the effects; next is null at the end.</summary>
+    /// <summary>A page of executed requests. <c>Next</c> is null on the last page.</summary>
     public sealed record EffectsBody(IReadOnlyList<EffectBody> Effects, string? Next);
 
     /// <summary>The effect of an executed request.</summary>
@@ -129,12 +128,12 @@ public static class NodeJson
     /// <summary>The groups that requests changed.</summary>
     public sealed record GroupsBody(IReadOnlyList<GroupBody> Groups);
 
-    /// <summary>A group: the sum of its effects and how many requests had them.</summary>
+    /// <summary>A group's total capacity change and its number of executed requests.</summary>
     public sealed record GroupBody(string GroupId, long Capacity, int Requests);
 
     /// <summary>
-    /// How answers are written. People read them in terminals: "+2" stays "+2", which is safe outside of HTML. Shapes without a serializer of compile
-    /// time get one at their first use.
+    /// The serializer options for responses. Relaxed escaping keeps "+2" readable in a terminal and is safe outside HTML. Types without a
+    /// source-generated serializer use reflection.
     /// </summary>
     internal static readonly JsonSerializerOptions Answers = new(NodeJsonContext.Default.Options)
     {
@@ -142,13 +141,15 @@ public static class NodeJson
         TypeInfoResolver = JsonTypeInfoResolver.Combine(NodeJsonContext.Default, new DefaultJsonTypeInfoResolver()),
     };
 
-    /// <summary>A body on one line, as a stream has it.</summary>
+    /// <summary>Serializes a body as one line of JSON.</summary>
     public static byte[] Line<T>(T body) => JsonSerializer.SerializeToUtf8Bytes(body, typeof(T), Answers);
 
-    /// <summary>In Retry-After: what stands in the way passes by itself, mostly within a second.</summary>
+    /// <summary>The Retry-After value for transient errors, in seconds.</summary>
     public const string Soon = "1";
 
-    /// <summary>Writes an answer. It leaves when its route has ended: head, body and end in one write.</summary>
+    /// <summary>
+    /// Writes a JSON response without flushing, so that the headers and body go out in one write when the handler returns.
+    /// </summary>
     public static Task WriteAsync<T>(HttpContext http, int status, T body)
     {
         http.Response.StatusCode = status;

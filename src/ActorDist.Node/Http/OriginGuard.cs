@@ -4,9 +4,8 @@ using ActorDist.Dashboard.Page;
 namespace ActorDist.Node.Http;
 
 /// <summary>
-/// Keeps other people's web pages out. A browser sends what any page asks of it to 127.0.0.1 too, so what changes something must come from
-/// a page of this very node or from a program that is no browser; and where a node listens on loopback, the host of a request must be
-/// loopback, else a name that an attacker points at 127.0.0.1 (DNS rebinding) would make his page one of ours.
+/// Protects against cross-site requests, which browsers also send to 127.0.0.1. Writes must be same-origin or come from a non-browser
+/// client. On a loopback listener, the Host header must be loopback or the public URL's host, to prevent DNS rebinding.
 /// </summary>
 public static class OriginGuard
 {
@@ -15,8 +14,8 @@ public static class OriginGuard
 
     /// <summary>Guards every route.</summary>
     /// <param name="app">The application.</param>
-    /// <param name="address">Where the node listens.</param>
-    /// <param name="publicUrl">Where browsers reach it through a proxy; null for no such place.</param>
+    /// <param name="address">The address that the node listens on.</param>
+    /// <param name="publicUrl">The node's external URL behind a proxy, or null.</param>
     public static void UseOriginGuard(this IApplicationBuilder app, IPAddress address, Uri? publicUrl = null)
     {
         var (isLoopback, known) = (IPAddress.IsLoopback(address), new PublicAddress(publicUrl));
@@ -36,7 +35,7 @@ public static class OriginGuard
                 : NodeJson.WriteErrorAsync(
                     http, StatusCodes.Status403Forbidden, "Cross-origin requests may not change state."));
 
-        // Proxies pass the name on without the port, as nginx's $host has it.
+        // Ignore the port, because proxies may drop it, as nginx's $host does.
         bool IsPublic(string host) => string.Equals(host, publicUrl?.Host, StringComparison.OrdinalIgnoreCase);
     }
 
@@ -44,10 +43,9 @@ public static class OriginGuard
     internal static string PublicOrigin(HttpContext http) =>
         http.Features.Get<PublicAddress>()?.Url?.GetLeftPart(UriPartial.Authority) ?? $"{http.Request.Scheme}://{http.Request.Host}";
 
-    /// <summary>Whether a host is this machine to itself.</summary>
     internal static bool IsLoopback(string host) => LocalRequests.IsLoopback(host);
 
-    /// <summary>Whether a request comes from a page of this very node, or from no page.</summary>
+    /// <summary>Whether a request is same-origin or comes from a non-browser client.</summary>
     internal static bool IsOwn(HttpRequest request)
     {
         var publicUrl = request.HttpContext.Features.Get<PublicAddress>()?.Url;
@@ -58,6 +56,6 @@ public static class OriginGuard
                 || string.Equals(origin, publicUrl?.GetLeftPart(UriPartial.Authority), StringComparison.OrdinalIgnoreCase));
     }
 
-    /// <summary>Where browsers reach the node through a proxy, with each request.</summary>
+    /// <summary>A request feature that carries the node's external URL.</summary>
     private sealed record PublicAddress(Uri? Url);
 }

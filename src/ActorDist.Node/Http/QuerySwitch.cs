@@ -2,12 +2,10 @@ using Microsoft.Extensions.Primitives;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>A boolean in a query, as people and libraries write it: <c>true</c>, <c>True</c> and <c>on</c>, or the contrary.</summary>
+/// <summary>Parses a Boolean query parameter: <c>true</c>, <c>on</c>, <c>false</c> or <c>off</c>, in any case.</summary>
 internal static class QuerySwitch
 {
-    /// <summary>What it says; null where it says neither, or is given more than once.</summary>
-    /// <param name="values">The values of the parameter.</param>
-    /// <param name="otherwise">What holds where there are none.</param>
+    /// <summary>Returns the value, the default if the parameter is absent, or null if it is invalid or repeated.</summary>
     public static bool? Of(StringValues values, bool otherwise = false) => values switch
     {
         [] => otherwise,

@@ -6,12 +6,11 @@ namespace ActorDist.Node.Http;
 /// <summary>The bucket and the name of an object in a path.</summary>
 internal static class QuorumKeyPath
 {
-    /// <summary>Where the routes of objects begin.</summary>
     public const string Prefix = "/v1/quorum/";
 
-    /// <summary>Routing decodes everything but %2F, so only what was sent tells a slash from %2F.</summary>
-    /// <exception cref="RefusedRequestException">The path was not sent in its plain form.</exception>
-    /// <exception cref="FormatException">It is no key; the message says why.</exception>
+    /// <summary>Parses the raw target, because routed values do not distinguish an encoded slash from the text %2F.</summary>
+    /// <exception cref="RefusedRequestException">The path is not canonical.</exception>
+    /// <exception cref="FormatException">The key is invalid.</exception>
     public static QuorumKey Of(HttpContext http)
     {
         var target = http.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
@@ -23,7 +22,7 @@ internal static class QuorumKeyPath
         var path = target[Prefix.Length..];
         var query = path.IndexOf('?', StringComparison.Ordinal);
         path = query < 0 ? path : path[..query];
-        // Dot segments would make the routed path another one than what was sent.
+        // With dot segments, the routed path would differ from the raw one.
         if (path.Split('/') is not [{ Length: > 0 } bucket, { Length: > 0 } name] || IsDots(bucket) || IsDots(name))
         {
             throw NotPlain();

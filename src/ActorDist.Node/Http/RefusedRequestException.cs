@@ -2,23 +2,19 @@ using ActorDist.Cluster.Crdts;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>A request that makes no sense as it came; answered with the status and the message as an error body.</summary>
-/// <param name="status">The status code.</param>
-/// <param name="message">What is wrong, with its limit.</param>
+/// <summary>Rejects an HTTP request with a status code and an error message for the client.</summary>
 public sealed class RefusedRequestException(int status, string message) : Exception(message)
 {
     /// <summary>The status code.</summary>
     public int Status => status;
 
-    /// <summary>A request against the rules of its route: 400.</summary>
+    /// <summary>Creates a 400 error for an invalid request.</summary>
     public static RefusedRequestException BadRequest(string message) => new(StatusCodes.Status400BadRequest, message);
 
-    /// <summary>A body, or what would become of it, above a limit: 413.</summary>
+    /// <summary>Creates a 413 error for a body or value that exceeds a size limit.</summary>
     public static RefusedRequestException TooLarge(string message) => new(StatusCodes.Status413PayloadTooLarge, message);
 
-    /// <summary>Reads an input; where it makes no sense the refusal names it.</summary>
-    /// <param name="name">The header or part of the query.</param>
-    /// <param name="read">Reads it.</param>
+    /// <summary>Parses a header or query parameter. A parse error becomes a 400 error that names the input.</summary>
     public static T Naming<T>(string name, Func<T> read)
     {
         try
@@ -31,10 +27,8 @@ public sealed class RefusedRequestException(int status, string message) : Except
         }
     }
 
-    /// <summary>A handler whose refusals are answered; so are names of registers that are not allowed.</summary>
-    /// <param name="services">Has the service; it is not asked before the first request.</param>
-    /// <param name="serve">Serves a request.</param>
-    /// <typeparam name="T">The service that the handler works with.</typeparam>
+    /// <summary>Wraps a handler, turning this exception into an error response and a format exception into a 400.</summary>
+    /// <typeparam name="T">The handler's service, which is resolved on the first request.</typeparam>
     public static RequestDelegate Answered<T>(IServiceProvider services, Func<HttpContext, T, Task> serve)
         where T : class
     {

@@ -9,17 +9,17 @@ using ActorDist.Core.StateMachines.Registers;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>Writes how an operation on a register ended.</summary>
+/// <summary>Writes the HTTP response for a register operation.</summary>
 internal static class RegisterAnswer
 {
-    /// <summary>Sent with 503: a quorum that is not there now may be there soon.</summary>
+    /// <summary>Sent with 503, because the loss of a quorum is often brief.</summary>
     private const string RetryAfterSeconds = "1";
 
     private const string AgeHeader = "Register-Age-Ms";
     private const string QuorumContactHeader = "Register-Quorum-Contact-Ms";
     private const string BytesType = "application/octet-stream";
 
-    /// <summary>A read: the bytes, or JSON for those who ask for it by name.</summary>
+    /// <summary>Responds to a read with the raw bytes, or with JSON if the client explicitly accepts it.</summary>
     public static Task WriteValueAsync(HttpContext http, string name, RegisterResult result)
     {
         var response = http.Response;
@@ -34,12 +34,12 @@ internal static class RegisterAnswer
             return WriteJsonValueAsync(http, name, result);
         response.ContentType = BytesType;
         response.ContentLength = result.Value.Length;
-        // Flushed with the end of the response: head, body and end leave in one write.
+        // Do not flush, so that the whole response goes out in one write.
         response.BodyWriter.Write(result.Value.Span);
         return Task.CompletedTask;
     }
 
-    /// <summary>A change without an answer of its own: 204.</summary>
+    /// <summary>Responds to a write with 204, or with its error.</summary>
     public static Task WriteDoneAsync(HttpContext http, string name, RegisterResult result)
     {
         if (!result.IsOk)
@@ -49,7 +49,7 @@ internal static class RegisterAnswer
         return Task.CompletedTask;
     }
 
-    /// <summary>A change with an answer: 200.</summary>
+    /// <summary>Responds to a write with 200 and a JSON result, or with its error.</summary>
     public static Task WriteAsync<T>(HttpContext http, string name, RegisterResult result, Func<RegisterResult, T> body)
     {
         if (!result.IsOk)
@@ -104,7 +104,7 @@ internal static class RegisterAnswer
             result.LastQuorumContact is { } contact ? Milliseconds(contact) : null));
     }
 
-    /// <summary>Sent with 503.</summary>
+    /// <summary>Sets Retry-After for a 503 response.</summary>
     public static void SayRetry(HttpResponse response) => response.Headers.RetryAfter = RetryAfterSeconds;
 
     private static void SetTag(HttpResponse response, long? version)
@@ -113,13 +113,13 @@ internal static class RegisterAnswer
             response.Headers.ETag = RegisterHeaders.Tag(known);
     }
 
-    /// <summary>Whether JSON is asked for by name, and bytes are not.</summary>
+    /// <summary>Whether the Accept header lists JSON and not raw bytes.</summary>
     public static bool WantsJson(HttpRequest request) =>
         request.Headers.Accept is { Count: > 0 } accept
         && accept.ToString() is var types
         && types.Contains("application/json", StringComparison.OrdinalIgnoreCase)
         && !types.Contains(BytesType, StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Rounded up: a value is never said to be fresher than it is.</summary>
+    /// <summary>Rounds up, so that a value's age is never understated.</summary>
     public static long Milliseconds(TimeSpan time) => (long)Math.Ceiling(time.TotalMilliseconds);
 }

@@ -11,18 +11,17 @@ internal static class RegisterHeaders
     /// <summary>Longest Idempotency-Key, in characters.</summary>
     public const int MaxIdempotencyKey = 256;
 
-    /// <summary>Answered with 422 where another request came with the same key.</summary>
+    /// <summary>The message of the 422 error for a key that was used with a different request.</summary>
     public const string KeyReused =
         "The Idempotency-Key was used for another request, so nothing was done. Use a new key for each distinct request.";
 
-    /// <summary>The header that names a change.</summary>
     public const string IdempotencyKeyName = "Idempotency-Key";
 
-    /// <summary>The version as ETag has it: <c>"5"</c>.</summary>
+    /// <summary>Formats a version as an ETag, such as <c>"5"</c>.</summary>
     public static string Tag(long version) => string.Create(CultureInfo.InvariantCulture, $"\"{version}\"");
 
-    /// <summary>If-Match as a version, If-None-Match: * as 0; null where there is neither.</summary>
-    /// <exception cref="RefusedRequestException">Another form.</exception>
+    /// <summary>Returns the expected version: that of If-Match, 0 for If-None-Match: *, or null without either.</summary>
+    /// <exception cref="RefusedRequestException">The headers are invalid.</exception>
     public static long? Condition(HttpRequest request)
     {
         var match = request.Headers.IfMatch;
@@ -42,13 +41,13 @@ internal static class RegisterHeaders
             : throw RefusedRequestException.BadRequest($"If-None-Match must be * (only if the register is absent); it is '{noneMatch}'.");
     }
 
-    /// <summary>If-Match as a version; null where there is none.</summary>
-    /// <exception cref="RefusedRequestException">Another form, or If-None-Match.</exception>
+    /// <summary>Returns the version in If-Match, or null.</summary>
+    /// <exception cref="RefusedRequestException">If-Match is invalid, or If-None-Match is present.</exception>
     public static long? IfMatch(HttpRequest request) => Condition(request) is not 0
         ? Condition(request)
         : throw RefusedRequestException.BadRequest("If-None-Match: * cannot be used with DELETE.");
 
-    /// <summary>Refuses conditions where an operation has none: to ignore them would break a promise.</summary>
+    /// <summary>Rejects conditional headers on an operation that does not support them, instead of running it unconditionally.</summary>
     public static void RefuseConditions(HttpRequest request, string operation)
     {
         if (request.Headers.IfMatch.Count + request.Headers.IfNoneMatch.Count > 0)
@@ -58,8 +57,8 @@ internal static class RegisterHeaders
         }
     }
 
-    /// <summary>The Idempotency-Key; null where there is none.</summary>
-    /// <exception cref="RefusedRequestException">Empty, too long, or more than one.</exception>
+    /// <summary>Returns the Idempotency-Key header, or null.</summary>
+    /// <exception cref="RefusedRequestException">The header is empty, too long or repeated.</exception>
     public static string? IdempotencyKey(HttpRequest request) =>
         !request.Headers.TryGetValue(IdempotencyKeyName, out var values) ? null
         : values is not [{ } sent] ? throw RefusedRequestException.BadRequest($"{IdempotencyKeyName} was sent {values.Count} times; send one.")
@@ -67,7 +66,10 @@ internal static class RegisterHeaders
         : throw RefusedRequestException.BadRequest(
             $"{IdempotencyKeyName} must have 1 to {MaxIdempotencyKey} characters; it has {key.Length}.");
 
-    /// <summary>How the server reads a header; null for UTF-8. A key is taken byte by byte: curl sends UTF-8, Python and browsers Latin-1.</summary>
+    /// <summary>
+    /// Selects a header's encoding, or null for UTF-8. Idempotency keys are read as raw bytes, because curl sends UTF-8 while Python and
+    /// browsers send Latin-1.
+    /// </summary>
     public static Encoding? EncodingOf(string header) => string.Equals(header, IdempotencyKeyName, StringComparison.OrdinalIgnoreCase) ? Encoding.Latin1 : null;
 
     private static string AsText(string sent) =>

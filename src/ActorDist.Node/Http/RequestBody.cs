@@ -7,11 +7,8 @@ namespace ActorDist.Node.Http;
 /// <summary>Reads whole bodies up to a limit.</summary>
 internal static class RequestBody
 {
-    /// <summary>Reads the body; empty where there is none.</summary>
-    /// <param name="request">The request.</param>
-    /// <param name="limit">The most bytes.</param>
-    /// <param name="what">What the body is, for the error.</param>
-    /// <exception cref="RefusedRequestException">It is longer.</exception>
+    /// <summary>Reads the whole body. <paramref name="what"/> names it in error messages.</summary>
+    /// <exception cref="RefusedRequestException">The body exceeds the limit in bytes.</exception>
     public static async ValueTask<byte[]> ReadAsync(HttpRequest request, int limit, string what)
     {
         if (request.ContentLength > limit)
@@ -19,7 +16,7 @@ internal static class RequestBody
             throw RefusedRequestException.TooLarge($"The {what} has {request.ContentLength} bytes; the limit is {limit}.");
         }
 
-        // One byte more than the limit never comes: the read ends with the body.
+        // Asking for one byte over the limit reads a valid body to its end and detects an oversized one.
         var read = await ReadAtLeastAsync(request, limit + 1);
         var body = read.Length <= limit ? read.ToArray() : null;
         request.BodyReader.AdvanceTo(read.End);
@@ -41,12 +38,8 @@ internal static class RequestBody
         }
     }
 
-    /// <summary>Reads the body as JSON; null where there is none.</summary>
-    /// <param name="request">The request.</param>
-    /// <param name="type">Its serializer.</param>
-    /// <param name="limit">The most bytes.</param>
-    /// <param name="example">What it should look like, for the error.</param>
-    /// <exception cref="RefusedRequestException">It is longer, or something else.</exception>
+    /// <summary>Deserializes the body, or returns null if it is empty. The example is shown in error messages.</summary>
+    /// <exception cref="RefusedRequestException">The body is invalid or exceeds the limit in bytes.</exception>
     public static async ValueTask<T?> ReadJsonAsync<T>(HttpRequest request, JsonTypeInfo<T> type, int limit, string example)
         where T : class
     {
@@ -74,7 +67,7 @@ internal static class RequestBody
         }
     }
 
-    /// <summary>The serializer refuses null for a field that may not be so, and lets it into lists.</summary>
+    /// <summary>Rejects null array items. The serializer enforces nullability only for properties.</summary>
     private static JsonElement WithoutGaps(JsonElement body)
     {
         if (body.ValueKind != JsonValueKind.Object)

@@ -3,15 +3,15 @@ using Akka.Actor;
 namespace ActorDist.Node.Http;
 
 /// <summary>
-/// Lets no request outlive the actor system. A member that was downed ends its actors first; what a request then still waits for never
-/// comes, and the process would be there until the last of them gave up, past the time when others take its shards over.
+/// Aborts HTTP requests when the actor system terminates. A downed member stops its actors first, so pending requests would never complete.
+/// Waiting for their timeouts would keep the process alive after its shards have moved.
 /// </summary>
 public static class RequestsOfEndedNode
 {
     /// <summary>A handler that has not noticed the abort by then is left behind, because Kestrel would wait 30 s for it.</summary>
     private static readonly TimeSpan AbortGrace = TimeSpan.FromSeconds(1);
 
-    /// <summary>Aborts what is under way when the actor system has ended.</summary>
+    /// <summary>Adds the middleware that aborts pending requests.</summary>
     public static void UseAbortWithActorSystem(this WebApplication app)
     {
         var ended = new CancellationTokenSource();

@@ -5,29 +5,30 @@ using Microsoft.AspNetCore.Server.Kestrel.Core.Features;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>A stream of things as server-sent events (HTML standard, section 9.2), in an answer or in the messages of a WebSocket.</summary>
+/// <summary>Streams server-sent events (HTML standard, section 9.2) over an HTTP response or a WebSocket.</summary>
 internal static class ServerSentEvents
 {
-    /// <summary>Has the ID of the last event that a reader has seen, which it resumes after.</summary>
+    /// <summary>The header with the ID of the last event that a resuming client received.</summary>
     public const string ResumeHeader = "Last-Event-ID";
 
-    /// <summary>A comment goes to a reader that has nothing to read: both sides notice when the other is gone, and no proxy takes the stream for dead.</summary>
+    /// <summary>The keep-alive interval of an idle stream. Keep-alives reveal dead connections and prevent proxy timeouts.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
-    /// <summary>The readers of all streams write one at a time: many with much to tell would take every thread of the pool, on which heartbeats are answered too.</summary>
+    /// <summary>
+    /// Only one stream serializes at a time. Many busy streams could otherwise starve the thread pool, which also handles heartbeats.
+    /// </summary>
     private static readonly SemaphoreSlim Turn = new(1);
 
     private const int MostAtOnce = 64;
 
-    /// <summary>The ID of the last event that a reader has seen, in the header or, where it cannot set one, in the query; empty for none.</summary>
+    /// <summary>Returns the client's last event ID from the header or the <c>after</c> parameter, or an empty string.</summary>
     public static string Seen(HttpRequest request) =>
         request.Headers[ResumeHeader].ToString() is { Length: > 0 } header ? header : request.Query["after"].ToString();
 
-    /// <summary>Writes things until there are no more, the reader is gone or the node leaves; the reader may take them as slowly as it likes.</summary>
-    /// <param name="http">The request.</param>
-    /// <param name="things">What is told; its enumeration is cancelled at the end.</param>
-    /// <param name="write">Writes the messages about a thing.</param>
-    /// <param name="stopping">The node leaves.</param>
+    /// <summary>
+    /// Streams items until they end, the client disconnects or the node stops, and then cancels the enumeration. There is no minimum data
+    /// rate.
+    /// </summary>
     public static async Task ServeAsync<T>(
         HttpContext http, IAsyncEnumerable<T> things, Action<IBufferWriter<byte>, T> write, CancellationToken stopping)
     {
@@ -56,7 +57,7 @@ internal static class ServerSentEvents
                 if (!await next)
                     return;
 
-                // What is there already goes out together, unless others wait for their turn.
+                // Batch the items that are ready, unless another stream is writing.
                 for (var i = 0; i < MostAtOnce && next.IsCompletedSuccessfully && await next && (i == 0 || Turn.CurrentCount > 0); i++)
                 {
                     await WriteInTurnAsync(output, all.Current, write, ending.Token);
@@ -66,7 +67,7 @@ internal static class ServerSentEvents
         }
         catch (Exception gone) when (gone is WebSocketException || (gone is OperationCanceledException && ending.IsCancellationRequested))
         {
-            // The reader went away, or the node leaves: the reader goes on with another one.
+            // The client disconnected, or this node is stopping and the client will resume on another.
         }
         finally
         {
@@ -88,7 +89,7 @@ internal static class ServerSentEvents
         }
     }
 
-    /// <summary>Sends what was written; whether the reader is still there.</summary>
+    /// <summary>Flushes the output. Returns false if the client has disconnected.</summary>
     private static async ValueTask<bool> IsReadAsync(HttpContext http, StreamSocket? socket, CancellationToken ending)
     {
         if (socket is null)
@@ -112,7 +113,7 @@ internal static class ServerSentEvents
         http.Features.Get<IHttpResponseBodyFeature>()?.DisableBuffering();
         http.Response.ContentType = "text/event-stream";
         http.Response.Headers.CacheControl = "no-store";
-        // nginx keeps an answer back until it has a buffer full, unless it is told so.
+        // Stop nginx from buffering the response.
         http.Response.Headers["X-Accel-Buffering"] = "no";
     }
 }

@@ -4,8 +4,8 @@ using System.Net.WebSockets;
 namespace ActorDist.Node.Http;
 
 /// <summary>
-/// A WebSocket that a stream's text is written to. A browser has six connections to a host for all of its tabs and hundreds of WebSockets, so
-/// pages read streams this way.
+/// Carries an event stream over a WebSocket. The dashboard uses this because browsers allow only six HTTP/1.1 connections per host across
+/// all tabs, but hundreds of WebSockets.
 /// </summary>
 internal sealed class StreamSocket : IAsyncDisposable
 {
@@ -14,15 +14,13 @@ internal sealed class StreamSocket : IAsyncDisposable
     private readonly WebSocket _socket;
     private readonly Task _listening;
 
-    /// <summary>A reader that has come.</summary>
-    /// <param name="socket">Its socket.</param>
-    /// <param name="ending">Is cancelled when it leaves.</param>
+    /// <summary>Wraps an accepted socket, and cancels <paramref name="ending"/> when the client disconnects.</summary>
     public StreamSocket(WebSocket socket, CancellationTokenSource ending) => (_socket, _listening) = (socket, ListenAsync(socket, ending));
 
-    /// <summary>What the next message will say.</summary>
+    /// <summary>The buffer for the next message.</summary>
     public IBufferWriter<byte> Text => _text;
 
-    /// <summary>Sends the message, where there is one.</summary>
+    /// <summary>Sends the buffered text, if any.</summary>
     public async ValueTask SendAsync(CancellationToken cancellation)
     {
         if (_text.WrittenCount > 0)
@@ -40,7 +38,7 @@ internal sealed class StreamSocket : IAsyncDisposable
         _socket.Dispose();
     }
 
-    /// <summary>A reader says nothing but that it leaves.</summary>
+    /// <summary>Clients send no data, so any completed receive means a disconnect.</summary>
     private static async Task ListenAsync(WebSocket socket, CancellationTokenSource ending)
     {
         Task leaving = socket.ReceiveAsync(new ArraySegment<byte>(new byte[128]), CancellationToken.None);

@@ -5,7 +5,7 @@ namespace ActorDist.Node.Http;
 /// <summary>Requires a token for HTTP requests, if the node has one.</summary>
 public static class TokenGuard
 {
-    /// <summary>Where clients of Otter send their token.</summary>
+    /// <summary>The header in which Otter clients send their token.</summary>
     public const string OtterHeader = "X-Auth-Token";
 
     /// <summary>Webhook URLs under this path contain their own secret and need no token.</summary>
@@ -13,9 +13,11 @@ public static class TokenGuard
 
     private const string Scheme = "Bearer ";
 
-    /// <summary>Guards every route whose method is not GET, HEAD or OPTIONS, but for webhooks, whose URLs are secrets of their own.</summary>
+    /// <summary>
+    /// Requires the token for all methods except GET, HEAD and OPTIONS. Webhook URLs contain their own secret and are exempt.
+    /// </summary>
     /// <param name="app">The application.</param>
-    /// <param name="token">The token; empty guards nothing, which the settings allow on loopback only.</param>
+    /// <param name="token">The token. Empty disables the check, which the settings allow only on loopback.</param>
     public static void UseTokenGuard(this IApplicationBuilder app, string token) => app.UseTokenGuard(AccessTokens.Of(token));
 
     /// <summary>Guards the same routes with tokens that may change.</summary>

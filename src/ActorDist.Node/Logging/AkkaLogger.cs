@@ -9,14 +9,14 @@ using LogLevel = Akka.Event.LogLevel;
 namespace ActorDist.Node.Logging;
 
 /// <summary>
-/// Writes the actor system's log events to the node's log. The bridge that comes with Akka.Hosting is not used: it pairs positional
-/// placeholders with arguments in the order of their appearance, so that "{1} {0}" shows each value in the other's place.
+/// Forwards Akka's log events to the node's log. Akka.Hosting's bridge is not used, because it fills positional placeholders in order of
+/// appearance and so swaps the values in "{1} {0}".
 /// </summary>
 public sealed class AkkaLogger : ReceiveActor, IRequiresMessageQueue<ILoggerMessageQueueSemantics>
 {
     private readonly Serilog.ILogger _log;
 
-    /// <summary>Made by Akka.</summary>
+    /// <summary>Called by Akka.</summary>
     public AkkaLogger()
     {
         _log = Context.System.Settings.Setup.Get<Target>().Value.Log;
@@ -45,7 +45,7 @@ public sealed class AkkaLogger : ReceiveActor, IRequiresMessageQueue<ILoggerMess
         _ => LogEventLevel.Error,
     };
 
-    /// <summary>Tells the logger, which Akka makes by itself, where to write.</summary>
+    /// <summary>Passes the node's log to the logger actor, which Akka constructs.</summary>
     /// <param name="log">The node's log.</param>
     public sealed class Target(Serilog.ILogger log) : Setup
     {

@@ -9,7 +9,7 @@ using Serilog.Formatting.Display;
 
 namespace ActorDist.Node.Logging;
 
-/// <summary>Writes a node's own events to a rolling file, a JSON object a line.</summary>
+/// <summary>Writes a node's own events to a rolling JSON Lines file.</summary>
 public sealed class EventFile : BackgroundService
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
@@ -21,10 +21,7 @@ public sealed class EventFile : BackgroundService
 
     private EventFile(NodeEventLog log, Logger file) => (_log, _file) = (log, file);
 
-    /// <summary>Opens the file.</summary>
-    /// <param name="config">The node's settings; the log's say how large files get and how many are kept.</param>
-    /// <param name="folder">Where the file is.</param>
-    /// <param name="log">The events.</param>
+    /// <summary>Opens the file in a folder, with the size and retention limits of <c>actordist.log</c>.</summary>
     public static EventFile Open(Config config, string folder, NodeEventLog log)
     {
         var section = config.GetConfig("actordist.log");

@@ -8,9 +8,9 @@ using AkkaLevel = Akka.Event.LogLevel;
 
 namespace ActorDist.Node.Logging;
 
-/// <summary>The lowest level that reaches the node's log. The actor system's debug events are made only where that is debug.</summary>
-/// <param name="level">What the log goes by.</param>
-/// <param name="system">The actor system, once there is one.</param>
+/// <summary>Controls the node's minimum log level. Akka emits debug events only if the level is debug.</summary>
+/// <param name="level">The log's level switch.</param>
+/// <param name="system">Resolves the actor system, which starts later.</param>
 public sealed class LogThreshold(LoggingLevelSwitch level, Func<ActorSystem> system) : ILogThreshold
 {
     private static readonly LogEventLevel[] Levels = [LogEventLevel.Debug, LogEventLevel.Information, LogEventLevel.Warning, LogEventLevel.Error];
@@ -22,13 +22,13 @@ public sealed class LogThreshold(LoggingLevelSwitch level, Func<ActorSystem> sys
         set
         {
             level.MinimumLevel = Parse(value) ?? throw new ArgumentException($"There is no level '{value}'.", nameof(value));
-            // What pbm log shows of a node has every level but debug, whatever its log takes.
+            // Keep Akka at info or below, so that pbm log shows info events regardless of this level.
             system().EventStream.SetLogLevel(level.MinimumLevel == LogEventLevel.Debug ? AkkaLevel.DebugLevel : AkkaLevel.InfoLevel);
         }
     }
 
-    /// <summary>What a log begins with.</summary>
-    /// <exception cref="SettingException">The level is none that there is.</exception>
+    /// <summary>Reads the initial level.</summary>
+    /// <exception cref="SettingException">The level is invalid.</exception>
     public static LoggingLevelSwitch Read(Config config)
     {
         var text = config.GetString("actordist.log.level");

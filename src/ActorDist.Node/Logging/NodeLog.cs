@@ -8,19 +8,14 @@ using Serilog.Formatting.Compact;
 
 namespace ActorDist.Node.Logging;
 
-/// <summary>The node's log: a line an event on the console for people, the same events as JSON in a rolling file for programs.</summary>
+/// <summary>The node's log: one line of text per event on the console, and JSON in a rolling file.</summary>
 public static class NodeLog
 {
-    /// <summary>Opens the log.</summary>
-    /// <param name="config">The node's settings; the section is <c>actordist.log</c>.</param>
-    /// <param name="folder">The folder of the rolling file.</param>
-    /// <exception cref="SettingException">The level is none that there is.</exception>
+    /// <summary>Opens the log in a folder, with the settings of <c>actordist.log</c>.</summary>
+    /// <exception cref="SettingException">The level is invalid.</exception>
     public static Logger Open(Config config, string folder) => Open(config, folder, LogThreshold.Read(config));
 
-    /// <summary>Opens a log whose level may be changed.</summary>
-    /// <param name="config">The node's settings; the section is <c>actordist.log</c>.</param>
-    /// <param name="folder">The folder of the rolling file.</param>
-    /// <param name="level">The lowest level that it takes.</param>
+    /// <summary>Opens the log with a minimum level that can change at run time.</summary>
     public static Logger Open(Config config, string folder, LoggingLevelSwitch level)
     {
         var section = config.GetConfig("actordist.log");
@@ -38,7 +33,7 @@ public static class NodeLog
             .CreateLogger();
     }
 
-    /// <summary>Closes the log. Where its last lines do not fit on the disk any more, the console has them.</summary>
+    /// <summary>Closes the log. If the disk is full, the last lines appear only on the console.</summary>
     public static async Task CloseAsync(Logger log)
     {
         try

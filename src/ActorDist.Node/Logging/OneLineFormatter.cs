@@ -5,7 +5,7 @@ using Serilog.Parsing;
 
 namespace ActorDist.Node.Logging;
 
-/// <summary>Writes an event as one line for people: time of day, level, message and, after it, what exception there was.</summary>
+/// <summary>Formats an event as one line: time, level, message and any exception.</summary>
 public sealed class OneLineFormatter : ITextFormatter
 {
     /// <inheritdoc />
@@ -29,7 +29,7 @@ public sealed class OneLineFormatter : ITextFormatter
         output.WriteLine();
     }
 
-    /// <summary>The message with strings as they are, where Serilog's own rendering puts them into quotes.</summary>
+    /// <summary>Renders the message without the quotes that Serilog puts around strings.</summary>
     private static string Text(LogEvent logEvent)
     {
         using var text = new StringWriter(CultureInfo.InvariantCulture);

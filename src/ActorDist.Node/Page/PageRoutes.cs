@@ -3,7 +3,7 @@ using ActorDist.Dashboard.Page;
 
 namespace ActorDist.Node.Page;
 
-/// <summary>The pages of the cluster and of shared documents, out of this assembly: every node serves them, and they ask nobody but nodes for anything.</summary>
+/// <summary>Serves the dashboard, the document editor and the API page from embedded resources. They use no external services.</summary>
 public static class PageRoutes
 {
     private const string Start = "index.html";
@@ -24,7 +24,9 @@ public static class PageRoutes
         }
     }
 
-    /// <summary>Nothing but this node's own files runs or loads; the other nodes may be asked, since the page goes on with one of them.</summary>
+    /// <summary>
+    /// Serves a file with a content security policy that allows only local assets. Connections to other nodes are allowed, for failover.
+    /// </summary>
     private static Task ServeAsync(HttpContext http, string name)
     {
         var doors = http.RequestServices.GetRequiredService<NodeDirectory>().Nodes.Select(node => node.HttpAddress)

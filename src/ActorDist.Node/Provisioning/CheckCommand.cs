@@ -5,14 +5,12 @@ using ActorDist.Node.Hosting;
 
 namespace ActorDist.Node.Provisioning;
 
-/// <summary><c>actordist check</c>: tells what is wrong before anything starts.</summary>
+/// <summary><c>actordist check</c>: validates a node's settings and environment without starting it.</summary>
 internal static class CheckCommand
 {
     private static readonly Option<bool> Json = new("--json") { Description = "Print the findings as JSON." };
 
-    /// <summary>The command.</summary>
-    /// <param name="options">The options of a node, which are those of its check.</param>
-    /// <param name="read">Reads them.</param>
+    /// <summary>Creates the command, which takes the same options as a node.</summary>
     public static Command Create(IEnumerable<Option> options, Func<ParseResult, NodeOptions> read)
     {
         var command = new Command(

@@ -9,11 +9,9 @@ using Akka.Configuration;
 namespace ActorDist.Node.Provisioning;
 
 /// <summary>
-/// A folder with what a cluster's machines need: one folder a node to copy there, and <c>authority</c>, which stays: with its key certificates
-/// are made for further nodes and in place of those that run out.
+/// The output of <c>actordist init</c>: one folder per node, to copy to its machine, and the <c>authority</c> folder. The operator keeps
+/// the latter, whose CA key is needed to add nodes and renew certificates.
 /// </summary>
-/// <param name="path">The folder; made where it is missing.</param>
-/// <param name="time">For how long certificates are valid.</param>
 internal sealed class ClusterFolder(string path, TimeProvider time)
 {
     public const string AuthorityName = "authority";
@@ -45,7 +43,7 @@ internal sealed class ClusterFolder(string path, TimeProvider time)
         var (tokens, shared) = (Tokens(), SharedNames(names));
         var trusted = File.ReadAllText(Path.Combine(AuthorityFolder, "authority.pem"));
 
-        // A folder may be copied again to replace a machine. Its permit is harmless then, as long as it names every node.
+        // A folder may be reused to replace a machine. Its bootstrap permit cannot then form a second cluster if it requires every node.
         var permit = BootstrapPermit.TextFor(Known.Concat(plan.Nodes).Select(node => node.Name));
         foreach (var folder in Folders().Where(folder => File.Exists(Path.Combine(folder, BootstrapPermit.FileName))))
             Put(folder, BootstrapPermit.FileName, permit, replaces: true);
@@ -145,7 +143,7 @@ internal sealed class ClusterFolder(string path, TimeProvider time)
         string[] hosts = [node.Host, .. names, "localhost", "127.0.0.1", "::1"];
         var (certificate, key) = authority.Issue(node.Name, hosts, time.GetUtcNow(), NodeValidity);
         var folder = FolderOf(node);
-        // The key first: a node that reads both in between has a certificate without its key, and keeps the old pair.
+        // Write the key first. A node that reloads between the two writes sees a mismatched pair and keeps the old one.
         Put(folder, "node.key", key, isSecret: true, replaces: true);
         Put(folder, "node.pem", certificate, replaces: true);
     }

@@ -4,23 +4,23 @@ using ActorDist.Node.Configuration;
 
 namespace ActorDist.Node.Provisioning;
 
-/// <summary>The nodes of a cluster that is about to be.</summary>
-/// <param name="Nodes">Each with the name or address that the others reach it at, as <see cref="HostAddress"/> writes it.</param>
-/// <param name="Seeds">Whom nodes join through.</param>
-/// <param name="Data">Where a node keeps its data; a relative path is beside its settings.</param>
+/// <summary>The nodes to generate settings for.</summary>
+/// <param name="Nodes">The new nodes, with hosts in the canonical form of <see cref="HostAddress"/>.</param>
+/// <param name="Seeds">The seed nodes as host:port.</param>
+/// <param name="Data">The data directory. A relative path is resolved against the settings file.</param>
 internal sealed record ClusterPlan(IReadOnlyList<PlannedNode> Nodes, IReadOnlyList<string> Seeds, string Data)
 {
-    /// <summary>The port between nodes.</summary>
+    /// <summary>The port for peer connections.</summary>
     public const int Port = 4053;
 
     /// <summary>The listen address. If null, it is the wildcard of each host's IP family.</summary>
     public string? Bind { get; init; }
 
-    /// <summary>Reads what the command line or a person says.</summary>
-    /// <param name="nodes">Each as NAME=HOST, or a host alone: those are called n1, n2 ...</param>
-    /// <param name="known">Nodes that were planned before, whose hosts are seeds too.</param>
-    /// <param name="data">Where a node keeps its data.</param>
-    /// <exception cref="SettingException">Names the node and what is wrong with it.</exception>
+    /// <summary>Parses the node list.</summary>
+    /// <param name="nodes">Entries as NAME=HOST. Bare hosts are named n1, n2 and so on.</param>
+    /// <param name="known">The existing nodes, which come first among the seeds.</param>
+    /// <param name="data">The data directory.</param>
+    /// <exception cref="SettingException">An entry is invalid or duplicated.</exception>
     public static ClusterPlan Parse(IReadOnlyList<string> nodes, IReadOnlyList<PlannedNode> known, string data)
     {
         var planned = nodes.Select((text, index) => ParseNode(text, known.Count + index + 1)).ToList();
@@ -37,7 +37,7 @@ internal sealed record ClusterPlan(IReadOnlyList<PlannedNode> Nodes, IReadOnlyLi
                 + "To try several on one machine, run 'lab cluster up 3' (scripts/cluster.sh up 3 in a checkout).");
         }
 
-        // Three are enough to find a cluster by, whichever of them is down.
+        // Three seeds are enough to join while any one of them is down.
         return new ClusterPlan(planned, [.. all.Take(3).Select(node => $"{node.Host}:{Port.ToString(CultureInfo.InvariantCulture)}")], data);
     }
 
@@ -61,7 +61,5 @@ internal sealed record ClusterPlan(IReadOnlyList<PlannedNode> Nodes, IReadOnlyLi
     }
 }
 
-/// <summary>A node that is about to be.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Host">What the others reach it at.</param>
+/// <summary>A node's name and the host that its peers connect to.</summary>
 internal sealed record PlannedNode(string Name, string Host);

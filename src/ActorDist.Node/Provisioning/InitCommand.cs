@@ -40,7 +40,6 @@ internal static class InitCommand
         Description = "Listen on IPv6 as well as IPv4. An IPv6 address in --node implies it for that node. Added nodes inherit it.",
     };
 
-    /// <summary>The command.</summary>
     public static Command Create()
     {
         var command = new Command(

@@ -14,8 +14,7 @@ using Akka.Actor;
 
 namespace ActorDist.Node.Provisioning;
 
-/// <summary>Looks at what a node will need, before it is started: its address, its certificate, its ports, its disk, the clock, its peers.</summary>
-/// <param name="settings">The node's settings, which are valid.</param>
+/// <summary>Checks a node's address, certificate, ports, disk, clock and peers. The settings must already be validated.</summary>
 internal sealed class NodeCheck(NodeSettings settings)
 {
     private const long LeastRoom = 1024L * 1024 * 1024;
@@ -25,7 +24,7 @@ internal sealed class NodeCheck(NodeSettings settings)
 
     private readonly NodePorts _ports = new(settings);
 
-    /// <summary>Everything, in the order in which a person mends it.</summary>
+    /// <summary>Runs all checks. The findings are in the order in which to fix them.</summary>
     public async Task<IReadOnlyList<Finding>> RunAsync(CancellationToken cancellation) =>
     [
         await AddressAsync(cancellation),
@@ -39,7 +38,7 @@ internal sealed class NodeCheck(NodeSettings settings)
         .. await Task.WhenAll(settings.Peers.Seeds.Where(seed => !seed.Equals(settings.Peers.Self)).Select(seed => SeedAsync(seed, cancellation))),
     ];
 
-    /// <summary>What a firewall must let through.</summary>
+    /// <summary>Describes the ports to open in a firewall.</summary>
     public string ToOpen()
     {
         var (peers, clients) = (Exposed(_ports.ForPeers), Exposed(_ports.ForClients));

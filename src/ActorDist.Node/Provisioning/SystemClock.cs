@@ -2,10 +2,10 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Node.Provisioning;
 
-/// <summary>Whether somebody keeps the machine's clock right. Certificates, logs, schedules and last-write-wins go by it.</summary>
+/// <summary>Checks that the system clock is synchronized. Certificates, logs, schedules and last-write-wins depend on it.</summary>
 internal static class SystemClock
 {
-    /// <summary>What adjtimex(2) answers where the clock is not synchronised.</summary>
+    /// <summary>TIME_ERROR, which adjtimex(2) returns if the clock is not synchronized.</summary>
     private const int TimeError = 5;
 
     /// <summary>Larger than struct timex.</summary>
@@ -18,7 +18,7 @@ internal static class SystemClock
             return Finding.Good("clock", $"{DateTimeOffset.UtcNow:yyyy-MM-dd HH:mm:ss} UTC");
         }
 
-        // All zero: nothing is changed, the state is told.
+        // A zeroed struct only queries the state.
         return AdjustTime(new byte[TimexBytes]) == TimeError
             ? Finding.Doubt("clock", $"{DateTimeOffset.UtcNow:yyyy-MM-dd HH:mm:ss} UTC, not synchronized. Install chrony or systemd-timesyncd")
             : Finding.Good("clock", $"{DateTimeOffset.UtcNow:yyyy-MM-dd HH:mm:ss} UTC, synchronized");

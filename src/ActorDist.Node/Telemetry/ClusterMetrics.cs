@@ -10,15 +10,15 @@ using Akka.Cluster;
 
 namespace ActorDist.Node.Telemetry;
 
-/// <summary>What is read of the node when somebody asks for its metrics, and costs nothing else.</summary>
+/// <summary>Cluster metrics. They are computed on each scrape and cost nothing in between.</summary>
 public sealed class ClusterMetrics : IDisposable
 {
     private readonly Meter _meter = new("ActorDist.Cluster");
 
-    /// <summary>Makes the instruments.</summary>
+    /// <summary>Creates the instruments.</summary>
     public ClusterMetrics(IServiceProvider services)
     {
-        // Asked for at the first look: the actor system starts after the node was put together.
+        // Resolved lazily, because the actor system starts after the host is built.
         ActorSystem System() => services.GetRequiredService<ActorSystem>();
         ClusterEvent.CurrentClusterState State() => Akka.Cluster.Cluster.Get(System()).State;
 

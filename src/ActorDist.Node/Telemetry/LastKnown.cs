@@ -1,18 +1,16 @@
 namespace ActorDist.Node.Telemetry;
 
 /// <summary>
-/// What takes a moment to find out, for metrics, which are read at once: each look has what the one before asked for. Where nobody looks, nothing
-/// is asked.
+/// Adapts an asynchronous query to synchronous metric callbacks. Each read returns the last result and starts a refresh, so no query runs
+/// unless metrics are scraped.
 /// </summary>
-/// <param name="ask">Finds it out.</param>
-/// <param name="log">For why it cannot be.</param>
 internal sealed partial class LastKnown<T>(Func<Task<T>> ask, ILogger log)
     where T : class
 {
     private Task<T>? _asked;
     private T? _known;
 
-    /// <summary>Null before the first answer.</summary>
+    /// <summary>The last result, or null if no query has completed or the last one failed.</summary>
     public T? Value
     {
         get
@@ -25,7 +23,7 @@ internal sealed partial class LastKnown<T>(Func<Task<T>> ask, ILogger log)
 
     private async Task<T> AskAsync()
     {
-        // Not on the thread that writes the metrics.
+        // Do not block the thread that exports the metrics.
         await Task.Yield();
         try
         {
@@ -35,7 +33,7 @@ internal sealed partial class LastKnown<T>(Func<Task<T>> ask, ILogger log)
         }
         catch (Exception e)
         {
-            // Old figures would be wrong ones.
+            // Report no value rather than a stale one.
             Volatile.Write(ref _known, null);
             Missing(log, typeof(T).Name, e.Message);
             throw;

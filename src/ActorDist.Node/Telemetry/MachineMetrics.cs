@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Node.Telemetry;
 
-/// <summary>What a node has of its disk, and which version of the product it is.</summary>
+/// <summary>Disk usage and build version metrics.</summary>
 public sealed class MachineMetrics : IDisposable
 {
     private readonly Meter _meter = new("ActorDist.Machine");
@@ -38,7 +38,7 @@ public sealed class MachineMetrics : IDisposable
             }
             catch (FileNotFoundException)
             {
-                // The storage has removed it since.
+                // The storage engine deleted the file after it was listed.
                 return 0;
             }
         });

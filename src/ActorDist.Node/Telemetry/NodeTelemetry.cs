@@ -13,8 +13,8 @@ using OpenTelemetry.Trace;
 namespace ActorDist.Node.Telemetry;
 
 /// <summary>
-/// OpenTelemetry for a node: metrics at /metrics for Prometheus, and metrics and traces by OTLP where the standard environment variables
-/// name an endpoint. Names follow OpenTelemetry's semantic conventions; ours begin with actordist.
+/// Configures OpenTelemetry. Prometheus metrics are served at /metrics. Metrics and traces are also exported over OTLP if the standard
+/// environment variables set an endpoint. Names follow the semantic conventions, and our own start with actordist.
 /// </summary>
 public static class NodeTelemetry
 {
@@ -37,12 +37,12 @@ public static class NodeTelemetry
 
     /// <summary>Adds the meters and the exporters.</summary>
     /// <param name="builder">The node's builder.</param>
-    /// <param name="name">The node's name, the instance of the service.</param>
+    /// <param name="name">The node's name, used as the service instance ID.</param>
     /// <param name="version">The product's version.</param>
-    /// <param name="data">The data directory; null for metrics without the disk's.</param>
+    /// <param name="data">The data directory, or null to omit the disk metrics.</param>
     public static void AddNodeTelemetry(this WebApplicationBuilder builder, string name, string version, string? data = null)
     {
-        // The node's builder reads no environment; of OpenTelemetry's own variables, the exporters read what they know by themselves.
+        // The node's builder does not load environment variables, so pass the OTEL_ ones on to the exporters.
         builder.Configuration.AddInMemoryCollection(Environment.GetEnvironmentVariables().Cast<DictionaryEntry>()
             .Where(variable => ((string)variable.Key).StartsWith("OTEL_", StringComparison.Ordinal))
             .Select(variable => KeyValuePair.Create((string)variable.Key, (string?)variable.Value)));
@@ -51,7 +51,7 @@ public static class NodeTelemetry
         if (data is not null)
             builder.Services.TryAddSingleton(_ => new MachineMetrics(version, data));
         var telemetry = builder.Services.AddOpenTelemetry()
-            // Read again after our own names: OTEL_SERVICE_NAME and OTEL_RESOURCE_ATTRIBUTES are people's last word.
+            // The detector runs last, so that OTEL_SERVICE_NAME and OTEL_RESOURCE_ATTRIBUTES override our defaults.
             .ConfigureResource(resource => resource
                 .AddService("actordist", serviceVersion: version, serviceInstanceId: name)
                 .AddEnvironmentVariableDetector())
@@ -75,7 +75,9 @@ public static class NodeTelemetry
         }
     }
 
-    /// <summary>Calls a request's span by its method and route, as OpenTelemetry's conventions do; comes after routing.</summary>
+    /// <summary>
+    /// Names each request's span after its method and route, following OpenTelemetry's conventions. Must run after routing.
+    /// </summary>
     public static void UseSpanNames(this WebApplication app) => app.Use(next => http =>
     {
         if (Activity.Current is { } span && http.GetEndpoint() is RouteEndpoint route)
@@ -90,7 +92,7 @@ public static class NodeTelemetry
     /// <summary>Maps /metrics.</summary>
     public static void MapMetrics(this IEndpointRouteBuilder routes)
     {
-        // Made here, since nobody asks for them: their instruments are read when they are scraped.
+        // No service depends on these, so resolve them here to create their instruments.
         _ = routes.ServiceProvider.GetRequiredService<ClusterMetrics>();
         _ = routes.ServiceProvider.GetRequiredService<StoreMetrics>();
         _ = routes.ServiceProvider.GetService<MachineMetrics>();
@@ -98,7 +100,7 @@ public static class NodeTelemetry
         routes.MapPrometheusScrapingEndpoint("/metrics");
     }
 
-    /// <summary>An endpoint of one signal's own, which the exporter does not read by itself, is taken as it is.</summary>
+    /// <summary>Applies a signal-specific endpoint verbatim, because the exporter does not read those variables.</summary>
     private static void SendTo(OtlpExporterOptions exporter, string variable)
     {
         if (Url(variable) is { } url)

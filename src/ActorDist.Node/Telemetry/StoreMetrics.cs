@@ -4,15 +4,12 @@ using ActorDist.Cluster.Quorum;
 
 namespace ActorDist.Node.Telemetry;
 
-/// <summary>What this node's part of the quorum store does, and how many replicated objects it has.</summary>
+/// <summary>This node's quorum store and CRDT metrics.</summary>
 public sealed class StoreMetrics : IDisposable
 {
     private readonly Meter _meter = new("ActorDist.Stores");
 
-    /// <summary>Makes the instruments.</summary>
-    /// <param name="services">Have the stores.</param>
-    /// <param name="name">The node's name.</param>
-    /// <param name="log">For why figures are missing.</param>
+    /// <summary>Creates the instruments for the node with the given name.</summary>
     public StoreMetrics(IServiceProvider services, string name, ILogger<StoreMetrics> log)
     {
         var quorum = new LastKnown<QuorumReport>(
@@ -22,7 +19,7 @@ public sealed class StoreMetrics : IDisposable
         _meter.CreateObservableUpDownCounter(
             "actordist.quorum.hints",
             () => Of(quorum, report => report.Hints.Select(hint => new Measurement<long>(hint.Value, new KeyValuePair<string, object?>("actordist.peer", hint.Key)))
-                // Prometheus takes what is missing for unknown, not for none.
+                // Report an explicit 0, because Prometheus treats a missing series as unknown.
                 .DefaultIfEmpty(new Measurement<long>(0, new KeyValuePair<string, object?>("actordist.peer", "")))),
             "{hint}",
             "Hints stored on this node for unreachable replicas");

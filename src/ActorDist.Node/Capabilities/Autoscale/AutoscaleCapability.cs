@@ -22,8 +22,7 @@ using Akka.Hosting;
 
 namespace ActorDist.Node.Capabilities;
 
-/// <summary>Requests to scale, scaling groups, and the cloud that they are made in.</summary>
-/// <param name="config">The node's settings.</param>
+/// <summary>Adds scaling requests, scaling groups and the cloud provider.</summary>
 internal sealed class AutoscaleCapability(Config config) : Capability
 {
     private readonly ScalingRequestSettings _requests = ScalingRequestSettings.From(config);

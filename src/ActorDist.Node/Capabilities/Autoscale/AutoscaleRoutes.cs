@@ -10,8 +10,8 @@ using ActorDist.Node.Http.Description;
 namespace ActorDist.Node.Http.Autoscale;
 
 /// <summary>
-/// Scaling groups over HTTP, with the paths, statuses and error bodies of Otter's published API. Every decision is on the disks of a majority
-/// before it is answered; the same <c>Idempotency-Key</c> again is answered the same.
+/// The HTTP API for scaling groups, with the paths, status codes and errors of Otter's API. A change is durable on a majority before the
+/// response is sent. A retry with the same <c>Idempotency-Key</c> gets the same response.
 /// </summary>
 public static class AutoscaleRoutes
 {
@@ -21,7 +21,7 @@ public static class AutoscaleRoutes
     /// <summary>One group.</summary>
     internal const string Group = Groups + "/{groupId}";
 
-    /// <summary>What the documents call it.</summary>
+    /// <summary>The name of this API in the OpenAPI documents.</summary>
     private const string Capability = "autoscale";
 
     private const string Resource = "ActorDist.Node.Http.Autoscale.autoscale.openapi.json";
@@ -46,16 +46,16 @@ public static class AutoscaleRoutes
     /// <summary>An ID in the path.</summary>
     internal static Guid Id(HttpContext http, string part) => Guid.Parse((string)http.Request.RouteValues[part]!);
 
-    /// <summary>The group of a request.</summary>
-    /// <exception cref="OtterRefusalException">There is none.</exception>
+    /// <summary>Reads the group in the request path.</summary>
+    /// <exception cref="OtterRefusalException">The group does not exist.</exception>
     internal static async Task<GroupState> ReadAsync(HttpContext http, ScalingGroups groups) =>
         await groups.ReadAsync(Name(http)) ?? throw OtterRefusalException.NoSuchGroup();
 
-    /// <summary>A flag in the query; false where there is none.</summary>
+    /// <summary>Reads a Boolean query parameter.</summary>
     internal static bool Flag(HttpContext http, string name, bool otherwise = false) => QuerySwitch.Of(http.Request.Query[name], otherwise)
         ?? throw OtterRefusalException.Query($"{name} must be true or false; it is '{http.Request.Query[name]}'.");
 
-    /// <summary>Whether the query asks for webhooks too, whose URLs only those may read who have the token.</summary>
+    /// <summary>Whether the query asks to include webhooks. Their URLs are secret, so this requires the token.</summary>
     internal static bool WithWebhooks(HttpContext http)
     {
         var asked = Flag(http, "webhooks");
@@ -64,8 +64,8 @@ public static class AutoscaleRoutes
         return asked;
     }
 
-    /// <summary>Keeps what anybody can scale a group with from those who do not show the token, where one is set.</summary>
-    /// <exception cref="OtterRefusalException">It was not shown.</exception>
+    /// <summary>Requires the token, if one is configured, because a webhook URL is enough to scale a group.</summary>
+    /// <exception cref="OtterRefusalException">The request has no valid token.</exception>
     internal static void DemandToken(HttpContext http)
     {
         if (Admission.Of(http).IsGranted)
@@ -75,13 +75,13 @@ public static class AutoscaleRoutes
             StatusCodes.Status401Unauthorized, "Unauthorized", "Webhook URLs are secret. Send the node's token as Authorization: Bearer.");
     }
 
-    /// <summary>Has something decided and returns the reply to a decision that was made.</summary>
-    /// <exception cref="OtterRefusalException">It was refused, or what became of it is not known.</exception>
+    /// <summary>Runs a command on the request's group.</summary>
+    /// <exception cref="OtterRefusalException">The command failed or its outcome is unknown.</exception>
     internal static async Task<GroupReply> DecideAsync(HttpContext http, ScalingGroups groups, Func<CommandStamp, GroupCommand> command) =>
         Decided(http, await groups.DecideAsync(Name(http), RegisterHeaders.IdempotencyKey(http.Request), command));
 
-    /// <summary>The reply to a decision that was made.</summary>
-    /// <exception cref="OtterRefusalException">It was refused, or what became of it is not known.</exception>
+    /// <summary>Returns the reply of a successful command.</summary>
+    /// <exception cref="OtterRefusalException">The command failed or its outcome is unknown.</exception>
     internal static GroupReply Decided(HttpContext http, GroupAnswer answer)
     {
         if (answer.IsInProgress)
@@ -119,7 +119,6 @@ public static class AutoscaleRoutes
         return reply.Outcome == GroupOutcome.Done ? reply : throw OtterRefusalException.Of(reply.Outcome);
     }
 
-    /// <summary>Answers without a body.</summary>
     internal static void NoContent(HttpContext http) => http.Response.StatusCode = StatusCodes.Status204NoContent;
 
     /// <summary>The OpenAPI document, which follows the one that Otter has published.</summary>
@@ -129,21 +128,15 @@ public static class AutoscaleRoutes
         return OpenApiDocument.WithGuards(JsonNode.Parse(description)!.AsObject(), "Error");
     }
 
-    /// <summary>Answers with the document.</summary>
     private static Task ServeDescriptionAsync(HttpContext http) => NodeJson.WriteAsync(http, StatusCodes.Status200OK, Description());
 }
 
-/// <summary>Routes whose refusals are answered as Otter answers them.</summary>
-/// <param name="routes">Where they are mapped.</param>
+/// <summary>Maps routes that report errors in Otter's format.</summary>
 internal sealed class ServedRoutes(IEndpointRouteBuilder routes)
 {
-    /// <summary>The item of a request that holds the name in its path, which the group's ID has replaced.</summary>
+    /// <summary>The <c>HttpContext.Items</c> key for the group name that the path had before it was resolved to an ID.</summary>
     public const string GroupName = "groupName";
 
-    /// <summary>Maps a route.</summary>
-    /// <param name="method">GET, POST, PUT or DELETE.</param>
-    /// <param name="path">The path.</param>
-    /// <param name="serve">Serves a request.</param>
     public void Map(string method, string path, Func<HttpContext, ScalingGroups, Task> serve) => routes.MapMethods(
         path,
         [method],
@@ -186,7 +179,7 @@ internal sealed class ServedRoutes(IEndpointRouteBuilder routes)
         }
     }
 
-    /// <summary>Puts IDs in the place of the names that a path has.</summary>
+    /// <summary>Replaces group, policy and webhook names in the route values with their IDs.</summary>
     private static async Task ResolveAsync(HttpRequest request, ScalingGroups groups)
     {
         var path = request.RouteValues;

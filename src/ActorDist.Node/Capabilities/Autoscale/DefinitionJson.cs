@@ -3,10 +3,10 @@ using ActorDist.Autoscale.Groups;
 
 namespace ActorDist.Node.Http.Autoscale;
 
-/// <summary>Groups and their parts as Otter's published API has them.</summary>
+/// <summary>Serializes groups and their parts in the JSON format of Otter's API.</summary>
 internal static class DefinitionJson
 {
-    /// <summary>How orders of deletion are written.</summary>
+    /// <summary>The JSON name of each deletion order.</summary>
     public static readonly IReadOnlyDictionary<DeletionOrder, string> Orders = new Dictionary<DeletionOrder, string>
     {
         [DeletionOrder.OldestFirst] = "oldest-first",
@@ -14,7 +14,7 @@ internal static class DefinitionJson
         [DeletionOrder.OldestLaunchFirst] = "oldest-launch-first",
     };
 
-    /// <summary>A group with everything that was written about it.</summary>
+    /// <summary>A group's full definition and state.</summary>
     public static JsonObject Manifest(string tenant, Guid id, GroupState group, bool withWebhooks) => new()
     {
         ["id"] = $"{id}",
@@ -26,7 +26,7 @@ internal static class DefinitionJson
         ["state"] = State(group),
     };
 
-    /// <summary>What a group has and should have.</summary>
+    /// <summary>A group's actual and desired capacity, and its status.</summary>
     public static JsonObject State(GroupState group)
     {
         var active = group.Active.ToArray();
@@ -45,7 +45,6 @@ internal static class DefinitionJson
         return state;
     }
 
-    /// <summary>A configuration.</summary>
     public static JsonObject Configuration(GroupConfiguration configuration) => new()
     {
         ["name"] = configuration.Name,
@@ -59,7 +58,9 @@ internal static class DefinitionJson
     /// <summary>A launch configuration, as it was written.</summary>
     public static JsonNode Launch(GroupState group) => JsonNode.Parse(group.Launch.Span)!;
 
-    /// <summary>A policy; with its webhooks where its group is given, whose secret their URLs are made of.</summary>
+    /// <summary>
+    /// Serializes a policy. Webhooks are included only if the group is passed, because their URLs derive from its secret.
+    /// </summary>
     public static JsonObject Policy(string tenant, Guid groupId, ScalingPolicy policy, GroupState? group = null)
     {
         var path = PolicyPath(tenant, groupId, policy.Id);
@@ -100,7 +101,6 @@ internal static class DefinitionJson
         return new JsonObject { ["id"] = $"{webhook.Id}", ["name"] = webhook.Name, ["metadata"] = Texts(webhook.Metadata), ["links"] = links };
     }
 
-    /// <summary>A server.</summary>
     public static JsonObject Server(GroupServer server) => new()
     {
         ["id"] = server.Id,
@@ -111,7 +111,7 @@ internal static class DefinitionJson
         ["leaving"] = server.Doom != ServerDoom.None,
     };
 
-    /// <summary>What happened to a group, and which request was the cause.</summary>
+    /// <summary>An entry of the group's history, with the request that caused it.</summary>
     public static JsonObject Activity(Activity activity)
     {
         var json = new JsonObject
@@ -130,10 +130,8 @@ internal static class DefinitionJson
         return json;
     }
 
-    /// <summary>Where a group is.</summary>
     public static string GroupPath(string tenant, Guid id) => $"/v1.0/{tenant}/groups/{id}/";
 
-    /// <summary>Where a policy is.</summary>
     public static string PolicyPath(string tenant, Guid groupId, Guid id) => $"{GroupPath(tenant, groupId)}policies/{id}/";
 
     private static void Add(JsonObject json, Adjustment adjustment)

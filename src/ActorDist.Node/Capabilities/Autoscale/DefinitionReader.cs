@@ -6,20 +6,17 @@ using ActorDist.Autoscale.Groups;
 
 namespace ActorDist.Node.Http.Autoscale;
 
-/// <summary>
-/// Reads what tenants write: configurations, launch configurations, policies, webhooks, with the rules of Otter's JSON schemas and no field
-/// that is not known.
-/// </summary>
+/// <summary>Parses configurations, policies and webhooks according to Otter's JSON schemas. Unknown fields are rejected.</summary>
 internal static class DefinitionReader
 {
-    /// <summary>The most bytes of a body.</summary>
+    /// <summary>The maximum body size in bytes.</summary>
     public const int MaxBody = 128 * 1024;
 
     private static readonly string[] UnclearSteps = ["change", "changePercent", "desiredCapacity"];
 
     /// <summary>Reads the body.</summary>
-    /// <exception cref="OtterRefusalException">It is no JSON.</exception>
-    /// <exception cref="RefusedRequestException">It is too large.</exception>
+    /// <exception cref="OtterRefusalException">The body is not valid JSON.</exception>
+    /// <exception cref="RefusedRequestException">The body is too large.</exception>
     public static async Task<JsonElement> BodyAsync(HttpRequest request)
     {
         try
@@ -32,7 +29,7 @@ internal static class DefinitionReader
         }
     }
 
-    /// <summary>The body of a creation.</summary>
+    /// <summary>Parses a request to create a group.</summary>
     public static (GroupConfiguration Configuration, byte[] Launch, IReadOnlyList<PolicyDraft> Policies) Group(JsonElement body)
     {
         var group = StrictObject.Of(body, "the body");
@@ -44,9 +41,7 @@ internal static class DefinitionReader
         return (configuration, launch, policies);
     }
 
-    /// <summary>A <c>groupConfiguration</c>.</summary>
-    /// <param name="element">The JSON.</param>
-    /// <param name="isNew">Whether what may be left out when a group is created may be left out.</param>
+    /// <summary>Parses a <c>groupConfiguration</c>. For a new group, <c>maxEntities</c> and <c>metadata</c> are optional.</summary>
     public static GroupConfiguration Configuration(JsonElement element, bool isNew)
     {
         var body = StrictObject.Of(element, "groupConfiguration");
@@ -68,7 +63,7 @@ internal static class DefinitionReader
                 StatusCodes.Status400BadRequest, "InvalidMinEntities", $"minEntities ({least}) must not exceed maxEntities ({most}).");
     }
 
-    /// <summary>A <c>launchConfiguration</c>, as it is stored.</summary>
+    /// <summary>Validates a <c>launchConfiguration</c> and returns the JSON to store.</summary>
     public static byte[] Launch(JsonElement element)
     {
         var body = StrictObject.Of(element, "launchConfiguration");
@@ -100,7 +95,7 @@ internal static class DefinitionReader
         foreach (var (i, item) in StrictObject.Items(list, Path, LoadBalancing.MaxBalancers).Index())
         {
             var balancer = StrictObject.Of(item, $"{Path}[{i}]");
-            // Otter's are numbers, other clouds' are names.
+            // Otter uses numeric IDs. Other clouds use strings.
             var id = balancer.Required("loadBalancerId") is { ValueKind: JsonValueKind.String or JsonValueKind.Number } named ? named.ToString() : "";
             if (!LoadBalancing.IsId(id))
                 throw balancer.Wrong("loadBalancerId", $"1 to {LoadBalancing.MaxId} letters, digits, dots, hyphens and underscores");
@@ -113,7 +108,6 @@ internal static class DefinitionReader
         }
     }
 
-    /// <summary>A list of policies.</summary>
     public static IReadOnlyList<PolicyDraft> Policies(JsonElement element)
     {
         var items = element.ValueKind == JsonValueKind.Array ? element.GetArrayLength() : 0;
@@ -122,7 +116,6 @@ internal static class DefinitionReader
             : throw OtterRefusalException.Of(GroupOutcome.TooManyPolicies);
     }
 
-    /// <summary>A policy.</summary>
     public static PolicyDraft Policy(JsonElement element, string path)
     {
         var body = StrictObject.Of(element, path);
@@ -159,7 +152,6 @@ internal static class DefinitionReader
         return change != 0 ? change : throw body.Wrong("change", $"a whole number from -{GroupLimits.MaxEntities} to {GroupLimits.MaxEntities} and not 0");
     }
 
-    /// <summary>A list of webhooks.</summary>
     public static IReadOnlyList<WebhookDraft> Webhooks(JsonElement element)
     {
         var items = element.ValueKind == JsonValueKind.Array ? element.GetArrayLength() : 0;
@@ -168,7 +160,6 @@ internal static class DefinitionReader
             : throw OtterRefusalException.Of(GroupOutcome.TooManyWebhooks);
     }
 
-    /// <summary>A webhook.</summary>
     public static WebhookDraft Webhook(JsonElement element, string path, bool isNew)
     {
         var body = StrictObject.Of(element, path);
@@ -178,7 +169,7 @@ internal static class DefinitionReader
         return new WebhookDraft(name, metadata);
     }
 
-    /// <summary>The metric of a query; not a number where there is none.</summary>
+    /// <summary>Reads the <c>metric</c> query parameter. Returns NaN if it is absent.</summary>
     public static double Metric(HttpRequest request) => request.Query["metric"] switch
     {
         [] => double.NaN,

@@ -6,7 +6,7 @@ using static ActorDist.Node.Http.Autoscale.AutoscaleRoutes;
 
 namespace ActorDist.Node.Http.Autoscale;
 
-/// <summary>Groups, their configurations, and what happens to them.</summary>
+/// <summary>The routes for groups, their configuration and their history.</summary>
 internal static class GroupRoutes
 {
     public static void Map(ServedRoutes routes)
@@ -68,7 +68,7 @@ internal static class GroupRoutes
         var listed = new JsonArray();
         foreach (var name in page)
         {
-            // One that was listed and not created yet, or deleted since, is none.
+            // Skip a listed group that is still being created or has been deleted since.
             if (await groups.ReadAsync(name) is { } group)
             {
                 listed.Add((JsonNode)new JsonObject
@@ -89,7 +89,8 @@ internal static class GroupRoutes
         await PolicyRoutes.DemandFutureAsync(http, groups, policies);
         var answer = await groups.CreateAsync(Tenant(http), RegisterHeaders.IdempotencyKey(http.Request), configuration, launch, policies);
 
-        // As it was made, whatever has become of it by the time that the same key comes again. One of a version that did not remember keys is only known to exist.
+        // A retry must get the original response, so rebuild the group's initial state. Groups created by older versions have no
+        // idempotency record, so return their current state.
         var group = answer.Reply?.Outcome == GroupOutcome.GroupExists
             ? await groups.ReadAsync(answer.Group) ?? throw OtterRefusalException.NoSuchGroup()
             : GroupState.Of(new GroupCommand.Create(CommandStamp.Of(0, Decided(http, answer).RequestId), default, configuration, launch, policies));
@@ -116,7 +117,7 @@ internal static class GroupRoutes
         NoContent(http);
     }
 
-    /// <summary>What the group's owner would do now, and why; nothing is done.</summary>
+    /// <summary>Returns the steps that reconciliation would take now, without running them.</summary>
     private static async Task ExplainAsync(HttpContext http, ScalingGroups groups)
     {
         var group = await ReadAsync(http, groups);

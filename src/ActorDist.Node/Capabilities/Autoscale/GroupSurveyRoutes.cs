@@ -6,7 +6,7 @@ using ActorDist.Node.Http.Description;
 
 namespace ActorDist.Node.Http.Autoscale;
 
-/// <summary>The groups of all tenants at a glance, for the page.</summary>
+/// <summary>A summary of all tenants' groups, for the dashboard.</summary>
 public static class GroupSurveyRoutes
 {
     private const int Most = 200;

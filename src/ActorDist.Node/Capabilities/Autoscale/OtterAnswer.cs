@@ -6,14 +6,13 @@ using ActorDist.Autoscale.Groups;
 namespace ActorDist.Node.Http.Autoscale;
 
 /// <summary>
-/// Writes answers as a client of Otter expects them. Its links are whole URLs, which such a client calls as they are; everybody else gets paths,
-/// to be put behind the address of any node. Who sends Otter's X-Auth-Token is such a client.
+/// Writes autoscale responses. Otter clients, recognized by their X-Auth-Token header, get absolute URLs in links. Other clients get paths,
+/// which work on any node.
 /// </summary>
 internal static class OtterAnswer
 {
     private static readonly XNamespace Limits = "http://docs.openstack.org/common/api/v1.0";
 
-    /// <summary>Writes JSON.</summary>
     public static Task WriteAsync(HttpContext http, int status, JsonObject body)
     {
         if (IsOfOtter(http))
@@ -21,10 +20,10 @@ internal static class OtterAnswer
         return NodeJson.WriteAsync(http, status, body);
     }
 
-    /// <summary>Says where something that was made is.</summary>
+    /// <summary>Sets the Location header for a created resource.</summary>
     public static void Locate(HttpContext http, string path) => http.Response.Headers.Location = IsOfOtter(http) ? Origin(http) + path : path;
 
-    /// <summary>The limits, as XML for those who ask for it.</summary>
+    /// <summary>Writes the limits as JSON, or as XML if the Accept header asks for it.</summary>
     public static Task WriteLimitsAsync(HttpContext http)
     {
         (string Name, int Value)[] limits =

@@ -2,22 +2,18 @@ using ActorDist.Autoscale.Groups;
 
 namespace ActorDist.Node.Http.Autoscale;
 
-/// <summary>A refusal with a status and an error type of Otter's published API.</summary>
-/// <param name="status">The status code.</param>
-/// <param name="type">The type, such as <c>NoSuchPolicyError</c>.</param>
-/// <param name="message">What is wrong, with its limit.</param>
+/// <summary>A rejected request, with a status code and an error type of Otter's API.</summary>
 internal sealed class OtterRefusalException(int status, string type, string message) : Exception(message)
 {
-    /// <summary>The status code.</summary>
     public int Status => status;
 
-    /// <summary>The type.</summary>
+    /// <summary>The error type, such as <c>NoSuchPolicyError</c>.</summary>
     public string Type => type;
 
-    /// <summary>A body that is JSON and against the rules of its field.</summary>
+    /// <summary>A field of the JSON body is invalid.</summary>
     public static OtterRefusalException Validation(string message) => new(StatusCodes.Status400BadRequest, "ValidationError", message);
 
-    /// <summary>A part of the query that is against its rules.</summary>
+    /// <summary>A query parameter is invalid.</summary>
     public static OtterRefusalException Query(string message) => new(StatusCodes.Status400BadRequest, "InvalidQueryArgument", message);
 
     /// <summary>There is no such group.</summary>
@@ -29,7 +25,7 @@ internal sealed class OtterRefusalException(int status, string type, string mess
     /// <summary>There is no such webhook.</summary>
     public static OtterRefusalException NoSuchWebhook() => Of(GroupOutcome.NoSuchWebhook);
 
-    /// <summary>How a decision that is a refusal is answered.</summary>
+    /// <summary>Maps the outcome of a rejected command to an HTTP error.</summary>
     public static OtterRefusalException Of(GroupOutcome outcome) => outcome switch
     {
         GroupOutcome.NoSuchGroup => NotFound("NoSuchScalingGroupError", "There is no such group."),

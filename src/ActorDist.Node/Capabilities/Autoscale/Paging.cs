@@ -4,21 +4,21 @@ using System.Text.Json.Nodes;
 namespace ActorDist.Node.Http.Autoscale;
 
 /// <summary>
-/// Pages as Otter has them: <c>limit</c> is brought within 1 and the most, <c>marker</c> is the ID of the last item of the page before. The link
-/// to the next page names the items that come then too, so that it goes on behind a marker that has been deleted meanwhile.
+/// Otter-style pagination. <c>limit</c> is clamped to the allowed range, and <c>marker</c> is the last ID of the previous page. The next
+/// link also lists the first IDs of the next page, so paging can continue if the marker's item is deleted.
 /// </summary>
 internal static class Paging
 {
     private const int Usual = 100;
     private const int Anchors = 3;
 
-    /// <summary>The items of the page, and the link to the next one.</summary>
+    /// <summary>Returns the requested page and the link to the next one.</summary>
     /// <param name="http">The request.</param>
-    /// <param name="all">All items, in their order.</param>
-    /// <param name="id">The ID of an item.</param>
-    /// <param name="most">The most items of a page, and as many as there are where no limit is given.</param>
-    /// <param name="isLog">Whether items come first and go last: behind one that is gone there is nothing.</param>
-    /// <exception cref="OtterRefusalException">The limit is no whole number.</exception>
+    /// <param name="all">All items, in order.</param>
+    /// <param name="id">Gets an item's ID.</param>
+    /// <param name="most">The maximum and default page size.</param>
+    /// <param name="isLog">True for a newest-first log that drops its oldest items. A missing marker then means the end.</param>
+    /// <exception cref="OtterRefusalException">The limit is not an integer.</exception>
     public static (IReadOnlyList<T> Page, JsonArray Links) Of<T>(
         HttpContext http, IReadOnlyList<T> all, Func<T, string> id, int most = Usual, bool isLog = false)
     {
@@ -59,7 +59,7 @@ internal static class Paging
         if (isLog)
             return ids.Length;
 
-        // IDs of version 7 rise with time, so the place of one that is gone is known.
+        // Version 7 UUIDs sort by time, so the position of a deleted marker can still be found.
         if (!IsTimed(marker) || !ids.All(IsTimed))
             return 0;
         var place = Array.FindIndex(ids, id => string.CompareOrdinal(id, marker.ToLowerInvariant()) > 0);

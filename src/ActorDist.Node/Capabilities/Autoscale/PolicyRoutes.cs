@@ -46,13 +46,12 @@ internal static class PolicyRoutes
         });
     }
 
-    /// <summary>The policy of a request.</summary>
-    /// <exception cref="OtterRefusalException">There is none.</exception>
+    /// <summary>Finds the policy in the request path.</summary>
+    /// <exception cref="OtterRefusalException">The policy does not exist.</exception>
     public static ScalingPolicy PolicyOf(HttpContext http, GroupState group) =>
         group.Policy(Id(http, "policyId")) ?? throw OtterRefusalException.NoSuchPolicy();
 
-    /// <summary>Refuses policies that are scheduled for a time which had passed when the request first came.</summary>
-    /// <exception cref="OtterRefusalException">One is.</exception>
+    /// <summary>Rejects policies scheduled in the past. For a retry, the time of the first attempt counts.</summary>
     public static async Task DemandFutureAsync(HttpContext http, ScalingGroups groups, IReadOnlyList<PolicyDraft> policies)
     {
         if (policies.Min(policy => policy.Schedule?.AtMs) is not { } earliest)

@@ -10,7 +10,7 @@ namespace ActorDist.Node.Http;
 /// <summary>Scaling requests over HTTP.</summary>
 public static class RequestRoutes
 {
-    /// <summary>The most effects that a page holds.</summary>
+    /// <summary>The maximum number of executed requests per page.</summary>
     public const int MaxPage = 1000;
 
     private const int MaxBodySize = 4096;
@@ -104,7 +104,7 @@ public static class RequestRoutes
         WriteReadAsync(http, () => GroupCapacity.SumAsync(Store(http)), groups => new NodeJson.GroupsBody(
             [.. groups.Select(group => new NodeJson.GroupBody(group.GroupId, group.Capacity, group.Requests))]));
 
-    /// <summary>Answers with what a quorum knows, or 503 where none does.</summary>
+    /// <summary>Responds with the result of a quorum read, or with 503 if there is no quorum.</summary>
     private static async Task WriteReadAsync<TRead, TBody>(HttpContext http, Func<Task<TRead>> read, Func<TRead, TBody> body)
     {
         TRead known;

@@ -5,7 +5,9 @@ using static ActorDist.Node.Http.Autoscale.AutoscaleRoutes;
 
 namespace ActorDist.Node.Http.Autoscale;
 
-/// <summary>The servers of a group. Otter answers reads of them with 501; here they are told as the group's register has them.</summary>
+/// <summary>
+/// The routes for a group's servers. Reads return the servers recorded in the group's register, whereas Otter returns 501.
+/// </summary>
 internal static class ServerRoutes
 {
     private const string Servers = Group + "/servers";

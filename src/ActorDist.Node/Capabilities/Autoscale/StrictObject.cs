@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace ActorDist.Node.Http.Autoscale;
 
-/// <summary>An object of a body whose fields are taken one by one; what nobody took is unknown and refused.</summary>
+/// <summary>Reads a JSON object field by field and tracks the fields read, so that unknown fields can be rejected.</summary>
 internal sealed class StrictObject
 {
     private readonly HashSet<string> _taken = new(StringComparer.Ordinal);
@@ -11,57 +11,45 @@ internal sealed class StrictObject
 
     private StrictObject(JsonElement element, string path) => (_element, _path) = (element, path);
 
-    /// <summary>The object.</summary>
-    /// <param name="element">What should be one.</param>
-    /// <param name="path">Where it is in the body, for errors.</param>
-    /// <exception cref="OtterRefusalException">It is something else.</exception>
+    /// <summary>Wraps a JSON object. The path is used in error messages.</summary>
+    /// <exception cref="OtterRefusalException">The element is not an object.</exception>
     public static StrictObject Of(JsonElement element, string path) => element.ValueKind == JsonValueKind.Object
         ? new StrictObject(element, path)
         : throw OtterRefusalException.Validation($"{path} must be an object; it is {Kind(element)}.");
 
-    /// <summary>Whether there is such a field.</summary>
     public bool Has(string name) => _element.TryGetProperty(name, out _);
 
-    /// <summary>A field that there must be.</summary>
     public JsonElement Required(string name) => Optional(name)
         ?? throw OtterRefusalException.Validation($"{At(name)} is missing.");
 
-    /// <summary>A field; null where there is none.</summary>
     public JsonElement? Optional(string name)
     {
         _taken.Add(name);
         return _element.TryGetProperty(name, out var value) ? value : null;
     }
 
-    /// <summary>An object that there must be.</summary>
+    /// <summary>Reads a required object.</summary>
     public StrictObject Object(string name) => Of(Required(name), At(name));
 
-    /// <summary>A list that there must be.</summary>
-    /// <param name="name">The field.</param>
-    /// <param name="most">Its most items.</param>
+    /// <summary>Reads a required array of limited length.</summary>
     public IReadOnlyList<JsonElement> List(string name, int most) => Items(Required(name), At(name), most);
 
-    /// <summary>A text that is not only blanks.</summary>
-    /// <param name="name">The field.</param>
-    /// <param name="most">Its most characters.</param>
+    /// <summary>Reads a required, non-blank string of limited length.</summary>
     public string Text(string name, int most) => Required(name) is var value && value.ValueKind == JsonValueKind.String
         && value.GetString() is { } text && text.Length <= most && !string.IsNullOrWhiteSpace(text)
             ? text
             : throw Wrong(name, $"a non-blank string of 1 to {most} characters");
 
-    /// <summary>A whole number.</summary>
     public int Integer(string name, int least, int most) => Required(name) is var value && value.ValueKind == JsonValueKind.Number
         && value.TryGetInt32(out var number) && number >= least && number <= most
             ? number
             : throw Wrong(name, $"a whole number from {least} to {most}");
 
-    /// <summary>A number.</summary>
     public decimal Number(string name, decimal least, decimal most) => Required(name) is var value && value.ValueKind == JsonValueKind.Number
         && value.TryGetDecimal(out var number) && number >= least && number <= most
             ? number
             : throw Wrong(name, $"a number from {least} to {most}");
 
-    /// <summary>True or false.</summary>
     public bool Flag(string name) => Required(name).ValueKind switch
     {
         JsonValueKind.True => true,
@@ -69,10 +57,7 @@ internal sealed class StrictObject
         _ => throw Wrong(name, "true or false"),
     };
 
-    /// <summary>Texts by texts.</summary>
-    /// <param name="name">The field.</param>
-    /// <param name="mostEntries">Its most entries.</param>
-    /// <param name="mostLetters">The most characters of a key, and of a value.</param>
+    /// <summary>Reads a string-to-string map. The character limit applies to each key and each value.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Texts(string name, int mostEntries, int mostLetters)
     {
         var inner = Object(name);
@@ -87,7 +72,7 @@ internal sealed class StrictObject
         return entries.Count <= mostEntries ? entries : throw Wrong(name, $"at most {mostEntries} entries");
     }
 
-    /// <summary>Refuses fields that nobody took.</summary>
+    /// <summary>Throws if the object has a field that was not read.</summary>
     public void End()
     {
         foreach (var property in _element.EnumerateObject())
@@ -97,7 +82,7 @@ internal sealed class StrictObject
         }
     }
 
-    /// <summary>What is wrong with a field.</summary>
+    /// <summary>Creates the validation error for a field.</summary>
     public OtterRefusalException Wrong(string name, string must) => OtterRefusalException.Validation(
         $"{At(name)} must be {must}; it is {(_element.TryGetProperty(name, out var value) ? Kind(value) : "missing")}.");
 

@@ -9,10 +9,10 @@ namespace ActorDist.Node.Http.Autoscale;
 /// <summary>The webhooks of a policy, and the URLs that execute it without other credentials.</summary>
 internal static class WebhookRoutes
 {
-    /// <summary>The version of the capabilities, in their URLs.</summary>
+    /// <summary>The version segment of webhook URLs.</summary>
     public const string Version = "1";
 
-    /// <summary>Where capabilities are, which anybody may post to: who knows the secret needs no token.</summary>
+    /// <summary>The path prefix of webhook URLs. They need no token, because the secret in the URL authorizes the call.</summary>
     public const string Execute = TokenGuard.WebhookPath;
 
     private const string Webhooks = PolicyRoutes.Policy + "/webhooks";
@@ -72,8 +72,8 @@ internal static class WebhookRoutes
     }
 
     /// <summary>
-    /// Always 202, so that nobody learns which secrets there are; what is executed stands on the disks of a majority before. Only where it
-    /// is not known whether it does, the caller is told.
+    /// Returns 202 even for an unknown secret, so that callers cannot probe for valid ones. An execution is durable on a majority before
+    /// the response. If consensus does not complete, the caller gets an error.
     /// </summary>
     private static async Task ExecuteAsync(HttpContext http, ScalingGroups groups)
     {

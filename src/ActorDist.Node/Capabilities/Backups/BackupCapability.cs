@@ -13,7 +13,7 @@ using Akka.Hosting;
 
 namespace ActorDist.Node.Capabilities;
 
-/// <summary>Everything that the cluster keeps, in one file.</summary>
+/// <summary>Adds backup and restore of all cluster data, as one file.</summary>
 internal sealed class BackupCapability : Capability
 {
     /// <inheritdoc/>

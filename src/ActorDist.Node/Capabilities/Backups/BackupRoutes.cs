@@ -4,12 +4,14 @@ using ActorDist.Node.Http.Description;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>Backups over HTTP, by their names in the folder of the node that is asked: started, and asked about.</summary>
+/// <summary>
+/// The HTTP routes that start a backup and report its status. Backups are stored by name in the backup folder of the serving node.
+/// </summary>
 public static partial class BackupRoutes
 {
     private const string Route = "/v1/backups/{name}";
 
-    /// <summary>Maps what lies below /v1/backups.</summary>
+    /// <summary>Maps /v1/backups.</summary>
     public static void MapBackupRoutes(this IEndpointRouteBuilder routes)
     {
         routes.MapGet(Route, Serve(ShowAsync)).WithMetadata(new RouteDescription("backups", "Returns the status of a backup on this node.")
@@ -65,7 +67,7 @@ public static partial class BackupRoutes
         IsResendSafe = job.Report?.IsResendSafe,
     });
 
-    /// <summary>Not a path: whoever may start a backup here may not say where on the machine it is.</summary>
+    /// <summary>Accepts only a plain file name, so that an HTTP caller cannot write outside the backup folder.</summary>
     private static string Name(HttpContext http) => (string)http.Request.RouteValues["name"]! is var name && Word().IsMatch(name)
         ? name
         : throw RefusedRequestException.BadRequest(

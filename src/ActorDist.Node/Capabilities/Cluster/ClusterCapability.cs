@@ -18,8 +18,7 @@ using Akka.Hosting;
 
 namespace ActorDist.Node.Capabilities;
 
-/// <summary>The members of the cluster: how they find each other, how they are, and what is done about one that has died.</summary>
-/// <param name="config">The node's settings.</param>
+/// <summary>Adds cluster membership: discovery, health checks and failover.</summary>
 internal sealed class ClusterCapability(Config config) : Capability
 {
     private readonly TakeoverSettings _takeover = TakeoverSettings.From(config);

@@ -7,7 +7,7 @@ using Akka.Cluster.Sharding;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>What a node knows of its cluster, on the routes that users of Akka know.</summary>
+/// <summary>The node's view of the cluster, on routes modelled on Akka.Management.</summary>
 public static class ClusterRoutes
 {
     /// <summary>Maps /cluster/members, /cluster/phi, /cluster/shards and /cluster/shards/{name}.</summary>
@@ -52,7 +52,6 @@ public static class ClusterRoutes
                 new NodeJson.UnreachableBody(member.Address.ToString(), NodeDirectory.NameOf(member)))]));
     }
 
-    /// <summary>A member as the routes show it.</summary>
     internal static NodeJson.MemberBody BodyOf(Member member, NodeDescription? door) => new(
         member.Address.ToString(), NodeDirectory.NameOf(member), $"{member.UniqueAddress.Uid}", member.Status.ToString(),
         [.. member.Roles], door?.Http, door?.Http2, door?.Pbm);

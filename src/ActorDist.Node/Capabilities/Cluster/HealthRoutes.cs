@@ -10,7 +10,7 @@ using Akka.Cluster.Sharding;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>Whether the process lives, and whether it can do its work.</summary>
+/// <summary>The liveness, readiness and diagnosis routes.</summary>
 public static class HealthRoutes
 {
     private static readonly TimeSpan RegionTimeout = TimeSpan.FromSeconds(1);
@@ -83,8 +83,8 @@ public static class HealthRoutes
     }
 
     /// <summary>
-    /// Ready is: a member that is Up, in the majority as far as it knows, whose region has found its coordinator and whose reads a quorum
-    /// of the replicas answers, and all of whose stores know their replicas.
+    /// Returns the reasons why the node is not ready. A ready node is Up, its shard region has found the coordinator, it can read from a
+    /// quorum, and all its stores know the replica set.
     /// </summary>
     internal static async Task<IReadOnlyList<string>> ReasonsAsync(IServiceProvider services)
     {

@@ -3,7 +3,7 @@ using ActorDist.Node.Http.Description;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>From which level on this node logs.</summary>
+/// <summary>The routes that get and set this node's log level.</summary>
 public static class LogRoutes
 {
     private const int MaxBody = 256;

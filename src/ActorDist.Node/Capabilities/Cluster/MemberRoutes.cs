@@ -5,10 +5,10 @@ using Akka.Cluster;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>One member, as users of Akka.Management know it: look at it, let it leave, declare it down.</summary>
+/// <summary>The routes that show, remove or down one member, modelled on Akka.Management.</summary>
 public static class MemberRoutes
 {
-    /// <summary>Maps /cluster/members/{address}; the address is a member's whole one, escaped, or its node's name.</summary>
+    /// <summary>Maps /cluster/members/{address}. The parameter is a URL-encoded Akka address or a node name.</summary>
     public static void MapMemberRoutes(this IEndpointRouteBuilder routes)
     {
         const string Route = "/cluster/members/{address}";

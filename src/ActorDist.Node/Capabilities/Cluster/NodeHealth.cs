@@ -26,7 +26,7 @@ internal sealed class NodeHealth(IServiceProvider services, NodeFoundation node,
             return [];
         var findings = NodeChecks.Bootstrap(node.Settings.Name, settings.FoundingReplicas, replicas);
 
-        // A permit on a read-only mount stays. It is harmless while it requires every replica.
+        // The node cannot delete a bootstrap permit on a read-only mount. That is harmless if the permit requires every replica.
         return settings.Permit is not { } permit ? findings
             : findings.Where(_ => replicas.Any(absent => permit.Obstacle(replicas.Except([absent], StringComparer.Ordinal)) is null))
                 .Select(finding => finding with { Remedy = $"Delete {permit.Path}." });

@@ -5,12 +5,8 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Node.Http;
 
 /// <summary>
-/// Whether a quorum of the replicas answers this node, without which no request can be executed. However often it is asked, it reads
-/// at most once a second.
+/// Checks that this node can read from a quorum, which every scaling request needs. Each result is reused for one second.
 /// </summary>
-/// <param name="consensus">For the read.</param>
-/// <param name="replicas">For whether the registers are founded.</param>
-/// <param name="time">For the second.</param>
 public sealed class QuorumProbe(IConsensus consensus, IReplicas replicas, TimeProvider time)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
@@ -23,7 +19,7 @@ public sealed class QuorumProbe(IConsensus consensus, IReplicas replicas, TimePr
     private Task<string?>? _last;
     private long _startedAt;
 
-    /// <summary>Why no quorum answers, or null where one does.</summary>
+    /// <summary>Returns why no quorum is available, or null if one is.</summary>
     public Task<string?> FaultAsync()
     {
         if (replicas.View.WaitingFor is { } reason)

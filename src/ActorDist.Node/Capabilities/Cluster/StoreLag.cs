@@ -3,16 +3,16 @@ using ActorDist.Cluster.Registers;
 namespace ActorDist.Node.Http;
 
 /// <summary>
-/// The quorum store learns of the replicas, and of who answers, a moment after the registers, and refuses requests meanwhile. That moment is waited for: to be
-/// not ready in it would take a node out of service whenever another comes back.
+/// The quorum store learns of replica set and reachability changes slightly after the registers, and rejects requests until then. The
+/// readiness check waits out this lag. Otherwise a node would drop out of service whenever a peer returns.
 /// </summary>
 public static class StoreLag
 {
     private const int Looks = 15;
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>Which store does not know its replicas after that moment; null where all do.</summary>
-    /// <param name="census">Counts the registers first.</param>
+    /// <summary>Waits briefly, then returns an error if a store still does not know its replicas, or else null.</summary>
+    /// <param name="census">Counts the replicas of each store. The registers must come first.</param>
     public static async Task<string?> FaultAsync(IReplicaCensus census)
     {
         var stores = census.Count();

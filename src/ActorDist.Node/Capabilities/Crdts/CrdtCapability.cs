@@ -8,8 +8,7 @@ using Akka.Hosting;
 
 namespace ActorDist.Node.Capabilities;
 
-/// <summary>Replicated objects that merge, and the texts among them that people write together.</summary>
-/// <param name="config">The node's settings.</param>
+/// <summary>Adds CRDTs and collaboratively edited documents.</summary>
 internal sealed class CrdtCapability(Config config) : Capability
 {
     private readonly CrdtSettings _settings = CrdtSettings.From(config);

@@ -2,11 +2,11 @@ using ActorDist.Cluster.Crdts;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>Refusals of replicated objects as HTTP has them.</summary>
+/// <summary>Maps CRDT errors to HTTP status codes.</summary>
 internal static class CrdtRefusals
 {
-    /// <summary>Serves a request; what is refused gets the status that says so.</summary>
-    /// <exception cref="RefusedRequestException">It is refused, or not answered in time.</exception>
+    /// <summary>Runs a handler and translates its CRDT exceptions.</summary>
+    /// <exception cref="RefusedRequestException">The operation was rejected or timed out.</exception>
     public static async Task AnsweredAsync(Func<Task> serve)
     {
         try

@@ -6,14 +6,14 @@ using Microsoft.Extensions.Primitives;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>Replicated objects over HTTP.</summary>
+/// <summary>The HTTP API for CRDTs.</summary>
 public static class CrdtRoutes
 {
     private const int MaxBody = 1024 * 1024;
     private const string Prefix = "/v1/crdts";
     private const string Route = Prefix + "/{type}/{name}";
 
-    /// <summary>Maps /v1/crdts and what lies below it.</summary>
+    /// <summary>Maps the routes under /v1/crdts.</summary>
     public static void MapCrdtRoutes(this IEndpointRouteBuilder routes)
     {
         routes.MapGet(Prefix, Serve(async (http, crdts) => await NodeJson.WriteAsync(http, StatusCodes.Status200OK, new CrdtJson.NamesBody(
@@ -126,7 +126,7 @@ public static class CrdtRoutes
     private static async Task ChangeAsync(HttpContext http, ICrdts crdts, Func<CrdtName, CrdtLevel, CancellationToken, Task<CrdtOutcome>> change)
     {
         var (name, level) = (await NameAsync(http, crdts), Level(http, "w"));
-        // Whether the client still listens makes no difference to what is done; nobody waits for that once the node's actors have ended.
+        // A client disconnect must not cancel the update. Only the wait is cancelled, so that it cannot outlive the actor system.
         var outcome = await change(name, level, CancellationToken.None).WaitAsync(http.RequestAborted);
         if (outcome.Kind == OutcomeKind.Done)
             http.Response.StatusCode = StatusCodes.Status204NoContent;
@@ -154,7 +154,7 @@ public static class CrdtRoutes
     private static Task<CrdtName> NameAsync(HttpContext http, ICrdts crdts) => crdts.FindAsync(
         (string)http.Request.RouteValues["name"]!, (string)http.Request.RouteValues["type"]!, http.RequestAborted);
 
-    /// <summary>The word alone says it too: <c>?raw</c>.</summary>
+    /// <summary>A bare <c>?raw</c> means true.</summary>
     private static bool IsRaw(StringValues raw) => raw is [""]
         || (QuerySwitch.Of(raw) ?? throw RefusedRequestException.BadRequest($"raw must be true or false; it is '{raw}'."));
 

@@ -8,15 +8,15 @@ using ActorDist.Cluster.Crdts;
 namespace ActorDist.Node.Http;
 
 /// <summary>
-/// What a replicated object shows, as server-sent events. Each message has the whole value, so a reader that goes on at another node lacks nothing
-/// that is known there; first that node takes in what a majority has, or the reader is told that it could not.
+/// Streams a CRDT's value as server-sent events. Each message has the whole value, so a client can resume on any node. On resume, the node
+/// first reads from a majority, and warns the client if that fails.
 /// </summary>
 internal static class CrdtStream
 {
     private const int IdBytes = 8;
 
-    /// <summary>The ID of the last message that a reader has; empty for none.</summary>
-    /// <exception cref="RefusedRequestException">It is none of this stream.</exception>
+    /// <summary>Returns the ID of the client's last message, or an empty string.</summary>
+    /// <exception cref="RefusedRequestException">The ID is malformed.</exception>
     public static string Seen(HttpRequest request)
     {
         var seen = ServerSentEvents.Seen(request);
@@ -26,11 +26,10 @@ internal static class CrdtStream
                 $"after or {ServerSentEvents.ResumeHeader} must be the id of a message, {2 * IdBytes} hexadecimal digits; it is '{seen}'.");
     }
 
-    /// <summary>What the object shows, now and after each change.</summary>
-    /// <param name="crdts">The objects.</param>
-    /// <param name="name">Which.</param>
-    /// <param name="seen">The ID of the last message that the reader has, perhaps of another node; empty for none.</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <summary>
+    /// Yields the current value and then each change. <paramref name="seen"/> is the ID of the client's last message, possibly from another
+    /// node, or empty.
+    /// </summary>
     public static async IAsyncEnumerable<Message> FollowAsync(
         ICrdts crdts, CrdtName name, string seen, [EnumeratorCancellation] CancellationToken cancellation)
     {
@@ -39,14 +38,13 @@ internal static class CrdtStream
         await foreach (var view in crdts.WatchAsync(name, cancellation))
         {
             var shown = new Shown(view, IdOf(view.Value));
-            // Only the first can be what the reader has.
+            // Skip only the initial value if the client already has it.
             if (!string.Equals(shown.Id, seen, StringComparison.Ordinal))
                 yield return shown;
             seen = "";
         }
     }
 
-    /// <summary>Writes a message.</summary>
     public static void Write(IBufferWriter<byte> output, Message message)
     {
         switch (message)
@@ -63,8 +61,8 @@ internal static class CrdtStream
         }
     }
 
-    /// <summary>Has this node take in what a majority has.</summary>
-    /// <returns>Why it could not; null where it has.</returns>
+    /// <summary>Merges the state of a majority into this node.</summary>
+    /// <returns>A warning for the client, or null.</returns>
     private static async Task<string?> CatchUpAsync(ICrdts crdts, CrdtName name, CancellationToken cancellation)
     {
         try
@@ -74,7 +72,7 @@ internal static class CrdtStream
         }
         catch (CrdtRefusedException refused)
         {
-            // What is in no majority will come; what was deleted ends the stream.
+            // A missing CRDT needs no warning: either it has yet to replicate, or it was deleted and the stream ends.
             return refused.Reason == CrdtRefusal.Malformed
                 ? $"the following values may be older than those already received: {refused.Message}"
                 : null;
@@ -88,12 +86,11 @@ internal static class CrdtStream
     private static string IdOf(JsonNode? value) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(value?.ToJsonString() ?? "")).AsSpan(0, IdBytes));
 
-    /// <summary>Something that a reader is told.</summary>
     internal abstract record Message;
 
-    /// <summary>What the object shows, and the name of that value.</summary>
+    /// <summary>The CRDT's value, with its hash as the event ID.</summary>
     internal sealed record Shown(CrdtView View, string Id) : Message;
 
-    /// <summary>What follows may be older than what the reader has.</summary>
+    /// <summary>A warning that the next values may be older than the client's.</summary>
     internal sealed record Behind(string Error) : Message;
 }

@@ -6,7 +6,7 @@ using ActorDist.Node.Http.Description;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>Shared documents over HTTP: their changes as server-sent events, which any reader resumes by the last ID, and edits.</summary>
+/// <summary>The HTTP API for shared documents: edits, cursors, and a resumable stream of server-sent events.</summary>
 public static class DocumentRoutes
 {
     private const int MaxBody = 1024 * 1024;
@@ -14,7 +14,7 @@ public static class DocumentRoutes
     private const string EditExample = """{"revision": "9f0c.12", "index": 3, "delete": 1, "insert": "x", "session": "a1"}""";
     private const string CursorExample = """{"session": "a1", "name": "Ada", "index": 3}""";
 
-    /// <summary>Maps what lies below /v1/documents.</summary>
+    /// <summary>Maps the routes under /v1/documents.</summary>
     public static void MapDocumentRoutes(this IEndpointRouteBuilder routes)
     {
         var stopping = routes.ServiceProvider.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
@@ -50,7 +50,7 @@ public static class DocumentRoutes
         var body = await RequestBody.ReadJsonAsync(http.Request, NodeJsonContext.Default.EditBody, MaxBody, "such as " + EditExample)
             ?? throw RefusedRequestException.BadRequest($"The body is empty. Send an edit such as {EditExample}.");
         var edit = new DocumentEdit(Revision(body.Revision, "revision"), body.Index, body.Delete, body.Insert, body.Session, body.Cursor);
-        // Whether the client still listens makes no difference to what is done.
+        // A client disconnect must not cancel the edit.
         var outcome = await documents.EditAsync(Name(http), edit, CancellationToken.None).WaitAsync(http.RequestAborted);
         var status = outcome.Kind switch
         {

@@ -4,8 +4,7 @@ using Akka.Configuration;
 
 namespace ActorDist.Node.Capabilities;
 
-/// <summary>Akka.DistributedData over HTTP, where the quorum store is to be compared with it.</summary>
-/// <param name="config">The node's settings.</param>
+/// <summary>Optionally exposes Akka.DistributedData over HTTP, as a benchmark baseline for the quorum store.</summary>
 internal sealed class DistributedDataCapability(Config config) : Capability
 {
     private readonly bool _isEnabled = config.Switch("actordist.benchmark.distributed-data");

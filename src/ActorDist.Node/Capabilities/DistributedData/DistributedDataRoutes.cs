@@ -7,14 +7,14 @@ using Akka.DistributedData;
 namespace ActorDist.Node.Http;
 
 /// <summary>
-/// Akka.DistributedData over HTTP: a last-writer-wins register, written to a majority of the nodes and read from a majority. Only there so that
-/// the quorum store can be compared with it by the same clients; nothing of the product uses it.
+/// Exposes an Akka.DistributedData last-writer-wins register with majority reads and writes. Used only to benchmark the quorum store
+/// against it with the same clients.
 /// </summary>
 public static class DistributedDataRoutes
 {
     private const string Route = "/v1/distributed-data/{key}";
 
-    /// <summary>What a read and a write may take, as the quorum store's requests.</summary>
+    /// <summary>The read and write timeout, equal to the quorum store's.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
     /// <summary>Maps /v1/distributed-data/{key}.</summary>

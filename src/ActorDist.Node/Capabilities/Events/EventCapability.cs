@@ -9,8 +9,7 @@ using Akka.Hosting;
 
 namespace ActorDist.Node.Capabilities;
 
-/// <summary>What happens in the cluster, as it happens.</summary>
-/// <param name="config">The node's settings.</param>
+/// <summary>Adds the live stream of cluster events, and request traces.</summary>
 internal sealed class EventCapability(Config config) : Capability
 {
     private readonly EventSettings _settings = EventSettings.From(config);

@@ -10,8 +10,8 @@ using EventId = ActorDist.Cluster.Events.EventId;
 namespace ActorDist.Node.Http;
 
 /// <summary>
-/// The events of all nodes as server-sent events (HTML standard, section 9.2). A position goes with each as its ID, which any node takes as
-/// Last-Event-ID: a reader whose node died goes on with another one, misses nothing that can still be told, and gets nothing twice.
+/// Streams the events of all nodes as server-sent events (HTML standard, section 9.2). Each event ID is a position that any node accepts as
+/// Last-Event-ID. A client that resumes on another node gets every event that is still retained, without duplicates.
 /// </summary>
 public static class EventRoutes
 {
@@ -49,12 +49,12 @@ public static class EventRoutes
                 $"This node has reached its limit of {events.Readers} event readers (actordist.events.max-readers). Use another node.");
         }
 
-        // Who reads slowly loses events, and nothing is kept for it.
+        // Events are not buffered per client, so a slow client loses some.
         var told = EventPosition.Parse(after);
         await ServerSentEvents.ServeAsync(http, ReadAllAsync(reader, default), (output, read) => Write(output, told, read, kinds, since), stopping);
     }
 
-    /// <summary>First nothing, so that the reader learns at once that it is heard.</summary>
+    /// <summary>Yields null first, so that the client gets a response immediately.</summary>
     private static async IAsyncEnumerable<EventsRead?> ReadAllAsync(EventReader reader, [EnumeratorCancellation] CancellationToken ending)
     {
         yield return null;
@@ -83,13 +83,13 @@ public static class EventRoutes
             told.Take(e.Id, out _);
             if (e.Time >= since && kinds.Contains(e.Kind))
             {
-                // With each, since a connection may end between any two.
+                // Every event carries the position, because the connection can drop at any point.
                 Write(output, $"id: {told}\n");
                 ServerSentEvents.WriteMessage(output, NodeJson.Line(EventRow.Of(e)));
             }
         }
 
-        // A message of its own without data: it only moves the reader's last event ID, past what was left out too.
+        // A message without data advances the client's last event ID past the filtered events.
         Write(output, $"id: {told}\n\n");
 
         static string? Text(EventId id) => id.IsNone ? null : id.ToString();

@@ -9,8 +9,7 @@ using Akka.Hosting;
 
 namespace ActorDist.Node.Capabilities;
 
-/// <summary>Links and processes that are broken on demand, where that is allowed.</summary>
-/// <param name="config">The node's settings.</param>
+/// <summary>Adds fault injection for links, clocks and processes, if it is enabled.</summary>
 internal sealed class FaultCapability(Config config) : Capability
 {
     private readonly FaultSettings _settings = FaultSettings.From(config);

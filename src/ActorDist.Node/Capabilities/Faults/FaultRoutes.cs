@@ -8,21 +8,21 @@ using ActorDist.Node.Http.Description;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>Faults over HTTP: of the whole cluster, and of this node alone, which is what nodes ask of each other.</summary>
+/// <summary>The HTTP API for fault injection. The cluster-wide routes call the per-node routes on each node.</summary>
 public static class FaultRoutes
 {
-    /// <summary>This node's own switch.</summary>
+    /// <summary>The route for this node's link faults.</summary>
     internal const string NodeRoute = "/v1/faults/node";
 
-    /// <summary>This node's own clock.</summary>
+    /// <summary>The route for this node's clock skew.</summary>
     internal const string NodeClockRoute = NodeRoute + "/clock";
 
-    /// <summary>This node's own process.</summary>
+    /// <summary>The route that pauses or kills this node.</summary>
     internal const string NodeProcessRoute = NodeRoute + "/process";
 
     /// <summary>
-    /// Unix milliseconds after which a node must not do any more what this request asks: whoever asked has reported that it has no answer,
-    /// and may have asked for the opposite since.
+    /// The request's deadline in Unix milliseconds. A late request is rejected, because the sender has already reported a timeout and may
+    /// have reversed the fault since.
     /// </summary>
     internal const string BeforeHeader = "Fault-Before";
 
@@ -35,9 +35,7 @@ public static class FaultRoutes
     private const string NodeProcessExample = """{"fault": "pause", "for": "5s"}""";
     private const string NodeClockExample = """{"skew": "-5s"}""";
 
-    /// <summary>Maps /v1/faults with clock and process, and /v1/faults/node with the same.</summary>
-    /// <param name="routes">Where.</param>
-    /// <param name="isEnabled">Whether faults are enabled; where they are not, every route says so.</param>
+    /// <summary>Maps the routes under /v1/faults. If faults are disabled, they all return 403.</summary>
     public static void MapFaultRoutes(this IEndpointRouteBuilder routes, bool isEnabled)
     {
         routes.MapGet("/v1/faults", Serve<IFaults>(async (http, faults) =>
@@ -173,7 +171,7 @@ public static class FaultRoutes
         }
     }
 
-    /// <summary>200 where everything is as asked, 502 where it is not because another node has not made its part.</summary>
+    /// <summary>Responds with 200 if the fault is fully applied, or 502 if a node did not apply its part.</summary>
     private static Task ReportAsync(HttpContext http, FaultReport report) => NodeJson.WriteAsync(
         http, report.IsMade ? StatusCodes.Status200OK : StatusCodes.Status502BadGateway, FaultJson.OutcomeBody.Of(report));
 

@@ -13,28 +13,29 @@ using ActorDist.Node.Access;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>The fault switches of other nodes through their HTTP doors.</summary>
+/// <summary>Controls the faults of other nodes through their HTTP API.</summary>
 public sealed class HttpFaultPeers : IFaultPeers, IDisposable
 {
     private readonly HttpClient _http;
     private readonly AccessTokens _tokens;
     private readonly TimeSpan _patience;
 
-    /// <summary>For nodes that need no cluster CA.</summary>
+    /// <summary>Creates a client for nodes that need no cluster CA.</summary>
     public HttpFaultPeers(string token, TimeSpan patience)
         : this(token, patience, certificate: null)
     {
     }
 
-    /// <param name="token">The token of the nodes' doors, or empty.</param>
-    /// <param name="patience">How long an answer is waited for. A node that stood still meanwhile must not do later what it was asked.</param>
-    /// <param name="certificate">This node's, whose authority counts for the others; null where they speak without TLS.</param>
+    /// <summary>Creates a client with a fixed token.</summary>
+    /// <param name="token">The HTTP token, or empty.</param>
+    /// <param name="patience">The timeout. It is sent as a deadline, so that a paused node does not apply the request later.</param>
+    /// <param name="certificate">This node's certificate, whose CA verifies the peers. Null without TLS.</param>
     public HttpFaultPeers(string token, TimeSpan patience, NodeCertificate? certificate = null)
         : this(AccessTokens.Of(token), patience, certificate)
     {
     }
 
-    /// <summary>The same with tokens that may change.</summary>
+    /// <summary>Creates a client with tokens that can be rotated.</summary>
     public HttpFaultPeers(AccessTokens tokens, TimeSpan patience, NodeCertificate? certificate)
     {
         (_tokens, _patience) = (tokens, patience);
@@ -109,7 +110,7 @@ public sealed class HttpFaultPeers : IFaultPeers, IDisposable
         }
         catch (SocketException e)
         {
-            // What .NET throws where a connection was closed in the moment in which it was made.
+            // .NET throws a bare SocketException if the connection closes while it is being established.
             throw new HttpRequestException(HttpRequestError.ConnectionError, $"{node.Http} closed the connection: {e.Message}", e);
         }
     }

@@ -7,7 +7,7 @@ using Akka.Actor;
 
 namespace ActorDist.Node.Capabilities;
 
-/// <summary>The names that exist, of whatever kind.</summary>
+/// <summary>Adds the pbm palette that lists the names of existing resources.</summary>
 internal sealed class NameCapability : Capability
 {
     /// <inheritdoc/>

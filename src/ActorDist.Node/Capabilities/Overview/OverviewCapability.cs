@@ -5,7 +5,7 @@ using Akka.Hosting;
 
 namespace ActorDist.Node.Capabilities;
 
-/// <summary>Every node at a glance. Its route is the page's, which says what panels there are.</summary>
+/// <summary>Adds the cluster overview. Its route is mapped with the dashboard, because the response lists the enabled panels.</summary>
 internal sealed class OverviewCapability : Capability
 {
     /// <inheritdoc/>

@@ -13,12 +13,11 @@ public static class OverviewRoutes
         routes.MapOverviewRoutes(features, tour: null);
 
     /// <summary>
-    /// Maps /cluster/overview. A reader that has many nodes to look at may ask for <c>?peers=unusual</c>: what every node says about every other
-    /// grows with the square of their number, and is mostly that all is well.
+    /// Maps /cluster/overview. The peer reports grow quadratically with the cluster, so <c>?peers=unusual</c> omits the healthy ones.
     /// </summary>
-    /// <param name="routes">Where.</param>
-    /// <param name="features">What this node offers beyond the usual, such as faults.</param>
-    /// <param name="tour">Where the tour is directed from; null for nowhere.</param>
+    /// <param name="routes">The route builder.</param>
+    /// <param name="features">The optional dashboard features of this node, such as faults.</param>
+    /// <param name="tour">The URL of the guided tour, or null.</param>
     public static void MapOverviewRoutes(this IEndpointRouteBuilder routes, IReadOnlyList<string> features, Uri? tour = null) =>
         routes.MapGet("/cluster/overview", http => ServeAsync(http, features, tour))
             .WithMetadata(new RouteDescription(

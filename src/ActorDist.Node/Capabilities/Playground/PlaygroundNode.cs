@@ -36,7 +36,7 @@ internal abstract class PlaygroundNode(Member self)
 
     public abstract IReadOnlyList<Output> TakeOutputs();
 
-    /// <summary>What an observer of all disks can conclude.</summary>
+    /// <summary>Describes the global state, based on the disks of all nodes.</summary>
     public abstract string Summarize(IReadOnlyList<PlaygroundNode> all);
 
     protected static Output Reply(object? written, OutcomeKind outcome, Func<string> read) => new(

@@ -7,7 +7,7 @@ using ActorDist.Core.Quorum;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>Writes how a request to the quorum store ended.</summary>
+/// <summary>Writes the HTTP response for a quorum store operation.</summary>
 internal static class QuorumAnswer
 {
     private const string ContextHeader = "Quorum-Context";
@@ -19,8 +19,8 @@ internal static class QuorumAnswer
     private const string BytesType = "application/octet-stream";
 
     /// <summary>
-    /// What a get saw: 200 with the one value (or as JSON for those who ask for it), 300 with all siblings as JSON, 404 for nothing, with
-    /// the context where there is one.
+    /// Responds to a get: 200 with a single value (as JSON if requested), 300 with all siblings as JSON, or 404. The context, if any, is
+    /// sent as a header.
     /// </summary>
     public static Task WriteValuesAsync(HttpContext http, QuorumKey key, QuorumOutcome outcome, ReplicaRing ring)
     {
@@ -46,7 +46,7 @@ internal static class QuorumAnswer
         }
     }
 
-    /// <summary>A put or delete: 204, or what is there after it where that was asked for and anything is.</summary>
+    /// <summary>Responds to a put or delete with 204, or with the remaining values if the client asked for them.</summary>
     public static Task WriteWrittenAsync(HttpContext http, QuorumKey key, QuorumOutcome outcome, bool isBodyAsked, ReplicaRing ring)
     {
         if (outcome.Kind != OutcomeKind.Done)

@@ -7,8 +7,7 @@ using Akka.Hosting;
 
 namespace ActorDist.Node.Capabilities;
 
-/// <summary>The available store.</summary>
-/// <param name="config">The node's settings.</param>
+/// <summary>Adds the quorum store.</summary>
 internal sealed class QuorumCapability(Config config) : Capability
 {
     private readonly QuorumSettings _settings = QuorumSettings.From(config);

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Primitives;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>A request's own numbers in its query, such as <c>?r=2&amp;sloppy=off&amp;timeout=500ms</c>.</summary>
+/// <summary>Parses per-request quorum options, such as <c>?r=2&amp;sloppy=off&amp;timeout=500ms</c>.</summary>
 internal static class QuorumQuery
 {
     private const string ContextHeader = "Quorum-Context";
@@ -14,16 +14,16 @@ internal static class QuorumQuery
     private static readonly string[] ForGet = ["n", "r", "pr", "sloppy", "notfound-ok", "basic-quorum", "blocking-repair", "timeout"];
     private static readonly string[] ForWrite = ["n", "w", "pw", "sloppy", "return-body", "timeout"];
 
-    /// <summary>Of a get.</summary>
-    /// <exception cref="RefusedRequestException">A value is not what its parameter takes, or there is no such parameter.</exception>
+    /// <summary>Parses the options of a get.</summary>
+    /// <exception cref="RefusedRequestException">A parameter is unknown or invalid.</exception>
     public static QuorumOptions Reading(HttpRequest request) => Read(request, ForGet);
 
-    /// <summary>Of a put or delete.</summary>
-    /// <exception cref="RefusedRequestException">A value is not what its parameter takes, or there is no such parameter.</exception>
+    /// <summary>Parses the options of a put or delete.</summary>
+    /// <exception cref="RefusedRequestException">A parameter is unknown or invalid.</exception>
     public static QuorumOptions Writing(HttpRequest request) => Read(request, ForWrite);
 
-    /// <summary>The context; null where there is none.</summary>
-    /// <exception cref="RefusedRequestException">It is no context, or there are several.</exception>
+    /// <summary>Parses the Quorum-Context header. Returns null if it is absent.</summary>
+    /// <exception cref="RefusedRequestException">The header is malformed or repeated.</exception>
     public static ContextToken? Context(HttpRequest request) =>
         Token(request, ContextHeader) is { } text ? Parsed(ContextHeader, text, ContextToken.Parse) : null;
 

@@ -6,7 +6,7 @@ namespace ActorDist.Node.Http;
 /// <summary>The quorum store over HTTP: a value is a body, the context a header, siblings are 300 Multiple Choices.</summary>
 public static class QuorumRoutes
 {
-    /// <summary>Maps /v1/quorum and what lies below it.</summary>
+    /// <summary>Maps the routes under /v1/quorum.</summary>
     public static void MapQuorumRoutes(this IEndpointRouteBuilder routes)
     {
         const string Key = QuorumKeyPath.Prefix + "{bucket}/{key}";

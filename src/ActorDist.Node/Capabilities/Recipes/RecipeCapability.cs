@@ -9,8 +9,7 @@ using Akka.Hosting;
 
 namespace ActorDist.Node.Capabilities;
 
-/// <summary>Locks, elections, queues and the like, held by sessions.</summary>
-/// <param name="config">The node's settings.</param>
+/// <summary>Adds sessions and coordination recipes, such as locks, elections and queues.</summary>
 internal sealed class RecipeCapability(Config config) : Capability
 {
     private readonly RecipeSettings _settings = RecipeSettings.From(config);

@@ -16,13 +16,13 @@ namespace ActorDist.Node.Http;
 /// <summary>Recipes over HTTP: sessions, commands that may wait, and watches by long polls.</summary>
 public static class RecipeRoutes
 {
-    /// <summary>The longest that a call waits. Who wants to keep a place for longer asks without waiting, and watches the state.</summary>
+    /// <summary>The maximum wait of one call. To queue for longer, send the command without a wait and watch the recipe's state.</summary>
     public const int MaxWaitMs = 60_000;
 
     private const int MaxBody = 64 * 1024;
     private const string Prefix = "/v1/recipes/";
 
-    /// <summary>What a client asks of recipes; the rest is between the nodes.</summary>
+    /// <summary>The operations available to clients. The others are internal to the cluster.</summary>
     private static readonly Dictionary<string, RecipeOperation> Operations = new(StringComparer.Ordinal)
     {
         ["acquire"] = RecipeOperation.Acquire,
@@ -164,7 +164,7 @@ public static class RecipeRoutes
         }
         catch (OperationCanceledException) when (http.RequestAborted.IsCancellationRequested)
         {
-            // Nobody is there to be answered.
+            // The client has disconnected.
         }
     }
 
@@ -201,7 +201,7 @@ public static class RecipeRoutes
         }
         catch (OperationCanceledException) when (http.RequestAborted.IsCancellationRequested)
         {
-            // Nobody is there to be answered.
+            // The client has disconnected.
         }
     }
 

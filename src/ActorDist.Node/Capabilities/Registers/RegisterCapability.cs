@@ -9,8 +9,7 @@ using Akka.Hosting;
 
 namespace ActorDist.Node.Capabilities;
 
-/// <summary>Registers that agree by consensus; they run the state machines of all capabilities.</summary>
-/// <param name="config">The node's settings.</param>
+/// <summary>Adds the consensus registers, which run the state machines of all capabilities.</summary>
 internal sealed class RegisterCapability(Config config) : Capability
 {
     private readonly RegisterSettings _settings = RegisterSettings.From(config);

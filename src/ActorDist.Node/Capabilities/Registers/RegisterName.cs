@@ -2,23 +2,24 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>A name in a path: of a register, or of a scaling request.</summary>
+/// <summary>Decodes a name from the request path, such as a register name or a request ID.</summary>
 internal static class RegisterName
 {
-    /// <summary>Where the routes of registers begin.</summary>
+    /// <summary>The path prefix of the register routes.</summary>
     public const string Prefix = "/v1/registers/";
 
-    /// <summary>The register's name.</summary>
-    /// <exception cref="RefusedRequestException">The path was not sent in its plain form, and the name cannot be told.</exception>
+    /// <summary>Returns the register's name.</summary>
+    /// <exception cref="RefusedRequestException">The path is not canonical, so the name is ambiguous.</exception>
     public static string Of(HttpContext http) => Of(http, "key", Prefix);
 
     /// <summary>
-    /// Routing decodes everything but %2F, so "a%2Fb" there is what was sent as a%2Fb or as a%252Fb. Only what was sent tells.
+    /// Returns a decoded route value. Routing decodes everything except %2F, so a routed "a%2Fb" may have been sent as a%2Fb or a%252Fb.
+    /// Only the raw target distinguishes them.
     /// </summary>
     /// <param name="http">The request.</param>
-    /// <param name="part">The route's part that holds it.</param>
-    /// <param name="prefix">Where the route begins.</param>
-    /// <exception cref="RefusedRequestException">The path was not sent in its plain form, and the name cannot be told.</exception>
+    /// <param name="part">The route parameter.</param>
+    /// <param name="prefix">The path before that parameter.</param>
+    /// <exception cref="RefusedRequestException">The path is not canonical, so the name is ambiguous.</exception>
     public static string Of(HttpContext http, string part, string prefix)
     {
         var routed = (string)http.Request.RouteValues[part]!;
@@ -33,7 +34,7 @@ internal static class RegisterName
             var sent = target.AsSpan(prefix.Length);
             var end = sent.IndexOfAny('/', '?');
             var name = Uri.UnescapeDataString(end < 0 ? sent : sent[..end]);
-            // Dot segments in the target would make the routed segment another one.
+            // With dot segments, the raw segment may differ from the routed one.
             if (string.Equals(Encoded(name), Encoded(routed), StringComparison.Ordinal))
             {
                 return name;

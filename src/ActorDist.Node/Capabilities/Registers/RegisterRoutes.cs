@@ -12,12 +12,12 @@ public static class RegisterRoutes
 {
     private const int MaxValue = RegisterState.MaxContentBytes;
 
-    /// <summary>An escaped character can take six times the room of its byte.</summary>
+    /// <summary>JSON escaping can expand one byte to six, and the body has two values.</summary>
     private const int MaxSwapBody = 16 * MaxValue;
 
     private const int MaxIncrementBody = 1024;
 
-    /// <summary>Maps /v1/registers/{key} and what lies below it, but for its replicas.</summary>
+    /// <summary>Maps the routes that read and write /v1/registers/{key}.</summary>
     public static void MapRegisterRoutes(this IEndpointRouteBuilder routes)
     {
         const string Key = RegisterName.Prefix + "{key}";

@@ -5,7 +5,7 @@ using ActorDist.Node.Http.Description;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>The replicas of the registers over HTTP.</summary>
+/// <summary>The HTTP routes that show and change the replica set.</summary>
 public static class ReplicaRoutes
 {
     private const int MaxChangeBody = 4096;
@@ -51,7 +51,7 @@ public static class ReplicaRoutes
         if (!isNamed)
             change = ReplicaChange.Cancel;
 
-        // A node that leaves must not wait for the watchers of a long copy.
+        // Shutdown must not wait for a client that is waiting for a long data copy.
         using var watching = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, stopping);
         try
         {
@@ -81,7 +81,7 @@ public static class ReplicaRoutes
         await NodeJson.WriteAsync(http, StatusCodes.Status200OK, new RegisterJson.ReplicasBody(
             view.Cluster,
             view.Configuration.Epoch,
-            // Twice in a joint configuration: a node whose disk is replaced.
+            // A node whose disk is being replaced appears twice in a joint configuration.
             [.. view.Configuration.Members.Select(member => member.Name).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)],
             view.Configuration.IsJoint,
             view.WaitingFor,

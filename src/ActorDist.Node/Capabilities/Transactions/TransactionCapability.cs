@@ -6,7 +6,7 @@ using ActorDist.Node.Http;
 
 namespace ActorDist.Node.Capabilities;
 
-/// <summary>Several registers at once, all or nothing.</summary>
+/// <summary>Adds atomic transactions over several registers.</summary>
 internal sealed class TransactionCapability : Capability
 {
     /// <inheritdoc/>

@@ -7,7 +7,7 @@ using ActorDist.Node.Http.Description;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>Transactions over registers, in the form of etcd's: compare, then success or failure.</summary>
+/// <summary>The HTTP API for transactions. As in etcd, a transaction has conditions, a success branch and a failure branch.</summary>
 public static class TransactionRoutes
 {
     private const int MaxBody = 2 * 1024 * 1024;

@@ -1,18 +1,19 @@
 namespace ActorDist.Node.Http;
 
-/// <summary>The shapes of the backup routes' bodies.</summary>
+/// <summary>The JSON bodies of the backup routes.</summary>
 public static class BackupJson
 {
-    /// <summary>How a backup stands.</summary>
-    /// <param name="Name">Its name.</param>
+    /// <summary>The status of a backup.</summary>
+    /// <param name="Name">The backup's name.</param>
     /// <param name="State">writing, written or failed.</param>
-    /// <param name="Registers">Registers in it until now.</param>
-    /// <param name="Objects">Objects of the quorum store.</param>
-    /// <param name="Replicated">Replicated objects.</param>
-    /// <param name="Began">What was acknowledged before is in it. This and what follows is told by the node that wrote it, until it is started again.</param>
-    /// <param name="Ended">Nothing in it is later.</param>
-    /// <param name="Missing">Replicas that did not answer: what only they had is missing.</param>
-    /// <param name="Error">Why it failed.</param>
+    /// <param name="Registers">The registers written so far.</param>
+    /// <param name="Objects">The quorum store objects written so far.</param>
+    /// <param name="Replicated">The CRDT entries written so far.</param>
+    /// <param name="Began">The start time. Writes acknowledged before it are included. The node forgets this and the following fields when
+    /// it restarts.</param>
+    /// <param name="Ended">The end time. No later write is included.</param>
+    /// <param name="Missing">Replicas that did not respond. Data stored only on them is missing.</param>
+    /// <param name="Error">Why the backup failed.</param>
     public sealed record BackupBody(
         string Name, string State, long Registers, long Objects, long Replicated, DateTimeOffset? Began, DateTimeOffset? Ended, IReadOnlyList<string>? Missing, string? Error)
     {

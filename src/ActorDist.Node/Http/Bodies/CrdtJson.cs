@@ -3,21 +3,21 @@ using System.Text.Json.Serialization;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>The shapes of the routes of replicated objects.</summary>
+/// <summary>The JSON bodies of the CRDT routes.</summary>
 public static class CrdtJson
 {
-    /// <summary>The body of POST /v1/crdts/{type}/{name}; what an act does not use is left out.</summary>
-    /// <param name="Act">What is done.</param>
-    /// <param name="By">How much; 1 where it is absent.</param>
+    /// <summary>The body of POST /v1/crdts/{type}/{name}. Omit the fields that the operation does not use.</summary>
+    /// <param name="Act">The operation.</param>
+    /// <param name="By">The amount. Defaults to 1.</param>
     /// <param name="Element">An element or a vertex.</param>
-    /// <param name="Value">A value of a register.</param>
-    /// <param name="From">Where an edge begins.</param>
-    /// <param name="To">Where an edge ends, or the node that gets rights.</param>
-    /// <param name="Index">UTF-16 units before an edit.</param>
-    /// <param name="Delete">UTF-16 units that an edit takes out.</param>
-    /// <param name="Insert">What an edit puts in.</param>
-    /// <param name="Path">In a map: names with slashes between.</param>
-    /// <param name="Field">The type of a field that is removed.</param>
+    /// <param name="Value">A register value.</param>
+    /// <param name="From">An edge's source.</param>
+    /// <param name="To">An edge's target, or the node that receives a bounded counter's rights.</param>
+    /// <param name="Index">The position of a text edit, in UTF-16 code units.</param>
+    /// <param name="Delete">The number of UTF-16 code units to delete.</param>
+    /// <param name="Insert">The text to insert.</param>
+    /// <param name="Path">A slash-separated path in a map.</param>
+    /// <param name="Field">The type of the map field to remove.</param>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     public sealed record ChangeCrdtBody(
         string Act,
@@ -32,19 +32,19 @@ public static class CrdtJson
         string? Path = null,
         string? Field = null);
 
-    /// <summary>The types.</summary>
+    /// <summary>The supported CRDT types.</summary>
     public sealed record TypesBody(IReadOnlyList<TypeBody> Types);
 
-    /// <summary>A type: its name, what can be done to it, what it is, and how it is replicated: <c>akka</c>, <c>state</c> or <c>operation</c>.</summary>
+    /// <summary>A CRDT type with its operations and its replication family: <c>akka</c>, <c>state</c> or <c>operation</c>.</summary>
     public sealed record TypeBody(string Name, IReadOnlyList<string> Acts, string Description, string Family);
 
-    /// <summary>The objects that the node has heard of.</summary>
+    /// <summary>The CRDTs known to this node.</summary>
     public sealed record NamesBody(IReadOnlyList<NameBody> Crdts);
 
-    /// <summary>An object.</summary>
+    /// <summary>A CRDT's name and type.</summary>
     public sealed record NameBody(string Name, string Type);
 
-    /// <summary>What an object shows; raw, what the node holds of it; by, who changed a watched one.</summary>
+    /// <summary>A CRDT's value. <c>Raw</c> is this node's internal state. In a watch, <c>By</c> lists the origins of the change.</summary>
     public sealed record CrdtBody(
         string Name,
         string Type,
@@ -52,6 +52,6 @@ public static class CrdtJson
         JsonArray? Raw = null,
         IReadOnlyList<string>? By = null);
 
-    /// <summary>A change that is not done, or not known to be: <c>failed</c> or <c>unknown</c>.</summary>
+    /// <summary>The response to an update whose outcome is <c>failed</c> or <c>unknown</c>.</summary>
     public sealed record CrdtNotDoneBody(string Name, string Type, string Outcome, string? Error);
 }

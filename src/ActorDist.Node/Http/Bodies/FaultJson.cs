@@ -7,10 +7,10 @@ using ActorDist.Core;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>The shapes of bodies and answers about faults, in the words of the palette <c>fault</c>.</summary>
+/// <summary>The JSON bodies of the fault routes. They use the same terms as the <c>fault</c> palette.</summary>
 public static class FaultJson
 {
-    /// <summary>The body of POST /v1/faults: a shape and what it needs.</summary>
+    /// <summary>The body of POST /v1/faults: a network fault's shape and its parameters.</summary>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     public sealed record ShapeBody(
         string Shape,
@@ -26,8 +26,8 @@ public static class FaultJson
         string? Rate = null,
         string? Loss = null)
     {
-        /// <summary>The shape.</summary>
-        /// <exception cref="FaultRefusedException">There is none of that name, or it needs what is not there.</exception>
+        /// <summary>Parses the fault.</summary>
+        /// <exception cref="FaultRefusedException">The shape is unknown or a required parameter is missing.</exception>
         public FaultShape ToShape() => Shape switch
         {
             "partition" => new FaultShape.Partition(Group("a", A)!, Group("b", B)!),
@@ -64,11 +64,11 @@ public static class FaultJson
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     public sealed record NodeProcessBody(string Fault, string? For = null);
 
-    /// <summary>The body of POST /v1/faults/node: the rules of links; a link with none of the words is whole.</summary>
+    /// <summary>The body of POST /v1/faults/node. A rule without any fault heals its link.</summary>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     public sealed record RulesBody(IReadOnlyList<RuleBody> Rules)
     {
-        /// <summary>From rules.</summary>
+        /// <summary>Converts link faults to a JSON body.</summary>
         public static RulesBody Of(IReadOnlyList<LinkFault> faults) => new([.. faults.Select(RuleBody.Of)]);
     }
 
@@ -83,7 +83,7 @@ public static class FaultJson
         string? Rate = null,
         string? Loss = null)
     {
-        /// <summary>From a rule.</summary>
+        /// <summary>Converts a link fault to its JSON body.</summary>
         public static RuleBody Of(LinkFault fault) => new(
             fault.Link.From,
             fault.Link.To,
@@ -93,14 +93,14 @@ public static class FaultJson
             fault.Rule.Rate is { } rate ? LinkRule.RateText(rate) : null,
             fault.Rule.Loss > 0 ? fault.Rule.Loss.ToString(CultureInfo.InvariantCulture) : null);
 
-        /// <summary>The rule.</summary>
-        /// <exception cref="FaultRefusedException">A part of it is malformed.</exception>
+        /// <summary>Parses the rule.</summary>
+        /// <exception cref="FaultRefusedException">A field is malformed.</exception>
         public LinkFault ToFault() => string.Equals(From, To, StringComparison.Ordinal) || From.Length == 0 || To.Length == 0
             ? throw new FaultRefusedException($"'from' and 'to' must be different nodes; they are '{From}' and '{To}'")
             : new LinkFault(new Link(From, To), LinkRule.Of(Cut, Delay, Jitter, Rate, Loss));
     }
 
-    /// <summary>The answer of what changes faults over the cluster.</summary>
+    /// <summary>The response to a cluster-wide fault request.</summary>
     public sealed record OutcomeBody(
         string Fault,
         bool Made,
@@ -108,7 +108,7 @@ public static class FaultJson
         IReadOnlyList<LinkRuleText> Links,
         IReadOnlyList<LinkRuleText> NotMade)
     {
-        /// <summary>From a report.</summary>
+        /// <summary>Converts a report to its JSON body.</summary>
         public static OutcomeBody Of(FaultReport report) => new(
             report.Fault,
             report.IsMade,
@@ -117,17 +117,17 @@ public static class FaultJson
             [.. report.NotMade.Select(LinkRuleText.Of)]);
     }
 
-    /// <summary>What became of a fault at a node: applied, failed (certainly not) or unknown.</summary>
+    /// <summary>The outcome on one node: applied, failed or unknown.</summary>
     public sealed record NodeBody(string Node, string Outcome, string? Error)
     {
-        /// <summary>From an outcome.</summary>
+        /// <summary>Converts an outcome to its JSON body.</summary>
         public static NodeBody Of(NodeOutcome outcome) => new(outcome.Node, outcome.Outcome.ToString().ToLowerInvariant(), outcome.Error);
     }
 
     /// <summary>The answer of GET /v1/faults.</summary>
     public sealed record StatusBody(IReadOnlyList<NodeFaultStatus> Nodes, IReadOnlyList<NodeBody> Silent)
     {
-        /// <summary>From a status.</summary>
+        /// <summary>Converts a status to its JSON body.</summary>
         public static StatusBody Of(FaultStatus status) => new(status.Nodes, [.. status.Silent.Select(NodeBody.Of)]);
     }
 }

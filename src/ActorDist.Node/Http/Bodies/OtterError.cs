@@ -4,19 +4,15 @@ using ActorDist.Autoscale.Groups;
 namespace ActorDist.Node.Http.Autoscale;
 
 /// <summary>
-/// Errors as Otter's published API has them: <c>{"error": {"type", "code", "message", "details"}}</c>. The message says which group, policy or server was
-/// meant; details say what can be done.
+/// Writes errors in Otter's format: <c>{"error": {"type", "code", "message", "details"}}</c>. The message names the resource, and the
+/// details suggest a fix.
 /// </summary>
 internal static class OtterError
 {
-    /// <summary>Whether a path is one of Otter's, so that its clients read the error.</summary>
+    /// <summary>Whether the request is for the Otter API, whose clients expect this error format.</summary>
     public static bool IsRead(HttpRequest request) => request.Path.StartsWithSegments("/v1.0", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Answers with an error.</summary>
-    /// <param name="http">The request, whose path names what was meant.</param>
-    /// <param name="status">The status code.</param>
-    /// <param name="type">The type, such as <c>NoSuchPolicyError</c>.</param>
-    /// <param name="message">What is wrong, as far as the path does not say it.</param>
+    /// <summary>Writes an error. For known types, such as <c>NoSuchPolicyError</c>, the message is built from the request path.</summary>
     public static Task WriteAsync(HttpContext http, int status, string type, string message)
     {
         var (text, details) = Words(http, type, message);
@@ -26,7 +22,7 @@ internal static class OtterError
         });
     }
 
-    /// <summary>An error of whoever stands before the groups, such as the guard of the token.</summary>
+    /// <summary>Writes an error from middleware, such as the token guard. The type is derived from the status.</summary>
     public static Task WriteAsync(HttpContext http, int status, string message) => WriteAsync(http, status, TypeOf(status), message);
 
     private static string TypeOf(int status) => status switch

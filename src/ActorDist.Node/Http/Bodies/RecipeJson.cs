@@ -2,12 +2,12 @@ using System.Text.Json.Serialization;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>The shapes of the recipe routes' bodies; what a recipe answers is written by the recipes themselves, the same as for pbm.</summary>
+/// <summary>The JSON bodies of the recipe routes. The recipes format their own results, which pbm shares.</summary>
 public static class RecipeJson
 {
     /// <summary>The body of POST /v1/recipes/sessions.</summary>
-    /// <param name="LeaseMs">For how long it lives without renewal; the configured default where it is absent.</param>
-    /// <param name="Owner">Who opens it, for people.</param>
+    /// <param name="LeaseMs">The session's lifetime without renewal, or null for the configured default.</param>
+    /// <param name="Owner">A human-readable label for the client.</param>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     public sealed record OpenBody(long? LeaseMs = null, string Owner = "");
 
@@ -21,18 +21,18 @@ public static class RecipeJson
     /// <summary>The sessions that had ended; the others are renewed.</summary>
     public sealed record RenewedBody(IReadOnlyList<string> Lost);
 
-    /// <summary>The body of POST /v1/recipes/{kind}/{name}/{operation}; what an operation does not use is left out.</summary>
-    /// <param name="Session">The session that it is asked under.</param>
-    /// <param name="Name">Which contender, member or item.</param>
-    /// <param name="Number">Permits, a count or what to add; 1 asks to write under a read-write lock.</param>
-    /// <param name="Limit">All permits of a semaphore; deliveries of an item of a work queue.</param>
-    /// <param name="Token">The fencing token, epoch or delivery.</param>
-    /// <param name="Reentrant">A contender that holds it goes in once more.</param>
-    /// <param name="NoWait">Do not queue.</param>
-    /// <param name="WaitMs">How long to wait for it.</param>
+    /// <summary>The body of POST /v1/recipes/{kind}/{name}/{operation}. Omit the fields that the operation does not use.</summary>
+    /// <param name="Session">The caller's session.</param>
+    /// <param name="Name">The name of the contender, member or item.</param>
+    /// <param name="Number">Permits, a count or an increment. For a read-write lock, 1 requests write access.</param>
+    /// <param name="Limit">A semaphore's total permits, or a work queue item's maximum deliveries.</param>
+    /// <param name="Token">The fencing token, epoch or delivery number.</param>
+    /// <param name="Reentrant">Lets the current holder acquire again.</param>
+    /// <param name="NoWait">Fails instead of queueing.</param>
+    /// <param name="WaitMs">How long the call may block.</param>
     /// <param name="Value">The item or value, as text.</param>
-    /// <param name="Items">The items of a partition.</param>
-    /// <param name="KeepPlace">Who acquires with waitMs and is not served by then stays in the queue, and goes on waiting when it asks again.</param>
+    /// <param name="Items">The items to partition.</param>
+    /// <param name="KeepPlace">Keeps the caller in the queue after a timeout, so that its next call continues the wait.</param>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     [method: JsonConstructor]
     public sealed record CommandBody(
@@ -48,7 +48,7 @@ public static class RecipeJson
         IReadOnlyList<string>? Items = null,
         bool KeepPlace = false)
     {
-        /// <summary>A command that does not keep its place.</summary>
+        /// <summary>Creates a command that leaves the queue on timeout.</summary>
         public CommandBody(
             string Session, string Name, long Number, long Limit, long Token, bool Reentrant, bool NoWait, long WaitMs, string Value,
             IReadOnlyList<string>? Items)

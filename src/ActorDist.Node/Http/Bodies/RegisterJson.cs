@@ -3,10 +3,10 @@ using ActorDist.Cluster.Registers;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>The shapes of bodies and answers about registers and their replicas.</summary>
+/// <summary>The JSON bodies of the register and replica routes.</summary>
 public static class RegisterJson
 {
-    /// <summary>A value: as text where it is UTF-8, else as base64. Ages for stale reads, where they are known.</summary>
+    /// <summary>A value, as text if it is valid UTF-8 or else as base64. Stale reads include the ages, if known.</summary>
     public sealed record ValueBody(
         string Key,
         string? Value,
@@ -24,7 +24,7 @@ public static class RegisterJson
     /// <summary>The answer of an append.</summary>
     public sealed record AppendedBody(string Key, long Length, long? Version);
 
-    /// <summary>What stood against an operation, and the version of the register that did.</summary>
+    /// <summary>The reason why an operation was rejected, and the register's version at that time.</summary>
     public sealed record ProblemBody(string Error, long? Version);
 
     /// <summary>An operation that failed (certainly not done) or is unknown (may or may not have been done).</summary>
@@ -38,10 +38,10 @@ public static class RegisterJson
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     public sealed record SwapBody(string Expected, string Value);
 
-    /// <summary>What every replica that answered holds of a register.</summary>
+    /// <summary>A register's state on each replica that responded.</summary>
     public sealed record InspectionsBody(string Key, IReadOnlyList<RegisterInspection> Inspections);
 
-    /// <summary>The body of a change of the replicas, by node names; or calls off the one that is under way.</summary>
+    /// <summary>A request to add or remove replicas by node name, or to cancel the running change.</summary>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     [method: JsonConstructor]
     public sealed record ChangeBody(IReadOnlyList<string>? Add = null, IReadOnlyList<string>? Remove = null, bool? Cancel = null)

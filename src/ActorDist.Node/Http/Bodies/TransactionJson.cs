@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace ActorDist.Node.Http;
 
-/// <summary>The shapes of transactions and their answers.</summary>
+/// <summary>The JSON bodies of the transaction routes.</summary>
 public static class TransactionJson
 {
     /// <summary>A transaction.</summary>
@@ -17,11 +17,11 @@ public static class TransactionJson
         long? ClockBoundMs = null,
         bool? CommitWait = null);
 
-    /// <summary>A register as the client read it before it sends the transaction; version 0 where it did not exist.</summary>
+    /// <summary>The version of a register that the client read before the transaction, or 0 if it did not exist.</summary>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     public sealed record ReadBody(string? Key = null, long? Version = null);
 
-    /// <summary>A condition; what is absent is not compared.</summary>
+    /// <summary>A condition on a register. Omitted fields are not compared.</summary>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     public sealed record ConditionBody(string? Key = null, long? Version = null, string? Value = null, bool? Exists = null)
     {
@@ -30,7 +30,7 @@ public static class TransactionJson
         public string? Op { get; init; }
     }
 
-    /// <summary>A step, by what it does to which register.</summary>
+    /// <summary>One step. The field named after the operation holds the register's name.</summary>
     [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
     public sealed record StepBody(
         string? Get = null,
@@ -41,14 +41,14 @@ public static class TransactionJson
         string? Value = null,
         long? Delta = null);
 
-    /// <summary>The answer.</summary>
+    /// <summary>The result of a transaction.</summary>
     public sealed record TransactionAnswerBody(bool Succeeded, IReadOnlyList<ResponseBody> Responses, bool Repeated)
     {
-        /// <summary>When it committed, in Unix milliseconds, where it was asked for.</summary>
+        /// <summary>The commit timestamp in Unix milliseconds, if requested.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public long? Timestamp { get; init; }
     }
 
-    /// <summary>What a step found or made; the version is that after the transaction, 0 where the register does not exist then.</summary>
+    /// <summary>The result of a step. The version is the register's after the transaction, or 0 if it no longer exists.</summary>
     public sealed record ResponseBody(string Key, bool Exists, string? Value, string? Base64, long Version);
 }

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace ActorDist.Node.Http.Description;
 
-/// <summary>The OpenAPI documents of all that a node serves, one for every capability and one of them together; the page /api shows them.</summary>
+/// <summary>Serves an OpenAPI document per capability and a combined one. The page /api renders them.</summary>
 public static class DescriptionRoutes
 {
     /// <summary>Maps /openapi.json and /openapi/{capability}.json.</summary>
@@ -44,7 +44,7 @@ public static class DescriptionRoutes
         await NodeJson.WriteAsync(http, StatusCodes.Status200OK, document);
     }
 
-    /// <summary>Takes the paths and shapes of another document in.</summary>
+    /// <summary>Merges the paths and components of a hand-written document.</summary>
     private static void Add(JsonObject document, WrittenDescription written)
     {
         var other = written.Read();

@@ -5,14 +5,12 @@ using Microsoft.AspNetCore.WebUtilities;
 
 namespace ActorDist.Node.Http.Description;
 
-/// <summary>Writes what routes declare as an OpenAPI 3.1 document.</summary>
+/// <summary>Generates an OpenAPI 3.1 document from route metadata.</summary>
 internal static partial class OpenApiDocument
 {
     private const string Problem = "Problem";
 
-    /// <summary>The document of some routes.</summary>
-    /// <param name="title">What they are.</param>
-    /// <param name="routes">The routes; those without a description are left out.</param>
+    /// <summary>Generates the document. Routes without a description are skipped.</summary>
     public static JsonObject Of(string title, IEnumerable<RouteEndpoint> routes)
     {
         var paths = new JsonObject();
@@ -61,7 +59,7 @@ internal static partial class OpenApiDocument
         return document;
     }
 
-    /// <summary>The path as the document has it: without constraints.</summary>
+    /// <summary>The route's path template without constraints.</summary>
     public static string PathOf(RouteEndpoint route) => Constraint().Replace(route.RoutePattern.RawText!, "}");
 
     private static JsonObject Operation(string path, string method, RouteDescription description)

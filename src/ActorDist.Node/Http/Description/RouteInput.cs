@@ -2,18 +2,14 @@ using ActorDist.Cluster.Registers.Receipts;
 
 namespace ActorDist.Node.Http.Description;
 
-/// <summary>What a request may carry beside its path: a part of the query, or a header.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Description">What it does.</param>
-/// <param name="IsHeader">Whether it is a header.</param>
-/// <param name="Type">The type in JSON schema: string, integer or boolean.</param>
+/// <summary>A query parameter or header of a route. Its JSON schema type is string, integer or boolean.</summary>
 public sealed record RouteInput(string Name, string Description, bool IsHeader = false, string Type = "string")
 {
-    /// <summary>Names a change across retries.</summary>
+    /// <summary>The header that makes retries of a write safe.</summary>
     public static RouteInput IdempotencyKey { get; } = Header(
         RegisterHeaders.IdempotencyKeyName, $"An idempotency key: {ReceiptSettings.Promise}.");
 
-    /// <summary>The values that it takes; empty for any.</summary>
+    /// <summary>The allowed values, or empty to allow any.</summary>
     public IReadOnlyList<string> Values { get; private init; } = [];
 
     /// <summary>Text in the query.</summary>

@@ -2,7 +2,5 @@ using System.Text.Json.Nodes;
 
 namespace ActorDist.Node.Http.Description;
 
-/// <summary>Marks the route that serves a capability's own OpenAPI document, where that is not made of what its routes declare.</summary>
-/// <param name="Capability">Whose it is.</param>
-/// <param name="Read">Reads it.</param>
+/// <summary>Marks the route that serves a capability's hand-written OpenAPI document.</summary>
 internal sealed record WrittenDescription(string Capability, Func<JsonObject> Read);
