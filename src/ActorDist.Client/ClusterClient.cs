@@ -35,7 +35,7 @@ public sealed class ClusterClient : IDisposable
     /// <summary>Locks, semaphores and elections, with leases.</summary>
     public Locks Locks { get; }
 
-    /// <summary>Groups of servers.</summary>
+    /// <summary>Scaling groups.</summary>
     public ScalingGroups Groups { get; }
 
     /// <summary>Atomic operations on several registers.</summary>

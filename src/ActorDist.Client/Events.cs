@@ -12,7 +12,7 @@ public sealed class Events
 
     /// <summary>Streams the events of all nodes until cancelled. It resumes on another node without duplicates.</summary>
     /// <param name="after">The <see cref="ClusterEvent.Position"/> to resume after, or null for all retained events.</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <param name="cancellation">Stops the stream.</param>
     /// <exception cref="RefusedException">The position is invalid.</exception>
     /// <exception cref="NotDoneException">No node answers.</exception>
     public async IAsyncEnumerable<ClusterEvent> WatchAsync(string? after = null, [EnumeratorCancellation] CancellationToken cancellation = default)
@@ -27,7 +27,7 @@ public sealed class Events
     }
 }
 
-/// <summary>Something that happened.</summary>
+/// <summary>An event in the cluster.</summary>
 /// <param name="Position">The position to resume after.</param>
 /// <param name="Kind">A kind listed by <c>pbm events kinds</c>, or <c>lost</c> if events were dropped.</param>
 /// <param name="Row">The event's fields.</param>

@@ -48,13 +48,13 @@ public sealed class Locks
                 session.ThrowIfLost();
                 if (reply.Status != 202)
                 {
-                    // Its turn came while it waited.
+                    // "already-held" means that the lock was granted while this session was queued.
                     if (reply.Status == 409 && reply.Text("outcome") is not "already-held")
                         throw new RefusedException(reply.Status, reply.Error);
                     return new HeldLock(name, (long)reply.Json["token"]!, session);
                 }
 
-                // It has a place in the queue now, and keeps it: it looks again when something has changed.
+                // The session keeps its place in the queue. Wait for a state change, then try again.
                 (await _nodes.SendAsync(
                     HttpMethod.Get, $"v1/recipes/{recipe}?after={reply.Text("version")}&waitMs={_nodes.LongPollMilliseconds}", body: null, cancellation)).Expect(304);
             }

@@ -9,14 +9,14 @@ using ActorDist.Cluster.Tls;
 
 namespace ActorDist.Client;
 
-/// <summary>Asks one node after the other until one gives a definite answer.</summary>
+/// <summary>Sends requests to the cluster, retrying on other nodes until one gives a definite response.</summary>
 internal sealed class NodeRequests : IDisposable
 {
     private const string TooOld = "the node does not support this request. Upgrade it";
 
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>How often it is looked which nodes there are, and how long that may take.</summary>
+    /// <summary>The interval between refreshes of the member list.</summary>
     private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan LookFor = TimeSpan.FromSeconds(1);
 
@@ -35,7 +35,7 @@ internal sealed class NodeRequests : IDisposable
         var connections = new SocketsHttpHandler
         {
             PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-            // Of a machine that is gone it is known then that it was not asked.
+            // Connecting times out before the request does, so a request to a dead machine is known to be unsent.
             ConnectTimeout = options.Timeout > TimeSpan.Zero ? options.Timeout / 2 : Timeout.InfiniteTimeSpan,
         };
         if (options.Authority.Count > 0)
@@ -57,7 +57,7 @@ internal sealed class NodeRequests : IDisposable
     public Task<Reply> PostOnceAsync(Uri node, string route, ReadOnlyMemory<byte> body, CancellationToken cancellation) =>
         SendOnceAsync(node, HttpMethod.Post, route, body, cancellation);
 
-    /// <summary>The same with any method.</summary>
+    /// <summary>Sends one attempt to one node. A node that succeeds becomes the preferred one.</summary>
     public async Task<Reply> SendOnceAsync(Uri node, HttpMethod method, string route, ReadOnlyMemory<byte> body, CancellationToken cancellation)
     {
         using var request = Request(method, new Uri(node, route));
@@ -72,18 +72,15 @@ internal sealed class NodeRequests : IDisposable
         return reply;
     }
 
-    /// <summary>Sends a request; a change under a name of its own, so that it is done once at whichever node.</summary>
-    /// <param name="method">GET asks only.</param>
-    /// <param name="route">Where, below a node's address.</param>
-    /// <param name="body">The body; null for none.</param>
-    /// <param name="cancellation">Ends the wait.</param>
-    /// <param name="headers">More of them.</param>
-    /// <exception cref="NotDoneException">No node did it.</exception>
+    /// <summary>
+    /// Sends a request with retries. Any method other than GET gets a generated idempotency key, so it takes effect at most once.
+    /// </summary>
+    /// <exception cref="NotDoneException">No node gave a definite response in time.</exception>
     public Task<Reply> SendAsync(
         HttpMethod method, string route, ReadOnlyMemory<byte>? body, CancellationToken cancellation, params (string Name, string? Value)[] headers) =>
         SendAsync(method, route, body, method == HttpMethod.Get ? Repetition.Asks : Repetition.Named, cancellation, headers);
 
-    /// <summary>Sends a request that may be sent again in another way.</summary>
+    /// <summary>Sends a request with an explicit retry policy.</summary>
     /// <inheritdoc cref="SendAsync(HttpMethod, string, ReadOnlyMemory{byte}?, CancellationToken, ValueTuple{string, string}[])"/>
     public async Task<Reply> SendAsync(
         HttpMethod method, string route, ReadOnlyMemory<byte>? body, Repetition repetition, CancellationToken cancellation, params (string Name, string? Value)[] headers)
@@ -135,12 +132,12 @@ internal sealed class NodeRequests : IDisposable
         }
     }
 
-    /// <summary>Follows a stream; where its node ends it goes on with the next one, behind the last position that was told.</summary>
-    /// <param name="route">Where, below a node's address.</param>
-    /// <param name="after">The position to go on behind; null for the beginning.</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <summary>Streams server-sent events. If the connection ends, the stream resumes on the next node after the last event.</summary>
+    /// <param name="route">The path, relative to a node's address.</param>
+    /// <param name="after">The event ID to resume after, or null to start at the beginning.</param>
+    /// <param name="cancellation">Stops the stream.</param>
     /// <exception cref="RefusedException">The node rejected the request.</exception>
-    /// <exception cref="NotDoneException">No node answers.</exception>
+    /// <exception cref="NotDoneException">No node responds.</exception>
     public async IAsyncEnumerable<SseItem<string>> StreamAsync(string route, string? after, [EnumeratorCancellation] CancellationToken cancellation)
     {
         var (position, heardAt) = (after ?? "", Stopwatch.GetTimestamp());
@@ -168,7 +165,7 @@ internal sealed class NodeRequests : IDisposable
             {
                 await foreach (var item in SseParser.Create(new PatientStream(await response.Content.ReadAsStreamAsync(cancellation))).EnumerateAsync(cancellation))
                 {
-                    // Only whole messages count: of one that was cut off the rest is asked for again.
+                    // Only complete events advance the position, so a truncated one is fetched again.
                     position = item.EventId ?? position;
                     yield return item;
                 }
@@ -193,8 +190,7 @@ internal sealed class NodeRequests : IDisposable
     }
 
     /// <summary>
-    /// Members come and go: now and then the one that has just answered is asked where the others are. Those that the program named stay the first to
-    /// be asked.
+    /// Periodically refreshes the member list from a node that has just responded. The configured addresses stay at the front.
     /// </summary>
     private async Task LookAroundAsync(Uri node, CancellationToken cancellation)
     {
@@ -202,7 +198,7 @@ internal sealed class NodeRequests : IDisposable
         if ((last > 0 && now - last < LookEvery.TotalMilliseconds) || Interlocked.CompareExchange(ref _lookedAt, now, last) != last)
             return;
         using var request = Request(HttpMethod.Get, new Uri(node, "cluster/members"));
-        // Where it does not say, those that are known will do until the next time.
+        // On failure, keep the current list until the next refresh.
         if ((await _http.SendAsync(request, LookFor, cancellation)).Json["members"] is not JsonArray members)
             return;
         var doors = members.Select(member => Uri.TryCreate($"{node.Scheme}://{member?["http"]}", UriKind.Absolute, out var door) ? door : null).OfType<Uri>();
@@ -213,7 +209,7 @@ internal sealed class NodeRequests : IDisposable
     {
         if (errors == SslPolicyErrors.None)
             return true;
-        // For another name than the one that was asked.
+        // The cluster CA can resolve only chain errors, not a host name mismatch.
         if (errors != SslPolicyErrors.RemoteCertificateChainErrors || certificate is not X509Certificate2 shown)
             return false;
         return TrustAnchors.Refusal(_options.Authority, shown, TrustAnchors.SentWith(sent)) is null;

@@ -1,14 +1,14 @@
 namespace ActorDist.Client;
 
-/// <summary>What is known of a request that was sent once.</summary>
+/// <summary>The outcome of a single attempt.</summary>
 internal enum Outcome
 {
-    /// <summary>It may have been done, or may be yet.</summary>
+    /// <summary>The request may have taken effect, or still may.</summary>
     Unknown,
 
-    /// <summary>Certainly not done, and it will not be.</summary>
+    /// <summary>The request had no effect and never will.</summary>
     NotDone,
 
-    /// <summary>The cluster has decided, and the status says how. What it refused was not done.</summary>
+    /// <summary>The HTTP status gives the definite result. A rejected request had no effect.</summary>
     Decided,
 }

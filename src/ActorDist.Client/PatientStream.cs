@@ -1,7 +1,6 @@
 namespace ActorDist.Client;
 
-/// <summary>A body that a node goes on writing. It says something every 5 s at least: where it is silent for longer, or breaks, it has ended.</summary>
-/// <param name="body">The body.</param>
+/// <summary>Wraps a streaming response, treating an I/O error or 15 s of silence as its end. Nodes send a keep-alive every 5 s.</summary>
 internal sealed class PatientStream(Stream body) : Stream
 {
     private static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(15);

@@ -24,7 +24,7 @@ public sealed class QuorumStore
             reply.Headers.GetValueOrDefault("Quorum-Context"));
     }
 
-    /// <summary>Writes.</summary>
+    /// <summary>Writes a value.</summary>
     /// <param name="bucket">The bucket.</param>
     /// <param name="key">The key in it.</param>
     /// <param name="value">The value.</param>

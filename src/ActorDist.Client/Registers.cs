@@ -52,7 +52,7 @@ public sealed class Registers
         return (long)(await _nodes.SendAsync(HttpMethod.Post, Route(name) + "/increment", body, cancellation)).Expect().Json["value"]!;
     }
 
-    /// <summary>Deletes.</summary>
+    /// <summary>Deletes a register.</summary>
     /// <returns>False if the register did not exist.</returns>
     /// <exception cref="NotDoneException">The write failed, or its outcome is unknown.</exception>
     public async Task<bool> DeleteAsync(string name, CancellationToken cancellation = default) =>

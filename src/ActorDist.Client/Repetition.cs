@@ -1,20 +1,20 @@
 namespace ActorDist.Client;
 
-/// <summary>What may happen to a request that perhaps was done already.</summary>
+/// <summary>Whether a request with an unknown outcome can be retried.</summary>
 internal enum Repetition
 {
-    /// <summary>It changes nothing, so it is asked again.</summary>
+    /// <summary>A read, which is always safe to retry.</summary>
     Asks,
 
     /// <summary>A read on a route that older nodes answer with 404. During a rolling upgrade, another node may have it.</summary>
     AsksUpgradedNode,
 
-    /// <summary>It has a name of its own, under which every node knows it again.</summary>
+    /// <summary>A write that is retried with the same idempotency key.</summary>
     Named,
 
-    /// <summary>Done twice it is the same as done once.</summary>
+    /// <summary>A write that is safe to repeat without a key.</summary>
     Harmless,
 
-    /// <summary>It is not sent again.</summary>
+    /// <summary>A write that is not retried once it may have taken effect.</summary>
     Never,
 }

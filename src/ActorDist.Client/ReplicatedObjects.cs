@@ -33,7 +33,7 @@ public sealed class ReplicatedObjects
     /// <inheritdoc cref="AddAsync"/>
     public async Task RemoveAsync(string set, string element, Reach reach = Reach.Majority, CancellationToken cancellation = default)
     {
-        // A node removes what it has heard of: reading first tells it what so many others have.
+        // A node can remove only the adds that it has observed, so first read to merge those of the other replicas.
         if (reach != Reach.Local)
             await GetAsync(Set, set, reach, cancellation);
         await ChangeAsync(Set, set, new JsonObject { ["act"] = "remove", ["element"] = element }, Repetition.Harmless, reach, cancellation);
@@ -82,12 +82,12 @@ public sealed class ReplicatedObjects
 /// <summary>The consistency level of a CRDT read or write.</summary>
 public enum Reach
 {
-    /// <summary>A majority of them.</summary>
+    /// <summary>A majority of the nodes.</summary>
     Majority,
 
     /// <summary>Only the node that receives the request.</summary>
     Local,
 
-    /// <summary>All.</summary>
+    /// <summary>All nodes.</summary>
     All,
 }

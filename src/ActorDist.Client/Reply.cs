@@ -5,7 +5,9 @@ using System.Text.Json.Nodes;
 
 namespace ActorDist.Client;
 
-/// <summary>What came back of a request that was sent once, and what is known of it by that: the one rule of all clients, and of every history that is judged.</summary>
+/// <summary>
+/// The response or transport error of one attempt. All clients and recorded test histories use this type to classify outcomes.
+/// </summary>
 internal sealed record Reply
 {
     private JsonObject? _json;
@@ -14,34 +16,33 @@ internal sealed record Reply
     {
     }
 
-    /// <summary>The HTTP status; 0 where there was no answer.</summary>
+    /// <summary>The HTTP status, or 0 if there was no response.</summary>
     public int Status { get; private init; }
 
-    /// <summary>What was answered.</summary>
     public byte[] Body { get; private init; } = [];
 
-    /// <summary>The answer's headers; several of a name with commas between them.</summary>
+    /// <summary>The response headers. Repeated values are joined with commas.</summary>
     public IReadOnlyDictionary<string, string> Headers { get; private init; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
-    /// <summary>What there was in the place of an answer; null where there was one.</summary>
+    /// <summary>The transport error or timeout, or null if there was a response.</summary>
     public Exception? Silence { get; private init; }
 
     /// <summary>
-    /// What is known. Without an answer, a request was certainly not done where no connection was made: nothing was sent then. A node decides with a status below 500,
-    /// or 507 where something is full; beyond that only its own word is certain, for an answer may be a proxy's.
+    /// Classifies the attempt. Without a response, it failed for certain only if no connection was made. A status below 500, or 507, is
+    /// definite unless the key is still in progress. Other statuses may come from a proxy, so they are unknown unless the body says
+    /// "failed".
     /// </summary>
     public Outcome Outcome => Silence is not null ? IsUnsent(Silence) ? Outcome.NotDone : Outcome.Unknown
         : Status is < 500 or 507 ? IsBeingDecided ? Outcome.Unknown : Outcome.Decided
         : Text("outcome") is "failed" ? Outcome.NotDone
         : Outcome.Unknown;
 
-    /// <summary>Whether it was done.</summary>
     public bool IsDone => Status is >= 200 and < 300;
 
-    /// <summary>The body as an object; empty where it is none.</summary>
+    /// <summary>The body as a JSON object, or an empty object if it is not one.</summary>
     public JsonObject Json => _json ??= Parse();
 
-    /// <summary>What is wrong, in the node's words where it has some.</summary>
+    /// <summary>The node's error message, or else the transport error or status.</summary>
     public string Error => Silence?.GetBaseException().Message
         ?? (Json["error"] is JsonObject told ? told["message"] : Json["error"])?.ToString()
         ?? (Json["reasons"] as JsonArray)?.FirstOrDefault()?.ToString()
@@ -55,10 +56,10 @@ internal sealed record Reply
     /// <summary>The body as text.</summary>
     public string BodyText => Encoding.UTF8.GetString(Body);
 
-    /// <summary>The same key is being decided for a request that came before, which may have been this client's.</summary>
+    /// <summary>An earlier request with the same idempotency key, possibly from this client, is still in progress.</summary>
     private bool IsBeingDecided => Status == 409 && Json["error"] is JsonObject error && error["type"]?.ToString() is "IdempotencyKeyInProgress";
 
-    /// <summary>Reads an answer to its end.</summary>
+    /// <summary>Reads a whole response.</summary>
     public static async Task<Reply> OfAsync(HttpResponseMessage response, CancellationToken cancellation) => new()
     {
         Status = (int)response.StatusCode,
@@ -67,26 +68,26 @@ internal sealed record Reply
             .ToDictionary(header => header.Key, header => string.Join(", ", header.Value), StringComparer.OrdinalIgnoreCase),
     };
 
-    /// <summary>There was no answer.</summary>
-    /// <param name="silence">What there was in its place, as <see cref="IsSilence"/> knows it.</param>
+    /// <summary>Creates a reply for a transport error or timeout.</summary>
     public static Reply Without(Exception silence) => new() { Silence = silence };
 
-    /// <summary>Whether an error says that there was no answer, and no more.</summary>
-    /// <param name="error">The error. .NET throws a bare one of the socket where the other side closes a connection in the moment in which it was made.</param>
-    /// <param name="cancellation">The caller's, where it is told when it gives up itself.</param>
+    /// <summary>
+    /// Whether an exception is a transport error or timeout rather than the caller's own cancellation. .NET throws a bare SocketException
+    /// if a connection closes while it is being established.
+    /// </summary>
     public static bool IsSilence(Exception error, CancellationToken cancellation = default) =>
         error is HttpRequestException or IOException or System.Net.Sockets.SocketException || error is OperationCanceledException && !cancellation.IsCancellationRequested;
 
     /// <summary>A field of the body as text.</summary>
     public string? Text(string field) => Json[field]?.ToString();
 
-    /// <summary>Hands an answer on that is one of those that the caller knows.</summary>
-    /// <exception cref="RefusedException">It is another.</exception>
+    /// <summary>Returns this reply if its status is 2xx or one of those given.</summary>
+    /// <exception cref="RefusedException">The status is unexpected.</exception>
     public Reply Expect(params ReadOnlySpan<int> statuses) => IsDone || statuses.Contains(Status) ? this : throw new RefusedException(Status, Error);
 
     /// <summary>
-    /// Whether nothing was sent. For that a change has a body, if an empty one: on a connection that was used before, what has none is sent again in silence when the
-    /// node dies, and the refusal of that second attempt says nothing of the first.
+    /// Whether the request was never sent. This relies on every write having a body, even an empty one. .NET silently resends a bodiless
+    /// request if a reused connection breaks, and a connection error on that resend says nothing about the first send.
     /// </summary>
     private static bool IsUnsent(Exception silence) => silence is HttpRequestException
     {
@@ -101,7 +102,7 @@ internal sealed record Reply
         }
         catch (JsonException)
         {
-            // A proxy on the way answers in its own words.
+            // An error page from a proxy need not be JSON.
             return [];
         }
     }

@@ -8,7 +8,7 @@ internal sealed class RetrySchedule(Random random)
 
     private readonly Dictionary<Uri, (TimeSpan Due, TimeSpan Pause)> _failed = [];
 
-    /// <summary>Gives a node a pause that doubles with each failure, on top of the one that it asked for.</summary>
+    /// <summary>Records a failure. The node's backoff doubles each time and is added to its Retry-After.</summary>
     public void Failed(Uri node, TimeSpan now, TimeSpan? retryAfter)
     {
         var pause = !_failed.TryGetValue(node, out var last) ? FirstPause : last.Pause * 2 < LongestPause ? last.Pause * 2 : LongestPause;

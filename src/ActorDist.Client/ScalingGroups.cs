@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 
 namespace ActorDist.Client;
 
-/// <summary>Groups of servers that a tenant has.</summary>
+/// <summary>Changes the size of scaling groups.</summary>
 public sealed class ScalingGroups
 {
     private readonly NodeRequests _nodes;
@@ -21,7 +21,7 @@ public sealed class ScalingGroups
     public async Task SubmitAsync(string request, string group, int change, CancellationToken cancellation = default)
     {
         var body = Encoding.UTF8.GetBytes(new JsonObject { ["groupId"] = group, ["change"] = change }.ToJsonString());
-        // Its ID is its name.
+        // The request ID serves as the idempotency key.
         (await _nodes.SendAsync(HttpMethod.Put, $"v1/requests/{Uri.EscapeDataString(request)}", body, Repetition.Harmless, cancellation)).Expect();
     }
 

@@ -1,34 +1,28 @@
 namespace ActorDist.Client;
 
-/// <summary>Requests to nodes that may die at any moment, each sent to one node once.</summary>
+/// <summary>Sends single attempts without retries, and returns transport errors as replies.</summary>
 internal sealed class SingleRequests : IDisposable
 {
     private readonly HttpClient _http;
     private readonly Version? _version;
 
-    /// <param name="connections">How nodes are connected to.</param>
-    /// <param name="version">Of HTTP, as both sides know beforehand; null for the usual.</param>
+    /// <param name="connections">The connection settings.</param>
+    /// <param name="version">The exact HTTP version to use with prior knowledge, or null for the default.</param>
     public SingleRequests(SocketsHttpHandler connections, Version? version = null)
     {
-        // A stranger on the way must not see the token.
+        // A redirect could leak the token to another host.
         connections.AllowAutoRedirect = false;
-        // Whoever asks has a bound of their own, so that a timeout that .NET speaks of is one of the connection.
+        // Each call has its own deadline, so a timeout raised by .NET is always a connect timeout.
         _http = new HttpClient(connections) { Timeout = Timeout.InfiniteTimeSpan };
         _version = version;
     }
 
-    /// <summary>Sends a request; what has no answer is a reply too.</summary>
-    /// <param name="request">The request.</param>
-    /// <param name="patience">How long the whole answer is waited for.</param>
-    /// <param name="cancellation">Ends the wait.</param>
+    /// <summary>Sends a request. The timeout covers the whole response.</summary>
     public async Task<Reply> SendAsync(HttpRequestMessage request, TimeSpan patience, CancellationToken cancellation) =>
         (await SendAsync(request, isStream: false, patience, cancellation)).Reply!;
 
-    /// <summary>Sends a request whose answer goes on for as long as somebody reads it.</summary>
-    /// <param name="request">The request.</param>
-    /// <param name="patience">How long its beginning is waited for.</param>
-    /// <param name="cancellation">Ends the wait.</param>
-    /// <returns>The answer; or what came in its place.</returns>
+    /// <summary>Opens a streaming response. The timeout ends once the headers of a successful response arrive.</summary>
+    /// <returns>The open response on success, or else the error reply.</returns>
     public Task<(HttpResponseMessage? Stream, Reply? Reply)> OpenAsync(HttpRequestMessage request, TimeSpan patience, CancellationToken cancellation) =>
         SendAsync(request, isStream: true, patience, cancellation);
 

@@ -31,7 +31,7 @@ public sealed record Condition
 
     internal string? Operator { get; private init; }
 
-    /// <summary>It has this value.</summary>
+    /// <summary>The register has this value.</summary>
     public static Condition Value(string register, string value) => new(register) { Text = value };
 
     /// <summary>The register has this version. 0 means absent.</summary>
@@ -72,18 +72,18 @@ public sealed record Step
 
     internal long? Delta { get; private init; }
 
-    /// <summary>Reads.</summary>
+    /// <summary>Reads a register.</summary>
     public static Step Get(string register) => new("get", register);
 
-    /// <summary>Writes.</summary>
+    /// <summary>Writes a value.</summary>
     public static Step Put(string register, string value) => new("put", register) { Value = value };
 
     /// <summary>Adds to an integer. An absent register counts as 0.</summary>
     public static Step Increment(string register, long delta = 1) => new("increment", register) { Delta = delta };
 
-    /// <summary>Adds to the end.</summary>
+    /// <summary>Appends text to the value.</summary>
     public static Step Append(string register, string value) => new("append", register) { Value = value };
 
-    /// <summary>Deletes.</summary>
+    /// <summary>Deletes a register.</summary>
     public static Step Delete(string register) => new("delete", register);
 }

@@ -24,7 +24,7 @@ public sealed class Transactions
         };
         if (transaction.Name is { } name)
             body["name"] = name;
-        // One that only reads needs no name, which would be a register more to write.
+        // A read-only transaction needs no idempotency key, which would cost an extra register write.
         var isRead = transaction.Name is null && transaction.Then.Concat(transaction.Else).All(step => step.Act is "get");
         var reply = (await _nodes.SendAsync(
             HttpMethod.Post, "v1/transactions", Encoding.UTF8.GetBytes(body.ToJsonString()), isRead ? Repetition.Asks : Repetition.Named, cancellation)).Expect();
