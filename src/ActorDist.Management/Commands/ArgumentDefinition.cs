@@ -1,13 +1,13 @@
 namespace ActorDist.Cluster.Commands;
 
-/// <summary>One argument of a command: what it is called in help and which switches name it on the command line.</summary>
-/// <param name="Name">Name in help and in <see cref="CommandArguments"/>, for example <c>address</c>.</param>
+/// <summary>Defines one argument of a command.</summary>
+/// <param name="Name">The name in help and in <see cref="CommandArguments"/>, for example <c>address</c>.</param>
 /// <param name="Description">One line for help.</param>
-/// <param name="Switch">Every spelling that names this argument, for example <c>-a</c>, <c>-A</c>, <c>--address</c>.</param>
-/// <param name="IsMandatory">The command is refused without it.</param>
-/// <param name="AllowsMultiple">The switch may be repeated; otherwise a repetition is refused.</param>
-/// <param name="TakesValue">False for a flag such as <c>--wait</c>, whose presence is all it says.</param>
-/// <param name="DefaultValues">Suggested values for completion; the first is used when the switch is absent.</param>
+/// <param name="Switch">The switch and its aliases, for example <c>-a</c>, <c>-A</c>, <c>--address</c>.</param>
+/// <param name="IsMandatory">Whether the argument is required.</param>
+/// <param name="AllowsMultiple">Whether the switch may be repeated.</param>
+/// <param name="TakesValue">False for a flag such as <c>--wait</c>.</param>
+/// <param name="DefaultValues">Suggested values for completion. The first is the default.</param>
 public sealed record ArgumentDefinition(
     string Name,
     string Description,

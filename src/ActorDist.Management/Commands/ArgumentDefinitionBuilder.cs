@@ -25,7 +25,7 @@ public sealed class ArgumentDefinitionBuilder
         return this;
     }
 
-    /// <summary>Adds one spelling of the switch, dashes included. Call it once a spelling.</summary>
+    /// <summary>Adds a switch, including its dashes. Call it again for each alias.</summary>
     public ArgumentDefinitionBuilder WithSwitch(string name)
     {
         _switches.Add(name);

@@ -1,8 +1,8 @@
 namespace ActorDist.Cluster.Commands;
 
-/// <summary>A command line that its palette has accepted. It stays inside the process that parsed it.</summary>
-/// <param name="Definition">What was called.</param>
-/// <param name="Arguments">Pairs (switch as typed, value) in the order typed; the value of a flag is empty. Defaults are not added here.</param>
+/// <summary>A parsed and validated command line. It is never sent between processes.</summary>
+/// <param name="Definition">The command's definition.</param>
+/// <param name="Arguments">The switches and values as typed, without defaults. A flag has an empty value.</param>
 public sealed record Command(CommandDefinition Definition, IReadOnlyList<(string Switch, string Value)> Arguments)
 {
     /// <summary>The name of the command, for example <c>show</c>.</summary>

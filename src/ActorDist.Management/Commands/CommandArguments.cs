@@ -9,8 +9,8 @@ namespace ActorDist.Cluster.Commands;
 /// <summary>The arguments of a <see cref="Command"/> by their names, with defaults filled in.</summary>
 public sealed class CommandArguments(Command command)
 {
-    /// <summary>Every value given for the argument, or its default, or nothing.</summary>
-    /// <param name="name">An <see cref="ArgumentDefinition.Name"/> of the command; another name is a mistake of the handler.</param>
+    /// <summary>Returns the argument's values, or else its default, or else an empty list.</summary>
+    /// <param name="name">An <see cref="ArgumentDefinition.Name"/> of the command. An unknown name throws.</param>
     public IReadOnlyList<string> ArgumentValues(string name)
     {
         var definition = command.Definition.ArgumentsByName[name];
@@ -21,7 +21,7 @@ public sealed class CommandArguments(Command command)
     /// <summary>The first value of the argument or its default, or null.</summary>
     public string? ArgumentValue(string name) => ArgumentValues(name) is [var first, ..] ? first : null;
 
-    /// <summary>True when the command has such an argument, given or not.</summary>
+    /// <summary>Whether the command defines this argument.</summary>
     public bool Takes(string name) => command.Definition.ArgumentsByName.ContainsKey(name);
 
     /// <summary>True when the flag was given.</summary>
@@ -35,8 +35,8 @@ public sealed class CommandArguments(Command command)
     public string Required(string name) =>
         ArgumentValue(name) ?? throw new CommandRefusedException($"{command.Name} needs a value for '{name}'");
 
-    /// <summary>The value as a whole number.</summary>
-    /// <exception cref="CommandRefusedException">It is no number, or lies outside the bounds; the message says so to the client, and which byte is no digit.</exception>
+    /// <summary>Parses the value as an integer.</summary>
+    /// <exception cref="CommandRefusedException">The value is not an integer or is out of range.</exception>
     public int Integer(string name, int minimum, int maximum) => (int)Number(name, minimum, maximum);
 
     /// <summary>The value as a whole number of 64 bits.</summary>
@@ -51,8 +51,8 @@ public sealed class CommandArguments(Command command)
             $"'{name}' must be a whole number from {minimum} to {maximum}, not '{TerminalText.Escape(text)}'{(fault is null ? "" : $": {fault}")}");
     }
 
-    /// <summary>The value as a duration in the form of <see cref="DurationText"/>.</summary>
-    /// <exception cref="CommandRefusedException">It is no duration, or lies outside the bounds.</exception>
+    /// <summary>Parses the value as a duration in the format of <see cref="DurationText"/>.</summary>
+    /// <exception cref="CommandRefusedException">The value is malformed or out of range.</exception>
     public TimeSpan Duration(string name, TimeSpan minimum, TimeSpan maximum)
     {
         var text = Required(name);

@@ -2,22 +2,22 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Cluster.Commands;
 
-/// <summary>What is known after a command that did not do what was asked; scripts go on differently after each.</summary>
+/// <summary>The category of a command's failure, so that scripts can handle each differently.</summary>
 public enum CommandFault
 {
-    /// <summary>What was asked for is not there.</summary>
+    /// <summary>The requested resource does not exist.</summary>
     Absent,
 
-    /// <summary>It was refused, or certainly had no effect.</summary>
+    /// <summary>The command was rejected or certainly had no effect.</summary>
     Refused,
 
-    /// <summary>It may or may not have been done.</summary>
+    /// <summary>The command may have taken effect.</summary>
     Unknown,
 }
 
-/// <summary>Outcomes of the stores as faults.</summary>
+/// <summary>Maps store outcomes to command faults.</summary>
 public static class CommandFaults
 {
-    /// <summary>What an outcome that is not done means for who asked.</summary>
+    /// <summary>Returns the fault for an unsuccessful outcome.</summary>
     public static CommandFault Of(OutcomeKind outcome) => outcome == OutcomeKind.Unknown ? CommandFault.Unknown : CommandFault.Refused;
 }

@@ -3,9 +3,9 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Commands;
 
 /// <summary>
-/// Base of the actor that serves one palette for one connection. The sender of a <see cref="Command"/> is the run of that command:
-/// answer it with <see cref="CommandResponse"/>s, watch it to learn that the client cancelled or went away, and pass it on with
-/// <c>Forward</c> when another actor answers.
+/// The base of the actors that serve one palette for one connection. The sender of a <see cref="Command"/> represents that invocation.
+/// Reply to it with <see cref="CommandResponse"/> messages, watch it to detect cancellation or disconnection, and use <c>Forward</c> to let
+/// another actor reply.
 /// </summary>
 public abstract class CommandHandlerActor : ReceiveActor
 {
@@ -34,11 +34,11 @@ public abstract class CommandHandlerActor : ReceiveActor
     /// <summary>Answers the client of the command being processed.</summary>
     protected void Reply(string msg, object? data = null) => Sender.Tell(new CommandResponse(msg, data: data));
 
-    /// <summary>Answers with another text on a terminal.</summary>
+    /// <summary>Replies with a separate text for terminals.</summary>
     private protected void Reply(string msg, object data, Func<string?> text) =>
         Sender.Tell(new CommandResponse(msg, data: data).OnTerminal(text));
 
-    /// <summary>A child that throws fails the command it works for, so its failure is this handler's.</summary>
+    /// <summary>Escalates a child's failure, so that the running command fails.</summary>
     protected override SupervisorStrategy SupervisorStrategy() => new OneForOneStrategy(_ => Directive.Escalate);
 
     private void Run(Command command)

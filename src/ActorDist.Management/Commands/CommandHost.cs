@@ -4,18 +4,18 @@ using Akka.Event;
 namespace ActorDist.Cluster.Commands;
 
 /// <summary>
-/// The actor at <c>/user/petabridge.cmd</c>: opens one <see cref="CommandSession"/> a client. It knows nothing of sockets; a door (TCP,
-/// a test) brings each client in with <see cref="CommandHostProtocol.Connect"/>.
+/// The actor at <c>/user/petabridge.cmd</c>, which creates one <see cref="CommandSession"/> per client. It is independent of the transport:
+/// a TCP listener or a test registers each client with <see cref="CommandHostProtocol.Connect"/>.
 /// </summary>
 public sealed class CommandHost : ReceiveActor
 {
-    /// <summary>The actor's name under <c>/user</c>, as Petabridge.Cmd names its own.</summary>
+    /// <summary>The actor's name under <c>/user</c>, the same as in Petabridge.Cmd.</summary>
     public const string ActorName = "petabridge.cmd";
 
     private readonly IReadOnlyList<CommandPaletteHandler> _handlers;
     private long _duplicates;
 
-    /// <summary>Made through its Props by <see cref="CommandHosting"/>.</summary>
+    /// <summary>Creates the host. Use <see cref="CommandHosting"/> to start it.</summary>
     public CommandHost(IReadOnlyList<CommandPaletteHandler> handlers)
     {
         _handlers = handlers;
@@ -23,7 +23,7 @@ public sealed class CommandHost : ReceiveActor
         Receive<CommandHostProtocol.Connect>(connect =>
         {
             var name = Uri.EscapeDataString(connect.Client);
-            // An endpoint can come back while the session of its last connection is still stopping.
+            // A client can reconnect from the same endpoint while its previous session is still stopping.
             if (!Context.Child(name).IsNobody())
                 name = $"{name}-{++_duplicates}";
             var session = Context.ActorOf(CommandSession.Props(_handlers, connect.Sink), name);
@@ -44,7 +44,7 @@ public sealed class CommandHost : ReceiveActor
             log.Info("Command palette {0}: {1}", palette.ModuleName, string.Join(", ", palette.Commands.Select(c => c.Name)));
     }
 
-    /// <summary>A session that fails is a client that has to connect again; nothing of it is kept.</summary>
+    /// <summary>A failed session is stopped, and its client must reconnect.</summary>
     protected override SupervisorStrategy SupervisorStrategy() => StoppingSupervisorStrategy;
 
     private static readonly SupervisorStrategy StoppingSupervisorStrategy = new OneForOneStrategy(_ => Directive.Stop);

@@ -2,7 +2,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Commands;
 
-/// <summary>What a door says to the <see cref="CommandHost"/> and to its sessions. All of it stays in the process.</summary>
+/// <summary>The local messages between a listener and the <see cref="CommandHost"/> and its sessions.</summary>
 public static class CommandHostProtocol
 {
     /// <summary>Asks the host for a session; answered by <see cref="Connected"/>.</summary>
@@ -23,7 +23,7 @@ public static class CommandHostProtocol
         internal bool IsForTerminal { get; init; }
     }
 
-    /// <summary>Ends the command with this number; it answers with an empty final response. Without effect when it has ended.</summary>
+    /// <summary>Cancels a command, which then sends an empty final response. Ignored if the command has already ended.</summary>
     public sealed record Cancel(long Id);
 
     /// <summary>The client is gone: ends the session and whatever it runs.</summary>

@@ -8,11 +8,11 @@ namespace ActorDist.Cluster.Commands;
 public static class CommandHosting
 {
     /// <summary>
-    /// Starts the <see cref="CommandHost"/> with these palettes and registers it under that type, so that a door finds it through
+    /// Starts the <see cref="CommandHost"/> and registers it, so that a listener can resolve it through
     /// <see cref="IRequiredActor{TActor}"/>.
     /// </summary>
     /// <param name="builder">The configuration of the actor system.</param>
-    /// <param name="handlers">The palettes in the order of help; their names must differ.</param>
+    /// <param name="handlers">The palettes, in the order shown in help; their names must differ.</param>
     public static AkkaConfigurationBuilder AddCommandHost(
         this AkkaConfigurationBuilder builder, params IEnumerable<CommandPaletteHandler> handlers)
     {
@@ -20,9 +20,9 @@ public static class CommandHosting
         return builder.WithActors((system, registry) => registry.Register<CommandHost>(StartCommandHost(system, list)));
     }
 
-    /// <summary>The same with palettes that need services which in turn need the actor system, so that they are made once it is there.</summary>
+    /// <summary>Starts the host with palettes that are created after the actor system, because their services depend on it.</summary>
     /// <param name="builder">The configuration of the actor system.</param>
-    /// <param name="handlers">Makes the palettes in the order of help; their names must differ.</param>
+    /// <param name="handlers">Makes the palettes, in the order shown in help; their names must differ.</param>
     public static AkkaConfigurationBuilder AddCommandHost(
         this AkkaConfigurationBuilder builder, Func<IDependencyResolver, IEnumerable<CommandPaletteHandler>> handlers) =>
         builder.WithActors((system, registry, services) =>

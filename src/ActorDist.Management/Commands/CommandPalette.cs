@@ -8,7 +8,7 @@ public sealed class CommandPalette
     /// <summary>Makes a palette.</summary>
     /// <param name="moduleName">Kebab-case name: the first word of every command line for it.</param>
     /// <param name="description">One line for help.</param>
-    /// <param name="commands">The commands in the order of help; their names must differ.</param>
+    /// <param name="commands">The commands, in the order shown in help; their names must differ.</param>
     public CommandPalette(string moduleName, string description, IEnumerable<CommandDefinition> commands)
     {
         ModuleName = moduleName;
@@ -23,12 +23,12 @@ public sealed class CommandPalette
     /// <summary>One line for help.</summary>
     public string Description { get; }
 
-    /// <summary>The commands in the order of help.</summary>
+    /// <summary>The commands, in the order shown in help.</summary>
     public IReadOnlyList<CommandDefinition> Commands { get; }
 
-    /// <summary>The command that a line names: the palette's name, then one word or two.</summary>
-    /// <param name="words">The words of the line.</param>
-    /// <param name="arguments">Where its switches begin.</param>
+    /// <summary>Finds the command whose name, of one or two words, follows the palette's name.</summary>
+    /// <param name="words">The words of the command line.</param>
+    /// <param name="arguments">The index of the first switch.</param>
     public CommandDefinition? Find(IReadOnlyList<string> words, out int arguments)
     {
         arguments = 3;

@@ -8,7 +8,7 @@ public abstract class CommandPaletteHandler(CommandPalette palette)
     /// <summary>The commands served.</summary>
     public CommandPalette Palette { get; } = palette;
 
-    /// <summary>Props of the handler; the host creates one handler a connection, a <see cref="CommandHandlerActor"/>.</summary>
+    /// <summary>The props of the <see cref="CommandHandlerActor"/>. The host creates one per connection.</summary>
     public abstract Props HandlerProps { get; }
 
     /// <summary>Called once when the host starts, before <see cref="HandlerProps"/> is read: the place to create actors that all

@@ -16,11 +16,11 @@ public sealed class CommandParser
         _palettes = palettes.ToDictionary(p => p.ModuleName, StringComparer.Ordinal);
     }
 
-    /// <summary>Parses the words of one command line.</summary>
-    /// <param name="words">Words without quoting, the palette's name first.</param>
-    /// <param name="palette">The palette that the command belongs to.</param>
-    /// <param name="command">The accepted command.</param>
-    /// <param name="error">One line that names the word at fault and what is known instead.</param>
+    /// <summary>Parses one command line.</summary>
+    /// <param name="words">The unquoted words, starting with the palette's name.</param>
+    /// <param name="palette">The command's palette.</param>
+    /// <param name="command">The parsed command.</param>
+    /// <param name="error">A message with the invalid word and the valid alternatives.</param>
     public bool TryParse(
         IReadOnlyList<string> words,
         [NotNullWhen(true)] out CommandPalette? palette,
@@ -41,7 +41,7 @@ public sealed class CommandParser
         return error is null;
     }
 
-    /// <summary>For who types a command without its palette; empty where no palette has it.</summary>
+    /// <summary>Suggests full commands if the user omitted the palette. Empty if none matches.</summary>
     private string CommandsNamed(string word) =>
         _palettes.Where(palette => palette.Value.Commands.Any(command => string.Equals(command.Name, word, StringComparison.Ordinal)))
             .Select(palette => $"'{palette.Key} {word}'").ToList() is { Count: > 0 } commands

@@ -1,7 +1,7 @@
 namespace ActorDist.Cluster.Commands;
 
 /// <summary>
-/// Thrown by a handler when a command makes no sense as given: a value out of bounds, a name that nothing here carries. Its message goes
-/// to the client as an <see cref="ErroredCommandResponse"/>; the handler is not restarted and nothing is logged as a failure.
+/// Thrown by a handler to reject a command, for example for an out-of-range value or an unknown name. The client gets the message as an
+/// <see cref="ErroredCommandResponse"/>. The handler is not restarted, and no error is logged.
 /// </summary>
 public sealed class CommandRefusedException(string message) : Exception(message);

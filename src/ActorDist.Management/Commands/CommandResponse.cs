@@ -8,11 +8,11 @@ public class CommandResponse
 {
     private Func<string?>? _terminalText;
 
-    /// <summary>Makes a response.</summary>
-    /// <param name="msg">Text for people: whole lines, joined by line feeds, without one at the end.</param>
-    /// <param name="final">The last response of this command.</param>
-    /// <param name="data">The same facts for programs; see <see cref="Data"/>.</param>
-    /// <param name="progress">How far the command has come, when that is all this response says.</param>
+    /// <summary>Creates a response.</summary>
+    /// <param name="msg">Lines of text, without a trailing line feed.</param>
+    /// <param name="final">Whether this is the command's last response.</param>
+    /// <param name="data">The structured result. See <see cref="Data"/>.</param>
+    /// <param name="progress">The progress, for a response that reports nothing else.</param>
     public CommandResponse(string msg, bool final = true, object? data = null, CommandProgress? progress = null)
     {
         Msg = msg;
@@ -34,8 +34,8 @@ public class CommandResponse
     public virtual bool IsError => false;
 
     /// <summary>
-    /// What <c>--json</c> prints instead of <see cref="Msg"/>: any object System.Text.Json can write (properties become camelCase), or
-    /// null when the text is all there is.
+    /// The object that <c>--json</c> serializes, with camelCase names, instead of printing <see cref="Msg"/>. Null for a text-only
+    /// response.
     /// </summary>
     public object? Data { get; }
 

@@ -3,8 +3,8 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Commands;
 
 /// <summary>
-/// The sender that a handler sees: one actor a command, so that watching it tells when the command was cancelled, and late answers of an
-/// old command cannot be taken for answers of the next.
+/// Represents one invocation as the sender of its command. Handlers watch it to detect cancellation. It also keeps late responses from
+/// being attributed to the next command.
 /// </summary>
 internal sealed class CommandRun : ReceiveActor
 {

@@ -3,9 +3,8 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Commands;
 
 /// <summary>
-/// One client: parses its command lines, keeps one handler a palette (created when first used) and runs one command at a time.
-/// Every response passes through here, so a command has ended for the session before its client learns of it, and the client's next
-/// line can never meet the last one still running.
+/// Serves one client: parses its command lines, creates palette handlers on demand, and runs one command at a time. The session marks a
+/// command as finished before delivering its final response, so the client can send the next one immediately.
 /// </summary>
 public sealed class CommandSession : ReceiveActor
 {
@@ -16,7 +15,7 @@ public sealed class CommandSession : ReceiveActor
     private (long Id, IActorRef Actor)? _running;
     private bool _isForTerminal;
 
-    /// <summary>Made through its Props by the <see cref="CommandHost"/>.</summary>
+    /// <summary>Creates a session. Called by the <see cref="CommandHost"/>.</summary>
     public CommandSession(IReadOnlyList<CommandPaletteHandler> handlers, ICommandSink sink)
     {
         _handlers = handlers.ToDictionary(h => h.Palette.ModuleName, StringComparer.Ordinal);

@@ -9,6 +9,6 @@ public sealed class ErroredCommandResponse(string msg, bool final = true, object
     /// <summary>The command line itself was wrong and nothing was tried; the client then exits with 2.</summary>
     public bool IsUsage { get; init; }
 
-    /// <summary>What is known of what was asked; null where that is not said.</summary>
+    /// <summary>The category of the failure, or null if unspecified.</summary>
     public CommandFault? Fault { get; init; }
 }

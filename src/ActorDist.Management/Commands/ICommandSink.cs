@@ -1,8 +1,8 @@
 namespace ActorDist.Cluster.Commands;
 
 /// <summary>
-/// Where the responses of one connection go: the door that accepted it. Called from actors, so it returns at once; a door whose client
-/// reads too slowly drops the connection rather than make the actor wait.
+/// Receives the responses for one connection. Actors call it, so it must not block. An implementation should disconnect a slow client
+/// instead.
 /// </summary>
 public interface ICommandSink
 {

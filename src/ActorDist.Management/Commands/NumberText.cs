@@ -2,10 +2,10 @@ using System.Globalization;
 
 namespace ActorDist.Cluster.Registers;
 
-/// <summary>Names what keeps a value from being a number where people do not see it, such as the line feed that <c>echo</c> puts behind the digits.</summary>
+/// <summary>Explains parse errors caused by invisible characters, such as the line feed that <c>echo</c> appends to a number.</summary>
 public static class NumberText
 {
-    /// <summary>The first byte that is no digit, if it is one that nobody sees; null where the value shows by itself what is wrong.</summary>
+    /// <summary>Describes the first non-digit byte. Returns null if there is none or it is a visible ASCII character.</summary>
     public static string? Fault(ReadOnlySpan<byte> value)
     {
         var sign = value is [(byte)'-' or (byte)'+', ..] ? 1 : 0;

@@ -4,22 +4,24 @@ using ActorDist.Terminal;
 
 namespace ActorDist.Cluster.Commands;
 
-/// <summary>Writes one row of an answer, such as <c>RowText.Of($"{name} | {value}")</c>: whatever stands in the holes stays text within this row.</summary>
+/// <summary>
+/// Formats an output row, as in <c>RowText.Of($"{name} | {value}")</c>. Interpolated values are escaped, so they cannot break the row.
+/// </summary>
 public static class RowText
 {
     /// <summary>The row, in the invariant culture.</summary>
     public static string Of(Holes row) => row.ToString();
 
-    /// <summary>Escapes what is put into the holes.</summary>
+    /// <summary>An interpolated string handler that escapes its values.</summary>
     [InterpolatedStringHandler]
     public readonly struct Holes(int literalLength, int formattedCount)
     {
         private readonly System.Text.StringBuilder _row = new(literalLength + (formattedCount * 16));
 
-        /// <summary>The row's own text.</summary>
+        /// <summary>Appends literal text unchanged.</summary>
         public void AppendLiteral(string text) => _row.Append(text);
 
-        /// <summary>What stands in a hole.</summary>
+        /// <summary>Appends an escaped value.</summary>
         public void AppendFormatted<T>(T value, string? format = null) => _row.Append(TerminalText.Escape(
             (value is IFormattable formattable ? formattable.ToString(format, CultureInfo.InvariantCulture) : value?.ToString()) ?? ""));
 

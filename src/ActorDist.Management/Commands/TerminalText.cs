@@ -4,15 +4,15 @@ using System.Text;
 namespace ActorDist.Terminal;
 
 /// <summary>
-/// Users' text as a terminal may print it. Control characters would move its cursor or change its settings, and marks of direction would show
-/// other text than there is; both are printed as <c>\r</c> or <c>\u001b</c>.
+/// Makes user data safe to print on a terminal. Control characters and bidirectional overrides can change the display, so they are escaped,
+/// as in <c>\r</c> or <c>\u001b</c>.
 /// </summary>
 public static class TerminalText
 {
-    /// <summary>One piece of text, which stays in its row: a line feed is printed as <c>\n</c>.</summary>
+    /// <summary>Escapes text, including its line feeds.</summary>
     public static string Escape(string text) => Escape(text, keepsRows: false);
 
-    /// <summary>Whole rows, separated by line feeds.</summary>
+    /// <summary>Escapes text but keeps its line feeds.</summary>
     public static string EscapeRows(string rows) => Escape(rows, keepsRows: true);
 
     private static string Escape(string text, bool keepsRows)

@@ -4,15 +4,15 @@ using Akka.Cluster;
 namespace ActorDist.Cluster.Membership;
 
 /// <summary>
-/// Guards the declaration that a member is dead, the same at every door: one that lives is cut off, its process ends, and its shards run
-/// elsewhere before it knows.
+/// Protects reachable members from being downed by mistake, over HTTP or pbm. A live member that is downed shuts down, and its shards may
+/// start elsewhere before it notices.
 /// </summary>
 public static class Downing
 {
-    /// <summary>Why a member may not be declared down now, or null where it may.</summary>
-    /// <param name="state">The members as this node sees them.</param>
-    /// <param name="address">Whose death is declared.</param>
-    /// <param name="insists">Whether whoever asks knows that it lives.</param>
+    /// <summary>Returns the reason to reject a down request, or null to allow it.</summary>
+    /// <param name="state">This node's view of the cluster.</param>
+    /// <param name="address">The member to down.</param>
+    /// <param name="insists">Whether the caller forces it.</param>
     public static string? Refusal(ClusterEvent.CurrentClusterState state, Address address, bool insists)
     {
         if (insists || state.Members.FirstOrDefault(member => member.Address.Equals(address)) is not { } member || state.Unreachable.Contains(member))

@@ -3,22 +3,22 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Membership.Evidence;
 
-/// <summary>What the evidence of this node shows to commands, to HTTP and to its peers. Safe to read from any thread.</summary>
+/// <summary>Exposes this node's crash evidence to pbm, HTTP and peers. Safe to read from any thread.</summary>
 public sealed class EvidenceBoard : IExtension
 {
     private IReadOnlyList<EvidenceRow> _rows = [];
 
-    /// <summary>Members that are looked at, and the last ones that were, newest last.</summary>
+    /// <summary>The current and recent crash investigations, newest last.</summary>
     public IReadOnlyList<EvidenceRow> Rows
     {
         get => Volatile.Read(ref _rows);
         internal set => Volatile.Write(ref _rows, value);
     }
 
-    /// <summary>Where this process says hello; null where evidence is off.</summary>
+    /// <summary>The endpoint on which this process answers crash probes, or null if they are disabled.</summary>
     public IPEndPoint? Hello { get; internal set; }
 
-    /// <summary>Which start of this address this process is.</summary>
+    /// <summary>The Akka UID, which distinguishes restarts at the same address.</summary>
     public long Uid { get; internal set; }
 
     /// <summary>The board of a node.</summary>

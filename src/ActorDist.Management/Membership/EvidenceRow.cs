@@ -3,18 +3,18 @@ using ActorDist.Core.Membership;
 
 namespace ActorDist.Cluster.Membership.Evidence;
 
-/// <summary>What a node knows, or knew last, of a member that may have crashed; members are named as people name them, n1, n2 ...</summary>
-/// <param name="Address">The member's address.</param>
-/// <param name="Name">The member.</param>
-/// <param name="Uid">Which start of it.</param>
-/// <param name="State">Where the evidence stands.</param>
-/// <param name="IsOpen">It is still looked at; false once it was removed, or found alive again and again.</param>
-/// <param name="Reason">The first sign.</param>
-/// <param name="Since">When that was, by this node's clock.</param>
-/// <param name="RefusedBy">Who found its port refused.</param>
-/// <param name="VetoedBy">Who found it alive or its port open.</param>
-/// <param name="DecidedBy">Who downed it; null where nobody did on evidence.</param>
-/// <param name="DecidedAfterMs">Milliseconds from the first sign to the decision, both at this node.</param>
+/// <summary>The investigation of a suspected crash. Members are identified by node name, such as n1.</summary>
+/// <param name="Address">The suspect's address.</param>
+/// <param name="Name">The suspect's name.</param>
+/// <param name="Uid">The suspect's Akka UID.</param>
+/// <param name="State">The state of the investigation.</param>
+/// <param name="IsOpen">False once the suspect was removed or repeatedly found alive.</param>
+/// <param name="Reason">The first sign of a crash.</param>
+/// <param name="Since">The time of the first sign, by this node's clock.</param>
+/// <param name="RefusedBy">The members whose probe got "connection refused".</param>
+/// <param name="VetoedBy">The members that found the suspect alive or its port open.</param>
+/// <param name="DecidedBy">The member that downed the suspect on this evidence, or null.</param>
+/// <param name="DecidedAfterMs">Milliseconds from the first sign to the decision, measured on this node.</param>
 public sealed record EvidenceRow(
     string Address,
     string Name,

@@ -5,10 +5,9 @@ using Akka.Remote;
 namespace ActorDist.Cluster.Membership;
 
 /// <summary>
-/// Reads phi out of the detectors that the cluster feeds. Akka.NET 1.5.74 shows publicly whether a member is available, but keeps phi
-/// itself, the detector of a given member and the time of its last heartbeat internal. A subclass set as <c>implementation-class</c>
-/// could record heartbeats but would still not see phi, and one of our own would be a second detector that may disagree with the first;
-/// so the three internal getters are bound by name here. If an upgrade renames one, phi is reported as missing.
+/// Reads phi from the cluster's failure detectors by reflection. Akka.NET 1.5.74 keeps phi, the per-member detector and the last heartbeat
+/// time internal. A subclass could not see phi either, and a second detector might disagree with Akka's. If an upgrade renames one of the
+/// getters, phi is reported as missing.
 /// </summary>
 internal static class PhiAccess
 {
@@ -40,7 +39,7 @@ internal static class PhiAccess
         if (Call(detectors, "GetFailureDetector", address) is not PhiAccrualFailureDetector detector)
             return (null, null);
         var last = (long?)Call(Call(detector, "get_State")!, "get_TimeStamp");
-        // Right after a heartbeat the chance is 1 and its negative logarithm is minus zero: adding zero drops the sign.
+        // Right after a heartbeat, phi is -log10(1), which is negative zero. Adding zero drops the sign.
         return ((double)Call(detector, "get_CurrentPhi")! + 0.0, last is null ? null : FailureDetector.DefaultClock() - last);
     }
 

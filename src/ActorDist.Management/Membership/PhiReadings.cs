@@ -5,18 +5,18 @@ using AkkaCluster = Akka.Cluster.Cluster;
 
 namespace ActorDist.Cluster.Membership;
 
-/// <summary>Reads, for every other member, the failure detector by which the cluster itself decides.</summary>
+/// <summary>Reads Akka's cluster failure detector for each other member.</summary>
 public sealed class PhiReadings(ActorSystem system)
 {
     /// <summary>Phi from which a member counts as unavailable: <c>akka.cluster.failure-detector.threshold</c>.</summary>
     public double Threshold { get; } = system.Settings.Config.GetDouble("akka.cluster.failure-detector.threshold");
 
-    /// <summary>Members that may have crashed, and the last ones that were looked at. Safe to call from any thread.</summary>
+    /// <summary>The current and recent crash investigations. Safe to read from any thread.</summary>
     public IReadOnlyList<EvidenceRow> Evidence => EvidenceBoard.Get(system).Rows;
 
     internal Akka.Cluster.ClusterEvent.CurrentClusterState State => AkkaCluster.Get(system).State;
 
-    /// <summary>One reading a member other than this node, in address order. Safe to call from any thread.</summary>
+    /// <summary>Returns a reading for each other member, in address order. Safe to call from any thread.</summary>
     public IReadOnlyList<PhiReading> Read()
     {
         var cluster = AkkaCluster.Get(system);
@@ -36,7 +36,7 @@ public sealed class PhiReadings(ActorSystem system)
         if (!detectors.IsMonitoring(address))
             return new PhiReading(address.ToString(), IsMonitored: false, Phi: null, SinceLastHeartbeatMs: null, IsAvailable: true, unreachable);
         var (phi, sinceLast) = PhiAccess.Read(detectors, address);
-        // The detector's logarithm ends a hair below zero when a heartbeat is not due yet.
+        // Rounding can make phi slightly negative before a heartbeat is due.
         phi = phi is null ? null : Math.Max(0.0, phi.Value);
         return new PhiReading(address.ToString(), IsMonitored: true, phi, sinceLast, detectors.IsAvailable(address), unreachable);
     }

@@ -4,12 +4,10 @@ using Akka.Cluster;
 
 namespace ActorDist.Cluster.Overview;
 
-/// <summary>The last report of every node, kept fresh while somebody looks.</summary>
-/// <param name="shardCounts">How many shards each entity type has.</param>
-/// <param name="time">For ages.</param>
+/// <summary>Caches each node's latest report. The nodes are polled only while the overview has readers.</summary>
 public sealed class ClusterOverview(IReadOnlyDictionary<string, int> shardCounts, TimeProvider time)
 {
-    /// <summary>Nobody has looked for so long: reports are no longer asked for.</summary>
+    /// <summary>Polling stops after this long without a read.</summary>
     private static readonly TimeSpan Attention = TimeSpan.FromSeconds(10);
 
     private ImmutableSortedDictionary<string, (NodeReport Report, long At)> _reports =
@@ -22,7 +20,7 @@ public sealed class ClusterOverview(IReadOnlyDictionary<string, int> shardCounts
 
     internal bool IsWatched => Volatile.Read(ref _lookedAt) is var at and not long.MinValue && time.GetElapsedTime(at) < Attention;
 
-    /// <summary>The last report of every member that gave one, and its age. Asking keeps them coming, once a half second.</summary>
+    /// <summary>Returns each member's latest report and its age. Calling this keeps the 500 ms polling active.</summary>
     public IReadOnlyList<(NodeReport Report, TimeSpan Age)> Look()
     {
         Volatile.Write(ref _lookedAt, time.GetTimestamp());
@@ -32,7 +30,7 @@ public sealed class ClusterOverview(IReadOnlyDictionary<string, int> shardCounts
     /// <summary>Starts the actors that report on this member and gather the reports of all.</summary>
     /// <param name="system">Must have the <see cref="OverviewSerializer"/>.</param>
     /// <param name="nameOf">Gives each member a unique name.</param>
-    /// <param name="extend">Adds the application's figures to this member's report.</param>
+    /// <param name="extend">Adds the application's metrics to this member's report.</param>
     internal void Start(ActorSystem system, Func<Member, string> nameOf, Func<NodeReport, NodeReport> extend)
     {
         // Loading an extension rebuilds the system's configuration, which must not race with the application's start-up.

@@ -2,21 +2,21 @@ using System.Text.Json.Serialization;
 
 namespace ActorDist.Cluster.Overview;
 
-/// <summary>What a node says about itself and about the others, at one moment.</summary>
-/// <param name="Node">Its name.</param>
-/// <param name="Address">Its address as a member.</param>
-/// <param name="Status">Its own status as a member: Up, Leaving ...</param>
-/// <param name="Incarnation">Its start.</param>
-/// <param name="UptimeSeconds">Seconds since it.</param>
-/// <param name="Leader">The member that leads, as this node has it; empty for none.</param>
-/// <param name="MemoryBytes">Its working set.</param>
-/// <param name="RequestsUnderWay">Scaling requests submitted here and not answered yet.</param>
-/// <param name="RequestsAnswered">Scaling requests answered here since its start.</param>
-/// <param name="EventsRecorded">Events recorded since its start.</param>
-/// <param name="ReplicasEpoch">The epoch of the replica set that it knows; 0 before the registers are founded.</param>
-/// <param name="Replicas">The names of that set.</param>
-/// <param name="Peers">How it sees every other member.</param>
-/// <param name="Shards">The shards that live on it.</param>
+/// <summary>A snapshot of a node's state and its view of its peers.</summary>
+/// <param name="Node">The node's name.</param>
+/// <param name="Address">Its Akka address.</param>
+/// <param name="Status">Its member status, such as Up or Leaving.</param>
+/// <param name="Incarnation">Identifies this run of the node.</param>
+/// <param name="UptimeSeconds">Seconds since start-up.</param>
+/// <param name="Leader">The leader in this node's view, or empty.</param>
+/// <param name="MemoryBytes">The process's working set.</param>
+/// <param name="RequestsUnderWay">Pending scaling requests that were submitted to this node.</param>
+/// <param name="RequestsAnswered">Scaling requests answered since start-up.</param>
+/// <param name="EventsRecorded">Events recorded since start-up.</param>
+/// <param name="ReplicasEpoch">The epoch of the known replica set, or 0 before bootstrap.</param>
+/// <param name="Replicas">The node names in that set.</param>
+/// <param name="Peers">Its view of each other member.</param>
+/// <param name="Shards">The shards that it hosts.</param>
 public sealed record NodeReport(
     string Node,
     string Address,
@@ -41,7 +41,7 @@ public sealed record NodeReport(
 
     /// <summary>
     /// True if the member does not report by itself. Its regions, shards and singletons were queried with Akka's own messages.
-    /// Its peers and figures are unknown, and left empty or 0.
+    /// Its peers and metrics are unknown, and left empty or 0.
     /// </summary>
     public bool IsIndirect { get; init; }
 
@@ -62,7 +62,7 @@ public sealed record SingletonReport(string Path, bool IsRunning);
 /// <param name="Node">The member's name.</param>
 /// <param name="Address">Its address.</param>
 /// <param name="Status">Its status in this node's gossip.</param>
-/// <param name="IsReachable">False when some member cannot reach it, as this node's gossip has it.</param>
+/// <param name="IsReachable">False when some member cannot reach it, according to the gossip.</param>
 /// <param name="IsAvailable">The verdict of this node's own failure detector; true when it does not watch the member.</param>
 /// <param name="Phi">This node's suspicion; null when it does not watch the member.</param>
 /// <param name="SinceLastHeartbeatMs">Milliseconds since the last heartbeat; null when it does not watch the member.</param>

@@ -7,9 +7,7 @@ using AkkaCluster = Akka.Cluster.Cluster;
 
 namespace ActorDist.Cluster.Overview;
 
-/// <summary>
-/// Answers with this node's <see cref="NodeReport"/>. Shards are counted at an interval while reports are asked for, and not at all else.
-/// </summary>
+/// <summary>Replies with this node's <see cref="NodeReport"/>. Shards are counted only on demand, at most every 500 ms.</summary>
 internal sealed class NodeReporter : ReceiveActor
 {
     /// <summary>The actor's name under /user, the same on every node.</summary>

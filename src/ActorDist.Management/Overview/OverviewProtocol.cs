@@ -1,15 +1,15 @@
 namespace ActorDist.Cluster.Overview;
 
-/// <summary>The messages between a node that somebody looks at and the others.</summary>
+/// <summary>The messages that collect the nodes' reports.</summary>
 public static class OverviewProtocol
 {
-    /// <summary>Crosses nodes; bound to <see cref="OverviewSerializer"/>.</summary>
+    /// <summary>Marks the remote messages that <see cref="OverviewSerializer"/> handles.</summary>
     public interface IOverviewMessage;
 
     /// <summary>Asks a node for its <see cref="NodeReport"/>.</summary>
     public sealed record Ask : IOverviewMessage
     {
-        /// <summary>The question.</summary>
+        /// <summary>The singleton instance.</summary>
         public static Ask Instance { get; } = new();
     }
 }

@@ -6,7 +6,7 @@ namespace ActorDist.Cluster.Overview;
 /// <summary>The overview's messages, as <c>overview.proto</c> describes them.</summary>
 public sealed class OverviewSerializer : ProtobufSerializer
 {
-    /// <summary>Made by Akka.</summary>
+    /// <summary>Called by Akka.</summary>
     public OverviewSerializer(ExtendedActorSystem system)
         : base(system)
     {

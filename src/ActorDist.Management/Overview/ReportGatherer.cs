@@ -4,7 +4,7 @@ using AkkaCluster = Akka.Cluster.Cluster;
 
 namespace ActorDist.Cluster.Overview;
 
-/// <summary>Asks every member for its report at an interval while somebody looks.</summary>
+/// <summary>Polls every member for its report while the overview has readers.</summary>
 internal sealed class ReportGatherer : ReceiveActor, IWithTimers
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);

@@ -4,7 +4,7 @@ using Akka.Cluster.Sharding;
 
 namespace ActorDist.Cluster.Overview;
 
-/// <summary>Asks one region for its shards. A region answers without a sender, so each question has an actor of its own.</summary>
+/// <summary>Asks one region for its shards. The reply has no sender, so each query needs its own actor.</summary>
 internal sealed class ShardCount : ReceiveActor
 {
     private readonly IActorRef _region;
@@ -14,7 +14,7 @@ internal sealed class ShardCount : ReceiveActor
         _region = region;
         Receive<ShardRegionStats>(stats =>
         {
-            // A shard that did not answer lives here all the same.
+            // Include the shards that timed out, because the region still hosts them.
             Context.Parent.Tell(new Counted(
                 type,
                 [

@@ -3,12 +3,11 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Commands.Palettes;
 
 /// <summary>
-/// Serves <see cref="ActorPalette"/>. The hierarchy is walked through the cells of this process, not by Identify messages: it shows every
-/// child at one moment, busy or not, and never waits.
+/// Serves <see cref="ActorPalette"/>. It walks the local actor cells instead of sending Identify, so it never waits for a busy actor.
 /// </summary>
 internal sealed class ActorCommands : CommandHandlerActor
 {
-    /// <summary>Rows of one answer; a node may run millions of entities.</summary>
+    /// <summary>Limits the output, because a node may run millions of entities.</summary>
     private const int MaxRows = 20_000;
 
     private readonly ExtendedActorSystem _system = (ExtendedActorSystem)Context.System;

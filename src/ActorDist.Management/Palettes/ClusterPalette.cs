@@ -2,7 +2,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Commands.Palettes;
 
-/// <summary>The palette <c>cluster</c>: who is a member, as this node sees it, and changes to that.</summary>
+/// <summary>The palette <c>cluster</c>, which shows and changes the membership.</summary>
 public sealed class ClusterPalette() : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>cluster</c>.</summary>

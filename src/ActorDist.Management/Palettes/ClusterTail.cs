@@ -5,7 +5,7 @@ using AkkaCluster = Akka.Cluster.Cluster;
 
 namespace ActorDist.Cluster.Commands.Palettes;
 
-/// <summary>Writes one row a membership event to a client until it goes away; begins with the members there are.</summary>
+/// <summary>Streams membership events to a client, starting with the current members.</summary>
 internal sealed class ClusterTail : ReceiveActor
 {
     private readonly AkkaCluster _cluster = AkkaCluster.Get(Context.System);

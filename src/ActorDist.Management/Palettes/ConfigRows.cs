@@ -8,7 +8,7 @@ internal static class ConfigRows
 {
     private static readonly string[] SecretWords = ["token", "password", "passphrase", "secret", "credential", "connection-string"];
 
-    /// <summary>Every setting at or below a path, in path order; none when the path leads nowhere.</summary>
+    /// <summary>Returns the settings at or below a path, sorted by path. Empty if the path does not exist.</summary>
     /// <param name="config">The merged configuration.</param>
     /// <param name="path">Dotted path, or empty for all.</param>
     public static IReadOnlyList<KeyValuePair<string, string>> Read(Config config, string path)
@@ -30,7 +30,7 @@ internal static class ConfigRows
         foreach (var (key, child) in value.GetObject().Items)
         {
             var childPath = path.Length == 0 ? key : $"{path}.{key}";
-            // A secret key masks all below it, so no way of nesting brings a value out.
+            // A secret key masks its whole subtree.
             if (IsWithin(childPath, wanted) || IsWithin(wanted, childPath))
                 Flatten(child, childPath, secret || IsSecret(key), wanted, rows);
         }

@@ -1,6 +1,6 @@
 namespace ActorDist.Cluster.Commands.Palettes;
 
-/// <summary>From which level on a node logs; it may be changed while the node runs, and is what the settings say again after a restart.</summary>
+/// <summary>A node's minimum log level. A change lasts until the next restart.</summary>
 public interface ILogThreshold
 {
     /// <summary>The levels in rising order.</summary>

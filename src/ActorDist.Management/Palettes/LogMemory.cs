@@ -35,6 +35,6 @@ internal sealed class LogMemory : ReceiveActor
 
     protected override void PostStop() => Context.System.EventStream.Unsubscribe(Self);
 
-    /// <summary>Asks for the last events; answered as a command is.</summary>
+    /// <summary>Requests the latest events. The reply is a command response.</summary>
     public sealed record Peek(int Count);
 }

@@ -2,8 +2,8 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Commands.Palettes;
 
-/// <summary>The palette <c>log</c>: what this node's actor system logs, and has logged lately.</summary>
-/// <param name="threshold">From which level on the node logs; null where nobody may change it.</param>
+/// <summary>The palette <c>log</c>, which shows live and recent log events.</summary>
+/// <param name="threshold">The node's minimum log level, or null if it cannot be changed.</param>
 public sealed class LogPalette(ILogThreshold? threshold = null) : CommandPaletteHandler(Definition)
 {
     private IActorRef _memory = ActorRefs.Nobody;

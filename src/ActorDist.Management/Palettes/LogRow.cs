@@ -10,13 +10,13 @@ namespace ActorDist.Cluster.Commands.Palettes;
 /// <param name="Message">The message, and the exception when there is one, on one line, cut at <see cref="MaxMessage"/> characters.</param>
 public sealed record LogRow(DateTime Time, string Level, string Source, string Message)
 {
-    /// <summary>Characters of a message kept: the memory of past events is bounded by this too.</summary>
+    /// <summary>The maximum message length, which also bounds the memory used for recent events.</summary>
     public const int MaxMessage = 2000;
 
     /// <summary>The levels in rising order.</summary>
     internal static readonly string[] Levels = ["info", "warning", "error"];
 
-    /// <summary>The row as people read it.</summary>
+    /// <summary>The formatted row.</summary>
     [JsonIgnore]
     public string Text => RowText.Of($"{Time:HH:mm:ss.fff} | {Level} | {Source} | {Message}");
 

@@ -3,7 +3,7 @@ using Akka.Event;
 
 namespace ActorDist.Cluster.Commands.Palettes;
 
-/// <summary>The log events that the palette shows: INFO and above. Debug is left out even where it is on.</summary>
+/// <summary>Subscribes to log events at INFO and above. Debug events are excluded even if they are enabled.</summary>
 internal static class LogSubscription
 {
     public static void Subscribe(ActorSystem system, IActorRef subscriber)

@@ -3,7 +3,7 @@ using Akka.Event;
 
 namespace ActorDist.Cluster.Commands.Palettes;
 
-/// <summary>Writes log events from a level up to a client until it goes away.</summary>
+/// <summary>Streams the log events at or above a level to a client.</summary>
 internal sealed class LogTail : ReceiveActor
 {
     private readonly IActorRef _client;

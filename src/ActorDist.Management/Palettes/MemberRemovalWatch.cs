@@ -6,8 +6,8 @@ using AkkaCluster = Akka.Cluster.Cluster;
 namespace ActorDist.Cluster.Commands.Palettes;
 
 /// <summary>
-/// <c>cluster leave --wait</c>: reports each step of one member on its way out and answers finally once it is removed. For this node
-/// itself the last step comes from the cluster extension, since a node that is being removed gets no more membership events.
+/// Serves <c>cluster leave --wait</c>: reports a member's status changes until it is removed. A node stops getting membership events during
+/// its own removal, so that case uses the cluster extension's callback.
 /// </summary>
 internal sealed class MemberRemovalWatch : ReceiveActor
 {

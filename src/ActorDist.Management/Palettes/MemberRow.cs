@@ -55,8 +55,10 @@ public sealed record MemberRow(string Address, IReadOnlyList<string> Roles, stri
     /// <summary>The status as rows and events print it.</summary>
     public static string StatusName(MemberStatus status) => status.ToString().ToLowerInvariant();
 
-    /// <summary>The member that a person means by its node name, <c>akka.tcp://system@host:port</c>, <c>system@host:port</c> or <c>host:port</c>.</summary>
-    /// <exception cref="CommandRefusedException">No member has that address; the message lists those there are.</exception>
+    /// <summary>
+    /// Resolves a node name, <c>akka.tcp://system@host:port</c>, <c>system@host:port</c> or <c>host:port</c> to a member's address.
+    /// </summary>
+    /// <exception cref="CommandRefusedException">No member matches, or the name is ambiguous.</exception>
     public static Address Find(ClusterEvent.CurrentClusterState state, string text)
     {
         // A node that returns on another port shares its name with its dead predecessor.

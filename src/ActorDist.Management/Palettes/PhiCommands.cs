@@ -16,7 +16,7 @@ internal sealed class PhiCommands : CommandHandlerActor
             Sender, readings, arguments.Duration("interval", TimeSpan.FromMilliseconds(100), TimeSpan.FromMinutes(1)))));
     }
 
-    /// <summary>One reading of all members, a row each.</summary>
+    /// <summary>Formats the current readings, one row per member.</summary>
     public static CommandResponse Response(PhiReadings readings, bool final)
     {
         var rows = readings.Read();

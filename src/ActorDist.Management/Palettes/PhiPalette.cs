@@ -2,7 +2,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Commands.Palettes;
 
-/// <summary>The palette <c>phi</c>: how this node's failure detector judges the other members.</summary>
+/// <summary>The palette <c>phi</c>, which shows this node's failure detector.</summary>
 public sealed class PhiPalette() : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>phi</c>.</summary>

@@ -3,7 +3,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Commands.Palettes;
 
-/// <summary>Runs one <see cref="RegionSurvey"/> and answers a client with what is made of it.</summary>
+/// <summary>Runs one <see cref="RegionSurvey"/> and sends the formatted result to a client.</summary>
 internal sealed class RegionReport : ReceiveActor
 {
     private readonly string _region;

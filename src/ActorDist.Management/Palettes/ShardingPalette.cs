@@ -2,7 +2,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Commands.Palettes;
 
-/// <summary>The palette <c>cluster-sharding</c>: where shards and entities live, asked of every node.</summary>
+/// <summary>The palette <c>cluster-sharding</c>, which locates shards and entities across the cluster.</summary>
 public sealed class ShardingPalette() : CommandPaletteHandler(Definition)
 {
     /// <summary>The commands of <c>cluster-sharding</c>.</summary>

@@ -43,7 +43,7 @@ internal static class ShardingRows
         }).OnTerminal(() => TextTable.Lines(RegionTable(result, unreachable), remark));
     }
 
-    /// <summary>A row a shard in the order of shard ids, then the silent nodes, then the count.</summary>
+    /// <summary>One row per shard, sorted by ID, followed by the unresponsive nodes and the total.</summary>
     public static CommandResponse Shards(RegionSurvey.Result result, string region)
     {
         var shards = result.Answers

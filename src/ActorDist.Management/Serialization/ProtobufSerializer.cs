@@ -17,11 +17,11 @@ public abstract class ProtobufSerializer(ExtendedActorSystem system) : Serialize
     /// <summary>The message types of the table.</summary>
     public IReadOnlyCollection<Type> MessageTypes => _byType.Keys;
 
-    /// <summary>Adds a message to the table.</summary>
-    /// <param name="manifest">Two or three letters that name the message on the wire; never reused for another.</param>
+    /// <summary>Registers a message type.</summary>
+    /// <param name="manifest">Two or three letters that identify the message on the wire. Never reuse a manifest.</param>
     /// <param name="parser">The schema's parser.</param>
-    /// <param name="encode">The message as its schema.</param>
-    /// <param name="decode">The schema as its message.</param>
+    /// <param name="encode">Converts the message to its protobuf form.</param>
+    /// <param name="decode">Converts the protobuf form to the message.</param>
     protected void Bind<TMessage, TSchema>(
         string manifest, MessageParser<TSchema> parser, Func<TMessage, TSchema> encode, Func<TSchema, TMessage> decode)
         where TMessage : notnull
@@ -32,10 +32,10 @@ public abstract class ProtobufSerializer(ExtendedActorSystem system) : Serialize
         _byManifest.Add(manifest, entry);
     }
 
-    /// <summary>Adds a message without content to the table.</summary>
-    /// <param name="manifest">Two or three letters that name the message on the wire; never reused for another.</param>
+    /// <summary>Registers a singleton message that has no fields.</summary>
+    /// <param name="manifest">Two or three letters that identify the message on the wire. Never reuse a manifest.</param>
     /// <param name="parser">The schema's parser.</param>
-    /// <param name="message">The only one there is.</param>
+    /// <param name="message">The singleton instance.</param>
     protected void Bind<TMessage, TSchema>(string manifest, MessageParser<TSchema> parser, TMessage message)
         where TMessage : notnull
         where TSchema : IMessage<TSchema>, new() => Bind(manifest, parser, (TMessage _) => new TSchema(), _ => message);

@@ -6,9 +6,8 @@ using Akka.Cluster.Sharding;
 namespace ActorDist.Cluster.Sharding;
 
 /// <summary>
-/// <c>find-entity</c>: the shard of an ID by this node's extractor, the shard's home by asking every region, and whether the entity runs
-/// by Identify at its path. None of these starts the entity, as sending it a message would. The local region alone cannot tell: it knows
-/// only the homes it has sent to before.
+/// Serves <c>find-entity</c> without starting the entity. It gets the shard ID from the local region, asks every region for that shard, and
+/// sends Identify to the entity's path. The local region alone knows only the shard locations that it has used.
 /// </summary>
 public sealed class EntitySearch : ReceiveActor, IWithTimers
 {
@@ -61,7 +60,7 @@ public sealed class EntitySearch : ReceiveActor, IWithTimers
     protected override void PreStart()
     {
         Timers.StartSingleTimer(DeadlineKey, Deadline.Instance, RegionSurvey.Patience * 2);
-        // The region itself looks for the entity within this time before it answers; only its shard id is of use here.
+        // The timeout bounds the region's own entity lookup. Only the shard ID in its reply is used.
         _local.Tell(new GetEntityLocation(_entity, TimeSpan.FromSeconds(1)));
         Context.ActorOf(RegionSurvey.Props(_region));
     }

@@ -6,13 +6,14 @@ using AkkaCluster = Akka.Cluster.Cluster;
 namespace ActorDist.Cluster.Sharding;
 
 /// <summary>
-/// Asks the region of one type on every member for its shards, each by itself. The cluster-wide query of Cluster.Sharding answers with
-/// nothing at all when one region is late; here that one is named and the others still count. Answers its parent with one
-/// <see cref="Result"/> and stops.
+/// Queries each member's shard region separately, sends one <see cref="Result"/> to its parent and stops. Akka's cluster-wide query returns
+/// nothing if one region is slow. This one returns the other replies and names the slow region.
 /// </summary>
 public sealed class RegionSurvey : ReceiveActor, IWithTimers
 {
-    /// <summary>How long a node may take. Above <c>shard-region-query-timeout</c> (3 s), so that a region with a slow shard can say so.</summary>
+    /// <summary>
+    /// The timeout per node. It exceeds <c>shard-region-query-timeout</c> (3 s), so that a region can report a slow shard.
+    /// </summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(4);
 
     private const string DeadlineKey = "deadline";
@@ -108,7 +109,7 @@ public sealed class RegionSurvey : ReceiveActor, IWithTimers
         Context.Stop(Self);
     }
 
-    /// <summary>What one region said.</summary>
+    /// <summary>One region's reply.</summary>
     /// <param name="Member">Its node.</param>
     /// <param name="Entities">Entities by shard, for the shards that answered.</param>
     /// <param name="FailedShards">Shards that did not answer their region; their entities are unknown.</param>
@@ -118,15 +119,15 @@ public sealed class RegionSurvey : ReceiveActor, IWithTimers
         public bool Has(string shard) => Entities.ContainsKey(shard) || FailedShards.Contains(shard, StringComparer.Ordinal);
     }
 
-    /// <summary>What all said.</summary>
-    /// <param name="Answers">Nodes with a region of the type, in address order.</param>
-    /// <param name="Silent">Nodes that did not answer in time; what they hold is unknown.</param>
-    /// <param name="Coordinator">The node of the shard coordinator, when it was heard.</param>
+    /// <summary>The replies of all regions.</summary>
+    /// <param name="Answers">The nodes that host a region of the type, in address order.</param>
+    /// <param name="Silent">The nodes that did not reply in time. Their shards are unknown.</param>
+    /// <param name="Coordinator">The shard coordinator's node, or null if it was not found.</param>
     public sealed record Result(ImmutableArray<Answer> Answers, ImmutableArray<Akka.Cluster.Member> Silent, Address? Coordinator);
 
     private sealed record Counted(Address Address, ShardRegionStats Stats) : INoSerializationVerificationNeeded;
 
-    /// <summary>Asks one region. A region answers without a sender, so each question has an actor of its own to tell whose answer it is.</summary>
+    /// <summary>Queries one region. The reply has no sender, so each query needs its own actor to identify it.</summary>
     private sealed class Question : ReceiveActor
     {
         private readonly IActorRef _region;

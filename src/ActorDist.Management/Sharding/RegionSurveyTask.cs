@@ -2,13 +2,10 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Sharding;
 
-/// <summary>Runs a <see cref="RegionSurvey"/> for code that is no actor.</summary>
+/// <summary>Runs a <see cref="RegionSurvey"/> from outside an actor.</summary>
 public static class RegionSurveyTask
 {
-    /// <summary>Asks the region of one type on every member for its shards.</summary>
-    /// <param name="system">The actor system.</param>
-    /// <param name="region">The region type.</param>
-    /// <returns>What all said, after <see cref="RegionSurvey.Patience"/> at the latest.</returns>
+    /// <summary>Queries every member's region of one type for its shards. Completes within <see cref="RegionSurvey.Patience"/>.</summary>
     public static Task<RegionSurvey.Result> SurveyRegionsAsync(this ActorSystem system, string region)
     {
         var result = new TaskCompletionSource<RegionSurvey.Result>(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -5,7 +5,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Overview.Palettes;
 
-/// <summary>Looks at an interval and writes a row a node to a client until it goes away.</summary>
+/// <summary>Periodically sends one row per node to a client, until it cancels or disconnects.</summary>
 internal sealed class OverviewTail : ReceiveActor, IWithTimers
 {
     private readonly IActorRef _client;
