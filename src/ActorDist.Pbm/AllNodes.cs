@@ -3,7 +3,9 @@ using ActorDist.Pbm.Protocol;
 
 namespace ActorDist.Pbm;
 
-/// <summary><c>--all</c>: runs one command on every node that the first one knows, at the same time. One that fails is named.</summary>
+/// <summary>
+/// Implements <c>--all</c>: runs a command concurrently on every node known to the first one, and reports failures per node.
+/// </summary>
 internal static class AllNodes
 {
     /// <returns>The highest <see cref="ExitCode"/> of all.</returns>

@@ -134,7 +134,7 @@ internal static class HelpText
         return text.Append($"\nExample:\n  pbm {palette.Name} {Example(palette, command)}\n").ToString();
     }
 
-    /// <summary>The switches still open, for example <c> -r &lt;region&gt; [--wait]</c>; with a blank before each.</summary>
+    /// <summary>Lists the switches that can still be given, each after a space, as in <c> -r &lt;region&gt; [--wait]</c>.</summary>
     public static string Hint(PbmFrames.Command command, IReadOnlyCollection<string> given)
     {
         var hint = new StringBuilder();
@@ -151,7 +151,7 @@ internal static class HelpText
 
     private static string Example(PbmFrames.Palette palette, PbmFrames.Command command)
     {
-        // Where no switch is mandatory and yet one is needed, the description ends with an example.
+        // If a command needs one of several optional switches, its description ends with an example. Use that.
         if (!command.Arguments.Any(a => a.Mandatory) && command.Description.Split($": {palette.Name} {command.Name} ") is [_, var switches])
             return $"{command.Name} {switches}";
         var example = new StringBuilder(command.Name);
