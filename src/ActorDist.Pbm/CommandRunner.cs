@@ -9,7 +9,9 @@ internal static class CommandRunner
 {
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(30);
 
-    /// <summary>Runs it until it has ended or timed out, <paramref name="cancel"/> fires (Ctrl+C), or nobody reads a stream any more.</summary>
+    /// <summary>
+    /// Runs the command until it ends, times out or is cancelled. A streaming command also stops if the output pipe closes.
+    /// </summary>
     /// <returns>An <see cref="ExitCode"/>.</returns>
     /// <exception cref="CannotConnectException">The connection was lost.</exception>
     public static async Task<int> RunAsync(

@@ -1,6 +1,6 @@
 namespace ActorDist.Pbm;
 
-/// <summary>How <c>pbm</c> ends; listed in its help.</summary>
+/// <summary>The exit codes of <c>pbm</c>, as listed in its help.</summary>
 internal static class ExitCode
 {
     public const int Ok = 0;
@@ -9,14 +9,14 @@ internal static class ExitCode
     public const int CannotConnect = 3;
     public const int TimedOut = 4;
 
-    // With --outcomes, in the place of CommandError.
+    // With --outcomes, these replace CommandError.
     public const int Absent = 5;
     public const int Refused = 6;
     public const int Unknown = 7;
 
-    /// <summary>How a command that failed ends pbm.</summary>
-    /// <param name="fault">What the node says of it.</param>
-    /// <param name="tellsApart">Whether scripts asked for it: others take every failure for 1.</param>
+    /// <summary>Returns the exit code for a failed command.</summary>
+    /// <param name="fault">The failure category that the node reported.</param>
+    /// <param name="tellsApart">Whether --outcomes is set. Otherwise every failure exits with 1.</param>
     public static int Of(string? fault, bool tellsApart) => (tellsApart, fault) switch
     {
         (true, "absent") => Absent,

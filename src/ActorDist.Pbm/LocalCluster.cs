@@ -27,7 +27,7 @@ internal sealed record LocalCluster(NodeAddress DefaultAddress, string Home)
                 {
                     errors.WriteLine($"note: {DefaultAddress} does not answer; using {connection.Hello.Node} at {address}");
 
-                    // With --free-ports, the first node is still the one that was meant.
+                    // With --free-ports, the first node is not at the default address, but is still the intended one.
                     if (ReadNodes(failures) is [var first, ..] && first.Pbm != address)
                         connection.InsteadOf = first.Name ?? first.Pbm.ToString();
                 }

@@ -6,7 +6,7 @@ using ActorDist.Pbm.Top;
 
 namespace ActorDist.Pbm;
 
-/// <summary>What every way of using pbm shares: the console, the environment's defaults, and one connection once it is needed.</summary>
+/// <summary>The state shared by single commands, scripts and the prompt: output streams, defaults and lazily opened connections.</summary>
 internal sealed class Session(Invocation options, TextWriter output, TextWriter errors) : IAsyncDisposable
 {
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(5);
@@ -26,7 +26,7 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
 
     private bool IsTerminal => _isDrawn || (ReferenceEquals(output, Console.Out) && !Console.IsOutputRedirected);
 
-    /// <summary>The same session for one answer, which is written elsewhere.</summary>
+    /// <summary>Returns a session that shares these connections but writes to other streams.</summary>
     public Session Into(TextWriter answer, TextWriter notes) =>
         new(options, answer, answer) { Local = Local, _connections = _connections, _opened = _opened, _isDrawn = IsTerminal, _notes = notes };
 
@@ -36,9 +36,9 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
     /// <summary>The connection for lines without an address.</summary>
     public PbmConnection? Current => _connections.GetValueOrDefault("");
 
-    /// <summary>The connection to the node that a line names, else to that of the command line, the environment or the default.</summary>
+    /// <summary>Connects to the node named by the line, or else by pbm's arguments, the environment or the default.</summary>
     /// <exception cref="UsageException">The environment's address is malformed.</exception>
-    /// <exception cref="CannotConnectException">The node cannot be reached, or turned us away.</exception>
+    /// <exception cref="CannotConnectException">The node is unreachable or rejected the client.</exception>
     public async Task<PbmConnection> ConnectAsync(Invocation line, CancellationToken cancel)
     {
         // Lines without an address have their own key: a line that names a node must never get another one.
@@ -58,7 +58,7 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
         return _connections[key] = connection;
     }
 
-    /// <summary>Connects to another node that a lost one has listed, or else to that node again.</summary>
+    /// <summary>Connects to one of the lost node's peers, or else reconnects to that node.</summary>
     /// <exception cref="CannotConnectException">None answers.</exception>
     public async Task<PbmConnection> FailOverAsync(PbmConnection lost, string reason, Invocation line, CancellationToken cancel)
     {
@@ -114,9 +114,9 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
         }
     }
 
-    /// <summary>Runs one line, from the process's arguments, a script or the prompt.</summary>
+    /// <summary>Runs one line from the process's arguments, a script or the prompt.</summary>
     /// <returns>An <see cref="ExitCode"/>.</returns>
-    /// <exception cref="UsageException">The line makes no sense.</exception>
+    /// <exception cref="UsageException">The line is invalid.</exception>
     public async Task<int> RunAsync(Invocation line, CancellationToken cancel)
     {
         var connection = await ConnectAsync(line, cancel);
@@ -130,7 +130,7 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
         return await new Session(options, file, errors) { Local = Local, _connections = _connections, _opened = _opened }.RunAsync(connection, line, cancel);
     }
 
-    /// <summary>The same for a line that has been read for the node's commands.</summary>
+    /// <summary>Runs a line that has already been parsed with the node's command definitions.</summary>
     public async Task<int> RunAsync(PbmConnection connection, Invocation line, CancellationToken cancel)
     {
         if (line.Version)
@@ -153,20 +153,20 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
                 + $"Nothing was done. Name the node that you mean: pbm NAME {string.Join(' ', line.Words.Select(Words.Quote))}");
         }
 
-        // A node that has not joined knows no names.
+        // A node that has not joined cannot resolve node names, so resolve the seed here.
         if (line.Words is ["cluster", "join", var option, var seed] && NodeCommands.IsAddressSwitch(option) && Local.Find(seed) is { } local)
             line = line.WithWords(["cluster", "join", option, $"{local.Pbm with { Port = local.RemotingPort }}"]);
         using var writer = Writer(line, node: null);
         return await CommandRunner.RunAsync(connection, Merge(line), writer, cancel, failover: this);
     }
 
-    /// <summary>Opens a connection with the token of the line, of pbm's own options or of the environment.</summary>
-    /// <exception cref="CannotConnectException">The node cannot be reached, or turned us away.</exception>
+    /// <summary>Connects with the token from the line, pbm's options or the environment.</summary>
+    /// <exception cref="CannotConnectException">The node is unreachable or rejected the client.</exception>
     public async Task<PbmConnection> OpenAsync(NodeAddress address, Invocation line, CancellationToken cancel)
     {
         var timeout = line.Timeout ?? options.Timeout ?? OwnOptions.TimeoutOf(line.Behind("--timeout"));
 
-        // A node that pbm only tries out must not use up a long timeout.
+        // A fallback candidate must not consume a long timeout.
         var isChosen = (line.Address ?? options.Address ?? FromEnvironment()) == address;
         var limit = timeout is { } given && (isChosen || given < ConnectTimeout) ? given : ConnectTimeout;
         try
@@ -176,7 +176,8 @@ internal sealed class Session(Invocation options, TextWriter output, TextWriter 
         }
         catch (CannotConnectException refused) when (refused.IsRefusal && line.Token is null && line.Behind("--token") is not null)
         {
-            // Behind the command it may be the command's; only the node's list of commands tells, and the node lets nobody see it without.
+            // A --token after the command may be that command's own switch. The definitions that would settle this require authentication,
+            // so try it only after a rejection.
             return await PbmConnection.OpenAsync(address, line.Behind("--token"), limit, cancel);
         }
     }

@@ -5,12 +5,11 @@ using ActorDist.Pbm.Protocol;
 namespace ActorDist.Pbm;
 
 /// <summary>
-/// <c>--watch</c>: runs a command again and again until Ctrl+C. A terminal shows the newest answer in the place of the last one; a pipe or a
-/// file gets each answer that differs from the one before.
+/// <c>--watch</c>: repeats a command until Ctrl+C. A terminal is redrawn each time. A pipe or file gets the output only when it changes.
 /// </summary>
 internal static class Watching
 {
-    /// <returns>Ok when somebody ended it, or the <see cref="ExitCode"/> of a line that makes no sense.</returns>
+    /// <returns>Ok after cancellation, or the usage <see cref="ExitCode"/> for an invalid line.</returns>
     /// <exception cref="CannotConnectException">The connection was lost.</exception>
     public static async Task<int> RunAsync(
         Session session, PbmConnection connection, Invocation line, TimeSpan interval, bool isDrawn, CancellationToken cancel)

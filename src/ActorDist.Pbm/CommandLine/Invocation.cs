@@ -3,12 +3,12 @@ using ActorDist.Pbm.Protocol;
 namespace ActorDist.Pbm.CommandLine;
 
 /// <summary>
-/// What a command line asks for. pbm's own options end where the command begins: behind it a word is first of all the command's, and an
-/// option of pbm's only where the command has no such switch. So a line is read in two steps, the second when the node has told its commands.
+/// A parsed command line. After the command's name, its switches take precedence over pbm's options. Parsing therefore has two phases, and
+/// the second needs the node's command definitions.
 /// </summary>
 internal sealed record Invocation
 {
-    /// <summary>The built-in palettes. They tell a short host name from a command before any node has been asked.</summary>
+    /// <summary>The built-in palettes, used to distinguish a short host name from a command before connecting.</summary>
     private static readonly string[] Palettes =
     [
         "actor", "autoscale", "backup", "cloud", "cluster", "cluster-sharding", "crdt", "events", "fault", "log", "names", "overview",
@@ -42,22 +42,22 @@ internal sealed record Invocation
 
     public TimeSpan? Timeout { get; init; }
 
-    /// <summary>How often to run the command again; null for once.</summary>
+    /// <summary>The interval at which to repeat the command, or null to run it once.</summary>
     public TimeSpan? Watch { get; init; }
 
     public string? Token { get; init; }
 
     public string? Script { get; init; }
 
-    /// <summary>Whether <c>--</c> has said that no option of pbm's follows.</summary>
+    /// <summary>Whether <c>--</c> has ended pbm's options.</summary>
     public bool IsClosed { get; init; }
 
     public Invocation WithTimeout(TimeSpan? timeout) => this with { Timeout = timeout };
 
     public Invocation WithWords(IReadOnlyList<string> words) => this with { Words = words };
 
-    /// <summary>Reads the arguments of the process, or the words of an interactive line, up to the command.</summary>
-    /// <exception cref="UsageException">An own option is incomplete or out of bounds.</exception>
+    /// <summary>Parses pbm's options and the address, up to the command.</summary>
+    /// <exception cref="UsageException">An option is incomplete or out of range.</exception>
     public static Invocation Parse(IReadOnlyList<string> arguments)
     {
         var invocation = new Invocation();
@@ -89,7 +89,7 @@ internal sealed record Invocation
         return invocation with { Words = words };
     }
 
-    /// <summary>Reads a line of a script or at the prompt; one that was copied with its <c>pbm</c> means the same.</summary>
+    /// <summary>Parses a line from a script or the prompt. A leading <c>pbm</c> is ignored.</summary>
     /// <exception cref="UsageException">A quote is open, or an option is wrong.</exception>
     public static Invocation ParseLine(string line)
     {
@@ -106,11 +106,10 @@ internal sealed record Invocation
     }
 
     /// <summary>
-    /// Reads the words behind the command as that command has them. What is left in <see cref="Words"/> is for the node: each switch a
-    /// word, its value the next.
+    /// Parses the rest of the line with the node's command definitions. <see cref="Words"/> then holds the words to send, with each switch
+    /// and value separate.
     /// </summary>
-    /// <param name="palettes">What the node offers.</param>
-    /// <exception cref="UsageException">An own option is incomplete, or a value's file cannot be read.</exception>
+    /// <exception cref="UsageException">An option is incomplete, or a value's file cannot be read.</exception>
     public Invocation For(IReadOnlyList<PbmFrames.Palette> palettes)
     {
         var invocation = this;
@@ -136,7 +135,9 @@ internal sealed record Invocation
         return invocation with { Words = words };
     }
 
-    /// <summary>The value that an own option has behind the command, if it is pbm's: connecting needs it before the node has told its commands.</summary>
+    /// <summary>
+    /// Looks for an option's value after the command. Used for connection options, which are needed before the definitions are known.
+    /// </summary>
     public string? Behind(string option)
     {
         for (var i = 0; i < Words.Count; i++)

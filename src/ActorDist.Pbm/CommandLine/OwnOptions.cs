@@ -2,17 +2,17 @@ using System.Globalization;
 
 namespace ActorDist.Pbm.CommandLine;
 
-/// <summary>The options that are pbm's own and not a command's. A value stands behind its option, or in the same word after <c>=</c>.</summary>
+/// <summary>Parses pbm's global options. A value is either the next word or follows <c>=</c>.</summary>
 internal static class OwnOptions
 {
     private static readonly TimeSpan UsualInterval = TimeSpan.FromSeconds(2);
 
-    /// <summary>Reads the option at a place, and <c>--</c>, which ends them.</summary>
-    /// <param name="invocation">Gets what the option says.</param>
-    /// <param name="words">The line.</param>
-    /// <param name="i">The place; moved on to the option's value where that is a word of its own.</param>
-    /// <returns>False where no such option stands there.</returns>
-    /// <exception cref="UsageException">It needs a value, or the value is out of bounds.</exception>
+    /// <summary>Parses one option, or the <c>--</c> that ends the options.</summary>
+    /// <param name="invocation">Updated with the option.</param>
+    /// <param name="words">The command line.</param>
+    /// <param name="i">The option's index. Advanced if the value is a separate word.</param>
+    /// <returns>False if the word is not a global option.</returns>
+    /// <exception cref="UsageException">The value is missing or out of range.</exception>
     public static bool TryRead(ref Invocation invocation, IReadOnlyList<string> words, ref int i)
     {
         if (invocation.IsClosed)
@@ -36,7 +36,7 @@ internal static class OwnOptions
         return read is not null;
     }
 
-    /// <summary>Reads <c>-f FILE</c>, which stands for a command and so has its place before one only.</summary>
+    /// <summary>Parses <c>-f FILE</c>. It replaces the command, so it is not recognized after one.</summary>
     /// <inheritdoc cref="TryRead"/>
     public static bool TryReadScript(ref Invocation invocation, IReadOnlyList<string> words, ref int i)
     {
@@ -67,7 +67,7 @@ internal static class OwnOptions
         return i + 1 < words.Count ? words[++i] : throw new UsageException($"option '{option}' needs a value");
     }
 
-    /// <summary>The time that <c>--timeout</c> says, in seconds with an <c>s</c> or without, or null where that is no time.</summary>
+    /// <summary>Parses seconds with an optional <c>s</c> suffix. Returns null if the value is invalid.</summary>
     public static TimeSpan? TimeoutOf(string? text) =>
         double.TryParse(text is [.. var number, 's'] ? number : text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var seconds)
         && seconds is > 0 and <= 86_400

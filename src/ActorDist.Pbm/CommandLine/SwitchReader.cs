@@ -3,17 +3,17 @@ using ActorDist.Pbm.Protocol;
 namespace ActorDist.Pbm.CommandLine;
 
 /// <summary>
-/// Reads the switches of one command in every form that people write: <c>-v X</c>, whatever X begins with; <c>-v=X</c>; <c>-v@FILE</c>, the
-/// text of a file, or with <c>-v@-</c> of standard input.
+/// Parses a command's switches: <c>-v X</c> (even if X starts with a dash), <c>-v=X</c>, <c>-v@FILE</c> for a file's text, and <c>-v@-</c>
+/// for standard input.
 /// </summary>
 internal sealed class SwitchReader(IReadOnlyList<PbmFrames.Argument> arguments)
 {
-    /// <summary>Reads the switch at a place.</summary>
-    /// <param name="words">The line.</param>
-    /// <param name="i">The place; moved on to the last word that the switch takes.</param>
-    /// <param name="read">Gets the switch and its value, a word each.</param>
-    /// <returns>False where the command has no such switch.</returns>
-    /// <exception cref="UsageException">A value cannot be had.</exception>
+    /// <summary>Parses one switch.</summary>
+    /// <param name="words">The command line.</param>
+    /// <param name="i">The switch's index. Advanced to the last word consumed.</param>
+    /// <param name="read">Receives the switch and its value as separate words.</param>
+    /// <returns>False if the command has no such switch.</returns>
+    /// <exception cref="UsageException">The value is invalid or cannot be read.</exception>
     public bool TryRead(IReadOnlyList<string> words, ref int i, List<string> read)
     {
         var word = words[i];
@@ -31,7 +31,7 @@ internal sealed class SwitchReader(IReadOnlyList<PbmFrames.Argument> arguments)
         read.Add(name);
         if (end == word.Length)
         {
-            // Whoever guards a value with `--` means what stands behind it.
+            // In `-v -- X`, the value is X.
             if (i + 2 < words.Count && words[i + 1] is "--" && Find(words[i + 2]) is null)
                 i++;
             if (i + 1 < words.Count)

@@ -3,8 +3,8 @@ using System.Text;
 namespace ActorDist.Pbm.CommandLine;
 
 /// <summary>
-/// Text from files and from standard input, as editors on any system save it: UTF-8, or what a byte-order mark says. The mark is no part of
-/// the text. What is no text is refused with the reason, so that nothing damaged is sent.
+/// Reads text from a file or standard input, as UTF-8 unless a byte-order mark says otherwise. The mark is removed. Binary or malformed
+/// input is rejected, so that corrupt data is never sent.
 /// </summary>
 internal static class TextInput
 {
@@ -26,8 +26,8 @@ internal static class TextInput
         }
     }
 
-    /// <summary>The whole text, to its last line feed.</summary>
-    /// <exception cref="UsageException">It cannot be read, or is no text.</exception>
+    /// <summary>Reads the whole text, including a trailing line feed.</summary>
+    /// <exception cref="UsageException">The input is unreadable or is not text.</exception>
     public static string ReadAll(string file)
     {
         using var reader = Open(file);

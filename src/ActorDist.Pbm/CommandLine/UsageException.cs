@@ -1,4 +1,4 @@
 namespace ActorDist.Pbm.CommandLine;
 
-/// <summary>The command line makes no sense; the message says how to write it.</summary>
+/// <summary>The command line is invalid. The message explains the correct usage.</summary>
 internal sealed class UsageException(string message) : Exception(message);

@@ -9,20 +9,20 @@ internal static class Words
     public static IReadOnlyList<string> Split(string line) =>
         Read(line, out _, out var error) is var words && error is null ? words : throw new UsageException(error);
 
-    /// <summary>The same for a line that is being typed: a quote may be open.</summary>
+    /// <summary>Splits an incomplete line, allowing an unclosed quote.</summary>
     public static IReadOnlyList<string> SplitOpen(string line) => Read(line, out _, out _);
 
-    /// <summary>Where the word begins that is being typed at the end of a line.</summary>
+    /// <summary>The index at which the word being typed starts.</summary>
     public static int LastStart(string line)
     {
         Read(line, out var start, out _);
         return start;
     }
 
-    /// <summary>A word as it is meant.</summary>
+    /// <summary>Removes a word's quotes and escapes.</summary>
     public static string Unquote(string word) => Read(word, out _, out _) is [var meant, ..] ? meant : "";
 
-    /// <summary>A word as it must be typed.</summary>
+    /// <summary>Escapes a word's white space, quotes and backslashes.</summary>
     public static string Quote(string word)
     {
         if (!word.Any(IsSpecial))

@@ -3,15 +3,15 @@ using ActorDist.Pbm.Protocol;
 
 namespace ActorDist.Pbm.Interactive;
 
-/// <summary>What may come next on a line, from the palettes that the node sent and the names that it has.</summary>
-/// <param name="palettes">The palettes.</param>
-/// <param name="names">The names of a kind that begin so; null where nobody can be asked.</param>
+/// <summary>Tab completion from the node's palettes and resource names.</summary>
+/// <param name="palettes">The node's palettes.</param>
+/// <param name="names">Looks up names by kind and prefix. Null disables name completion.</param>
 internal sealed class Completion(IReadOnlyList<PbmFrames.Palette> palettes, Func<string, string, IReadOnlyList<string>>? names = null)
 {
     private static readonly string[] OwnWords = ["exit", "help"];
     private static readonly string[] OwnOptions = ["--all", "--help", "--json", "--outcomes", "--timeout", "--watch"];
 
-    /// <summary>The words that may stand where the line ends.</summary>
+    /// <summary>Completes the last word of a line.</summary>
     /// <param name="line">The line up to the cursor.</param>
     /// <returns>Where the word being typed begins, and the candidates for it, sorted.</returns>
     public (int Start, IReadOnlyList<string> Candidates) Complete(string line)
@@ -21,7 +21,7 @@ internal sealed class Completion(IReadOnlyList<PbmFrames.Palette> palettes, Func
         var before = Words.SplitOpen(line[..start]);
         if (typed.IndexOf('=', StringComparison.Ordinal) is > 0 and var mark && typed[0] == '-' && !typed.AsSpan(0, mark).Contains(' '))
         {
-            // -k=NAME: what stands behind the mark is the value.
+            // In -k=NAME, complete the part after the equals sign.
             (before, typed, start) = ([.. before, typed[..mark]], typed[(mark + 1)..], line.IndexOf('=', start) + 1);
         }
 
@@ -32,7 +32,7 @@ internal sealed class Completion(IReadOnlyList<PbmFrames.Palette> palettes, Func
         return (start, [.. candidates.Select(Words.Quote)]);
     }
 
-    /// <summary>The switches still open on a line that names a command, or nothing.</summary>
+    /// <summary>Returns a hint with the command's remaining switches, or an empty string.</summary>
     public string Hint(string line)
     {
         if (line.Length == 0 || line[^1] != ' ')
@@ -63,14 +63,14 @@ internal sealed class Completion(IReadOnlyList<PbmFrames.Palette> palettes, Func
                 .Concat(OwnOptions);
     }
 
-    /// <summary>Names that exist, where the value is one; else what the node suggests.</summary>
+    /// <summary>Returns matching resource names if the argument takes one, or else its suggested values.</summary>
     private IReadOnlyList<string> Values(PbmFrames.Command command, PbmFrames.Argument argument, string[] before, string typed)
     {
         if (argument.Names is not { } kind || names is null)
             return argument.Values;
         foreach (var other in command.Arguments)
             kind = kind.Replace($"{{{other.Name}}}", ValueOf(other, before), StringComparison.Ordinal);
-        // Several nodes are one word, with commas between.
+        // In a comma-separated list, complete only the last item.
         var list = typed.LastIndexOf(',') + 1;
         var found = names(kind, typed[list..]);
         return found.Count > 0 ? [.. found.Select(name => typed[..list] + name)] : argument.Values;

@@ -1,6 +1,6 @@
 namespace ActorDist.Pbm.Interactive;
 
-/// <summary>The text being edited, its cursor, and the walk through the history. Knows keys, not the screen.</summary>
+/// <summary>The line editor's state: text, cursor and history position. It handles keys but does not draw.</summary>
 internal sealed class EditedLine(IReadOnlyList<string> history)
 {
     private int _historyIndex = history.Count;

@@ -1,8 +1,8 @@
 namespace ActorDist.Pbm.Interactive;
 
 /// <summary>
-/// The lines typed before, kept in a file: the environment's <c>PBM_HISTORY</c>, else <c>.pbm_history</c> in the home directory. A line
-/// that carries a token is not kept. A file that cannot be read or written costs the history, never the session.
+/// The command history, stored in <c>PBM_HISTORY</c> or else <c>~/.pbm_history</c>. Lines with a token are not stored. File errors are
+/// ignored.
 /// </summary>
 internal sealed class History
 {

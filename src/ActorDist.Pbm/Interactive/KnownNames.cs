@@ -3,12 +3,12 @@ using ActorDist.Pbm.Protocol;
 
 namespace ActorDist.Pbm.Interactive;
 
-/// <summary>Asks the node for names that exist while somebody types. Who gets none types on.</summary>
+/// <summary>Fetches resource names from the node for tab completion. A failure yields no suggestions.</summary>
 internal static class KnownNames
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
 
-    /// <summary>The names of a kind that begin so.</summary>
+    /// <summary>Returns the names of a kind that start with a prefix.</summary>
     public static IReadOnlyList<string> Ask(PbmConnection connection, string kind, string begins) => AskAsync(connection, kind, begins).GetAwaiter().GetResult();
 
     private static async Task<IReadOnlyList<string>> AskAsync(PbmConnection connection, string kind, string begins)

@@ -1,6 +1,6 @@
 namespace ActorDist.Pbm.Interactive;
 
-/// <summary>Reads one line from the terminal with editing, history, completion on Tab and a grey hint of the switches still open.</summary>
+/// <summary>Reads one line from the terminal, with editing, history, tab completion and a grey hint of the remaining switches.</summary>
 internal sealed class LineEditor(string prompt, History history, Completion completion)
 {
     /// <summary>The line, empty after Ctrl+C, or null after Ctrl+D on an empty line.</summary>

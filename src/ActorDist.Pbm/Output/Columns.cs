@@ -2,15 +2,15 @@ using System.Text;
 
 namespace ActorDist.Pbm.Output;
 
-/// <summary>Rows of <c>a | b | c</c> as a table for people: what stands below each other begins at the same place. Programs get the rows as they are.</summary>
+/// <summary>Aligns rows of the form <c>a | b | c</c> into columns for a terminal.</summary>
 internal static class Columns
 {
     private const string Bar = " | ";
 
-    /// <summary>A cell that is longer moves what follows it, and nothing else.</summary>
+    /// <summary>A longer cell shifts the rest of its own row instead of widening the column.</summary>
     private const int Widest = 60;
 
-    /// <summary>Aligns neighbouring rows that have as many cells.</summary>
+    /// <summary>Aligns each run of rows that have the same number of cells.</summary>
     public static string Align(string text)
     {
         if (!text.Contains('\n', StringComparison.Ordinal) || !text.Contains(Bar, StringComparison.Ordinal))

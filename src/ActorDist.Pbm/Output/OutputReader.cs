@@ -3,8 +3,8 @@ using System.Runtime.InteropServices;
 namespace ActorDist.Pbm.Output;
 
 /// <summary>
-/// Whoever reads our standard output through a pipe, such as <c>head</c>. .NET hides a broken pipe from those who write, and a stream in which
-/// nothing happens writes nothing; so the system is asked to tell.
+/// Detects when the reader of standard output, such as <c>head</c>, exits. It uses poll(2), because .NET ignores broken pipes and an idle
+/// stream writes nothing anyway.
 /// </summary>
 internal static class OutputReader
 {
@@ -12,7 +12,7 @@ internal static class OutputReader
 
     private static readonly Lazy<CancellationToken> Leaving = new(Watch);
 
-    /// <summary>Fires when nobody reads any more. On Windows it never does.</summary>
+    /// <summary>Cancelled when the output pipe closes. Never cancelled on Windows.</summary>
     public static CancellationToken Gone => Leaving.Value;
 
     private static CancellationToken Watch()
@@ -22,7 +22,7 @@ internal static class OutputReader
         var gone = new CancellationTokenSource();
         new Thread(() =>
         {
-            // Asked for no event, poll tells only of errors and of the other end's closing; of a file there is neither.
+            // With no events requested, poll returns only on an error or hang-up. Neither occurs for a regular file.
             var output = new PollDescriptor { Descriptor = StandardOutput };
             int told;
             do

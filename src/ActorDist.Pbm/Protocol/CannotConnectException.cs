@@ -1,8 +1,8 @@
 namespace ActorDist.Pbm.Protocol;
 
-/// <summary>The node cannot be reached, turned the client away, or went away. The message is one line for the user.</summary>
+/// <summary>The node is unreachable, rejected the client or disconnected. The message is shown to the user.</summary>
 internal sealed class CannotConnectException(string message) : Exception(message)
 {
-    /// <summary>Whether the node answered, and turned the client away.</summary>
+    /// <summary>Whether the node responded but rejected the client.</summary>
     public bool IsRefusal { get; init; }
 }

@@ -3,11 +3,11 @@ using System.Text.Json;
 namespace ActorDist.Pbm.Protocol;
 
 /// <summary>
-/// Reads and writes frames by hand. A command lives for a tenth of a second, and a serializer would take longer than that to be compiled.
+/// Reads and writes frames without JsonSerializer, whose JIT compilation would take longer than a typical 100 ms run of pbm.
 /// </summary>
 internal static class FrameText
 {
-    /// <summary>A frame on its line.</summary>
+    /// <summary>Serializes a frame as one line.</summary>
     public static byte[] Write(PbmFrames.Outgoing frame)
     {
         using var line = new MemoryStream();
@@ -38,8 +38,8 @@ internal static class FrameText
         return line.ToArray();
     }
 
-    /// <summary>The frame of a line.</summary>
-    /// <exception cref="JsonException">It is no frame.</exception>
+    /// <summary>Parses one line.</summary>
+    /// <exception cref="JsonException">The line is not a valid frame.</exception>
     public static PbmFrames.Incoming Read(ReadOnlySpan<byte> line)
     {
         try

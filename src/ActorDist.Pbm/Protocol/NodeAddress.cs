@@ -3,10 +3,10 @@ using ActorDist.Cluster.Membership;
 
 namespace ActorDist.Pbm.Protocol;
 
-/// <summary>Where a node's command door listens.</summary>
+/// <summary>The address of a node's pbm listener.</summary>
 internal readonly record struct NodeAddress(string Host, int Port)
 {
-    /// <summary>Where a command door is that nobody gave another port.</summary>
+    /// <summary>The default pbm port.</summary>
     public const int UsualPort = 9110;
 
     /// <summary>Parses a host with an optional port. Returns null if it is invalid.</summary>

@@ -5,7 +5,7 @@ using System.Threading.Channels;
 
 namespace ActorDist.Pbm.Protocol;
 
-/// <summary>A connection to one node: says hello, keeps the palettes, runs one command at a time.</summary>
+/// <summary>A connection to one node. It performs the handshake, caches the palettes and runs one command at a time.</summary>
 internal sealed class PbmConnection : IAsyncDisposable
 {
     private const int MaxUnansweredPings = 2;
@@ -26,7 +26,7 @@ internal sealed class PbmConnection : IAsyncDisposable
 
     public NodeAddress Address { get; }
 
-    /// <summary>The node that was meant, if pbm chose this one in its place.</summary>
+    /// <summary>The intended node, if pbm fell back to this one.</summary>
     public string? InsteadOf { get; set; }
 
     /// <summary>Whether a node that stops answering pings, as a paused one does, counts as lost.</summary>
@@ -34,12 +34,12 @@ internal sealed class PbmConnection : IAsyncDisposable
 
     public bool IsLost => _receiving.IsCompleted || _frames.Reader.Completion.IsCompleted;
 
-    /// <summary>What the node said about itself: its name, version, palettes and the nodes it knows.</summary>
+    /// <summary>The node's handshake reply: its name, version, palettes and known peers.</summary>
     public PbmFrames.Incoming Hello { get; private set; } = null!;
 
     public IReadOnlyList<PbmFrames.Palette> Palettes => Hello.Palettes ?? [];
 
-    /// <exception cref="CannotConnectException">Nobody answers there within the limit, or the node turned us away.</exception>
+    /// <exception cref="CannotConnectException">The connection failed, timed out or was rejected.</exception>
     public static async Task<PbmConnection> OpenAsync(NodeAddress address, string? token, TimeSpan limit, CancellationToken cancel)
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancel);
@@ -69,8 +69,8 @@ internal sealed class PbmConnection : IAsyncDisposable
     }
 
     /// <summary>
-    /// Runs a command line and yields its responses, the last one final. Cancelling tells the node to end the command and waits a moment
-    /// for it to say so, which leaves the connection usable.
+    /// Runs a command and yields its responses. On cancellation, it sends a cancel frame and waits briefly for confirmation. The connection
+    /// stays usable.
     /// </summary>
     /// <exception cref="CannotConnectException">The connection ended before the final response.</exception>
     public async IAsyncEnumerable<PbmFrames.Incoming> RunAsync(
@@ -134,7 +134,7 @@ internal sealed class PbmConnection : IAsyncDisposable
         }
         catch (OperationCanceledException)
         {
-            // The node is slow to confirm. Responses of this command are told apart by their number.
+            // Stop waiting for the confirmation. Late responses are recognized by their ID and ignored.
         }
     }
 
@@ -198,7 +198,7 @@ internal sealed class PbmConnection : IAsyncDisposable
         _frames.Writer.TryComplete(end);
     }
 
-    // Without it the node would take a client that reads a stream, or a person who thinks, for one that is gone.
+    // Sends keep-alives, so that the node does not drop a client that is idle or only reads a stream.
     private async Task PingAsync()
     {
         using var timer = new PeriodicTimer(PingInterval);
@@ -206,7 +206,7 @@ internal sealed class PbmConnection : IAsyncDisposable
         {
             while (await timer.WaitForNextTickAsync(_closing.Token))
             {
-                // Unread frames may hold the answers back.
+                // Pongs may be queued behind unread frames, so do not count that as silence.
                 if (Interlocked.Increment(ref _unansweredPings) > MaxUnansweredPings && DetectsSilence && _frames.Reader.Count == 0)
                     _frames.Writer.TryComplete(new CannotConnectException($"{Address} has stopped answering"));
                 await SendAsync(new PbmFrames.Outgoing("ping"), _closing.Token);

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace ActorDist.Pbm.Protocol;
 
-/// <summary>The client's side of the command protocol: one JSON object a line. The node's side documents it.</summary>
+/// <summary>The client's frames of the pbm protocol, which sends one JSON object per line. CommandFrames documents the protocol.</summary>
 internal static class PbmFrames
 {
     public const int Protocol = 1;
@@ -38,7 +38,7 @@ internal static class PbmFrames
         string? Message,
         bool? Fatal)
     {
-        /// <summary>What is known of a command that failed: absent, refused, unknown; null where the node does not say.</summary>
+        /// <summary>The failure category (absent, refused or unknown), or null if the node did not send one.</summary>
         public string? Fault { get; init; }
 
         /// <summary>The end of the message, if it belongs on standard error.</summary>
@@ -54,7 +54,7 @@ internal static class PbmFrames
 
     public sealed record Palette(string Name, string Description, IReadOnlyList<Command> Commands)
     {
-        /// <summary>The command that words after the palette's name begin with: two of them, or one.</summary>
+        /// <summary>Finds the command named by the first two words, or else by the first.</summary>
         public Command? Find(IEnumerable<string> words) => Find(string.Join(' ', words.Take(2))) ?? Find(words.FirstOrDefault() ?? "");
 
         private Command? Find(string command) => Commands.FirstOrDefault(c => string.Equals(c.Name, command, StringComparison.Ordinal));
@@ -71,7 +71,7 @@ internal static class PbmFrames
         bool Flag,
         IReadOnlyList<string> Values)
     {
-        /// <summary>What its value is a name of; null where it is none, or the node is older.</summary>
+        /// <summary>The kind of resource name to complete, or null if there is none or the node is too old.</summary>
         public string? Names { get; init; }
     }
 }

@@ -8,16 +8,14 @@ using ActorDist.Cluster.Tls;
 
 namespace ActorDist.Pbm.Protocol;
 
-/// <summary>Keeps tokens and answers from being read on their way: TLS with nodes of other machines; this machine's are spoken to as they are.</summary>
+/// <summary>Opens the stream to a node: plain TCP on loopback, TLS otherwise.</summary>
 internal static class PrivateStream
 {
-    /// <summary>The environment's variable with the PEM file of the cluster's own authority; without it the system's authorities count.</summary>
+    /// <summary>Names the PEM file of the cluster CA. If it is unset, the system's CAs are trusted.</summary>
     private const string AuthorityVariable = "ACTORDIST_AUTHORITY";
 
-    /// <param name="socket">The connection, which the stream owns.</param>
-    /// <param name="address">Whom it is meant for: the certificate must be for that name.</param>
-    /// <param name="cancel">Ends the handshake.</param>
-    /// <exception cref="CannotConnectException">The node does not prove who it is.</exception>
+    /// <summary>Takes ownership of the socket. The node's certificate must match the address's host.</summary>
+    /// <exception cref="CannotConnectException">The TLS handshake failed.</exception>
     public static async Task<Stream> OpenAsync(Socket socket, NodeAddress address, CancellationToken cancel)
     {
         var plain = new NetworkStream(socket, ownsSocket: true);

@@ -6,10 +6,10 @@ using Spectre.Console;
 
 namespace ActorDist.Pbm.Top;
 
-/// <summary><c>pbm top</c>: draws what <c>overview tail</c> tells, until Ctrl+C.</summary>
+/// <summary><c>pbm top</c>: renders the output of <c>overview tail</c> as a live table until Ctrl+C.</summary>
 internal sealed class TopScreen
 {
-    /// <summary>The command of the node behind it.</summary>
+    /// <summary>The node command that supplies the data.</summary>
     public static readonly IReadOnlyList<string> Words = ["overview", "tail"];
 
     private const int WidthWithBorders = 100;
@@ -47,7 +47,7 @@ internal sealed class TopScreen
         return ExitCode.CommandError;
     }
 
-    /// <summary>The table of one look.</summary>
+    /// <summary>Renders one snapshot.</summary>
     internal Table Draw(JsonElement look, string witness)
     {
         var time = look.GetProperty("time").GetDateTimeOffset();
