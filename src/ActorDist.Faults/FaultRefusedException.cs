@@ -1,4 +1,4 @@
 namespace ActorDist.Cluster.Faults;
 
-/// <summary>A fault that makes no sense as asked for; nothing was changed. The message says what is wrong, with its limit.</summary>
+/// <summary>A fault request is invalid, and nothing was changed.</summary>
 public sealed class FaultRefusedException(string message) : Exception(message);

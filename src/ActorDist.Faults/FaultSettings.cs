@@ -3,10 +3,10 @@ using Akka.Configuration;
 
 namespace ActorDist.Cluster.Faults;
 
-/// <summary>The section <c>actordist.faults</c> of the configuration, which says what each value means.</summary>
-/// <param name="Enabled">Whether faults can be made.</param>
-/// <param name="MaxWaiting">Bytes that may wait on one slowed connection.</param>
-/// <param name="ControlTimeout">How long another node is waited for when a fault is made or looked at.</param>
+/// <summary>The settings in <c>actordist.faults</c>.</summary>
+/// <param name="Enabled">Whether faults can be injected.</param>
+/// <param name="MaxWaiting">The maximum bytes queued on one slowed connection.</param>
+/// <param name="ControlTimeout">The timeout of fault control requests to other nodes.</param>
 public sealed record FaultSettings(bool Enabled, long MaxWaiting, TimeSpan ControlTimeout)
 {
     private const long LeastWaiting = 1024 * 1024;
@@ -14,7 +14,7 @@ public sealed record FaultSettings(bool Enabled, long MaxWaiting, TimeSpan Contr
     private static readonly TimeSpan LongestTimeout = TimeSpan.FromMinutes(1);
 
     /// <summary>Reads the settings.</summary>
-    /// <exception cref="ConfigurationException">A value is not what its setting takes; the message names both.</exception>
+    /// <exception cref="ConfigurationException">A setting is invalid.</exception>
     public static FaultSettings From(Config root)
     {
         var settings = new FaultSettings(

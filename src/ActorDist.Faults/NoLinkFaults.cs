@@ -1,13 +1,13 @@
 namespace ActorDist.Cluster.Faults;
 
-/// <summary>The links of a node whose faults are not enabled: whole.</summary>
+/// <summary>Reports every link as open. Used if fault injection is disabled.</summary>
 public sealed class NoLinkFaults : ILinkFaults
 {
     private NoLinkFaults()
     {
     }
 
-    /// <summary>The only one.</summary>
+    /// <summary>The singleton instance.</summary>
     public static NoLinkFaults Instance { get; } = new();
 
     /// <inheritdoc/>

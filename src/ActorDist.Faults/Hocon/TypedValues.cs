@@ -2,38 +2,29 @@ using Akka.Configuration;
 
 namespace ActorDist.Cluster.Hocon;
 
-/// <summary>Reads settings of a kind. A value of another kind is refused by the setting's name; Akka's own error would not tell which it is.</summary>
+/// <summary>
+/// Reads typed settings. Unlike Akka's readers, these name the setting in their errors. When reading from a section, pass its path as
+/// <c>within</c>, so that errors show the full name.
+/// </summary>
 public static class TypedValues
 {
-    /// <summary>A whole number.</summary>
-    /// <param name="config">Where it is.</param>
-    /// <param name="name">Its path from there.</param>
-    /// <param name="within">The path of there, for the error; null for the root.</param>
-    /// <exception cref="ConfigurationException">It is none.</exception>
+    /// <summary>Reads an integer.</summary>
+    /// <exception cref="ConfigurationException">The value is not an integer.</exception>
     public static int Whole(this Config config, string name, string? within = null) =>
         Read(config, name, within, "a whole number", () => config.GetInt(name));
 
-    /// <summary>On or off.</summary>
-    /// <param name="config">Where it is.</param>
-    /// <param name="name">Its path from there.</param>
-    /// <param name="within">The path of there, for the error; null for the root.</param>
-    /// <exception cref="ConfigurationException">It is neither.</exception>
+    /// <summary>Reads a Boolean.</summary>
+    /// <exception cref="ConfigurationException">The value is neither on nor off.</exception>
     public static bool Switch(this Config config, string name, string? within = null) =>
         Read(config, name, within, "on or off", () => config.GetBoolean(name));
 
-    /// <summary>A time.</summary>
-    /// <param name="config">Where it is.</param>
-    /// <param name="name">Its path from there.</param>
-    /// <param name="within">The path of there, for the error; null for the root.</param>
-    /// <exception cref="ConfigurationException">It is none.</exception>
+    /// <summary>Reads a duration.</summary>
+    /// <exception cref="ConfigurationException">The value is not a duration.</exception>
     public static TimeSpan Time(this Config config, string name, string? within = null) =>
         Read(config, name, within, "a time such as 5s", () => config.GetTimeSpan(name));
 
-    /// <summary>A number of bytes.</summary>
-    /// <param name="config">Where it is.</param>
-    /// <param name="name">Its path from there.</param>
-    /// <param name="within">The path of there, for the error; null for the root.</param>
-    /// <exception cref="ConfigurationException">It is none.</exception>
+    /// <summary>Reads a size in bytes.</summary>
+    /// <exception cref="ConfigurationException">The value is not a size.</exception>
     public static long Size(this Config config, string name, string? within = null) => Read(
         config, name, within, "a size such as 64 KiB", () => config.GetByteSize(name) ?? throw new FormatException("the size is missing"));
 

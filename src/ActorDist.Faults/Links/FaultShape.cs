@@ -1,18 +1,18 @@
 namespace ActorDist.Cluster.Faults.Links;
 
-/// <summary>A fault by the name that the field has for it: which links of a cluster it changes, and how.</summary>
+/// <summary>A named pattern of network faults, such as a partition, that expands to rules for individual links.</summary>
 public abstract record FaultShape
 {
     private FaultShape()
     {
     }
 
-    /// <summary>What people call it: the word of the command line and of HTTP.</summary>
+    /// <summary>The name used in pbm and the HTTP API.</summary>
     public abstract string Name { get; }
 
-    /// <summary>The links that it changes, each once.</summary>
-    /// <param name="nodes">The nodes of the cluster, in the order of their names.</param>
-    /// <exception cref="FaultRefusedException">It makes no sense on these nodes.</exception>
+    /// <summary>Returns one rule per affected link.</summary>
+    /// <param name="nodes">The cluster's nodes, sorted by name.</param>
+    /// <exception cref="FaultRefusedException">The fault is not valid for these nodes.</exception>
     public IReadOnlyList<LinkFault> On(IReadOnlyList<string> nodes)
     {
         var faults = Make(nodes).ToList();
@@ -23,12 +23,12 @@ public abstract record FaultShape
         return faults.Count > 0 ? faults : throw new FaultRefusedException($"{Name} affects no link between {string.Join(", ", nodes)}");
     }
 
-    /// <summary>Names separated by commas, as people write groups of nodes.</summary>
-    /// <exception cref="FaultRefusedException">One is empty, or there twice.</exception>
+    /// <summary>Parses comma-separated node names.</summary>
+    /// <exception cref="FaultRefusedException">A name is empty or repeated.</exception>
     public static IReadOnlyList<string> Group(string name, string text) => Group(name, text.Split(','));
 
-    /// <summary>The same from a list.</summary>
-    /// <exception cref="FaultRefusedException">One is empty, or there twice, or there is none.</exception>
+    /// <summary>Validates a list of node names.</summary>
+    /// <exception cref="FaultRefusedException">The list is empty, or a name is empty or repeated.</exception>
     public static IReadOnlyList<string> Group(string name, IReadOnlyList<string> names)
     {
         string[] group = [.. names.Select(node => node?.Trim() ?? "")];
@@ -55,7 +55,7 @@ public abstract record FaultShape
             throw new FaultRefusedException($"{both} is in both groups; {hint}");
     }
 
-    /// <summary>Two groups that do not hear each other; nodes of neither hear all.</summary>
+    /// <summary>Blocks all traffic between two groups. Nodes in neither group are unaffected.</summary>
     /// <param name="A">One side.</param>
     /// <param name="B">The other side.</param>
     public sealed record Partition(IReadOnlyList<string> A, IReadOnlyList<string> B) : FaultShape
@@ -70,8 +70,7 @@ public abstract record FaultShape
         }
     }
 
-    /// <summary>Nodes that hear nobody.</summary>
-    /// <param name="Nodes">Each of them is alone.</param>
+    /// <summary>Blocks all traffic to and from each of the given nodes.</summary>
     public sealed record Isolate(IReadOnlyList<string> Nodes) : FaultShape
     {
         /// <inheritdoc/>
@@ -93,10 +92,10 @@ public abstract record FaultShape
         }
     }
 
-    /// <summary>Two groups that do not hear each other, and one node that hears both: each side counts it for its majority.</summary>
-    /// <param name="Over">The node between.</param>
-    /// <param name="A">One side; null: the first half of the others by name.</param>
-    /// <param name="B">The other side; null: the second half.</param>
+    /// <summary>Partitions two groups but leaves one node connected to both, so each side counts it towards its majority.</summary>
+    /// <param name="Over">The bridge node.</param>
+    /// <param name="A">One side, or null for the first half of the other nodes by name.</param>
+    /// <param name="B">The other side, or null for the second half.</param>
     public sealed record Bridge(string Over, IReadOnlyList<string>? A, IReadOnlyList<string>? B) : FaultShape
     {
         /// <inheritdoc/>
@@ -121,8 +120,7 @@ public abstract record FaultShape
     }
 
     /// <summary>
-    /// Every node hears a majority, and no two hear the same one: each hears its nearest neighbours on a ring (the majorities ring of
-    /// Jepsen's nemeses).
+    /// Jepsen's majorities ring. Each node reaches only its nearest neighbours on a ring, so every node sees a different majority.
     /// </summary>
     public sealed record MajoritiesRing : FaultShape
     {
@@ -139,7 +137,7 @@ public abstract record FaultShape
                     $"a majorities ring requires at least {LeastNodes} nodes, but the cluster has {nodes.Count}");
             }
 
-            // As many neighbours on each side as make a majority with the node itself.
+            // The number of neighbours per side that gives a node a majority, counting itself.
             var reach = ((nodes.Count / 2) + 1) / 2;
             return from one in Enumerable.Range(0, nodes.Count)
                    from other in Enumerable.Range(0, nodes.Count)
@@ -149,10 +147,10 @@ public abstract record FaultShape
         }
     }
 
-    /// <summary>Two nodes that do not hear each other, or one that does not hear the other.</summary>
-    /// <param name="From">The one that is not heard.</param>
-    /// <param name="To">The one that does not hear it.</param>
-    /// <param name="OneWay">Whether the other direction stays.</param>
+    /// <summary>Blocks the traffic between two nodes.</summary>
+    /// <param name="From">The sender.</param>
+    /// <param name="To">The receiver.</param>
+    /// <param name="OneWay">Whether to leave the reverse direction unchanged.</param>
     public sealed record Cut(string From, string To, bool OneWay) : FaultShape
     {
         /// <inheritdoc/>
@@ -161,11 +159,11 @@ public abstract record FaultShape
         private protected override IEnumerable<LinkFault> Make(IReadOnlyList<string> nodes) => One(From, To, OneWay, LinkRule.Cut);
     }
 
-    /// <summary>Links that take longer; all of the cluster where no end is named.</summary>
-    /// <param name="Rule">How slow.</param>
-    /// <param name="From">One end; null with <paramref name="To"/>: every link.</param>
-    /// <param name="To">The other end; null: every other node.</param>
-    /// <param name="OneWay">Whether only what <paramref name="From"/> sends is slow.</param>
+    /// <summary>Slows links down. If neither end is given, all links are affected.</summary>
+    /// <param name="Rule">The delay, jitter, rate and loss.</param>
+    /// <param name="From">The sender, or null for every node.</param>
+    /// <param name="To">The receiver, or null for every node.</param>
+    /// <param name="OneWay">Whether to leave the reverse direction unchanged.</param>
     public sealed record Slow(LinkRule Rule, string? From, string? To, bool OneWay) : FaultShape
     {
         /// <inheritdoc/>
@@ -186,10 +184,10 @@ public abstract record FaultShape
         };
     }
 
-    /// <summary>Two nodes that hear each other again; other faults stay.</summary>
-    /// <param name="From">One end.</param>
-    /// <param name="To">The other end.</param>
-    /// <param name="OneWay">Whether only what <paramref name="From"/> sends is mended.</param>
+    /// <summary>Heals the link between two nodes and keeps all other faults.</summary>
+    /// <param name="From">The sender.</param>
+    /// <param name="To">The receiver.</param>
+    /// <param name="OneWay">Whether to leave the reverse direction unchanged.</param>
     public sealed record Mend(string From, string To, bool OneWay) : FaultShape
     {
         /// <inheritdoc/>

@@ -1,21 +1,21 @@
 namespace ActorDist.Cluster.Faults.Links;
 
 /// <summary>
-/// When the frames of a slow link arrive: each is put on the wire after those before it, at the link's rate, and travels for the delay.
-/// All connections of a link share its rate. Time and chance are inputs; the caller takes turns.
+/// Computes arrival times on a slow link. Frames are transmitted in order at the link's rate, which all its connections share, and then
+/// delayed. Not thread-safe.
 /// </summary>
-/// <param name="rule">What is slow.</param>
-/// <param name="random">Evenly from 0 to below 1.</param>
+/// <param name="rule">The delay, jitter, rate and loss.</param>
+/// <param name="random">Returns uniform random numbers in [0, 1).</param>
 public sealed class LinkPacer(LinkRule rule, Func<double> random)
 {
-    /// <summary>What a lost segment costs on a TCP connection that is not busy: Linux's least retransmission timeout.</summary>
+    /// <summary>The delay that a lost segment adds on an idle TCP connection: Linux's minimum retransmission timeout.</summary>
     public static readonly TimeSpan Retransmission = TimeSpan.FromMilliseconds(200);
 
     private TimeSpan _free;
 
-    /// <summary>When a frame arrives.</summary>
-    /// <param name="bytes">Its length.</param>
-    /// <param name="now">When it is sent, on any clock that does not go backwards.</param>
+    /// <summary>Returns a frame's arrival time.</summary>
+    /// <param name="bytes">The frame's length.</param>
+    /// <param name="now">The send time, on a monotonic clock.</param>
     public TimeSpan Arrival(int bytes, TimeSpan now)
     {
         if (_free < now)
@@ -25,7 +25,7 @@ public sealed class LinkPacer(LinkRule rule, Func<double> random)
         var arrival = _free + rule.Delay;
         if (rule.Jitter > TimeSpan.Zero)
             arrival += rule.Jitter * ((2 * random()) - 1);
-        // The chance is at most MaxLoss, so this ends.
+        // The loop ends because the loss probability is at most MaxLoss.
         while (rule.Loss > 0 && random() < rule.Loss)
             arrival += Retransmission;
         return arrival;

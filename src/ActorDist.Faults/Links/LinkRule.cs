@@ -3,19 +3,19 @@ using ActorDist.Core;
 
 namespace ActorDist.Cluster.Faults.Links;
 
-/// <summary>What becomes of the frames on a link.</summary>
+/// <summary>Specifies whether a link passes, delays or drops frames.</summary>
 public sealed record LinkRule
 {
     /// <summary>Longest delay, and longest jitter.</summary>
     public static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(60);
 
-    /// <summary>Lowest rate in bytes a second: below it a heartbeat takes longer than any detector waits.</summary>
+    /// <summary>The minimum rate in bytes per second. Below it, heartbeats would always time out.</summary>
     public const long MinRate = 1024;
 
-    /// <summary>Highest rate in bytes a second.</summary>
+    /// <summary>The maximum rate in bytes per second.</summary>
     public const long MaxRate = 1L << 30;
 
-    /// <summary>Highest chance of a loss.</summary>
+    /// <summary>The maximum loss probability.</summary>
     public const double MaxLoss = 0.9;
 
     private static readonly (string Suffix, long Bytes)[] Units = [("KiB", 1024), ("MiB", 1024 * 1024), ("kB", 1000), ("MB", 1_000_000), ("B", 1)];
@@ -24,10 +24,10 @@ public sealed record LinkRule
     {
     }
 
-    /// <summary>Nothing is done to them.</summary>
+    /// <summary>Passes all frames without delay.</summary>
     public static LinkRule Pass { get; } = new();
 
-    /// <summary>They are lost, and no connection can be made.</summary>
+    /// <summary>Drops all frames and blocks new connections.</summary>
     public static LinkRule Cut { get; } = new() { IsCut = true };
 
     /// <summary>Every frame is lost.</summary>
@@ -36,27 +36,29 @@ public sealed record LinkRule
     /// <summary>How much later a frame arrives.</summary>
     public TimeSpan Delay { get; private init; }
 
-    /// <summary>How much <see cref="Delay"/> varies, evenly, either way; the frames of a connection keep their order.</summary>
+    /// <summary>
+    /// The maximum deviation from <see cref="Delay"/> in either direction, uniformly distributed. A connection's frames stay in order.
+    /// </summary>
     public TimeSpan Jitter { get; private init; }
 
-    /// <summary>Bytes a second over all connections; null: as many as the machine carries.</summary>
+    /// <summary>The bandwidth in bytes per second across all connections, or null for no limit.</summary>
     public long? Rate { get; private init; }
 
     /// <summary>
-    /// Chance that a frame is lost on its way, from 0 to <see cref="MaxLoss"/>. Nodes talk over TCP, which sends what was lost again: the
-    /// frame comes later by a retransmission, and those behind it wait.
+    /// The packet loss probability, from 0 to <see cref="MaxLoss"/>. TCP retransmits, so a loss delays the frame and those behind it
+    /// instead of dropping it.
     /// </summary>
     public double Loss { get; private init; }
 
-    /// <summary>Whether frames take longer than the machine needs.</summary>
+    /// <summary>Whether the rule delays frames.</summary>
     public bool IsSlow => Delay > TimeSpan.Zero || Jitter > TimeSpan.Zero || Rate is not null || Loss > 0;
 
-    /// <summary>A slow link, as people write it.</summary>
+    /// <summary>Parses the rule for a slow link.</summary>
     /// <param name="delay">A duration such as <c>100ms</c>.</param>
-    /// <param name="jitter">A duration; not above the delay.</param>
-    /// <param name="rate">Bytes a second such as <c>64KiB</c>.</param>
-    /// <param name="loss">A share such as <c>1%</c> or <c>0.01</c>.</param>
-    /// <exception cref="FaultRefusedException">One of them is malformed or beyond its limit, or all are left out.</exception>
+    /// <param name="jitter">A duration no longer than the delay.</param>
+    /// <param name="rate">Bytes per second, such as <c>64KiB</c>.</param>
+    /// <param name="loss">A probability such as <c>1%</c> or <c>0.01</c>.</param>
+    /// <exception cref="FaultRefusedException">A value is malformed or out of range, or none slows the link.</exception>
     public static LinkRule Slow(string? delay, string? jitter, string? rate, string? loss)
     {
         var rule = new LinkRule
@@ -71,13 +73,8 @@ public sealed record LinkRule
         return rule.IsSlow ? rule : throw new FaultRefusedException("a slow link needs a delay, a rate or a loss");
     }
 
-    /// <summary>A rule from its parts in words; <see cref="Pass"/> where there is none.</summary>
-    /// <param name="cut">Whether it is cut; nothing else may be said then.</param>
-    /// <param name="delay">As <see cref="Slow"/> takes it.</param>
-    /// <param name="jitter">As <see cref="Slow"/> takes it.</param>
-    /// <param name="rate">As <see cref="Slow"/> takes it.</param>
-    /// <param name="loss">As <see cref="Slow"/> takes it.</param>
-    /// <exception cref="FaultRefusedException">One of them is malformed or beyond its limit, or it is cut and slow.</exception>
+    /// <summary>Parses any rule, with values as for <see cref="Slow"/>. Returns <see cref="Pass"/> if no fault is given.</summary>
+    /// <exception cref="FaultRefusedException">A value is invalid, or the link is both cut and slow.</exception>
     public static LinkRule Of(bool cut, string? delay, string? jitter, string? rate, string? loss)
     {
         var isSlow = (delay ?? jitter ?? rate ?? loss) is not null;
@@ -86,7 +83,7 @@ public sealed record LinkRule
         return cut ? Cut : isSlow ? Slow(delay, jitter, rate, loss) : Pass;
     }
 
-    /// <summary><c>cut</c>, <c>pass</c>, or <c>slow</c> with what is slow.</summary>
+    /// <summary>Returns <c>cut</c>, <c>pass</c>, or <c>slow</c> followed by its parameters.</summary>
     public override string ToString()
     {
         if (IsCut)

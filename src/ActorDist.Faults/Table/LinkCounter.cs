@@ -1,6 +1,6 @@
 namespace ActorDist.Cluster.Faults.Table;
 
-/// <summary>What was seen on one direction of a link, on one channel, since the node started. Any thread may count.</summary>
+/// <summary>Thread-safe frame counters for one direction of a link on one channel, since start-up.</summary>
 internal sealed class LinkCounter
 {
     private long _passed;
@@ -27,8 +27,7 @@ internal sealed class LinkCounter
 
     public void Delay() => Interlocked.Increment(ref _delayed);
 
-    /// <summary>What was counted.</summary>
-    /// <param name="direction">The link, who saw it, the channel and the rule; the rest is filled in.</param>
+    /// <summary>Returns a copy of the observation with the counters filled in.</summary>
     public LinkObservation Complete(LinkObservation direction) => direction with
     {
         Passed = Volatile.Read(ref _passed),

@@ -1,6 +1,6 @@
 namespace ActorDist.Cluster.Faults.Table;
 
-/// <summary>The traffic of one channel with one other node: what the table makes of it, counted in each direction.</summary>
+/// <summary>The rules and frame counters for one channel to one peer.</summary>
 internal sealed class LinkFlow(PeerLink peer, string channel)
 {
     private readonly LinkCounter _outgoing = new();
@@ -8,13 +8,13 @@ internal sealed class LinkFlow(PeerLink peer, string channel)
 
     public OutgoingRule Rule => peer.Outgoing;
 
-    /// <summary>Counts what this node sends.</summary>
+    /// <summary>The counters for outgoing frames.</summary>
     public LinkCounter Sent => _outgoing;
 
     public bool IsIncomingCut => peer.Incoming.IsCut;
 
-    /// <summary>Counts a frame that came out of a socket.</summary>
-    /// <returns>False where it is lost.</returns>
+    /// <summary>Counts a received frame.</summary>
+    /// <returns>False if the frame must be dropped.</returns>
     public bool Arrives(int bytes)
     {
         if (peer.Incoming.IsCut)
@@ -27,7 +27,7 @@ internal sealed class LinkFlow(PeerLink peer, string channel)
         return true;
     }
 
-    /// <summary>What was seen of both directions.</summary>
+    /// <summary>Returns the counters of both directions.</summary>
     public IEnumerable<LinkObservation> Observe(string self) =>
     [
         _outgoing.Complete(new LinkObservation(self, peer.Name, self, channel, peer.Outgoing.Rule.ToString())),

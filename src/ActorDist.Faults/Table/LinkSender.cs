@@ -3,8 +3,8 @@ using ActorDist.Cluster.Faults.Links;
 namespace ActorDist.Cluster.Faults.Table;
 
 /// <summary>
-/// Sends the frames of one connection as its link allows: at once, later and in order, or not at all. Frames that wait are bounded by
-/// their bytes; past it a frame is not taken, as by a socket whose buffer is full.
+/// Applies a link's rule to one connection: sends, delays or drops its frames, keeping their order. If the delay queue reaches its byte
+/// limit, frames are rejected as by a full socket buffer.
 /// </summary>
 /// <typeparam name="T">A frame.</typeparam>
 internal sealed class LinkSender<T> : IDisposable
@@ -19,10 +19,10 @@ internal sealed class LinkSender<T> : IDisposable
     private long _bytes;
     private TimeSpan _last;
 
-    /// <param name="faults">The node's table.</param>
+    /// <param name="faults">The node's fault table.</param>
     /// <param name="flow">The channel and the peer.</param>
-    /// <param name="deliver">Hands a frame to the socket; false where the socket does not take it. Called by one thread at a time while
-    /// frames wait, else by the sender's.</param>
+    /// <param name="deliver">Writes a frame to the socket and returns whether it was accepted. Calls for queued frames are serialized.
+    /// Other calls run on the sender's thread.</param>
     public LinkSender(NodeFaults faults, LinkFlow flow, Func<T, bool> deliver)
     {
         (_faults, _flow, _deliver) = (faults, flow, deliver);
@@ -30,10 +30,10 @@ internal sealed class LinkSender<T> : IDisposable
         faults.Changed += OnChanged;
     }
 
-    /// <summary>Sends a frame, which must not change afterwards.</summary>
+    /// <summary>Sends a frame, which must not be modified afterwards.</summary>
     /// <param name="frame">The frame.</param>
     /// <param name="bytes">Its length on the wire.</param>
-    /// <returns>False where it was not taken. A frame that is lost on a cut link was taken.</returns>
+    /// <returns>False if the queue or socket rejected the frame. A frame dropped by a cut link counts as accepted.</returns>
     public bool Send(T frame, int bytes)
     {
         var rule = _flow.Rule;
@@ -46,7 +46,7 @@ internal sealed class LinkSender<T> : IDisposable
         return rule.Pacer is null && Volatile.Read(ref _count) == 0 ? Deliver(frame, bytes) : Enqueue(frame, bytes, rule.Pacer);
     }
 
-    /// <summary>Hands over what waits, whenever it is due: the connection is about to be closed.</summary>
+    /// <summary>Sends all delayed frames immediately, before the connection closes.</summary>
     public void Flush() => Drain(isClosing: true);
 
     /// <inheritdoc/>
@@ -98,21 +98,21 @@ internal sealed class LinkSender<T> : IDisposable
             while (_waiting.TryPeek(out var next))
             {
                 var now = NodeFaults.Now;
-                // What waits on a link that is slow no more goes at once.
+                // If the link is no longer slow, queued frames are sent immediately.
                 if (next.Due > now && !isClosing && _flow.Rule.Pacer is not null)
                 {
                     Wake(next.Due - now);
                     return;
                 }
 
-                // What was under way when the link was cut is lost too; so is what a closed socket does not take.
+                // A cut also drops the frames in flight. Frames that a closed socket rejects are lost too.
                 if (_flow.Rule.Rule.IsCut)
                     _flow.Sent.Drop(next.Bytes);
                 else
                     Deliver(next.Frame, next.Bytes);
                 _waiting.Dequeue();
                 _bytes -= next.Bytes;
-                // Only now may a sender pass by the queue.
+                // Decrement after delivery, so that a new frame cannot bypass the queue and overtake this one.
                 Volatile.Write(ref _count, _count - 1);
             }
         }

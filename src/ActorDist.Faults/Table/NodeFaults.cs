@@ -6,12 +6,12 @@ using Akka.Actor;
 namespace ActorDist.Cluster.Faults.Table;
 
 /// <summary>
-/// A node's own part of the cluster's faults: a table of its links with other nodes, each direction by itself. It lives in memory only, so
-/// a node that starts again is whole; what the others cut off stays cut, since a cut is made at both ends.
+/// One node's fault table, with a rule per direction of each of its links. The table is in memory, so a restart clears it. A partition
+/// survives that restart because the other end enforces it too.
 /// </summary>
 public sealed class NodeFaults : ILinkFaults
 {
-    /// <summary>Most other nodes that the table has room for.</summary>
+    /// <summary>The maximum number of peers in the table.</summary>
     public const int MaxPeers = 256;
 
     /// <summary>The channel of Akka.Remote, as <c>actordist.registers.channel</c> calls it.</summary>
@@ -23,7 +23,7 @@ public sealed class NodeFaults : ILinkFaults
     private readonly ConcurrentDictionary<string, PeerLink> _peers = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<(string Peer, string Channel), LinkFlow> _flows = new();
 
-    /// <summary>Node names by host and port. What was learned once is kept: a node that is down and comes back is the same to a cut.</summary>
+    /// <summary>Node names by host and port. Entries are never removed, so faults still apply to a node that leaves and returns.</summary>
     private readonly ConcurrentDictionary<(string Host, int Port), string> _names = new();
 
     private readonly INodeNames _directory;
@@ -32,11 +32,11 @@ public sealed class NodeFaults : ILinkFaults
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _seenVersion = -1;
 
-    /// <summary>A table without any fault.</summary>
+    /// <summary>Creates an empty fault table.</summary>
     /// <param name="self">This node's name.</param>
-    /// <param name="directory">Tells which node is at which address.</param>
-    /// <param name="settings">Bounds.</param>
-    /// <param name="random">Evenly from 0 to below 1, safe from any thread; null: the system's.</param>
+    /// <param name="directory">Maps node names to addresses.</param>
+    /// <param name="settings">The limits.</param>
+    /// <param name="random">A thread-safe source of uniform numbers in [0, 1), or null for the default.</param>
     public NodeFaults(string self, INodeNames directory, FaultSettings settings, Func<double>? random = null)
     {
         (Self, _directory, Settings) = (self, directory, settings);
@@ -49,17 +49,17 @@ public sealed class NodeFaults : ILinkFaults
     /// <summary>This node's name.</summary>
     public string Self { get; }
 
-    /// <summary>The bounds.</summary>
+    /// <summary>The fault injection settings.</summary>
     public FaultSettings Settings { get; }
 
-    /// <summary>Rises with what is known of names.</summary>
+    /// <summary>Changes whenever the node directory does.</summary>
     internal long NamesVersion => _directory.Version;
 
-    /// <summary>Time that does not go backwards.</summary>
+    /// <summary>A monotonic timestamp.</summary>
     internal static TimeSpan Now => Stopwatch.GetElapsedTime(0);
 
-    /// <summary>Takes over the rules of the links that begin or end here; others are left alone, and so are links not named.</summary>
-    /// <exception cref="FaultRefusedException">The table has no room for so many nodes; nothing is changed.</exception>
+    /// <summary>Applies the rules that involve this node and ignores the rest. Links that are not listed keep their rules.</summary>
+    /// <exception cref="FaultRefusedException">The table would have too many peers. Nothing was changed.</exception>
     public void Apply(IReadOnlyList<LinkFault> faults)
     {
         lock (_change)
@@ -94,7 +94,7 @@ public sealed class NodeFaults : ILinkFaults
         }
     }
 
-    /// <summary>What was seen on the wire, by link and channel.</summary>
+    /// <summary>Returns the traffic counters by link and channel.</summary>
     public IReadOnlyList<LinkObservation> Observe() =>
     [
         .. _flows.Values.SelectMany(flow => flow.Observe(Self))
@@ -123,7 +123,7 @@ public sealed class NodeFaults : ILinkFaults
     {
         while (true)
         {
-            // Taken before the look, so that a change after it is not missed.
+            // Capture the task before the check, so that a concurrent change is not missed.
             var changed = Volatile.Read(ref _changed).Task;
             if (IsConnectable(peer))
                 return;
@@ -135,7 +135,7 @@ public sealed class NodeFaults : ILinkFaults
     internal LinkFlow Flow(string peer, string channel) =>
         _flows.GetOrAdd((peer, channel), key => new LinkFlow(Peer(key.Peer), key.Channel));
 
-    /// <summary>The node at an address; null while nobody has told.</summary>
+    /// <summary>Returns the name of the node at an address, or null if it is not known yet.</summary>
     internal string? NameOf(Address address)
     {
         if (address.Host is not { } host || address.Port is not { } port)

@@ -11,14 +11,14 @@ internal sealed class PeerLink(string name)
 
     public string Name => name;
 
-    /// <summary>What becomes of what this node sends.</summary>
+    /// <summary>The rule for frames that this node sends.</summary>
     public OutgoingRule Outgoing
     {
         get => _outgoing;
         set => _outgoing = value;
     }
 
-    /// <summary>What becomes of what it is sent. Only a cut counts here: the sender slows.</summary>
+    /// <summary>The rule for received frames. Only a cut applies here, because the sender adds delays.</summary>
     public LinkRule Incoming
     {
         get => _incoming;
@@ -28,7 +28,7 @@ internal sealed class PeerLink(string name)
     public bool IsConnectable => !_outgoing.Rule.IsCut && !_incoming.IsCut;
 }
 
-/// <summary>A rule, and the pace that all connections of the link share where it is slow.</summary>
+/// <summary>A rule and, for a slow link, the pacer that all its connections share.</summary>
 internal sealed record OutgoingRule(LinkRule Rule, LinkPacer? Pacer)
 {
     public static OutgoingRule Pass { get; } = new(LinkRule.Pass, Pacer: null);

@@ -4,20 +4,20 @@ using ActorDist.Core;
 
 namespace ActorDist.Faults;
 
-/// <summary>The first that a process says to its test.</summary>
+/// <summary>The first message from an application process on the test's control connection.</summary>
 internal sealed record LineHello(string Secret, string Node, int Pid);
 
-/// <summary>What the test wants: where nodes listen, and every link whose end is here.</summary>
+/// <summary>A command from the test, with the node addresses and the rules for this node's links.</summary>
 internal sealed record LineOrder(long Number, IReadOnlyDictionary<string, string> Names, IReadOnlyList<LineLink> Links)
 {
     /// <summary>Whether the report must include the node's view of the cluster.</summary>
     public bool AsksForMembers { get; init; }
 }
 
-/// <summary>What a process says afterwards.</summary>
-/// <param name="Address">Where its actor system listens; null where it is not about that.</param>
-/// <param name="Done">The order that was carried out; null the same.</param>
-/// <param name="Seen">What was seen on its links until now.</param>
+/// <summary>A status message from an application process to the test.</summary>
+/// <param name="Address">The actor system's address in a start-up report, otherwise null.</param>
+/// <param name="Done">The number of the command being acknowledged, or null.</param>
+/// <param name="Seen">The traffic counters of the node's links.</param>
 internal sealed record LineReport(string? Address, long? Done, IReadOnlyList<LineSeen> Seen)
 {
     /// <summary>True if the node listens, but its start-up code is still running.</summary>

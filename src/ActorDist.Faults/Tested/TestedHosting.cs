@@ -3,11 +3,11 @@ using Akka.Hosting;
 
 namespace ActorDist.Faults;
 
-/// <summary>The line in an application's set-up that lets tests break its links.</summary>
+/// <summary>Lets tests inject network faults into an Akka.Hosting application.</summary>
 public static class TestedHosting
 {
     /// <summary>
-    /// Puts the test's switch under the links of this actor system, where a test started it: in the test's own process, or as a process of its own. Else it does
+    /// Installs the fault-injecting transport if a test started this actor system, in the test's process or a separate one. Otherwise does
     /// nothing.
     /// </summary>
     public static AkkaConfigurationBuilder AddFaults(this AkkaConfigurationBuilder builder)

@@ -6,9 +6,9 @@ using Akka.Actor.Setup;
 
 namespace ActorDist.Faults;
 
-/// <summary>Which node of a test the code is that runs here.</summary>
-/// <param name="name">Its name.</param>
-/// <param name="names">Where the others listen.</param>
+/// <summary>Identifies the running code as one node of a test cluster.</summary>
+/// <param name="name">The node's name.</param>
+/// <param name="names">The addresses of all nodes.</param>
 /// <param name="listens">Receives the node's address, and whether its start-up code has finished.</param>
 internal sealed class TestedIdentity(string name, TestedNames names, Action<string, bool> listens) : Setup
 {
@@ -27,25 +27,24 @@ internal sealed class TestedIdentity(string name, TestedNames names, Action<stri
     /// <summary>The nodes that are starting in this process, by port. Akka creates transports outside the test's async context.</summary>
     public static ConcurrentDictionary<int, TestedIdentity> Starting { get; } = new();
 
-    /// <summary>Its actor system, once that listens.</summary>
+    /// <summary>The node's actor system, or null until it is listening.</summary>
     public ActorSystem? System { get; private set; }
 
-    /// <summary>Its name.</summary>
     public string Name => name;
 
-    /// <summary>Where all nodes listen.</summary>
     public TestedNames Names => names;
 
-    /// <summary>Whether it shares a process with its test. Then ending its actor system has to be as sudden as a kill.</summary>
+    /// <summary>
+    /// Whether the node runs in the test's process. Terminating it must then skip the graceful shutdown, to mimic a kill.
+    /// </summary>
     public bool IsInTest { get; init; }
 
-    /// <summary>What its links are like.</summary>
     public NodeFaults Faults { get; } = new(name, names, new FaultSettings(Enabled: true, MostWaiting, ControlTimeout: TimeSpan.Zero));
 
     /// <summary>The node that is about to listen on a port, or null outside a test.</summary>
     public static TestedIdentity? At(int port) => Starting.GetValueOrDefault(port) ?? OfProcess.Value;
 
-    /// <summary>Its actor system listens.</summary>
+    /// <summary>Records that the actor system is listening, and notifies the test.</summary>
     public void Listens(ActorSystem system, Address address, bool hasStarted)
     {
         System = system;

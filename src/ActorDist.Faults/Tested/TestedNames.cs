@@ -15,7 +15,7 @@ internal sealed class TestedNames : INodeNames
     /// <inheritdoc/>
     public IEnumerable<(string Name, string Address)> Addresses => Volatile.Read(ref _addresses).Select(node => (node.Key, node.Value));
 
-    /// <summary>A node listens there.</summary>
+    /// <summary>Records a node's address.</summary>
     public void Put(string name, string address)
     {
         ImmutableInterlocked.Update(ref _addresses, addresses => addresses.SetItem(name, address));

@@ -7,15 +7,15 @@ using System.Text.Json;
 namespace ActorDist.Faults;
 
 /// <summary>
-/// The end of a test's line that lies in a process of the application: it says where the node listens, and hears what its links are to be like. When the line ends, the
-/// test has ended, and the process ends with it.
+/// The application's end of a test's control connection. It reports the node's address and applies the test's link rules. If the connection
+/// closes, the test is over and the process kills itself.
 /// </summary>
 internal static class TestedProcess
 {
     /// <summary>The variable that tells a process that a test started it: the test's address, a secret and the node's name.</summary>
     public const string Variable = "ACTORDIST_TESTBED";
 
-    /// <summary>Opens the line; null where no test started this process.</summary>
+    /// <summary>Connects to the test. Returns null if this process was not started by one.</summary>
     public static TestedIdentity? Connect()
     {
         if (Environment.GetEnvironmentVariable(Variable)?.Split(' ') is not [var address, var secret, var name])

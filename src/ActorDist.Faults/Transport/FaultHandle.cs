@@ -7,9 +7,8 @@ using Google.Protobuf;
 namespace ActorDist.Cluster.Faults.Transport;
 
 /// <summary>
-/// One association over TCP whose frames obey the table. On a cut link frames are lost and the socket stays open, so only heartbeats that
-/// do not come tell of it. A handshake that arrives on a cut link, and the news that the other end is gone, are kept back until the link
-/// is healed, as by a network that delivers neither.
+/// Applies the fault table to one association. A cut link drops frames but keeps the socket open, so only missing heartbeats reveal it.
+/// Handshakes and disconnect events are held until the link heals, as in a real partition.
 /// </summary>
 internal sealed class FaultHandle : AssociationHandle, IHandleEventListener
 {
@@ -26,10 +25,10 @@ internal sealed class FaultHandle : AssociationHandle, IHandleEventListener
     private bool _isShaken;
     private bool _hasEnded;
 
-    /// <param name="tcp">The association.</param>
-    /// <param name="peer">Where the other node listens; null where it opened the association, and its first frame tells.</param>
-    /// <param name="faults">The table.</param>
-    /// <param name="ended">Told when the association has ended.</param>
+    /// <param name="tcp">The underlying association.</param>
+    /// <param name="peer">The peer's address, or null for an inbound association, whose handshake supplies it.</param>
+    /// <param name="faults">The fault table.</param>
+    /// <param name="ended">Called when the association ends.</param>
     public FaultHandle(AssociationHandle tcp, Address? peer, NodeFaults faults, Action<FaultHandle> ended)
         : base(tcp.LocalAddress, tcp.RemoteAddress)
     {
@@ -79,7 +78,7 @@ internal sealed class FaultHandle : AssociationHandle, IHandleEventListener
         }
     }
 
-    /// <summary>Delivers what was kept back, where the link is no longer cut.</summary>
+    /// <summary>Delivers the held events if the link has healed.</summary>
     public void OnRulesChanged()
     {
         lock (_turn)
@@ -118,7 +117,7 @@ internal sealed class FaultHandle : AssociationHandle, IHandleEventListener
         _listener.Notify(ev);
     }
 
-    /// <summary>Finds out which node is at the other end; until somebody has told its name, frames pass.</summary>
+    /// <summary>Looks up the peer's name. Until it is known, no faults apply.</summary>
     private void Resolve()
     {
         if (_flow is not null || _peer is not { } address || Volatile.Read(ref _namesVersion) == _faults.NamesVersion)

@@ -6,13 +6,12 @@ using AkkaTransport = Akka.Remote.Transport.Transport;
 
 namespace ActorDist.Cluster.Faults.Transport;
 
-/// <summary>Tells the transport, which Akka makes by itself, the node's table.</summary>
-/// <param name="faults">The table.</param>
+/// <summary>Passes the node's fault table to the transport, which Akka constructs.</summary>
 public sealed class FaultSetup(NodeFaults faults) : Setup
 {
-    /// <summary>The table.</summary>
+    /// <summary>The node's fault table.</summary>
     public NodeFaults Faults => faults;
 
-    /// <summary>Makes the transport below, where that is not Akka's own for TCP; null where it is.</summary>
+    /// <summary>Creates the underlying transport. If it is null or returns null, Akka's TCP transport is used.</summary>
     public Func<ActorSystem, Config, AkkaTransport?>? Below { get; init; }
 }

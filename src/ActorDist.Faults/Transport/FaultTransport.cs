@@ -9,13 +9,12 @@ using AkkaTransport = Akka.Remote.Transport.Transport;
 namespace ActorDist.Cluster.Faults.Transport;
 
 /// <summary>
-/// Akka's TCP transport, or one that the setup makes, with the node's table of faults in between. It takes the transport's own place
-/// (<c>akka.remote.dot-netty.tcp.transport-class</c>), so addresses keep their scheme, which an adapter in <c>applied-adapters</c> would
-/// change, and no actor stands in the way of a frame. Installed only where faults are enabled.
+/// Wraps a transport with the node's fault table. It replaces <c>akka.remote.dot-netty.tcp.transport-class</c>, because an adapter in
+/// <c>applied-adapters</c> would change the address scheme. Frames pass through no extra actor. Installed only if faults are enabled.
 /// </summary>
 public sealed class FaultTransport : AkkaTransport
 {
-    // Internal to Akka.Remote, which makes it from this very name.
+    // The type is internal to Akka.Remote, which also loads it by this name.
     private const string TcpTransport = "Akka.Remote.Transport.DotNetty.TcpTransport, Akka.Remote";
 
     private readonly ConcurrentDictionary<FaultHandle, byte> _handles = new(ReferenceEqualityComparer.Instance);
@@ -23,7 +22,7 @@ public sealed class FaultTransport : AkkaTransport
     private readonly NodeFaults _faults;
     private readonly TimeSpan _connectionTimeout;
 
-    /// <summary>Made by Akka.</summary>
+    /// <summary>Called by Akka.</summary>
     public FaultTransport(ActorSystem system, Config config)
         : this(system, config, system.Settings.Setup.Get<FaultSetup>() is { HasValue: true, Value: var found }
             ? found
@@ -40,9 +39,7 @@ public sealed class FaultTransport : AkkaTransport
         _faults.Changed += OnChanged;
     }
 
-    /// <summary>Puts it under an actor system that is about to be made.</summary>
-    /// <param name="builder">The actor system's builder.</param>
-    /// <param name="setup">The node's table.</param>
+    /// <summary>Configures an actor system to use this transport.</summary>
     public static AkkaConfigurationBuilder Install(AkkaConfigurationBuilder builder, FaultSetup setup) => builder
         .AddHocon(
             ConfigurationFactory.ParseString(
@@ -65,8 +62,7 @@ public sealed class FaultTransport : AkkaTransport
     public override bool IsResponsibleFor(Address remote) => _tcp.IsResponsibleFor(remote);
 
     /// <summary>
-    /// Opens an association. On a cut link it hangs until the link is healed or the time for connections is over, as it would where a
-    /// network loses the first packet.
+    /// Opens an association. On a cut link, it waits until the link heals or the connection timeout expires, as if the SYN were dropped.
     /// </summary>
     public override async Task<AssociationHandle> Associate(Address remoteAddress)
     {

@@ -3,13 +3,10 @@ using Google.Protobuf;
 
 namespace ActorDist.Cluster.Faults.Transport;
 
-/// <summary>
-/// Who is at the other end of an association that was opened from there: the socket has a port that says nothing, the first frame has the
-/// address that the node listens at.
-/// </summary>
+/// <summary>Reads the peer's listening address from an inbound handshake. The socket's ephemeral port does not identify the peer.</summary>
 internal static class HandshakeOrigin
 {
-    /// <returns>Null where the frame is no handshake.</returns>
+    /// <returns>Null if the frame is not a handshake.</returns>
     public static Address? Read(ByteString frame)
     {
         try
@@ -20,7 +17,7 @@ internal static class HandshakeOrigin
         }
         catch (InvalidProtocolBufferException)
         {
-            // Akka's own reader refuses it next.
+            // Akka's decoder will reject the frame.
             return null;
         }
     }
