@@ -7,7 +7,7 @@ using static ActorDist.Node.Commands.CommandFrames;
 
 namespace ActorDist.Node.Commands;
 
-/// <summary>One client from hello to goodbye.</summary>
+/// <summary>Handles one pbm connection, from handshake to disconnect.</summary>
 internal sealed class ClientConversation(
     ConnectionContext connection, string client, ListenerSettings options, CommandDoorIdentity identity)
 {
@@ -75,7 +75,7 @@ internal sealed class ClientConversation(
         return _outbox.Failure ?? reason;
     }
 
-    /// <summary>Turns a client away with one error frame.</summary>
+    /// <summary>Rejects the client with one error frame.</summary>
     public async Task<string> RefuseAsync(string why)
     {
         var writing = _outbox.RunAsync();
@@ -85,7 +85,7 @@ internal sealed class ClientConversation(
         return reason;
     }
 
-    // Empty when the client may come in, else why not.
+    // Validates the handshake. Returns an empty string on success, or else the reason.
     private async Task<string> GreetAsync(CancellationToken ending)
     {
         var (line, silent) = await ReadAsync(options.HelloTimeout, ending);

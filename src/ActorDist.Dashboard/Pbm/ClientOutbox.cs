@@ -7,8 +7,8 @@ using static ActorDist.Node.Commands.CommandFrames;
 namespace ActorDist.Node.Commands;
 
 /// <summary>
-/// The frames on their way to one client. Bounded by bytes: a client that reads too slowly for what it asked for is dropped, and no actor
-/// ever waits for it. Progress is only a hint, so it is left out while half of the room is taken.
+/// The outgoing frame queue of one client. It never blocks an actor: a client that exceeds the byte limit is disconnected. Progress frames
+/// are skipped while the queue is more than half full.
 /// </summary>
 internal sealed class ClientOutbox(ConnectionContext connection, ListenerSettings options, Func<string?> outage) : ICommandSink
 {
@@ -20,7 +20,7 @@ internal sealed class ClientOutbox(ConnectionContext connection, ListenerSetting
     /// <summary>Cancelled when nothing more can be written: the session or the connection has ended.</summary>
     public CancellationToken Ended => _ended.Token;
 
-    /// <summary>Why the client was dropped, when it was.</summary>
+    /// <summary>The reason for disconnecting the client, or null.</summary>
     public string? Failure { get; private set; }
 
     /// <inheritdoc/>
@@ -59,7 +59,7 @@ internal sealed class ClientOutbox(ConnectionContext connection, ListenerSetting
     /// <inheritdoc/>
     public void Closed() => _ended.Cancel();
 
-    /// <summary>Queues a frame that is no response.</summary>
+    /// <summary>Queues a protocol frame, such as a pong or an error.</summary>
     public void Send(ServerFrame frame) => Enqueue(Line(frame));
 
     /// <summary>No more frames; those queued are still written.</summary>

@@ -8,8 +8,8 @@ using Microsoft.Extensions.Logging;
 namespace ActorDist.Node.Commands;
 
 /// <summary>
-/// The TCP door of the command host: accepts <c>pbm</c> clients on a Kestrel endpoint and gives each a session of the
-/// <see cref="CommandHost"/>. Whatever a client sends or fails to read costs that client its connection at most.
+/// The pbm listener. It gives each TCP client a session of the <see cref="CommandHost"/>. Bad input or slow reading affects only that
+/// client's connection.
 /// </summary>
 internal sealed partial class CommandDoor(
     ListenerSettings options, CommandDoorIdentity identity, Func<CancellationToken, Task<IActorRef>> host, ILogger<CommandDoor> log)
@@ -39,7 +39,7 @@ internal sealed partial class CommandDoor(
         }
     }
 
-    /// <summary>What is said over loopback leaves no machine; else it takes TLS, where the door has a certificate.</summary>
+    /// <summary>If the listener has a certificate, all connections except loopback ones must use TLS.</summary>
     private bool IsPrivate(ConnectionContext connection) =>
         !options.RequiresTls
         || connection.Features.Get<ITlsHandshakeFeature>() is not null

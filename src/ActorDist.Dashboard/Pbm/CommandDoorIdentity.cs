@@ -1,9 +1,9 @@
 namespace ActorDist.Node.Commands;
 
-/// <summary>What a node tells a client about itself and its cluster in its hello.</summary>
+/// <summary>The node information in the pbm handshake.</summary>
 /// <param name="Node">This node's name, for example <c>n1</c>.</param>
-/// <param name="Version">The version of the product.</param>
-/// <param name="Nodes">Asked at every hello: the nodes of the cluster whose command door is known. Called from any thread.</param>
+/// <param name="Version">The product version.</param>
+/// <param name="Nodes">Lists the nodes and their pbm endpoints. Called on each handshake, from any thread.</param>
 public sealed record CommandDoorIdentity(string Node, string Version, Func<IReadOnlyList<CommandNode>> Nodes)
 {
     /// <summary>A note for failed commands that explains an outage, or null if there is none. Called from any thread.</summary>

@@ -3,16 +3,15 @@ using System.Text.Json;
 namespace ActorDist.Node.Commands;
 
 /// <summary>
-/// The protocol between <c>pbm</c> and a node: one JSON object a line (UTF-8, line feed), both ways.
-/// The client begins with <c>hello {protocol, token?}</c> and gets <c>hello {protocol, product, version, node, palettes, nodes}</c>.
-/// Then it sends <c>run {id, words, terminal?}</c>, <c>cancel {id}</c> or <c>ping</c>, and gets <c>response {id, msg, data?,
-/// progress?, final, error, usage?, fault?}</c> (any number a run, the last one final), <c>pong</c>, or
-/// <c>error {message}</c> about a frame that could not be served.
-/// After an error with <c>fatal</c> the node closes the connection.
+/// The pbm protocol: one UTF-8 JSON object per line, in both directions. The client sends <c>hello {protocol, token?}</c> and gets <c>hello
+/// {protocol, product, version, node, palettes, nodes}</c>. It then sends <c>run {id, words, terminal?}</c>, <c>cancel {id}</c> or
+/// <c>ping</c>. A run gets one or more <c>response {id, msg, data?, progress?, final, error, usage?, fault?}</c>, of which the last is
+/// final. A ping gets <c>pong</c>, and an invalid frame gets <c>error {message}</c>. After an error with <c>fatal</c>, the node closes the
+/// connection.
 /// </summary>
 internal static class CommandFrames
 {
-    /// <summary>The version of this protocol. A client of another version is turned away with both numbers.</summary>
+    /// <summary>The protocol version. Clients with a different version are rejected.</summary>
     public const int Protocol = 1;
 
     public static byte[] Line(ServerFrame frame)
@@ -81,7 +80,7 @@ internal static class CommandFrames
     public sealed record ArgumentFrame(
         string Name, string Description, IReadOnlyList<string> Switches, bool Mandatory, bool Multiple, bool Flag, IReadOnlyList<string> Values)
     {
-        /// <summary>What its value is a name of, for <c>names list</c>; left out where it is none.</summary>
+        /// <summary>The kind of resource name to complete with <c>names list</c>, or null.</summary>
         public string? Names { get; init; }
     }
 }

@@ -4,8 +4,7 @@ using System.IO.Pipelines;
 namespace ActorDist.Node.Commands;
 
 /// <summary>
-/// Cuts a byte stream into lines without ever holding more than one line's limit. A longer line is thrown away as it arrives, up to its
-/// line feed, so the connection stays usable after it.
+/// Splits a byte stream into lines with bounded buffering. An oversized line is discarded as it arrives, so the connection stays usable.
 /// </summary>
 internal sealed class LineReader(PipeReader pipe, int maxLineBytes)
 {
