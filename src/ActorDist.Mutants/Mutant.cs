@@ -30,11 +30,10 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace ActorDist.Mutants;
 
-/// <summary>A node that is like any other but for one rule, which it breaks: by a part in the place of the node's own, or by settings.</summary>
-/// <param name="Name">What it does wrong.</param>
+/// <summary>A node with one deliberate bug, introduced by replacing a service or overriding settings.</summary>
 internal sealed record Mutant(string Name)
 {
-    /// <summary>All of them. The kill matrix says which experiments must catch each.</summary>
+    /// <summary>All mutants. The kill matrix lists the experiments that must detect each.</summary>
     public static IReadOnlyList<Mutant> All { get; } =
     [
         new("read-from-one-replica") { Replace = parts => parts.Replace<IRegisters>((own, _) => new OwnReplicaRead(own)) },
@@ -89,13 +88,13 @@ internal sealed record Mutant(string Name)
         },
     ];
 
-    /// <summary>Settings over the node's, path=value.</summary>
+    /// <summary>Setting overrides, as path=value.</summary>
     public IReadOnlyList<string> Settings { get; init; } = [];
 
-    /// <summary>Puts parts in the place of the node's own.</summary>
+    /// <summary>Replaces the node's services.</summary>
     public Action<IServiceCollection> Replace { get; init; } = static _ => { };
 
-    /// <summary>Each leaves out a step of the transactions that a level needs.</summary>
+    /// <summary>Creates mutants that each cap the isolation level.</summary>
     private static IEnumerable<Mutant> Weaker(params (string Name, Isolation Most)[] mutants) => mutants.Select(each =>
         new Mutant(each.Name) { Replace = parts => parts.Replace<ITransactions>((own, _) => new WeakerTransactions(own, each.Most)) });
 

@@ -2,13 +2,10 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ActorDist.Mutants;
 
-/// <summary>Puts a part of a node in the place of another.</summary>
+/// <summary>Decorates or replaces a node's services.</summary>
 internal static class PartReplacement
 {
-    /// <summary>Replaces the part of a type.</summary>
-    /// <param name="parts">The node's parts.</param>
-    /// <param name="with">Makes the new one from the node's own and all other parts.</param>
-    /// <typeparam name="T">What the others ask for.</typeparam>
+    /// <summary>Replaces a service with one built from the original and the service provider.</summary>
     public static void Replace<T>(this IServiceCollection parts, Func<T, IServiceProvider, T> with)
         where T : class
     {

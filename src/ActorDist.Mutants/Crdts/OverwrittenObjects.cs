@@ -5,7 +5,9 @@ using ActorDist.Cluster.Crdts.Types;
 
 namespace ActorDist.Mutants.Crdts;
 
-/// <summary>Broken: of two copies of a counter or a set one replaces the other, where they should merge. Each is kept as one value, the later clock's.</summary>
+/// <summary>
+/// Broken: counters and sets are stored as last-write-wins registers, so concurrent updates overwrite each other instead of merging.
+/// </summary>
 internal sealed class OverwrittenObjects(ICrdts own) : ICrdts
 {
     private static readonly CrdtType Value = CrdtTypes.Named("lww-register");

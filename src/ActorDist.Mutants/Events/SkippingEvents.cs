@@ -3,7 +3,7 @@ using ActorDist.Cluster.Events.Gathering;
 
 namespace ActorDist.Mutants.Events;
 
-/// <summary>Whoever comes back misses the next event of one node, and is not told.</summary>
+/// <summary>Broken: a client that resumes the stream silently misses one event.</summary>
 internal sealed class SkippingEvents(EventSettings settings) : GatheredEvents(settings)
 {
     /// <inheritdoc/>

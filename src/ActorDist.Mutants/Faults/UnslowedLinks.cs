@@ -4,7 +4,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace ActorDist.Mutants.Faults;
 
-/// <summary>Broken: whoever has links made slow is told that it was done, and they are whole.</summary>
+/// <summary>Broken: requests to slow a link succeed, but the rule is removed at once.</summary>
 internal sealed class UnslowedLinks(NodeFaults links) : IHostedService
 {
     public Task StartAsync(CancellationToken cancellationToken)

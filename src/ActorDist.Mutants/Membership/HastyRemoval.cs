@@ -4,20 +4,18 @@ using Microsoft.Extensions.Hosting;
 
 namespace ActorDist.Mutants.Membership;
 
-/// <summary>Broken: a member that seems dead to this node is removed at once, whatever the others see. Not before the cluster has formed.</summary>
-/// <param name="system">The actor system.</param>
-/// <param name="isDead">Whether a member seems so.</param>
+/// <summary>Broken: after a start-up delay, this node downs any member that it suspects, without consulting the others.</summary>
 internal sealed class HastyRemoval(ActorSystem system, Func<ActorSystem, Member, Task<bool>> isDead) : BackgroundService
 {
     private static readonly TimeSpan Formation = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Late = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Its heartbeats have stopped, be it dead or cut off.</summary>
+    /// <summary>Suspects any unreachable member, whether it has crashed or is only partitioned.</summary>
     public static Task<bool> IsUnreachable(ActorSystem system, Member member) =>
         Task.FromResult(Akka.Cluster.Cluster.Get(system).State.Unreachable.Contains(member));
 
-    /// <summary>It has not answered within a time that a busy machine exceeds now and then.</summary>
+    /// <summary>Suspects a member that takes over 50 ms to reply, as a busy machine sometimes does.</summary>
     public static async Task<bool> IsLate(ActorSystem system, Member member)
     {
         try

@@ -3,8 +3,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace ActorDist.Mutants.Membership;
 
-/// <summary>Broken: a node that the others have quarantined goes on asking them to let it in.</summary>
-/// <param name="system">The actor system.</param>
+/// <summary>Broken: a quarantined node keeps trying to join instead of restarting.</summary>
 internal sealed class IgnoredQuarantine(ActorSystem system) : BackgroundService
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);

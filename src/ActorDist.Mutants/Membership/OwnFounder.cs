@@ -4,8 +4,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace ActorDist.Mutants.Membership;
 
-/// <summary>Broken: a node that should wait for the cluster of its disk founds another one.</summary>
-/// <param name="system">The actor system.</param>
+/// <summary>Broken: a node that should wait to rejoin its previous cluster bootstraps a new one.</summary>
 internal sealed class OwnFounder(ActorSystem system) : BackgroundService
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);

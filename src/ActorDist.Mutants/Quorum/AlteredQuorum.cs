@@ -3,16 +3,16 @@ using ActorDist.Core.Quorum;
 
 namespace ActorDist.Mutants.Quorum;
 
-/// <summary>Broken: the quorum store does something else than it was asked for.</summary>
+/// <summary>Broken: the quorum store alters the options or context of requests.</summary>
 internal sealed class AlteredQuorum(IQuorum own) : IQuorum
 {
-    /// <summary>What becomes of a get's numbers.</summary>
+    /// <summary>Rewrites the options of a get.</summary>
     public Func<QuorumOptions, QuorumOptions> Get { get; init; } = static asked => asked;
 
-    /// <summary>What becomes of a put's numbers.</summary>
+    /// <summary>Rewrites the options of a put.</summary>
     public Func<QuorumOptions, QuorumOptions> Put { get; init; } = static asked => asked;
 
-    /// <summary>Whether a put does not replace what its writer had seen.</summary>
+    /// <summary>Whether a put drops its context, and so adds a sibling instead of replacing values.</summary>
     public bool ForgetsContext { get; init; }
 
     public Task<QuorumOutcome> GetAsync(QuorumKey key, QuorumOptions? options = null) => own.GetAsync(key, Get(options ?? QuorumOptions.Default));

@@ -4,7 +4,7 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Mutants.Quorum;
 
-/// <summary>Broken: what a fallback kept for a primary never leaves it.</summary>
+/// <summary>Broken: fallbacks never hand their hints off to the primary.</summary>
 internal sealed class UndeliveredHints(IQuorumChannel own) : IQuorumChannel
 {
     public void Send(ReplicaId to, Frame frame)

@@ -2,7 +2,7 @@ using ActorDist.Cluster.Registers;
 
 namespace ActorDist.Mutants.Registers;
 
-/// <summary>Broken: compare-and-swap writes whatever stands there.</summary>
+/// <summary>Broken: compare-and-swap writes without comparing.</summary>
 internal sealed class BlindSwap(IRegisters own) : PassingRegisters(own)
 {
     public override Task<RegisterResult> CompareAndSwapAsync(

@@ -3,7 +3,7 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Mutants.Registers;
 
-/// <summary>Broken: what a request is called is forgotten on the way, so each copy of it counts.</summary>
+/// <summary>Broken: idempotency keys are dropped, so every retry is applied.</summary>
 internal sealed class NamelessConsensus(IConsensus own) : IConsensus
 {
     public Task<ConsensusAnswer> ExecuteAsync(RegisterKey key, ReadOnlyMemory<byte> body, OperationOptions options) =>

@@ -4,7 +4,7 @@ using ActorDist.Cluster.Registers;
 
 namespace ActorDist.Mutants.Registers;
 
-/// <summary>Broken: a node shows what was last appended through it before what was appended through others.</summary>
+/// <summary>Broken: a read moves the last value appended through this node to the front.</summary>
 internal sealed class OwnAppendsFirst(IRegisters own) : PassingRegisters(own)
 {
     private readonly ConcurrentDictionary<string, string> _appended = new(StringComparer.Ordinal);

@@ -2,7 +2,7 @@ using ActorDist.Cluster.Registers;
 
 namespace ActorDist.Mutants.Registers;
 
-/// <summary>The node's registers; who derives from it changes one operation.</summary>
+/// <summary>Forwards every operation to the real registers. Mutants override the one that they break.</summary>
 internal abstract class PassingRegisters(IRegisters own) : IRegisters
 {
     public virtual Task<RegisterResult> GetAsync(string name, ReadMode mode = ReadMode.Linearizable) => own.GetAsync(name, mode);

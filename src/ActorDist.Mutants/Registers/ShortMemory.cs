@@ -4,7 +4,7 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Mutants.Registers;
 
-/// <summary>Broken: what a client named is remembered until a hundred others have come for the same register, and no longer.</summary>
+/// <summary>Broken: a register forgets its idempotency keys after every 100 keyed requests.</summary>
 internal sealed class ShortMemory(IConsensus own) : IConsensus
 {
     private const int Remembered = 100;

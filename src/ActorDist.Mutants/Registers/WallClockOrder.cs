@@ -4,7 +4,9 @@ using ActorDist.Cluster.Registers;
 
 namespace ActorDist.Mutants.Registers;
 
-/// <summary>Broken: of two puts the one with the later wall clock stays, whichever was acknowledged first. The time stands before the value.</summary>
+/// <summary>
+/// Broken: puts are ordered by wall clock instead of by acknowledgement. The timestamp is stored as a prefix of the value.
+/// </summary>
 internal sealed class WallClockOrder(IRegisters own, NodeClock clock) : PassingRegisters(own)
 {
     public override async Task<RegisterResult> GetAsync(string name, ReadMode mode = ReadMode.Linearizable)

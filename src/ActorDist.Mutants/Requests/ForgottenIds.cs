@@ -2,7 +2,7 @@ using ActorDist.Autoscale.Requests;
 
 namespace ActorDist.Mutants.Requests;
 
-/// <summary>Broken: each try of a request is written as if it were another request, and nobody finds an earlier one.</summary>
+/// <summary>Broken: each attempt is stored under a new request ID, so retries are not deduplicated.</summary>
 internal sealed class ForgottenIds(IEffectStore own) : IEffectStore
 {
     private const string Try = ".try-";

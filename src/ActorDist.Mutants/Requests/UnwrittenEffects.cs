@@ -2,7 +2,7 @@ using ActorDist.Autoscale.Requests;
 
 namespace ActorDist.Mutants.Requests;
 
-/// <summary>Broken: a request is acknowledged, and its effect is on no disk.</summary>
+/// <summary>Broken: a request is acknowledged without being stored.</summary>
 internal sealed class UnwrittenEffects(IEffectStore own) : IEffectStore
 {
     public Task<EffectRead> ReadAsync(string requestId) => own.ReadAsync(requestId);

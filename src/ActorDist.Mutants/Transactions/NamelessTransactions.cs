@@ -2,7 +2,7 @@ using ActorDist.Cluster.Transactions;
 
 namespace ActorDist.Mutants.Transactions;
 
-/// <summary>Broken: a transaction that is presented again is done again, whatever its name.</summary>
+/// <summary>Broken: transactions ignore their idempotency key, so a retry runs again.</summary>
 internal sealed class NamelessTransactions(ITransactions own) : ITransactions
 {
     public Task<TransactionAnswer> ExecuteAsync(TransactionRequest request) => own.ExecuteAsync(request with { Name = null });

@@ -3,14 +3,12 @@ using ActorDist.Core.Transactions;
 
 namespace ActorDist.Mutants.Transactions;
 
-/// <summary>Broken: whatever isolation a transaction asks for, it gets a weaker one.</summary>
-/// <param name="own">The node's own.</param>
-/// <param name="most">The strongest that it gets.</param>
+/// <summary>Broken: transactions get at most the given isolation level, even if they request a stronger one.</summary>
 internal sealed class WeakerTransactions(ITransactions own, Isolation most) : ITransactions
 {
     public Task<TransactionAnswer> ExecuteAsync(TransactionRequest request)
     {
-        // Who reads what is about to be written must not write by it: nothing would be refused then that could be seen.
+        // At read-uncommitted, weaken only read-only transactions. Writers must still abort, so that there are aborted writes to observe.
         if (most == Isolation.ReadUncommitted && request.Success.Concat(request.Failure).Any(step => step.Kind != TransactionOperationKind.Get))
             return own.ExecuteAsync(request);
         var given = request with { Isolation = request.Isolation > most ? request.Isolation : most };
