@@ -71,7 +71,7 @@ internal sealed class Disk(string name)
 
     public int LoseUnsyncedWrites()
     {
-        // A stream for each file: the size of one file, such as a log with stack traces, must not affect the others.
+        // Each file has its own random sequence, so that the size of one, such as a log with stack traces, cannot affect the others.
         var seed = Scheduler.Random.Next();
         var lost = _unsynced.Where(file => File.Exists(PathOf(file.Key))).ToList()
             .Sum(file => file.Value.Lose(PathOf(file.Key), new SplitMix(seed + (ulong)StringComparer.Ordinal.GetHashCode(file.Key))));

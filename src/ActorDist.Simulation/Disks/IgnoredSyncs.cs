@@ -4,8 +4,8 @@ using System.Runtime.InteropServices;
 namespace ActorDist.Simulation.Disks;
 
 /// <summary>
-/// Whatever this process asks the kernel to sync is said to be on disk and is not: a seccomp filter answers the calls. What is written is in
-/// the page cache all the same, so that a kill loses nothing and a power loss does.
+/// Makes fsync and fdatasync succeed without syncing, through a seccomp filter. Writes still reach the page cache, so they survive a kill
+/// but not a power loss.
 /// </summary>
 internal static class IgnoredSyncs
 {
@@ -17,10 +17,10 @@ internal static class IgnoredSyncs
     private const ushort Return = 0x06;
     private const uint Allow = 0x7FFF0000;
 
-    /// <summary>Ends the call with an error number, of which 0 is success.</summary>
+    /// <summary>SECCOMP_RET_ERRNO with errno 0, which skips the call and reports success.</summary>
     private const uint DoneNothing = 0x00050000;
 
-    /// <summary>By their numbers: seccomp, fsync, fdatasync.</summary>
+    /// <summary>The system call numbers of seccomp, fsync and fdatasync.</summary>
     private static (nint Filter, uint Sync, uint DataSync) Calls => RuntimeInformation.ProcessArchitecture switch
     {
         Architecture.X64 => (317, 74, 75),
@@ -28,12 +28,12 @@ internal static class IgnoredSyncs
         var other => throw new PlatformNotSupportedException($"The system calls of {other} are not known."),
     };
 
-    /// <summary>From now on, for every thread.</summary>
-    /// <exception cref="Win32Exception">The kernel does not take the filter.</exception>
+    /// <summary>Installs the filter permanently on all threads.</summary>
+    /// <exception cref="Win32Exception">The kernel rejected the filter.</exception>
     public static void Begin()
     {
         var calls = Calls;
-        // Of what the filter sees of a call, the first word is its number.
+        // The first word of seccomp_data is the system call number.
         var steps = GCHandle.Alloc(
             new[]
             {
@@ -52,7 +52,7 @@ internal static class IgnoredSyncs
         }
     }
 
-    /// <summary>A step of a classic BPF program: what it does, how many steps it skips where that is true, and its operand.</summary>
+    /// <summary>Encodes a classic BPF instruction: opcode, jump-if-true offset and operand.</summary>
     private static ulong Step(ushort code, byte skipsIfTrue, uint operand) => code | ((ulong)skipsIfTrue << 16) | ((ulong)operand << 32);
 
     [DllImport("libc", EntryPoint = "prctl", SetLastError = true)]
@@ -63,7 +63,7 @@ internal static class IgnoredSyncs
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern nint Call(nint number, nint operation, nint flags, ref readonly Filter filter);
 
-    /// <summary>The program as the kernel takes it.</summary>
+    /// <summary>The kernel's struct sock_fprog.</summary>
     [StructLayout(LayoutKind.Sequential)]
     private readonly record struct Filter(ushort Length, nint Steps);
 }
