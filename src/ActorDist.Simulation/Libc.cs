@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Simulation;
 
-/// <summary>Native calls for what the simulator cannot ask of the framework that it has hooked.</summary>
+/// <summary>Direct libc calls, which bypass the hooked framework.</summary>
 internal static partial class Libc
 {
     [LibraryImport("libc", EntryPoint = "sem_init")]

@@ -21,7 +21,7 @@ internal sealed class Machine(string name)
     /// <summary>The entry assembly of its processes.</summary>
     public Assembly? Program { get; set; } = Assembly.GetEntryAssembly();
 
-    /// <summary>Null if it is reached only through loopback, and is called localhost.</summary>
+    /// <summary>The machine's IP address, or null if it is reachable only as localhost.</summary>
     public IPAddress? Address { get; set; }
 
     public List<string> Aliases { get; } = [];

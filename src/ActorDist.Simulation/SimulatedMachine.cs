@@ -22,7 +22,7 @@ public sealed class SimulatedMachine
     {
         (Inner, Address) = (machine, Network.Attach(machine));
         machine.Folder = machine.HasOwnStatics ? $"{machine.Files}/app" : Simulator.WorkingDirectory;
-        // This includes a temporary folder that the test creates and passes to the program.
+        // Mount the whole working directory, to cover temporary folders that the test passes to the program.
         machine.Disk.Mount(Simulator.WorkingDirectory);
         if (machine.HasOwnStatics)
             Content.Copy(Content.Build, machine.Folder);

@@ -57,7 +57,7 @@ internal static class BuildCopy
         Parallel.ForEach(Directory.GetFiles(output, "*.dll").Where(file => HasOwnStatics(file, projects)), file =>
         {
             var (name, target) = (Path.GetFileName(file), Path.Combine(copy, Path.GetFileName(file)));
-            // Both are links into the build output.
+            // Remove the symbolic links first, so that rewriting does not modify the original build output.
             File.Delete(target);
             File.Delete(Path.ChangeExtension(target, ".pdb"));
             var isPackage = !projects.Contains(name[..^4]) && !File.Exists(Path.ChangeExtension(file, ".pdb"));

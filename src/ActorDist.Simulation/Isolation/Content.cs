@@ -11,7 +11,7 @@ internal static class Content
     /// <summary>The folder that this process runs from.</summary>
     public static string Build { get; set; } = "";
 
-    /// <summary>The folder that it is a copy of. Tests find their sources from there.</summary>
+    /// <summary>The original build output that this process's folder was copied from. Tests locate their sources relative to it.</summary>
     public static string? Original { get; set; }
 
     public static bool IsResult(string name) => name is "TestResults";
@@ -65,7 +65,7 @@ internal static class Content
         foreach (var entry in entries.Where(each => Path.GetFileName(each) is not ("bin" or "obj")))
         {
             var target = Path.Combine(Directory.CreateDirectory(folder).FullName, Path.GetFileName(entry));
-            // A link leads into the build output.
+            // Do not write through a link into the original build output.
             if (new FileInfo(target).LinkTarget is not null)
                 continue;
             if (File.Exists(entry))

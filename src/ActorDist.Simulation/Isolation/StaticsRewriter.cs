@@ -82,7 +82,7 @@ internal static class StaticsRewriter
         var fields = type.Fields.Where(field => field is { IsStatic: true, IsLiteral: false, RVA: 0 }).ToList();
         if (type.Name is "<Module>" && original is not null)
         {
-            // Reflection cannot see that type.
+            // Reflection cannot see <Module>, so move its initializer to a new type.
             module.Types.Add(owner = new TypeDefinition("", ModuleType, TypeAttributes.Abstract | TypeAttributes.Sealed, module.TypeSystem.Object));
             type.Methods.Remove(original);
             owner.Methods.Add(original);

@@ -14,7 +14,9 @@ internal static class Network
     private static readonly Dictionary<(Machine, Machine), Link> Links = [];
     private static int PortsUsed;
 
-    /// <summary>The listeners on each port, oldest first. A closed one stays until the next listens, as it tells whose port that is.</summary>
+    /// <summary>
+    /// The listeners on each port, oldest first. A closed listener stays until another one listens, to identify the port's machine.
+    /// </summary>
     public static Dictionary<int, List<TcpSocket>> Listeners { get; } = [];
 
     /// <summary>The machines that have an address.</summary>
@@ -41,7 +43,7 @@ internal static class Network
 
     public static Machine? MachineAt(IPAddress address) => Machines.Find(machine => Plain(address).Equals(machine.Address));
 
-    /// <summary>If a test starts a second cluster with the same node names, they mean the newer machines.</summary>
+    /// <summary>Resolves a host name or alias. If two clusters use the same node name, the newer machine wins.</summary>
     public static IPAddress[] Resolve(string name) =>
         Machines.FindLast(machine => string.Equals(machine.Name, name, StringComparison.OrdinalIgnoreCase)) is { } named
             ? [named.Address!]
@@ -54,8 +56,8 @@ internal static class Network
         : address;
 
     /// <summary>
-    /// The listener that a connection leads to, which may be closed. Loopback reaches other machines too, unless the caller's own listens
-    /// there, so settings for a cluster on one computer work as well.
+    /// Finds the listener for a connection, which may be closed. A loopback address falls back to other machines if the caller's has no
+    /// listener on the port, so single-host cluster settings work unchanged.
     /// </summary>
     public static TcpSocket? ListenerFor(Machine caller, IPEndPoint remote)
     {

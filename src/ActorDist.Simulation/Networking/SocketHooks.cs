@@ -64,7 +64,9 @@ internal static unsafe class SocketHooks
         return WritePeer(connection, address, length);
     }
 
-    /// <summary>If its listener is closed, a blocking accept that waits for events closes this descriptor, whose default is 0.</summary>
+    /// <summary>
+    /// Initializes the accepted descriptor to -1. Otherwise a blocking accept on a closed listener would close descriptor 0.
+    /// </summary>
     [Hook("System.Net.Sockets.SocketAsyncContext/AcceptOperation::.ctor", Sockets, Before = true)]
     public static void ClearAccepted(object operation) => operation.GetType().GetField("AcceptedFileDescriptor")!.SetValue(operation, (nint)(-1));
 
@@ -163,7 +165,7 @@ internal static unsafe class SocketHooks
             socket.Close();
     }
 
-    /// <summary>Attaches an accepted socket at once. From then on the table keeps it from the finalizer, which runs outside.</summary>
+    /// <summary>Registers an accepted socket immediately, so that it is never finalized. Finalizers run outside the simulation.</summary>
     [Hook("System.Net.Sockets.Socket::CreateAcceptSocket", Sockets, Before = true)]
     public static void Attach(Socket listener, SafeHandle accepted) => Of(accepted);
 

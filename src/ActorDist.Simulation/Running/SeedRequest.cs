@@ -14,7 +14,7 @@ internal sealed record SeedRequest(string Tests, string Name, ScenarioCall Call,
     public IReadOnlyList<int>? Faults { get; init; }
 }
 
-/// <summary>The reply. The failure is null if the scenario passed.</summary>
+/// <summary>The result of one seed. The failure is null if the scenario passed.</summary>
 internal sealed record SeedOutcome(string? Failure, double SimulatedSeconds, double CpuSeconds, string Trace, string Steps)
 {
     public const string FileName = "outcome.json";

@@ -65,7 +65,8 @@ internal static class Ownership
     {
         if (work is Task task)
             return OfTask(task);
-        // WhenAll, WhenAny and WaitAsync do not record their caller. The scenario's process is never killed, so it loses no completion.
+        // WhenAll, WhenAny and WaitAsync do not record their caller. Run their completions in the scenario's process, which is never
+        // killed.
         if (work.GetType() == Combinator)
             return Scenario;
         foreach (var field in FieldsOf(work.GetType()))

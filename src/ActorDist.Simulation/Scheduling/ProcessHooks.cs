@@ -23,7 +23,7 @@ internal static class ProcessHooks
             Scheduler.Current.Variables[name] = value;
     }
 
-    /// <summary>ASP.NET Core looks for controllers there.</summary>
+    /// <summary>ASP.NET Core searches the entry assembly for controllers.</summary>
     [Hook("System.Reflection.Assembly::GetEntryAssembly")]
     public static Assembly? EntryAssembly() => Machine.Current.Program;
 
