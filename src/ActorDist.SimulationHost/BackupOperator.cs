@@ -18,13 +18,13 @@ internal sealed class BackupOperator(RunRecorder run, DiskAudit disks)
     /// <summary>When the latest backup began, on the run's clock.</summary>
     public long? Began { get; private set; }
 
-    /// <summary>Whether every replica took part in it.</summary>
+    /// <summary>Whether every replica took part in the latest backup.</summary>
     public bool IsComplete { get; private set; }
 
-    /// <summary>Writes that only one replica had just before it.</summary>
+    /// <summary>Writes that were on only one replica just before the latest backup.</summary>
     public IReadOnlyList<DiskAudit.Write> SingleCopies { get; private set; } = [];
 
-    /// <summary>Returns the effect, or null if no attempt succeeded.</summary>
+    /// <summary>Takes a backup, with retries. Returns a description of it, or null if no attempt succeeded.</summary>
     public async Task<string?> SaveAsync(SimulatedNode node)
     {
         var singleCopies = await Task.WhenAll(Enumerable.Range(0, DivergedObjects).Select(_ => disks.DivergeAsync(node)));

@@ -5,7 +5,7 @@ using ActorDist.Simulation.Scheduling;
 
 namespace ActorDist.SimulationHost;
 
-/// <summary>Runs a plan and those that follow it, each on new machines, until one does not hold.</summary>
+/// <summary>Runs a sequence of plans, each on new machines, and stops at the first that does not pass.</summary>
 internal static class Batch
 {
     /// <summary>Static HTTP clients keep their connections, so each cluster gets its own ports.</summary>

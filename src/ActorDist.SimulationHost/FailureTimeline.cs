@@ -22,7 +22,7 @@ internal sealed partial class FailureTimeline(IReadOnlyList<SimulatedNode> nodes
     {
         var witness = results.Where(each => each.Judgements.Any(judgement => violation?.Witness.SequenceEqual(judgement.Witness) is true)).SelectMany(each => each.Operations)
             .Where(operation => violation!.Witness.Any(each => each.Call == operation.Call)).TakeLast(MostOperations).ToList();
-        // The audit of scaling requests names a group instead.
+        // A scaling violation names a group instead of witness operations, so select that group's operations.
         if (violation is { Verdict: Verdict.Violated, Witness.Count: 0 })
         {
             var words = violation.Sentence.Split(' ', ',').ToHashSet(StringComparer.Ordinal);
@@ -34,7 +34,7 @@ internal sealed partial class FailureTimeline(IReadOnlyList<SimulatedNode> nodes
             .Select(line => line.Length > LineLength ? $"{line[..LineLength]} ..." : line);
     }
 
-    /// <summary>The checkers quote the nanoseconds of a history.</summary>
+    /// <summary>Replaces the nanosecond timestamps in a checker's message with seconds.</summary>
     public string InSeconds(string sentence)
     {
         var times = results.SelectMany(each => each.Operations).SelectMany(each => (long?[])[each.Call, each.Return]).ToHashSet();

@@ -45,7 +45,7 @@ internal sealed class SimulatedNode
         _hasRequests = plan.Workloads.Contains("requests", StringComparer.Ordinal);
         Client = new NodeClient(spec.Http);
         Machine = new Machine(spec.Name) { Crashed = exception => monitor.Crashed(this, exception) };
-        // On real processes this mutant filters system calls. Here the disk plays its part.
+        // In a real process, this mutant filters system calls. In the simulation, the disk ignores syncs instead.
         Machine.Disk.IgnoresSyncs = plan.Mutant is "syncs-ignored";
         _mutant = Mutant.All.FirstOrDefault(each => !Machine.Disk.IgnoresSyncs && string.Equals(each.Name, plan.Mutant, StringComparison.Ordinal))
             ?? new Mutant("none");
@@ -104,7 +104,7 @@ internal sealed class SimulatedNode
 
     public string DataFolder => Path.Combine(Machine.Disk.Root, _data);
 
-    /// <summary>Shows only committed writes. Null unless the node is serving.</summary>
+    /// <summary>The node's storage, which exposes only committed writes. Null unless the node is serving.</summary>
     public INodeStorage? Storage => Machine.IsRunning ? _services?.GetRequiredService<INodeStorage>() : null;
 
     /// <summary>Runs until the simulation ends.</summary>

@@ -17,7 +17,9 @@ internal sealed class ConflictCheck(SimulatedNode one, SimulatedNode other)
     private static readonly object Enable = new { Act = "enable" }, Disable = new { Act = "disable" };
     private static readonly object SetA = new { Act = "set", Value = "a" }, SetB = new { Act = "set", Value = "b" };
 
-    /// <summary>Both sides have seen the first update once before the partition.</summary>
+    /// <summary>
+    /// Pairs of concurrent updates with their expected result. The first is also applied to all replicas before the partition.
+    /// </summary>
     private static readonly (string Type, object First, object Second, string Result)[] Conflicts =
     [
         ("orset", Add, Remove, "x"),

@@ -57,7 +57,7 @@ internal sealed class DisasterCheck(
                 node.LoseDisk();
         }
 
-        // The last calls of the lost cluster reach the cloud first.
+        // Let the lost cluster's in-flight calls reach the cloud before reading its ledger.
         await Task.Delay(Interval, CancellationToken.None);
         var groups = new RestoredGroupsCheck(nodes[0], place.Cloud!.Client, await place.Cloud.Client.LedgerAsync(group: null, CancellationToken.None));
         using var stop = new CancellationTokenSource();

@@ -61,7 +61,8 @@ internal sealed class DiskAudit(WorkloadPlace place, IReadOnlyList<SimulatedNode
     {
         var (marker, call, starts) = (NextMarker(), place.Run.Now, _replicas.ConvertAll(node => (node.Starts, node.Machine.IsRunning)));
         var level = toAll ? "all" : store == Store.Quorum ? "quorum" : "majority";
-        // A later write to the map repairs it. A set is stored in many parts, so most of its markers are left alone.
+        // Alternate between a map and a set. Any later write repairs the whole map, but only one part of the set, so the set's markers
+        // still depend on background repair.
         var (method, path, body) = store switch
         {
             Store.Registers => (HttpMethod.Put, $"v1/registers/{marker}", new StringContent(marker)),

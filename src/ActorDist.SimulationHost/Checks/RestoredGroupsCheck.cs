@@ -15,7 +15,7 @@ internal sealed class RestoredGroupsCheck(SimulatedNode node, CloudClient cloud,
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Returns the violation, or null.</summary>
+    /// <summary>Resends the requests and checks the groups. Returns the violation, or null.</summary>
     public async Task<string?> RunAsync(IReadOnlyList<ScalingRequest> requests)
     {
         foreach (var request in requests)

@@ -11,7 +11,7 @@ internal static class CrashTiming
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(1);
 
-    /// <summary>Keeps a sync going until the next look at the disk.</summary>
+    /// <summary>Prolongs each sync, so that polling notices it while it is still running.</summary>
     private static readonly TimeSpan SyncDelay = TimeSpan.FromMilliseconds(10);
 
     public static async Task AwaitAsync(ScheduledFault fault, List<SimulatedNode> targets)

@@ -49,7 +49,7 @@ internal sealed class FailoverMonitor
         }
     }
 
-    /// <summary>Whether the rule stops the node's current process.</summary>
+    /// <summary>Whether the node's current process is allowed to exit, because of SIGTERM or the failover rule.</summary>
     public bool MayStop(SimulatedNode node) => node.IsTerminating
         || (_latest.GetValueOrDefault(node) is { } last && last.Start == node.Starts && last.Excluded >= _times.Tolerance);
 
@@ -128,7 +128,9 @@ internal sealed class FailoverMonitor
             _monitor.Report("failover", member.Name, $"still runs {limit} s after it lost its place in a fully connected majority");
     }
 
-    /// <summary>Whether shards may wait for a timeout. A crash in a healthy cluster is no reason, nor is a loser's restart.</summary>
+    /// <summary>
+    /// Whether this failover may have to wait for timeouts. A crash in a healthy cluster or the restart of a downed node does not.
+    /// </summary>
     private bool NeedsTimeouts(List<Incarnation> members, List<Incarnation> survivors)
     {
         var isPerfect = members.TrueForAll(a => members.TrueForAll(b => _links.IsPerfect(a, b)));

@@ -1,10 +1,12 @@
 namespace ActorDist.SimulationHost.Checks.Failover;
 
-/// <summary>The times of docs/takeover.md, in seconds. They are not read from the nodes, so a wrong setting is a violation too.</summary>
-/// <param name="Silence">No shorter silence makes a link count as broken.</param>
-/// <param name="Tolerance">A node keeps running for at least this long after it has lost its place.</param>
-/// <param name="Stop">From a fault until the losing nodes have stopped.</param>
-/// <param name="Recovery">From a fault until every shard runs again.</param>
+/// <summary>
+/// The deadlines in docs/takeover.md, in seconds. They are not read from the nodes, so a wrong setting is a violation too.
+/// </summary>
+/// <param name="Silence">The silence after which a link counts as broken.</param>
+/// <param name="Tolerance">The minimum time that a node keeps running after it is cut off from the majority.</param>
+/// <param name="Stop">The maximum time from a fault until the losing nodes have stopped.</param>
+/// <param name="Recovery">The maximum time from a fault until every shard runs again.</param>
 internal sealed record FailoverTimes(double Silence, double Tolerance, double Stop, double Recovery)
 {
     /// <summary>How long a shard may be missing after a proven crash, or while it is rebalanced.</summary>

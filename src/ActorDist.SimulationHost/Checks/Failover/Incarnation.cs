@@ -45,7 +45,7 @@ internal sealed class Incarnation(SimulatedNode node, IServiceProvider services)
 
     public double LastExcluded { get; set; }
 
-    /// <summary>The seconds for which it has run without a right to.</summary>
+    /// <summary>The seconds for which it has kept running although the failover rule requires it to stop.</summary>
     public double Overdue { get; set; }
 
     public HashSet<Incarnation> Quarantined { get; } = [];

@@ -25,7 +25,7 @@ internal sealed class LinkWatch(IReadOnlyList<SimulatedNode> nodes, FailoverTime
     public bool AreConnected(Incarnation a, Incarnation b) =>
         (a.HasMet(b) || b.HasMet(a)) && !IsBroken(a.Node, b.Node) && !a.Quarantined.Contains(b) && !b.Quarantined.Contains(a);
 
-    /// <summary>A failure detector may or may not take such a link for broken.</summary>
+    /// <summary>Whether the link is slow enough that a failure detector might consider it broken.</summary>
     public bool IsSlow(Incarnation a, Incarnation b)
     {
         var (there, back) = (Between(a.Node, b.Node), Between(b.Node, a.Node));

@@ -48,7 +48,9 @@ internal sealed class ShardMonitor(RunRecorder run, NodeMonitor monitor, Failove
             && other.Replicas.Epoch == replicas.Epoch && ExpectedSurvivors.Of([survivors.FindAll(other.HasMet)], replicas).Count > 0;
     }
 
-    /// <summary>Reads request IDs through a node, which takes the shard's owner and a majority of the replicas. Never returns.</summary>
+    /// <summary>
+    /// Keeps reading request IDs through a node. Each read needs the shard's owner and a majority of the replicas. Never returns.
+    /// </summary>
     public async Task ProbeAsync(SimulatedNode node)
     {
         for (var (number, since) = (0, Now); ; await MachineFaults.SleepAsync(ProbeInterval))
