@@ -167,7 +167,9 @@ internal sealed class SimulatedNode : HostedNode
             await ShutDownAsync(system);
     }
 
-    /// <summary>Asking the services any earlier could create the system in the test's process.</summary>
+    /// <summary>
+    /// Falls back to the host's services only after start-up. Resolving earlier could create the system in the test's process.
+    /// </summary>
     private ActorSystem? FindSystem() => ActorSystems.On(_machine)
         ?? (_lifetime is { ApplicationStarted.IsCancellationRequested: true, ApplicationStopped.IsCancellationRequested: false }
             ? _host!.Services.GetService<ActorSystem>()

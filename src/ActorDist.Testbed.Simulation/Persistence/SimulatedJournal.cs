@@ -58,7 +58,9 @@ internal sealed class SimulatedJournal : AsyncWriteJournal
         return _database.RequestAsync(() => table.DeletedTo = Math.Clamp(toSequenceNr, table.DeletedTo, table.Highest));
     }
 
-    /// <summary>Akka requires this of a journal, because an actor can restart while its write is under way.</summary>
+    /// <summary>
+    /// Waits for an ID's pending writes. Akka requires this, because an actor can restart while its write is in progress.
+    /// </summary>
     private Task<Task> EarlierWritesAsync(string id) => Task.WhenAny(_lastWrites.GetValueOrDefault(id, Task.CompletedTask));
 
     private async Task InsertAsync(string id, List<IPersistentRepresentation> rows)
