@@ -64,8 +64,8 @@ public sealed record CommandDoorOptions
             };
     }
 
-    /// <summary>Checks the settings before anything starts.</summary>
-    /// <returns>One line that names the setting and what to do, or null when all is well.</returns>
+    /// <summary>Validates the settings.</summary>
+    /// <returns>An error message, or null if they are valid.</returns>
     public string? Validate()
     {
         if (Port is < 0 or > 65535)

@@ -6,7 +6,7 @@ namespace ActorDist.Node.Configuration;
 /// <summary>Infers a setting's type from its default. Akka reads a value of the wrong shape as empty, and many values only late.</summary>
 internal static class SettingTypes
 {
-    /// <summary>What the setting requires, or null if the value fits.</summary>
+    /// <summary>Describes the expected type, or returns null if the value has it.</summary>
     public static string? Mismatch(string path, HoconValue value, HoconValue usual)
     {
         if (usual.IsObject())

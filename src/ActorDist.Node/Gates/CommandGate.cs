@@ -5,12 +5,12 @@ using Akka.Actor;
 namespace ActorDist.Node.Gates;
 
 /// <summary>
-/// Does for the pbm commands of one store what <see cref="HttpGate"/> does for its routes. A command's sender is its run, which stops
-/// after the last response or when the client goes away.
+/// The pbm counterpart of <see cref="HttpGate"/>, for one store. It watches each command's sender, which stops after the final response or
+/// when the client disconnects.
 /// </summary>
 internal sealed class CommandGate : ReceiveActor
 {
-    /// <summary>The runs that have not stopped, each with its permit once it has one.</summary>
+    /// <summary>The active commands by sender. The permit is null until the command is admitted.</summary>
     private readonly Dictionary<IActorRef, IDisposable?> _runs = [];
 
     public CommandGate(CommandPaletteHandler palette, ConsensusClient clients, AdmissionControl admission)

@@ -20,7 +20,7 @@ internal static class CanonicalRequest
             _ => ((RoutePatternSeparatorPart)part).Content,
         }))))).ToString();
 
-    /// <summary>Everything beside the path that decides what the request does.</summary>
+    /// <summary>Serializes the method, object name, context, query and body in normalized form.</summary>
     /// <exception cref="RefusedRequestException">The path does not name a quorum object.</exception>
     public static byte[] ContentOf(HttpRequest request, RouteEndpoint endpoint, byte[] body)
     {
@@ -53,7 +53,7 @@ internal static class CanonicalRequest
         }
         catch (JsonException)
         {
-            // The route reports what is wrong with it.
+            // Leave the error to the route's handler.
             return body;
         }
     }

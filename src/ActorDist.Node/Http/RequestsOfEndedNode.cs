@@ -26,7 +26,7 @@ public static class RequestsOfEndedNode
             catch (OperationCanceledException) when (
                 ended.IsCancellationRequested || CoordinatedShutdown.Get(app.Services.GetRequiredService<ActorSystem>()).ShutdownReason is not null)
             {
-                // A stopping actor cancels its waiters just before the system ends. That is no server error.
+                // A stopping actor cancels its waiters just before the system ends. Do not report that as a server error.
                 http.Abort();
                 await Task.WhenAny(handling, Task.Delay(AbortGrace, CancellationToken.None));
             }

@@ -8,7 +8,7 @@ public sealed class MachineMetrics : IDisposable
 {
     private readonly Meter _meter = new("ActorDist.Machine");
 
-    /// <summary>Makes the instruments.</summary>
+    /// <summary>Creates the instruments.</summary>
     /// <param name="version">The product's version.</param>
     /// <param name="data">The data directory.</param>
     public MachineMetrics(string version, string data)

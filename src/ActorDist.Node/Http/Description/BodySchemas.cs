@@ -18,7 +18,7 @@ internal static class BodySchemas
         var root = NodeJson.Answers.GetJsonSchemaAsNode(type);
         return Copy(root, [])!;
 
-        // The exporter's references start at its own root, so they are replaced by their targets. A recursive type ends in "anything".
+        // Inline the $ref targets, because the exporter's references are relative to its own root. Recursion ends in an empty schema.
         JsonNode? Copy(JsonNode? node, string[] followed) => node switch
         {
             JsonObject schema when schema["$ref"] is JsonValue reference => followed.Contains($"{reference}", StringComparer.Ordinal)
