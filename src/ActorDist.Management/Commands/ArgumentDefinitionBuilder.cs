@@ -63,8 +63,8 @@ public sealed class ArgumentDefinitionBuilder
         return this;
     }
 
-    /// <summary>Makes the definition.</summary>
-    /// <exception cref="InvalidOperationException">There is no name, or no switch, or a switch that does not start with a dash.</exception>
+    /// <summary>Builds the definition.</summary>
+    /// <exception cref="InvalidOperationException">The name or switch is missing, or a switch does not start with a dash.</exception>
     public ArgumentDefinition Build()
     {
         if (_name.Length == 0)

@@ -38,8 +38,8 @@ public sealed class CommandDefinitionBuilder
         return this;
     }
 
-    /// <summary>Makes the definition.</summary>
-    /// <exception cref="InvalidOperationException">There is no name, or two arguments share a switch.</exception>
+    /// <summary>Builds the definition.</summary>
+    /// <exception cref="InvalidOperationException">The name is missing, or two arguments share a switch.</exception>
     public CommandDefinition Build()
     {
         if (_name.Length == 0)

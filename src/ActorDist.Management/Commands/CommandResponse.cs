@@ -24,7 +24,7 @@ public class CommandResponse
     /// <summary>The end of a stream: final and without text.</summary>
     public static CommandResponse Empty { get; } = new("");
 
-    /// <summary>Text for people, rows separated by line feeds.</summary>
+    /// <summary>The response text, with rows separated by line feeds.</summary>
     public string Msg { get; private set; }
 
     /// <summary>True for the last response of a command.</summary>
@@ -48,7 +48,7 @@ public class CommandResponse
     /// <summary>Whether <see cref="Msg"/> is already laid out for a terminal.</summary>
     internal bool IsFormatted { get; private set; }
 
-    /// <summary>Adds the form for people. Programs parse <see cref="Msg"/>, but this text may change in any release.</summary>
+    /// <summary>Adds a text for terminals. Unlike <see cref="Msg"/>, which scripts parse, it may change in any release.</summary>
     /// <param name="text">Runs outside the handler, so it may use only immutable data. It returns null to keep <see cref="Msg"/>.</param>
     internal CommandResponse OnTerminal(Func<string?> text)
     {

@@ -24,7 +24,7 @@ public sealed class EvidenceBoard : IExtension
     /// <summary>The board of a node.</summary>
     public static EvidenceBoard Get(ActorSystem system) => system.WithExtension<EvidenceBoard, Provider>();
 
-    /// <summary>Makes a system's board.</summary>
+    /// <summary>Creates the extension for an actor system.</summary>
     public sealed class Provider : ExtensionIdProvider<EvidenceBoard>
     {
         /// <inheritdoc />

@@ -3,7 +3,7 @@ using Akka.Actor;
 
 namespace ActorDist.Cluster.Commands.Palettes;
 
-/// <summary>Reads phi at an interval and writes each reading to a client until it goes away.</summary>
+/// <summary>Periodically sends phi readings to a client, until it cancels or disconnects.</summary>
 internal sealed class PhiTail : ReceiveActor, IWithTimers
 {
     private const string TickKey = "tick";

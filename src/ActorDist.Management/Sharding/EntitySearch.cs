@@ -20,7 +20,7 @@ public sealed class EntitySearch : ReceiveActor, IWithTimers
     private string? _shard;
     private RegionSurvey.Result? _survey;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Use <see cref="Props"/> to create this actor.</summary>
     public EntitySearch(IActorRef client, IActorRef local, string region, string entity)
     {
         (_client, _local, _region, _entity) = (client, local, region, entity);

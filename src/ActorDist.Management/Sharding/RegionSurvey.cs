@@ -25,7 +25,7 @@ public sealed class RegionSurvey : ReceiveActor, IWithTimers
     private readonly List<Akka.Cluster.Member> _undeliverable = [];
     private Address? _coordinator;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Use <see cref="Props"/> to create this actor.</summary>
     public RegionSurvey(string region)
     {
         _region = region;
