@@ -5,7 +5,7 @@ using ActorDist.Pbm.Protocol;
 
 namespace ActorDist.Pbm;
 
-/// <summary>Decides what a command line is: help, one command, a script, or an interactive session.</summary>
+/// <summary>Dispatches a command line to help, a single command, a script or the interactive prompt.</summary>
 internal static class PbmApp
 {
     /// <returns>An <see cref="ExitCode"/>.</returns>
@@ -58,7 +58,7 @@ internal static class PbmApp
         return await new Repl(session, await session.ConnectAsync(invocation, cancel)).RunAsync();
     }
 
-    /// <summary>What <c>--version</c> prints.</summary>
+    /// <summary>The output of <c>--version</c>.</summary>
     public static string Version => $"pbm {Number} of ActorDist";
 
     private static string Number =>

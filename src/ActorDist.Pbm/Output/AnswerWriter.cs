@@ -6,8 +6,8 @@ using ActorDist.Terminal;
 namespace ActorDist.Pbm.Output;
 
 /// <summary>
-/// Prints the responses of one command: rows for people, or JSON for programs. With a node's name every line begins with it, so that the
-/// answers of several nodes can be told apart and searched.
+/// Prints one command's responses as rows or JSON. If a node name is given, each line includes it, to distinguish the output of several
+/// nodes.
 /// </summary>
 internal sealed class AnswerWriter(TextWriter output, TextWriter errors, bool json, string? node, bool isTerminal) : IDisposable
 {
