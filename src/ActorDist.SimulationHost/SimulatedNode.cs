@@ -82,7 +82,7 @@ internal sealed class SimulatedNode
     /// <summary>The number of faults that keep the supervisor from restarting it.</summary>
     public int HeldDown { get; set; }
 
-    /// <summary>The trap of its latest process. Null if the plan sends no scaling requests.</summary>
+    /// <summary>Intercepts the latest process's scaling requests to time faults. Null if the plan sends none.</summary>
     public RequestTrap? Trap { get; private set; }
 
     public bool IsSpare => Spec.Number > _replicas;

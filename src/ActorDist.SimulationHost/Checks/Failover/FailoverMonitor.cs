@@ -93,7 +93,7 @@ internal sealed class FailoverMonitor
         }
 
         _shards.IsSuspended = !HasDeadlines || members.Exists(a => members.Exists(b => LinkWatch.IsLagging(a, b)));
-        // The bootstrap is no failover, and must not extend the deadline of the first fault.
+        // Bootstrap is not a failover, so it must not extend the deadline of the first fault.
         if (_run.Faults.Count == 0 && HasDeadlines)
             _shards.Allow(survivors.Count < _nodes.Count ? FailoverTimes.ShardMove : 0);
         else if (_shards.IsSuspended || NeedsTimeouts(members, survivors))
