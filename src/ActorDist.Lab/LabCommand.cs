@@ -38,7 +38,7 @@ public static class LabCommand
     /// <summary>Some options are static, so concurrent callers would edit the same help texts.</summary>
     private static readonly Lock SharedOptions = new();
 
-    /// <summary>The command with everything that it can do.</summary>
+    /// <summary>Builds the root command with all subcommands.</summary>
     public static RootCommand Create()
     {
         var experiments = ExperimentCommand.Create().ToLookup(command => command.Name is "run" or "list");

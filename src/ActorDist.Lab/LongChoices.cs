@@ -3,12 +3,12 @@ using System.CommandLine.Completions;
 
 namespace ActorDist.Lab;
 
-/// <summary>Help lists the values that an option takes in its first column, which is as wide as its widest row: a long list leaves no room for what anything means.</summary>
+/// <summary>Keeps long lists of allowed values out of the help's first column, where they would squeeze the descriptions.</summary>
 internal static class LongChoices
 {
     private const int Widest = 30;
 
-    /// <summary>Has long lists stand in the descriptions, for a command and all below it.</summary>
+    /// <summary>Moves long value lists into the descriptions of a command and its subcommands.</summary>
     public static void MoveToDescriptions(Command command)
     {
         foreach (var option in command.Options.Where(option => option.HelpName is null && Move(option)))

@@ -15,7 +15,7 @@ try
 }
 catch (InvalidOperationException wrong)
 {
-    // Where a validator asks for a value that is not of its type, System.CommandLine throws what it would else report.
+    // System.CommandLine throws instead of reporting a parse error if a validator reads a value of the wrong type.
     await Console.Error.WriteLineAsync($"error: {wrong.Message} See --help.");
     return CommandAction.BadUsage;
 }

@@ -10,7 +10,7 @@ namespace ActorDist.Lab.Cloud;
 /// <summary><c>lab cloud</c>: the simulated cloud as a process of its own.</summary>
 internal static class CloudCommand
 {
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create()
     {
         var host = new Option<string>("--host") { Description = "The loopback address to listen on.", DefaultValueFactory = _ => NodeSpec.Loopback };

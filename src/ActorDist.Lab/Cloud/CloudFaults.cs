@@ -2,13 +2,13 @@ using ActorDist.Testbed.Cloud;
 
 namespace ActorDist.Lab.Cloud;
 
-/// <summary>The faults that are switched on, and how often each was met. Kept in memory: a cloud that is started again has none.</summary>
+/// <summary>The injected faults and their hit counts. They are kept in memory, so a restart clears them.</summary>
 internal sealed class CloudFaults
 {
     private readonly Lock _gate = new();
     private readonly List<Entry> _entries = [];
 
-    /// <summary>The faults, with how often each was met.</summary>
+    /// <summary>The faults and their hit counts.</summary>
     public IReadOnlyList<ActiveFault> Active
     {
         get
@@ -20,7 +20,7 @@ internal sealed class CloudFaults
         }
     }
 
-    /// <summary>Switches a fault on that was found valid; false where there are too many.</summary>
+    /// <summary>Enables a validated fault. Returns false if too many faults are active.</summary>
     public bool Add(CloudFault fault)
     {
         lock (_gate)
@@ -36,7 +36,7 @@ internal sealed class CloudFaults
         }
     }
 
-    /// <summary>Switches all off.</summary>
+    /// <summary>Removes all faults.</summary>
     public void Clear()
     {
         lock (_gate)
@@ -45,9 +45,7 @@ internal sealed class CloudFaults
         }
     }
 
-    /// <summary>What goes wrong with one call; uses up one time of each fault that it meets.</summary>
-    /// <param name="operation">create, delete, list or fence.</param>
-    /// <param name="group">The call's group.</param>
+    /// <summary>Combines the faults that match a call's operation and group, and counts one hit for each.</summary>
     public Trouble Meet(string operation, string group)
     {
         var trouble = Trouble.None;
@@ -88,40 +86,40 @@ internal sealed class CloudFaults
     }
 }
 
-/// <summary>A fault that is switched on.</summary>
-/// <param name="Fault">The fault.</param>
-/// <param name="Left">For how many calls more; null: without end.</param>
-/// <param name="Met">How many calls met it.</param>
+/// <summary>An injected fault.</summary>
+/// <param name="Fault">Its definition.</param>
+/// <param name="Left">The number of calls it will still affect, or null for unlimited.</param>
+/// <param name="Met">The number of calls it has affected.</param>
 internal sealed record ActiveFault(CloudFault Fault, int? Left, long Met);
 
-/// <summary>What goes wrong with one call.</summary>
-/// <param name="Delay">How much later it is looked at.</param>
-/// <param name="Refused">The status it is refused with; null: it is not.</param>
-/// <param name="FailBefore">500 without doing it.</param>
-/// <param name="FailAfter">500 after doing it.</param>
-/// <param name="LostReply">No reply after doing it.</param>
+/// <summary>The combined effect of the faults on one call.</summary>
+/// <param name="Delay">The delay before the call is processed.</param>
+/// <param name="Refused">The HTTP status to reject the call with, if any.</param>
+/// <param name="FailBefore">Return 500 without executing the call.</param>
+/// <param name="FailAfter">Execute the call, then return 500.</param>
+/// <param name="LostReply">Execute the call, then drop the connection.</param>
 /// <param name="Stuck">The server never leaves BUILD.</param>
 /// <param name="BuildError">The server ends in ERROR.</param>
-/// <param name="Quota">How many servers the group may have; null: as configured.</param>
+/// <param name="Quota">Overrides the group's server quota, if set.</param>
 internal sealed record Trouble(
     TimeSpan Delay, int? Refused, bool FailBefore, bool FailAfter, bool LostReply, bool Stuck, bool BuildError, int? Quota)
 {
-    /// <summary>429, and how long to wait; null: it is not throttled.</summary>
+    /// <summary>If set, the call gets 429 with this Retry-After delay.</summary>
     public TimeSpan? Throttled { get; init; }
 
-    /// <summary>How much later lists show what the call did.</summary>
+    /// <summary>The delay before the call's effect appears in listings.</summary>
     public TimeSpan ListedLate { get; init; }
 
-    /// <summary>The server that was to be deleted is broken instead.</summary>
+    /// <summary>A delete reports success but leaves the server in ERROR.</summary>
     public bool HalfDeleted { get; init; }
 
     /// <summary>Two servers are created.</summary>
     public bool Twice { get; init; }
 
-    /// <summary>How many servers a page has; null: as asked for.</summary>
+    /// <summary>Caps the page size of a listing, if set.</summary>
     public int? Page { get; init; }
 
-    /// <summary>Nothing.</summary>
+    /// <summary>No fault.</summary>
     public static Trouble None { get; } = new(TimeSpan.Zero, null, false, false, false, false, false, null);
 
     internal Trouble With(CloudFault fault) => fault.Kind switch

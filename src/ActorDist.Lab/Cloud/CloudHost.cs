@@ -8,7 +8,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace ActorDist.Lab.Cloud;
 
-/// <summary>A simulated cloud in this process: its ledger, its faults and its HTTP door on loopback.</summary>
+/// <summary>Hosts a simulated cloud in this process: its ledger, faults and loopback HTTP API.</summary>
 internal sealed class CloudHost : IAsyncDisposable
 {
     private readonly WebApplication _app;
@@ -20,16 +20,13 @@ internal sealed class CloudHost : IAsyncDisposable
         _writer = writer;
     }
 
-    /// <summary>Its routes.</summary>
+    /// <summary>The base URL of the API.</summary>
     public Uri Address => new(_app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.First());
 
-    /// <summary>Why the ledger can no longer be written; null while it can.</summary>
+    /// <summary>The error that stopped the ledger, if any.</summary>
     public Exception? Failure { get; private set; }
 
-    /// <summary>Opens the ledger and listens.</summary>
-    /// <param name="options">Where, and how it behaves.</param>
-    /// <param name="time">Its clock.</param>
-    /// <param name="cancellation">Gives up the start.</param>
+    /// <summary>Opens the ledger and starts listening.</summary>
     /// <exception cref="Microsoft.Data.Sqlite.SqliteException">The ledger cannot be opened.</exception>
     /// <exception cref="IOException">The port is taken.</exception>
     public static async Task<CloudHost> StartAsync(CloudOptions options, TimeProvider time, CancellationToken cancellation)

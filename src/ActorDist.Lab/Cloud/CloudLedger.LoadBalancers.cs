@@ -8,7 +8,9 @@ internal sealed partial class CloudLedger
 {
     private const string Enabled = "ENABLED";
 
-    /// <summary>Has a load balancer send connections to a server of a group, ENABLED, or no new ones, DRAINING: 200; 404 where there is no such server.</summary>
+    /// <summary>
+    /// Sets a server's load balancer node to ENABLED or DRAINING (no new connections). Returns 200, or 404 for an unknown server.
+    /// </summary>
     public CloudReply PutNode(string group, string id, long epoch, string balancer, int port, string condition)
     {
         if (Refusal(condition is Enabled ? "attach" : "drain", group, epoch, id, token: "") is { } refused)
@@ -22,7 +24,7 @@ internal sealed partial class CloudLedger
         }
 
         var now = Now();
-        // The same again changes nothing, nor since when it is so.
+        // Repeating the call changes nothing, not even the timestamp.
         var changed = Statement(
             """
             INSERT INTO nodes (balancer, server, number, port, condition, changed, connections) VALUES ($a, $b, $c, $d, $e, $f, 0)
@@ -37,7 +39,7 @@ internal sealed partial class CloudLedger
         return new CloudReply(StatusCodes.Status200OK, NodesWhere("balancer = $a AND server = $b", balancer, id)[0]);
     }
 
-    /// <summary>Takes a server's node from a load balancer: 204; 404 where it has none.</summary>
+    /// <summary>Detaches a server from a load balancer. Returns 204, or 404 if it is not attached.</summary>
     public CloudReply RemoveNode(string group, string id, long epoch, string balancer)
     {
         if (Refusal("detach", group, epoch, id, token: "") is { } refused)
@@ -54,7 +56,7 @@ internal sealed partial class CloudLedger
         return removed;
     }
 
-    /// <summary>Sets how many connections a node has, and makes it where there is none, also for a server of somebody else.</summary>
+    /// <summary>Sets a node's connection count, creating the node if needed. The server need not belong to any group.</summary>
     public CloudReply PutNodeByOperator(string id, string balancer, int port, int connections)
     {
         Statement(
@@ -66,13 +68,13 @@ internal sealed partial class CloudLedger
         return new CloudReply(StatusCodes.Status200OK, NodesWhere("balancer = $a AND server = $b", balancer, id)[0]);
     }
 
-    /// <summary>Takes a node from a load balancer as a person at the cloud's console would.</summary>
+    /// <summary>Simulates an operator removing a load balancer node in the cloud's console.</summary>
     public CloudReply RemoveNodeByOperator(string id, string balancer) =>
         Statement("DELETE FROM nodes WHERE balancer = $a AND server = $b", balancer, id).ExecuteNonQuery() == 0
             ? CloudReply.Error(StatusCodes.Status404NotFound, "NodeNotFoundError", $"Load balancer {balancer} has no node of server {id}.")
             : new CloudReply(StatusCodes.Status204NoContent, null);
 
-    /// <summary>The nodes of a load balancer, whoever made them.</summary>
+    /// <summary>Lists a load balancer's nodes, including those that an operator added.</summary>
     public CloudReply Nodes(string balancer) => new(StatusCodes.Status200OK, new { nodes = NodesWhere("balancer = $a", balancer) });
 
     private CloudServer WithNodes(CloudServer server) => server with { Nodes = NodesWhere("number = $a AND number > 0", NumberOf(server.Id)) };

@@ -6,9 +6,8 @@ using Microsoft.Data.Sqlite;
 namespace ActorDist.Lab.Cloud;
 
 /// <summary>
-/// The cloud's servers and everything it ever did with them, in one SQLite file. Nothing is held in memory: what a caller is told was
-/// committed and fsynced before (write-ahead log, synchronous = FULL), and a cloud that is started again goes on where the file ends.
-/// Used by one thread.
+/// Stores the cloud's servers and their full change history in one SQLite file. Changes are fsynced before the reply (write-ahead log,
+/// synchronous = FULL), so they survive a restart. Not thread-safe.
 /// </summary>
 internal sealed partial class CloudLedger : IDisposable
 {
@@ -36,7 +35,9 @@ internal sealed partial class CloudLedger : IDisposable
     private const string Columns = "number, grp, name, token, label, epoch, created, ready, outcome, deleted";
     private const string Living = "deleted IS NULL AND disowned IS NULL";
 
-    /// <summary>Behind the token of a server that was created beside another by mistake; lists have the same token for both.</summary>
+    /// <summary>
+    /// The token suffix of a duplicate server created by a fault. Listings strip it, so both servers show the same token.
+    /// </summary>
     private const string Twin = "#2";
 
     private readonly SqliteConnection _connection;
@@ -45,10 +46,8 @@ internal sealed partial class CloudLedger : IDisposable
     private readonly CloudOptions _options;
     private readonly TimeProvider _time;
 
-    /// <summary>Opens the ledger of a file.</summary>
-    /// <param name="options">The file, the build time and the quota.</param>
-    /// <param name="time">The cloud's clock.</param>
-    /// <exception cref="SqliteException">The file cannot be opened, or is something else.</exception>
+    /// <summary>Opens or creates the ledger file.</summary>
+    /// <exception cref="SqliteException">The file cannot be opened or is not a ledger.</exception>
     public CloudLedger(CloudOptions options, TimeProvider time)
     {
         _options = options;
@@ -64,13 +63,13 @@ internal sealed partial class CloudLedger : IDisposable
         schema.ExecuteNonQuery();
     }
 
-    /// <summary>Begins what is committed together.</summary>
+    /// <summary>Begins a transaction.</summary>
     public void Begin() => Statement("BEGIN").ExecuteNonQuery();
 
-    /// <summary>Puts it on the disk.</summary>
+    /// <summary>Commits the transaction to disk.</summary>
     public void Commit() => Statement("COMMIT").ExecuteNonQuery();
 
-    /// <summary>Raises a group's fence: from now on nothing with a lower epoch is done for it.</summary>
+    /// <summary>Raises a group's fence, so that calls with a lower epoch are rejected.</summary>
     public CloudReply Fence(string group, long epoch)
     {
         if (Refusal("fence", group, epoch, server: "", token: "") is { } refused)
@@ -82,8 +81,8 @@ internal sealed partial class CloudLedger : IDisposable
     }
 
     /// <summary>
-    /// Creates a server, or answers with the one that the token created before: 201 and 200. Another body under the same token: 422. A
-    /// token whose server was deleted since is answered with that server, DELETED: it creates nothing any more.
+    /// Creates a server (201). Repeating a token returns the original server (200), even if it is now DELETED. Reusing a token with a
+    /// different body returns 422.
     /// </summary>
     public CloudReply Create(string group, string name, string token, long epoch, string label, string launch, Trouble trouble)
     {
@@ -120,10 +119,10 @@ internal sealed partial class CloudLedger : IDisposable
         return new CloudReply(StatusCodes.Status201Created, One("WHERE number = $a", number));
     }
 
-    /// <summary>Deletes a server of a group: 204; 404 where it has none of that ID, or no longer.</summary>
+    /// <summary>Deletes a server. Returns 204, or 404 if the group has no such server.</summary>
     public CloudReply Delete(string group, string id, long epoch) => Delete(group, id, epoch, Trouble.None);
 
-    /// <summary>The same with what goes wrong.</summary>
+    /// <summary>Deletes a server, subject to injected faults.</summary>
     public CloudReply Delete(string group, string id, long epoch, Trouble trouble)
     {
         if (Refusal("delete", group, epoch, id, token: "") is { } refused)
@@ -146,7 +145,7 @@ internal sealed partial class CloudLedger : IDisposable
         return reply;
     }
 
-    /// <summary>Takes a server out of its group: it runs on, and no list of the group has it any more. 204; 404 where it is in none.</summary>
+    /// <summary>Removes a server from its group but leaves it running. Returns 204, or 404 if the group has no such server.</summary>
     public CloudReply Disown(string group, string id, long epoch)
     {
         if (Refusal("disown", group, epoch, id, token: "") is { } refused)
@@ -164,11 +163,11 @@ internal sealed partial class CloudLedger : IDisposable
         return new CloudReply(StatusCodes.Status204NoContent, null);
     }
 
-    /// <summary>Deletes a server without anybody's epoch, as a person at the cloud's console would.</summary>
+    /// <summary>Simulates an operator deleting a server in the cloud's console, which bypasses fencing.</summary>
     public CloudReply DeleteByOperator(string id) =>
         One("WHERE number = $a", NumberOf(id)) is { } server ? Remove(server.Group, id, epoch: 0, "by the operator") : NoServer(id);
 
-    /// <summary>Sets a server's status, as hardware that fails would.</summary>
+    /// <summary>Sets a server's status, to simulate a hardware failure.</summary>
     public CloudReply SetStatus(string id, string status)
     {
         var changed = Statement(
@@ -187,11 +186,11 @@ internal sealed partial class CloudLedger : IDisposable
             : NoServer(id);
 
     /// <summary>
-    /// A group's servers that exist, in order of their creation, with their nodes; on the last page those that were deleted and have nodes too.
+    /// Lists a group's servers and their nodes in creation order. The last page also includes deleted servers that still have nodes.
     /// </summary>
     /// <param name="group">The group.</param>
-    /// <param name="marker">Only those after this one; null for the start.</param>
-    /// <param name="limit">At most so many.</param>
+    /// <param name="marker">The server ID to continue after, or null for the first page.</param>
+    /// <param name="limit">The page size.</param>
     public CloudReply List(string group, string? marker, int limit)
     {
         var servers = Many(
@@ -212,10 +211,10 @@ internal sealed partial class CloudLedger : IDisposable
         return new CloudReply(StatusCodes.Status200OK, new { servers, next });
     }
 
-    /// <summary>What the cloud did and refused, in its order.</summary>
-    /// <param name="group">Only of this group; null: of all.</param>
-    /// <param name="after">Only entries after this one.</param>
-    /// <param name="limit">At most so many.</param>
+    /// <summary>Reads the log of applied and rejected calls, oldest first.</summary>
+    /// <param name="group">The group, or null for all groups.</param>
+    /// <param name="after">The sequence number to continue after.</param>
+    /// <param name="limit">The page size.</param>
     public CloudReply Read(string? group, long after, int limit)
     {
         using var reader = Statement(
@@ -234,7 +233,7 @@ internal sealed partial class CloudLedger : IDisposable
         return new CloudReply(StatusCodes.Status200OK, new { entries, next = entries.Count == limit ? entries[^1].Seq : (long?)null });
     }
 
-    /// <summary>Sums over all groups, and how many calls there were.</summary>
+    /// <summary>Returns totals across all groups, with the call count.</summary>
     public CloudReply Totals(long calls)
     {
         using var reader = Statement(
@@ -266,7 +265,7 @@ internal sealed partial class CloudLedger : IDisposable
 
     private static string IdOf(long number) => string.Create(CultureInfo.InvariantCulture, $"srv-{number:D6}");
 
-    /// <summary>The number in an ID; 0, which no server has, where it is none.</summary>
+    /// <summary>Parses the number in a server ID. A malformed ID yields 0, which matches no server.</summary>
     private static long NumberOf(string id) =>
         id.StartsWith("srv-", StringComparison.Ordinal)
         && long.TryParse(id.AsSpan(4), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
@@ -320,7 +319,9 @@ internal sealed partial class CloudLedger : IDisposable
         return number;
     }
 
-    /// <summary>What lists of a group do not show yet, with what they show instead: null for no server.</summary>
+    /// <summary>
+    /// Returns the group's changes that listings still hide, each with the server's earlier state (null for a new server).
+    /// </summary>
     private List<(long Number, CloudServer? Before)> Late(string group)
     {
         foreach (var (number, change) in _late)
@@ -370,7 +371,7 @@ internal sealed partial class CloudLedger : IDisposable
         return servers;
     }
 
-    /// <summary>A statement, prepared once; its parameters are $a, $b and on in their order.</summary>
+    /// <summary>Returns a cached prepared statement with the values bound to $a, $b and so on.</summary>
     private SqliteCommand Statement(string text, params ReadOnlySpan<object> values)
     {
         if (!_statements.TryGetValue(text, out var statement))
@@ -393,9 +394,9 @@ internal sealed partial class CloudLedger : IDisposable
         return statement;
     }
 
-    /// <summary>A change that lists show late; a cloud that is started again shows it at once.</summary>
-    /// <param name="Group">Whose.</param>
-    /// <param name="UntilMs">Until when.</param>
-    /// <param name="Before">What is listed until then: the server as it was, or null for none.</param>
+    /// <summary>A change that listings hide for a while. A restart reveals it immediately.</summary>
+    /// <param name="Group">The server's group.</param>
+    /// <param name="UntilMs">When it becomes visible, in Unix milliseconds.</param>
+    /// <param name="Before">The state to list until then, or null to omit the server.</param>
     private sealed record LateChange(string Group, long UntilMs, CloudServer? Before);
 }

@@ -2,14 +2,14 @@ using System.Net;
 
 namespace ActorDist.Lab.Cloud;
 
-/// <summary>How a simulated cloud is run.</summary>
-/// <param name="Port">Where it listens on loopback; 0 takes a free port.</param>
-/// <param name="Ledger">The SQLite file of its ledger; made where it does not exist.</param>
+/// <summary>Options of the simulated cloud.</summary>
+/// <param name="Port">The loopback port. 0 picks a free port.</param>
+/// <param name="Ledger">The ledger's SQLite file, created if missing.</param>
 /// <param name="BuildTime">How long a server is in BUILD before it is ACTIVE.</param>
-/// <param name="Quota">The most servers of one group that may exist at once.</param>
+/// <param name="Quota">The maximum number of servers per group.</param>
 internal sealed record CloudOptions(int Port, string Ledger, TimeSpan BuildTime, int Quota)
 {
-    /// <summary>The most servers that a group may have where nothing else is said: the API's 1000 and those that are being replaced.</summary>
+    /// <summary>The default quota: the API's limit of 1000 servers, plus headroom for replacements.</summary>
     public const int UsualQuota = 2000;
 
     /// <summary>The loopback address that it listens on.</summary>

@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace ActorDist.Lab.Cloud;
 
-/// <summary>The cloud's HTTP routes. What is asked wrongly is refused with 400 and changes nothing.</summary>
+/// <summary>The cloud's HTTP routes. Invalid requests get 400 and change nothing.</summary>
 internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, TimeProvider time)
 {
     private sealed record CreateBody(string Group, string Name, string Token, long Epoch, string Label, string Launch);
@@ -149,13 +149,13 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, TimeP
 
     private CloudReply Faults() => new(StatusCodes.Status200OK, new { faults = faults.Active });
 
-    /// <summary>Does a call that faults apply to, in the order in which things go wrong: late, not at all, or done and not told.</summary>
+    /// <summary>Executes a call with injected faults: first any delay, then rejections, then failed or lost replies.</summary>
     private async Task DoAsync(HttpContext context, string operation, string group, Func<CloudLedger, Trouble, CloudReply> work)
     {
         var trouble = faults.Meet(operation, group);
         if (trouble.Delay > TimeSpan.Zero)
         {
-            // The caller may be gone by then; what it asked for arrives late all the same.
+            // Not cancellable: a delayed request must take effect even if its caller has disconnected.
             await Task.Delay(trouble.Delay, time, CancellationToken.None);
         }
 
@@ -242,7 +242,7 @@ internal sealed class CloudRoutes(LedgerWriter writer, CloudFaults faults, TimeP
 
     private static string Query(HttpContext context, string name) => context.Request.Query[name].ToString();
 
-    /// <summary>The number of a query parameter; null where it is none, which <see cref="Range"/> refuses.</summary>
+    /// <summary>Parses a numeric query parameter. A malformed value yields null, which <see cref="Range"/> rejects.</summary>
     private static long? Number(HttpContext context, string name, long? otherwise) =>
         !context.Request.Query.TryGetValue(name, out var text) ? otherwise : long.TryParse(text, out var number) ? number : null;
 

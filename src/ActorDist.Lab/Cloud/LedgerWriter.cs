@@ -5,8 +5,8 @@ using Microsoft.AspNetCore.Http;
 namespace ActorDist.Lab.Cloud;
 
 /// <summary>
-/// The one thread that uses the ledger. Calls that wait are done together and share one fsync (group commit); each is answered when
-/// its own effect is on the disk. A ledger that fails ends the cloud: nothing more can be promised.
+/// Serializes access to the ledger. Queued calls share one fsync (group commit) and are answered after it. A ledger failure shuts the cloud
+/// down, because durability can no longer be guaranteed.
 /// </summary>
 internal sealed class LedgerWriter : IAsyncDisposable
 {
@@ -14,16 +14,16 @@ internal sealed class LedgerWriter : IAsyncDisposable
     private readonly CloudLedger _ledger;
     private readonly Task _loop;
 
-    /// <summary>Takes the ledger over.</summary>
-    /// <param name="ledger">The ledger; disposed with this.</param>
-    /// <param name="failed">Told when the ledger can no longer be written.</param>
+    /// <summary>Starts the writer loop.</summary>
+    /// <param name="ledger">The ledger, which this writer disposes.</param>
+    /// <param name="failed">Called if the ledger can no longer be written.</param>
     public LedgerWriter(CloudLedger ledger, Action<Exception> failed)
     {
         _ledger = ledger;
         _loop = Task.Run(() => RunAsync(failed));
     }
 
-    /// <summary>Has something done; the answer comes when it is durable. 503 where too many wait: it was not done.</summary>
+    /// <summary>Queues a call and completes once it is durable. If the queue is full, returns 503 without executing it.</summary>
     public Task<CloudReply> ExecuteAsync(Func<CloudLedger, CloudReply> work)
     {
         var call = new Call(work);
@@ -65,7 +65,7 @@ internal sealed class LedgerWriter : IAsyncDisposable
         }
         catch (Exception e)
         {
-            // Whoever waits gets no answer, which is the truth: what became of the last batch is not known.
+            // Pending calls deliberately get no reply, because the outcome of the last batch is unknown.
             _calls.Writer.TryComplete(e);
             failed(e);
         }

@@ -13,7 +13,7 @@ internal static class DemoCommand
     private const int ExitViolated = 1;
     private const int ExitUnknown = 3;
 
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create()
     {
         var nodes = new Option<int>("--nodes") { Description = "Number of nodes.", DefaultValueFactory = _ => DefaultNodes };

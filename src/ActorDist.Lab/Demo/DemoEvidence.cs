@@ -4,7 +4,7 @@ using ActorDist.Testbed.Requests;
 
 namespace ActorDist.Lab.Demo;
 
-/// <summary>Everything that a demonstration observed and that its verdict rests on.</summary>
+/// <summary>The observations that the demo's verdict is based on.</summary>
 internal sealed record DemoEvidence
 {
     /// <summary>The requests that were sent.</summary>
@@ -22,7 +22,7 @@ internal sealed record DemoEvidence
     /// <summary>Requests that the kill interrupted after their group had applied them, and that a retry then completed.</summary>
     public required int Interrupted { get; init; }
 
-    /// <summary>Answers that contradict an earlier one or the rules, each in words that name the ID.</summary>
+    /// <summary>Descriptions of replies that were invalid or contradicted an earlier reply. Each includes the request ID.</summary>
     public required IReadOnlyList<string> WrongAnswers { get; init; }
 
     /// <summary>How many acknowledged IDs were submitted once more to compare the answers.</summary>
@@ -37,9 +37,9 @@ internal sealed record DemoEvidence
     /// <summary>How many requests were acknowledged between the kill and the moment when every shard answered again.</summary>
     public required int AcknowledgedDuringOutage { get; init; }
 
-    /// <summary>From the kill until every shard answered again; null where that was not seen.</summary>
+    /// <summary>The time from the kill until every shard answered again, or null if that was not observed.</summary>
     public required TimeSpan? Takeover { get; init; }
 
-    /// <summary>What the cloud's ledger says of each group.</summary>
+    /// <summary>The result of checking each group against the cloud's ledger.</summary>
     public required IReadOnlyList<GroupLedger> Groups { get; init; }
 }

@@ -4,11 +4,11 @@ using System.Text.Json.Serialization;
 
 namespace ActorDist.Lab.Demo;
 
-/// <summary>The last line of a demonstration. Times are in seconds; what was not observed is null.</summary>
+/// <summary>The demo's final report. Times are in seconds. Values that were not observed are null.</summary>
 /// <param name="Nodes">Nodes started.</param>
 /// <param name="Requests">Requests sent.</param>
 /// <param name="Acknowledged">Requests that some node acknowledged.</param>
-/// <param name="Executed">Different requests in the state that survived.</param>
+/// <param name="Executed">Distinct requests in the surviving state.</param>
 /// <param name="Duplicates">The fewest repeats that explain the sizes of the groups.</param>
 /// <param name="Lost">Acknowledged requests that no survivor holds.</param>
 /// <param name="ShardsMoved">Shards that live on another node than before the kill.</param>
@@ -16,13 +16,13 @@ namespace ActorDist.Lab.Demo;
 /// <param name="DownedSeconds">From the kill until the first survivor saw it downed.</param>
 /// <param name="TakeoverSeconds">From the kill until every shard answered again.</param>
 /// <param name="Verdict">Held, violated or unknown.</param>
-/// <param name="Reason">Why it is not held.</param>
-/// <param name="StartSeconds">From the first start until every node took part.</param>
-/// <param name="EvidenceSeconds">From the kill until a survivor told the evidence that the node was downed on; null where it was not.</param>
+/// <param name="Reason">Why the run did not pass.</param>
+/// <param name="StartSeconds">From the first start until every node was ready.</param>
+/// <param name="EvidenceSeconds">From the kill until a survivor reported the evidence for downing the node, if any did.</param>
 /// <param name="Groups">Scaling groups.</param>
 /// <param name="Scalings">Requests to groups that some node acknowledged.</param>
-/// <param name="ServersCreated">Servers that the cloud's ledger has as created.</param>
-/// <param name="ServersDeleted">Servers that the cloud's ledger has as deleted.</param>
+/// <param name="ServersCreated">Server creations in the cloud's ledger.</param>
+/// <param name="ServersDeleted">Server deletions in the cloud's ledger.</param>
 internal sealed record DemoReport(
     int Nodes,
     int Requests,
@@ -45,28 +45,28 @@ internal sealed record DemoReport(
 {
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web)
     {
-        // For people to read: no quote or plus sign of a reason is turned into an escape.
+        // Keep quotes and plus signs in the reason readable.
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
         Converters = { new JsonStringEnumConverter<Verdict>(JsonNamingPolicy.CamelCase) },
     };
 
-    /// <summary>The sum of the acknowledged requests, including those that timed the kill.</summary>
+    /// <summary>The total number of servers that acknowledged requests asked for, including the requests that timed the kill.</summary>
     public int? ServersRequested { get; init; }
 
-    /// <summary>The sum of their groups' sizes.</summary>
+    /// <summary>The total size of the audited groups.</summary>
     public int? ServersInGroups { get; init; }
 
-    /// <summary>The servers of those groups in the cloud's ledger.</summary>
+    /// <summary>The number of servers that the cloud's ledger shows for the audited groups.</summary>
     public int? ServersInCloud { get; init; }
 
     /// <inheritdoc cref="DemoEvidence.Interrupted"/>
     public int? Interrupted { get; init; }
 
-    /// <summary>The report of a run that could not be carried through.</summary>
+    /// <summary>Creates the report of an aborted run.</summary>
     public static DemoReport Aborted(DemoOptions options, string reason) =>
         new(options.Nodes, options.Requests, null, null, null, null, null, null, null, null, Verdict.Unknown, reason, null, null, options.Groups, null, null, null);
 
-    /// <summary>One line of JSON; the reason only where there is one.</summary>
+    /// <summary>Serializes the report as one line of JSON, omitting a null reason.</summary>
     public string ToJson()
     {
         var json = JsonSerializer.SerializeToNode(this, Format)!.AsObject();
@@ -78,6 +78,6 @@ internal sealed record DemoReport(
         return json.ToJsonString();
     }
 
-    /// <summary>Seconds to the millisecond.</summary>
+    /// <summary>Converts to seconds, rounded to the millisecond.</summary>
     public static double? Seconds(TimeSpan? time) => time is { } t ? Math.Round(t.TotalSeconds, 3) : null;
 }

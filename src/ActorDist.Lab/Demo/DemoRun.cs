@@ -7,13 +7,12 @@ using ActorDist.Testbed.Requests;
 namespace ActorDist.Lab.Demo;
 
 /// <summary>
-/// The demonstration: a cluster forms, requests spread over their owners, one node dies by SIGKILL while requests keep coming, its
-/// shards move, and what became of every request is judged. Scaling groups grow and shrink all the while, and the cloud's ledger tells
-/// whether servers were created and deleted exactly as asked.
+/// Runs the demo: starts a cluster, kills one node with SIGKILL under load, waits for its shards to move, and checks every request's
+/// outcome. Scaling groups are resized throughout and checked against the cloud's ledger.
 /// </summary>
-/// <param name="options">What to do.</param>
-/// <param name="home">An empty home for the cluster; whoever gave it ends what runs in it.</param>
-/// <param name="timeline">Where to show what happens.</param>
+/// <param name="options">The demo's options.</param>
+/// <param name="home">An empty cluster directory. The caller must stop the processes started in it.</param>
+/// <param name="timeline">Receives progress events.</param>
 internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimeline timeline)
 {
     /// <summary>The share of requests that is sent before the kill, so that every shard is in use.</summary>
@@ -27,7 +26,7 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
     /// <summary>The demo tests the format that <c>actordist init</c> chooses.</summary>
     private const string InitRecordFormat = "actordist.requests.single-record=on";
 
-    /// <summary>How long a server builds: most of the time some group has servers that do.</summary>
+    /// <summary>The server build time, chosen so that some server is building for most of the run.</summary>
     private const string BuildTime = "200ms";
 
     private static readonly TimeSpan TakeoverTimeout = TimeSpan.FromSeconds(90);
@@ -35,15 +34,15 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
     private static readonly TimeSpan ViewTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan ViewInterval = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>The requests that are left at the kill are spread over about this long, which is longer than a takeover.</summary>
+    /// <summary>The requests that remain at the kill are spread over this period, which outlasts a failover.</summary>
     private static readonly TimeSpan OutageTraffic = TimeSpan.FromSeconds(20);
 
     private Stopwatch Clock => timeline.Clock;
 
-    /// <summary>Carries it through; a run that fails on the way is unknown, with the reason.</summary>
+    /// <summary>Runs the demo. If the run itself fails, the verdict is unknown and includes the reason.</summary>
     public async Task<DemoReport> RunAsync(CancellationToken cancellation)
     {
-        // Requests and groups that go on are ended with the run, however it ends.
+        // Stops the background load on every exit path.
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         try
         {
@@ -250,7 +249,7 @@ internal sealed class DemoRun(DemoOptions options, ClusterHome home, DemoTimelin
         return outage;
     }
 
-    /// <summary>Where the shards live, once all regions answer and, where some are named, all of those have a home.</summary>
+    /// <summary>Returns the node of each shard, after waiting for all regions to answer and any given shards to be allocated.</summary>
     private static async Task<IReadOnlyDictionary<string, string>> HomesAsync(
         NodeProcess witness, IReadOnlyCollection<string>? shards, CancellationToken cancellation)
     {

@@ -5,14 +5,14 @@ using Spectre.Console;
 
 namespace ActorDist.Lab.Demo;
 
-/// <summary>What happens in a demonstration, a line each, with the seconds since its start; plain text where there is no terminal.</summary>
+/// <summary>Prints one timestamped line per demo event. Uses plain text if the output is not a terminal.</summary>
 internal sealed class DemoTimeline
 {
     private const int PlainWidth = 160;
     private readonly IAnsiConsole? _console;
 
-    /// <summary>Writes to standard output, or nowhere.</summary>
-    /// <param name="silent">Nowhere: the caller wants the report alone.</param>
+    /// <summary>Creates a timeline on standard output.</summary>
+    /// <param name="silent">Suppresses all output.</param>
     public DemoTimeline(bool silent)
     {
         if (silent)
@@ -27,27 +27,27 @@ internal sealed class DemoTimeline
         }
     }
 
-    /// <summary>The run's one clock: every time of it is read here.</summary>
+    /// <summary>The clock for all timestamps of the run.</summary>
     public Stopwatch Clock { get; } = Stopwatch.StartNew();
 
-    /// <summary>Runs a start and shows what it still waits for.</summary>
+    /// <summary>Runs a startup task and shows its progress.</summary>
     public Task StartingAsync(Func<IProgress<string>, Task> start) =>
         _console is null ? start(new Progress<string>()) : StartProgress.ShowAsync("starting", start);
 
-    /// <summary>A line before the first event.</summary>
+    /// <summary>Prints the title line.</summary>
     public void Title(string text) => _console?.MarkupLineInterpolated($"[bold]{text}[/]");
 
-    /// <summary>Something happened now.</summary>
+    /// <summary>Prints an event with the current time.</summary>
     public void Event(string what, string detail) => Event(Clock.Elapsed, what, detail);
 
-    /// <summary>Something happened at a time of the clock.</summary>
+    /// <summary>Prints an event with the given time.</summary>
     public void Event(TimeSpan at, string what, string detail) =>
         _console?.MarkupLineInterpolated($"[grey]{at.TotalSeconds,7:0.00} s[/]  [bold]{what,-12}[/] {detail}");
 
-    /// <summary>More about the last event.</summary>
+    /// <summary>Prints a detail line under the last event.</summary>
     public void Detail(string detail) => _console?.MarkupLineInterpolated($"{"",25}{detail}");
 
-    /// <summary>A table of what was measured.</summary>
+    /// <summary>Prints a table of measurements.</summary>
     public void Table(RunTable table)
     {
         var shown = new Table().Title(table.Title.EscapeMarkup()).SimpleBorder();
@@ -64,7 +64,7 @@ internal sealed class DemoTimeline
         _console?.Write(shown);
     }
 
-    /// <summary>The verdict, in its colour.</summary>
+    /// <summary>Prints the verdict in colour.</summary>
     public void Verdict(Verdict verdict, string? reason)
     {
         var color = verdict switch

@@ -3,17 +3,17 @@ using Checked = ActorDist.Verification.Judgements.Verdict;
 namespace ActorDist.Lab.Demo;
 
 /// <summary>
-/// The judge of a demonstration. It believes the state that survived, not the senders; a violation counts whatever else went wrong, and
+/// The demo's checker. It relies on the surviving state, not on the senders' reports. A violation takes precedence over other problems, and
 /// a run that tested nothing is unknown.
 /// </summary>
-/// <param name="Verdict">What the run showed.</param>
-/// <param name="Reason">Why it is not held; null where it is.</param>
+/// <param name="Verdict">The verdict.</param>
+/// <param name="Reason">The explanation, or null if the run passed.</param>
 /// <param name="Lost">At least this many acknowledged requests are missing from their groups or from the records.</param>
 internal sealed record DemoVerdict(Verdict Verdict, string? Reason, int Lost)
 {
     private const int NamedAtMost = 5;
 
-    /// <summary>Judges what was observed.</summary>
+    /// <summary>Derives the verdict from the evidence.</summary>
     public static DemoVerdict Judge(DemoEvidence evidence)
     {
         var recorded = evidence.Recorded.Intersect(evidence.Requests).Select(request => request.RequestId);
@@ -27,7 +27,7 @@ internal sealed record DemoVerdict(Verdict Verdict, string? Reason, int Lost)
         return new DemoVerdict(verdict, violation ?? gap, Math.Max(lost.Length, evidence.Audit.Lost));
     }
 
-    /// <summary>Why a run without a violation proves nothing.</summary>
+    /// <summary>Returns why a run without violations is inconclusive, or null if it passed.</summary>
     private static string? Gap(DemoEvidence evidence)
     {
         if (!evidence.KillObserved)

@@ -4,28 +4,28 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Demo;
 
-/// <summary>Watches how every survivor comes to know that a node is gone.</summary>
+/// <summary>Polls the survivors to time their detection of a killed node.</summary>
 /// <param name="survivors">The nodes to ask.</param>
 /// <param name="victim">The node that is gone.</param>
-/// <param name="uid">Which start of it.</param>
+/// <param name="uid">The UID of the killed incarnation.</param>
 /// <param name="clock">The run's clock.</param>
-/// <param name="onFirst">Told when a survivor is the first to see evidence of its crash, to see it unreachable or downed.</param>
+/// <param name="onFirst">Called the first time any survivor reports crash evidence, unreachability or downing.</param>
 internal sealed class MembershipWatch(
     IReadOnlyList<NodeProcess> survivors, string victim, string uid, Stopwatch clock, Action<string, Sighting> onFirst)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
     private readonly Lock _gate = new();
 
-    /// <summary>The first survivor that knew the evidence on which the node was downed.</summary>
+    /// <summary>The first report of the crash evidence that led to the downing.</summary>
     public Sighting? Evidence { get; private set; }
 
-    /// <summary>The first survivor that suspected the node; removed counts too, since all that lies between may last for less than a look.</summary>
+    /// <summary>The first report of the node as unreachable. Removal also counts, because a poll can miss the states before it.</summary>
     public Sighting? Unreachable { get; private set; }
 
     /// <summary>The first survivor that saw it downed, or removed.</summary>
     public Sighting? Downed { get; private set; }
 
-    /// <summary>Looks until no survivor knows the node any more, or the time is over.</summary>
+    /// <summary>Polls until every survivor has removed the node, or until the timeout.</summary>
     public Task RunAsync(TimeSpan timeout, CancellationToken cancellation) =>
         Task.WhenAll(survivors.Select(survivor => Polling.UntilAsync(
             token => LookAsync(survivor, token), timeout, Interval, cancellation)));
@@ -36,7 +36,7 @@ internal sealed class MembershipWatch(
         EvidenceView? evidence;
         try
         {
-            // In this order: the look that finds it removed is the last.
+            // Read the evidence after the members, because polling stops once the node is removed.
             view = await survivor.Client.MembersAsync(cancellation);
             evidence = Evidence is null ? (await survivor.Client.PhiAsync(cancellation)).Of(victim, uid) : null;
         }
@@ -75,8 +75,8 @@ internal sealed class MembershipWatch(
     }
 }
 
-/// <summary>Who saw something first, and when.</summary>
-/// <param name="By">The node.</param>
+/// <summary>The first observation of a membership event.</summary>
+/// <param name="By">The observing node.</param>
 /// <param name="At">When, on the run's clock.</param>
-/// <param name="What">More about it.</param>
+/// <param name="What">Optional details.</param>
 internal sealed record Sighting(string By, TimeSpan At, string What = "");

@@ -1,14 +1,14 @@
 namespace ActorDist.Lab.Demo;
 
-/// <summary>What a demonstration showed.</summary>
+/// <summary>The outcome of a demo or experiment.</summary>
 internal enum Verdict
 {
     /// <summary>Nothing acknowledged was lost and nothing was executed twice, in this run.</summary>
     Held,
 
-    /// <summary>Something was; the reason names it.</summary>
+    /// <summary>A guarantee was broken.</summary>
     Violated,
 
-    /// <summary>The run did not show it either way; the reason says why.</summary>
+    /// <summary>The run was inconclusive.</summary>
     Unknown,
 }

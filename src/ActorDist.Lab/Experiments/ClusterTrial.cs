@@ -5,24 +5,20 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments;
 
-/// <summary>Starts the cluster of an experiment, does the experiment on it, and ends it whatever happens.</summary>
-/// <param name="experiment">The experiment.</param>
-/// <param name="timeline">Shows the start.</param>
-/// <param name="recorder">Keeps what happens.</param>
-/// <param name="seed">Seed of what clients do.</param>
+/// <summary>Starts a cluster, runs an experiment on it, and always stops it afterwards.</summary>
 internal sealed class ClusterTrial(IClusterExperiment experiment, DemoTimeline timeline, RunRecorder recorder, int seed)
 {
-    /// <summary>The one rule that every node breaks; null for nodes as they are.</summary>
+    /// <summary>The mutant to run on every node, or null for the real implementation.</summary>
     public string? Mutant { get; init; }
 
-    /// <summary>Told of the cluster once it is up, and with null before it is ended; null where nobody looks at it.</summary>
+    /// <summary>Called with the cluster once it is up, and with null before it stops.</summary>
     public Action<ClusterHome?>? Shown { get; init; }
 
-    /// <summary>Does it.</summary>
-    /// <param name="nodes">How many nodes, its own and more; null for its own.</param>
+    /// <summary>Runs the experiment.</summary>
+    /// <param name="nodes">A larger cluster size, or null for the experiment's default.</param>
     /// <param name="inNamespaces">Whether each node has a network namespace of its own.</param>
-    /// <param name="keep">Whether the nodes' logs and data are left also where the verdict is the expected one.</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <param name="keep">Keeps logs and data even if the verdict is as expected.</param>
+    /// <param name="cancellation">Stops the run.</param>
     public async Task<Trial> RunAsync(int? nodes, bool inNamespaces, bool keep, CancellationToken cancellation)
     {
         var home = new ClusterHome(Directory.CreateTempSubdirectory("actordist-lab-").FullName);
@@ -63,8 +59,7 @@ internal sealed class ClusterTrial(IClusterExperiment experiment, DemoTimeline t
     }
 
     /// <summary>
-    /// An experiment that was stopped, or could not do what it needs, such as start its nodes, leaves its claim open; what it recorded until
-    /// then is judged.
+    /// Runs an experiment and turns cancellation or a harness failure into an unknown finding. Histories recorded so far are still checked.
     /// </summary>
     public static async Task<Finding> FindAsync(Func<Task<Finding>> experiment, CancellationToken cancellation)
     {

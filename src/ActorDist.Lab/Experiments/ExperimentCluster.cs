@@ -11,17 +11,13 @@ using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
 
 namespace ActorDist.Lab.Experiments;
 
-/// <summary>The processes of an experiment, and what it says of them while it runs.</summary>
-/// <param name="home">The cluster.</param>
-/// <param name="links">What breaks the links between them.</param>
-/// <param name="run">Keeps what happens, and shows it to people.</param>
-/// <param name="seed">Seed of what clients do.</param>
+/// <summary>Gives an experiment access to its nodes, fault injection and event log.</summary>
 internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecorder run, int seed)
 {
-    /// <summary>How long anything that the cluster does by itself may take.</summary>
+    /// <summary>The timeout for the cluster to reach an expected state.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
-    /// <summary>Nobody is downed and nobody ends itself: what is broken is mended by the experiment, which is about what both sides do until then.</summary>
+    /// <summary>Disables downing and self-shutdown, so that both sides of a partition run until the experiment heals it.</summary>
     private static readonly string[] NobodyLeaves =
     [
         "akka.cluster.downing-provider-class=\"\"", "actordist.takeover.evidence=off", "actordist.takeover.early-minority.enabled=off",
@@ -31,16 +27,16 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
     private static readonly TimeSpan EvidenceTimeout = TimeSpan.FromSeconds(20);
     private readonly FaultyCluster _faults = new(home, links, run);
 
-    /// <summary>A cluster on free ports both sides of which stay members while links are broken.</summary>
+    /// <summary>Describes a cluster on free ports that never downs a partitioned node.</summary>
     /// <param name="nodes">How many nodes.</param>
-    /// <param name="settings">Settings over the lab's profile, path=value.</param>
+    /// <param name="settings">Overrides of the lab profile, each path=value.</param>
     public static ClusterSpec WhereNobodyLeaves(int nodes, params string[] settings) =>
         ClusterSpec.Of(nodes, "lab", freePorts: true, [.. NobodyLeaves, .. settings]);
 
-    /// <summary>What is kept of the run.</summary>
+    /// <summary>The run's recorder.</summary>
     public RunRecorder Run => run;
 
-    /// <summary>Seed of what clients do.</summary>
+    /// <summary>The clients' random seed.</summary>
     public int Seed => seed;
 
     /// <summary>Its nodes.</summary>
@@ -50,25 +46,25 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
     /// <exception cref="ClusterException">The experiment's cluster has none.</exception>
     public CloudProcess Cloud => home.Cloud ?? throw new ClusterException("This experiment has no cloud.");
 
-    /// <summary>The node of a name.</summary>
+    /// <summary>Looks up a node by name.</summary>
     public NodeProcess Node(string name) => home.Node(name);
 
-    /// <summary>The quorum store through one node.</summary>
+    /// <summary>Returns a quorum store client for a node.</summary>
     public QuorumHttpClient Quorum(string node) => new(home.Node(node).Spec.Http);
 
-    /// <summary>Replicated objects through one node.</summary>
+    /// <summary>Returns a CRDT client for a node.</summary>
     public CrdtHttpClient Crdts(string node) => new(home.Node(node).Spec.Http);
 
-    /// <summary>Something happened.</summary>
+    /// <summary>Records and prints an event.</summary>
     public void Say(string what, string detail) => run.Say(what, detail);
 
-    /// <summary>Makes faults in it.</summary>
+    /// <summary>The fault injector.</summary>
     internal FaultyCluster Faults => _faults;
 
     /// <summary>Kills a node with SIGKILL.</summary>
     public Task KillAsync(string name, CancellationToken cancellation) => _faults.BeginAsync(new KilledNode(name), cancellation);
 
-    /// <summary>Starts a node again and waits until it takes part.</summary>
+    /// <summary>Starts or restarts a node and waits until it is ready.</summary>
     public async Task StartAsync(string name, CancellationToken cancellation)
     {
         await _faults.EndAsync(new KilledNode(name), cancellation);
@@ -85,7 +81,7 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
         Say("restarted", "all nodes");
     }
 
-    /// <summary>Starts a node's process, with nobody to join through but itself; does not wait for it.</summary>
+    /// <summary>Launches a node with itself as the only seed node. Does not wait for readiness.</summary>
     public void StartByItself(string name)
     {
         var node = home.Node(name);
@@ -93,7 +89,7 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
         Say("started", $"{name} shut itself down");
     }
 
-    /// <summary>Starts the process of a node that the cluster does not have yet, with one to join through; does not wait for it.</summary>
+    /// <summary>Launches a new node with the given seed node. Does not wait for readiness.</summary>
     public NodeProcess StartThrough(string name, NodeProcess seed)
     {
         new ClusterControl(home).Place(name);
@@ -103,15 +99,15 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
         return node;
     }
 
-    /// <summary>Lets a node leave the cluster by SIGTERM, and waits until its process has ended.</summary>
-    /// <exception cref="ClusterException">It did not.</exception>
+    /// <summary>Sends SIGTERM and waits for the node to leave and exit.</summary>
+    /// <exception cref="ClusterException">The node did not exit in time.</exception>
     public async Task LeaveAsync(string name, CancellationToken cancellation)
     {
         await Node(name).StopAsync(ClusterControl.LeaveTimeout, cancellation);
         Say("left", $"{name}, by SIGTERM");
     }
 
-    /// <summary>Holds a node still for a while, by SIGSTOP.</summary>
+    /// <summary>Pauses a node with SIGSTOP for the given time.</summary>
     public async Task PauseAsync(string name, TimeSpan lasts, CancellationToken cancellation)
     {
         await _faults.BeginAsync(new PausedNode(name), cancellation);
@@ -123,7 +119,7 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
     public Task BreakAsync(LinkFault fault, string said, CancellationToken cancellation) =>
         _faults.BeginAsync(new BrokenLinks([fault], said), cancellation);
 
-    /// <summary>Makes every link whole.</summary>
+    /// <summary>Heals all links.</summary>
     public async Task HealAsync(CancellationToken cancellation)
     {
         await UntilLinkFaultShowsAsync(cancellation);
@@ -132,8 +128,8 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
     }
 
     /// <summary>
-    /// What the finished experiment exercised. Every fault must have had an effect. If the links are healed, every running node without
-    /// an active fault must answer a read.
+    /// Reports the run's coverage. Every fault must have had an effect. If the links are healed, every running node without an active fault
+    /// must answer a read.
     /// </summary>
     public async Task<RunCoverage> CoverageAsync(CancellationToken cancellation)
     {
@@ -154,21 +150,18 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
             Observed("the links dropped or delayed traffic");
     }
 
-    /// <summary>Sets a node's clock wrong while it runs.</summary>
-    /// <param name="name">The node.</param>
-    /// <param name="skew">How wrong, such as -5s.</param>
-    /// <param name="cancellation">Ends it.</param>
-    /// <exception cref="ClusterException">It could not be done.</exception>
+    /// <summary>Skews a running node's clock by an offset such as -5s.</summary>
+    /// <exception cref="ClusterException">The skew could not be applied.</exception>
     public Task SkewAsync(string name, string skew, CancellationToken cancellation) => _faults.BeginAsync(new WrongClock(name, skew), cancellation);
 
-    /// <summary>What a fault of a node's clock is on.</summary>
+    /// <summary>The fault target name of a node's clock.</summary>
     public static string ClockOf(string name) => WrongClock.ClockOf(name);
 
-    /// <summary>Something was observed that only broken links explain; nothing where none is broken.</summary>
+    /// <summary>Records evidence that the active link fault, if any, had an effect.</summary>
     public void Observed(string evidence) => run.Observed(BrokenLinks.AllLinks, evidence);
 
     /// <summary>Waits until a node believes that it can reach exactly these other replicas.</summary>
-    /// <exception cref="ClusterException">It did not come to believe it.</exception>
+    /// <exception cref="ClusterException">The wait timed out.</exception>
     public async Task UntilReachesAsync(string node, IReadOnlyCollection<string> others, CancellationToken cancellation)
     {
         var what = $"{node} reaches only {Names.Of(others)}";
@@ -184,10 +177,7 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
         run.Observed(BrokenLinks.AllLinks, what);
     }
 
-    /// <summary>Waits until all primaries of all these objects hold the same; how many never came to that.</summary>
-    /// <param name="node">The node that asks.</param>
-    /// <param name="keys">The objects.</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <summary>Waits until the primaries agree on every key. Returns the number of keys that did not converge.</summary>
     public async Task<int> UntilWholeAsync(string node, IReadOnlyCollection<string> keys, CancellationToken cancellation)
     {
         var torn = keys.ToHashSet(StringComparer.Ordinal);
@@ -209,7 +199,7 @@ internal sealed class ExperimentCluster(ClusterHome home, ILinks links, RunRecor
     }
 
     /// <summary>Waits until a condition holds.</summary>
-    /// <exception cref="ClusterException">It did not.</exception>
+    /// <exception cref="ClusterException">The wait timed out.</exception>
     public static async Task UntilAsync(Func<CancellationToken, Task<bool>> condition, string what, CancellationToken cancellation)
     {
         if (!await Polling.UntilAsync(condition, Patience, Interval, cancellation))

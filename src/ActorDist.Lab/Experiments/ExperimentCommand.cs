@@ -31,7 +31,7 @@ internal static class ExperimentCommand
     private const int ExitViolated = 1;
     private const int ExitUnknown = 3;
 
-    /// <summary>All of them, in the order of the list.</summary>
+    /// <summary>All experiments, in display order.</summary>
     public static IReadOnlyList<IExperiment> Experiments { get; } =
     [
         new Fallacies(),
@@ -117,7 +117,7 @@ internal static class ExperimentCommand
         Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    /// <summary>The commands.</summary>
+    /// <summary>Builds the commands.</summary>
     public static IEnumerable<Command> Create()
     {
         var name = new Argument<string>("name") { Description = "The experiment's name, from `lab list`." };

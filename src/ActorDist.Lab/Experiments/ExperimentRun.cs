@@ -4,31 +4,25 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments;
 
-/// <summary>An experiment done once and kept in a folder, with its report.</summary>
-/// <param name="experiment">The experiment.</param>
-/// <param name="world">Where it happens.</param>
-/// <param name="seed">Seed of what is left to chance.</param>
-/// <param name="timeline">Shows it to people.</param>
+/// <summary>Runs an experiment once and saves its record and report.</summary>
 internal sealed class ExperimentRun(IExperiment experiment, string world, int seed, DemoTimeline timeline)
 {
-    /// <summary>How many nodes, its own and more; null for its own.</summary>
+    /// <summary>A larger cluster size, or null for the experiment's default.</summary>
     public int? Nodes { get; init; }
 
-    /// <summary>Whether the nodes' logs and data are left whatever the verdict.</summary>
+    /// <summary>Keeps the nodes' logs and data regardless of the verdict.</summary>
     public bool Keep { get; init; }
 
-    /// <summary>Further options that say what was run, as they follow on a command line.</summary>
+    /// <summary>Extra options for the command line that reproduces the run.</summary>
     public string Options { get; init; } = "";
 
-    /// <summary>Told of the cluster once it is up, and with null before it is ended; null where nobody looks at it.</summary>
+    /// <summary>Called with the cluster once it is up, and with null before it stops.</summary>
     public Action<ClusterHome?>? Shown { get; init; }
 
-    /// <summary>What happens, while it happens.</summary>
+    /// <summary>The live record of the run.</summary>
     public RunRecorder Recorder { get; } = new(timeline);
 
-    /// <summary>Does it.</summary>
-    /// <param name="folder">Where it is kept.</param>
-    /// <param name="cancellation">Ends it early; what was recorded until then is judged.</param>
+    /// <summary>Runs the experiment and writes the results. A cancelled run still checks its partial histories.</summary>
     public async Task<Finding> RunAsync(RunFolder folder, CancellationToken cancellation)
     {
         var began = DateTimeOffset.UtcNow;

@@ -6,13 +6,13 @@ using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
 
 namespace ActorDist.Lab.Experiments;
 
-/// <summary>What an experiment came to.</summary>
-/// <param name="Verdict">Whether the claim held; unknown where the run did not show it either way.</param>
-/// <param name="Reason">Why it is not held; null where it is.</param>
-/// <param name="Counts">What was counted, by name.</param>
+/// <summary>The result of an experiment.</summary>
+/// <param name="Verdict">Whether the claim held.</param>
+/// <param name="Reason">The explanation, or null if the claim held.</param>
+/// <param name="Counts">Named measurements.</param>
 internal sealed record Finding(Verdict Verdict, string? Reason, IReadOnlyDictionary<string, long> Counts)
 {
-    /// <summary>Why a claim is open whose experiment was stopped.</summary>
+    /// <summary>The reason reported for a cancelled run.</summary>
     public const string Stopped = "the run was stopped early; the histories up to that point were checked";
 
     /// <summary>The result in one sentence, with its numbers.</summary>
@@ -27,7 +27,7 @@ internal sealed record Finding(Verdict Verdict, string? Reason, IReadOnlyDiction
     /// <summary>The claim is wrong.</summary>
     public static Finding Violated(string reason, params (string Name, long Count)[] counts) => new(Verdict.Violated, reason, Named(counts));
 
-    /// <summary>The run did not show it.</summary>
+    /// <summary>The run was inconclusive.</summary>
     public static Finding Unknown(string reason, params (string Name, long Count)[] counts) => new(Verdict.Unknown, reason, Named(counts));
 
     /// <summary>The same finding, but unknown instead of held if the run has a gap.</summary>

@@ -8,13 +8,13 @@ internal interface IClusterExperiment : IExperiment
     /// <summary>The cluster that it needs, on free ports.</summary>
     ClusterSpec Cluster { get; }
 
-    /// <summary>Whether it can be done with more nodes than those, which are no replicas of registers.</summary>
+    /// <summary>Whether the experiment supports extra nodes. They are not register replicas.</summary>
     bool TakesMoreNodes => false;
 
-    /// <summary>Whether all nodes must share the machine's own network: it slows links, or starts nodes that its cluster does not name.</summary>
+    /// <summary>True if the experiment cannot use network namespaces, because it slows links or adds nodes while running.</summary>
     bool NeedsSharedNetwork => false;
 
-    /// <summary>Does it on the running cluster.</summary>
-    /// <exception cref="ClusterException">Something that it needs could not be done; the claim stays open.</exception>
+    /// <summary>Runs the experiment on a started cluster.</summary>
+    /// <exception cref="ClusterException">A required step failed, so the verdict is unknown.</exception>
     Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation);
 }

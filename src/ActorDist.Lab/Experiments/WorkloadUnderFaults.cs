@@ -4,16 +4,13 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Experiments;
 
-/// <summary>A workload of the soak, by itself, while each node is paused and one is killed.</summary>
-/// <param name="name">Its name.</param>
-/// <param name="claim">What must hold.</param>
-/// <param name="workload">Makes the workload.</param>
+/// <summary>Runs one soak workload while each node is paused in turn and one is killed.</summary>
 internal sealed class WorkloadUnderFaults(string name, string claim, Func<WorkloadPlace, ISoakWorkload> workload) : IClusterExperiment
 {
     private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
-    /// <summary>Short, so that clients meet.</summary>
+    /// <summary>Short, to cause contention.</summary>
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(5);
 
     /// <inheritdoc/>
@@ -65,7 +62,9 @@ internal sealed class WorkloadUnderFaults(string name, string claim, Func<Worklo
         };
     }
 
-    /// <summary>Whoever is stopped then leaves votes behind, which others end; and goes on with what it knew, late.</summary>
+    /// <summary>
+    /// Pauses and kills nodes. A stopped coordinator leaves locks for others to resolve, and a paused one resumes with stale state.
+    /// </summary>
     private static async Task BreakAsync(ExperimentCluster cluster, CancellationToken cancellation)
     {
         cluster.Run.Phase("quiet");

@@ -1,6 +1,6 @@
 namespace ActorDist.Lab.Experiments;
 
-/// <summary>Where an experiment can happen.</summary>
+/// <summary>The environments that an experiment can run in.</summary>
 internal static class Worlds
 {
     /// <summary>In this process, without a node.</summary>
@@ -12,10 +12,9 @@ internal static class Worlds
     /// <summary>Node processes with a network namespace each; links are cut by iptables.</summary>
     public const string Namespaces = "namespaces";
 
-    /// <summary>All of them.</summary>
     public static readonly string[] All = [Simulated, Processes, Namespaces];
 
-    /// <summary>Those of an experiment; the first is meant where nothing is said.</summary>
+    /// <summary>The worlds that an experiment supports. The first is the default.</summary>
     public static IReadOnlyList<string> Of(IExperiment experiment) => experiment switch
     {
         ISimulatedExperiment { OnProcesses: not null } => [Simulated, Processes],

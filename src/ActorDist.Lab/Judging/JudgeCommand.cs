@@ -32,7 +32,7 @@ internal static class JudgeCommand
     private static readonly Option<int?> MaxSteps = BoundedOption.Optional(
         "--max-million-steps", "The step budget of a search (default: 100 for transactions, otherwise unlimited).", 1, 1_000_000);
 
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create()
     {
         var file = new Argument<FileInfo>("file")
@@ -105,7 +105,7 @@ internal static class JudgeCommand
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {
-            // A judge that fails has found nothing: that must not look like a violation, which is exit code 1.
+            // A checker crash must not look like a violation, which is exit code 1.
             await Console.Error.WriteLineAsync($"error: the {model} checker crashed, so {file} was not checked. Please report this with the file.\n{e}");
             return ExitUnknown;
         }

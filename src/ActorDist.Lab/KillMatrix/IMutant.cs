@@ -2,21 +2,19 @@ using ActorDist.Lab.Demo;
 
 namespace ActorDist.Lab.KillMatrix;
 
-/// <summary>Something of which one rule is broken, and those who must notice.</summary>
+/// <summary>A deliberately broken implementation and the experiments expected to detect it.</summary>
 internal interface IMutant
 {
-    /// <summary>What is broken.</summary>
+    /// <summary>The name of the defect.</summary>
     string Name { get; }
 
-    /// <summary>Where it lives: in this process, or as node processes.</summary>
+    /// <summary>The world that the mutant runs in.</summary>
     string World { get; }
 
-    /// <summary>The names of those who are expected to catch it.</summary>
+    /// <summary>The experiments expected to detect the mutant.</summary>
     IReadOnlyList<string> Catchers { get; }
 
-    /// <summary>Shows it to one of them.</summary>
-    /// <param name="catcher">One of <see cref="Catchers"/>.</param>
-    /// <param name="cancellation">Ends it.</param>
-    /// <returns>Violated where it was caught, and what was seen.</returns>
+    /// <summary>Runs one of <see cref="Catchers"/> against the mutant.</summary>
+    /// <returns>The verdict, which is violated if the mutant was caught, and its reason.</returns>
     Task<(Verdict Verdict, string? Reason)> MeetAsync(string catcher, CancellationToken cancellation);
 }

@@ -26,7 +26,7 @@ internal static class KillMatrixCommand
     internal static IReadOnlyList<IMutant> Mutants { get; } =
         [.. ReplicaMutants.All.Select(replica => new ReplicaMutant(replica)), .. SimulatedMutant.All, .. NodeMutant.All];
 
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create()
     {
         var simulated = new Option<bool>("--simulated") { Description = "Run only the simulated mutants, which take seconds." };
@@ -133,7 +133,7 @@ internal static class KillMatrixCommand
             $"[grey]{number,2}/{of}[/] [{color}]{mark,-8}[/] [bold]{meeting.Mutant.EscapeMarkup()}[/] by {meeting.Catcher} ({meeting.Seconds:0.0} s): {FirstLine(meeting.Reason).EscapeMarkup()}");
     }
 
-    /// <summary>Where a node ended the reason has its log.</summary>
+    /// <summary>Shortens a reason, which may include the log of a node that exited.</summary>
     private static string FirstLine(string? reason) => (reason ?? "").Split('\n', 2)[0].TrimEnd();
 
     private static Table TableOf(Matrix matrix)

@@ -1,16 +1,15 @@
 namespace ActorDist.Lab.KillMatrix;
 
-/// <summary>What caught what.</summary>
-/// <param name="Meetings">In the order in which they took place.</param>
+/// <summary>The results of all mutant and experiment pairs, in run order.</summary>
 internal sealed record Matrix(IReadOnlyList<Meeting> Meetings)
 {
-    /// <summary>Mutants that nobody caught.</summary>
+    /// <summary>Mutants that no experiment caught.</summary>
     public IReadOnlyList<string> Escaped => WithoutCatch(meeting => meeting.Mutant);
 
-    /// <summary>Those who caught none of what was shown to them: what they claim may hold whatever the nodes do.</summary>
+    /// <summary>Experiments that caught no mutant. Their claims may hold vacuously.</summary>
     public IReadOnlyList<string> Blind => WithoutCatch(meeting => meeting.Catcher);
 
-    /// <summary>Whether every mutant was caught, and everybody caught one.</summary>
+    /// <summary>Whether every mutant was caught and every experiment caught one.</summary>
     public bool IsFull => Meetings.Count > 0 && Escaped.Count == 0 && Blind.Count == 0;
 
     private List<string> WithoutCatch(Func<Meeting, string> by) =>

@@ -2,12 +2,12 @@ using ActorDist.Lab.Demo;
 
 namespace ActorDist.Lab.KillMatrix;
 
-/// <summary>A mutant before one of those who should catch it.</summary>
-/// <param name="Mutant">What was broken.</param>
-/// <param name="World">Where.</param>
-/// <param name="Catcher">Who looked: an experiment, or the simulation of the registers.</param>
-/// <param name="Verdict">What became of its claim; only <see cref="Verdict.Violated"/> catches.</param>
-/// <param name="Reason">What was seen.</param>
+/// <summary>The result of one experiment against one mutant.</summary>
+/// <param name="Mutant">The mutant's name.</param>
+/// <param name="World">The world that it ran in.</param>
+/// <param name="Catcher">The experiment, or the register simulation.</param>
+/// <param name="Verdict">Only <see cref="Verdict.Violated"/> counts as caught.</param>
+/// <param name="Reason">The explanation of the verdict.</param>
 /// <param name="Seconds">How long it took.</param>
 internal sealed record Meeting(string Mutant, string World, string Catcher, Verdict Verdict, string? Reason, double Seconds)
 {

@@ -5,9 +5,11 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.KillMatrix;
 
-/// <summary>A cluster of nodes that all break one rule. They are a program of their own, ActorDist.Mutants: what users run has nothing of it.</summary>
-/// <param name="name">The mutant's name there.</param>
-/// <param name="catchers">The experiments whose claim it makes wrong.</param>
+/// <summary>
+/// A cluster whose nodes all have one defect. The defects live in a separate program, ActorDist.Mutants, so they never ship to users.
+/// </summary>
+/// <param name="name">The mutant's name in that program.</param>
+/// <param name="catchers">The experiments expected to detect it.</param>
 internal sealed class NodeMutant(string name, params string[] catchers) : IMutant
 {
     /// <summary>The catcher that is <c>lab demo</c> instead of an experiment.</summary>
@@ -15,10 +17,10 @@ internal sealed class NodeMutant(string name, params string[] catchers) : IMutan
 
     private const int Seed = 1;
 
-    /// <summary>A run that shows nothing, as on a busy machine where a node is taken for dead, is done again.</summary>
+    /// <summary>An inconclusive run is repeated, because a busy machine can get a healthy node downed.</summary>
     private const int Tries = 2;
 
-    /// <summary>All of them, each with one experiment at least.</summary>
+    /// <summary>All node mutants. Each has at least one experiment.</summary>
     public static IReadOnlyList<NodeMutant> All { get; } =
     [
         new("read-from-one-replica", "cap", "serializable-read", "session-guarantees"),
@@ -71,10 +73,7 @@ internal sealed class NodeMutant(string name, params string[] catchers) : IMutan
 
     public Task<(Verdict Verdict, string? Reason)> MeetAsync(string catcher, CancellationToken cancellation) => RunAsync(catcher, name, cancellation);
 
-    /// <summary>Does an experiment.</summary>
-    /// <param name="experiment">Its name.</param>
-    /// <param name="mutant">What its nodes break; null for nodes as they are.</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <summary>Runs the named experiment on a mutant, or on correct nodes if the mutant is null.</summary>
     public static async Task<(Verdict Verdict, string? Reason)> RunAsync(string experiment, string? mutant, CancellationToken cancellation)
     {
         for (var run = 1; ; run++)

@@ -4,8 +4,7 @@ using ActorDist.Lab.KillMatrix.Replicas;
 
 namespace ActorDist.Lab.KillMatrix;
 
-/// <summary>A broken replica of the registers in the seeded simulation, whose invariants must catch it.</summary>
-/// <param name="replica">What is broken.</param>
+/// <summary>A broken register replica that the seeded simulation's invariants must catch.</summary>
 internal sealed class ReplicaMutant(BrokenReplica replica) : IMutant
 {
     /// <summary>The command that runs the simulation.</summary>

@@ -4,14 +4,12 @@ using ActorDist.Lab.Runs;
 
 namespace ActorDist.Lab.KillMatrix;
 
-/// <summary>What a simulated experiment is about, with one rule broken; the experiment itself must catch it.</summary>
-/// <param name="name">What is broken.</param>
-/// <param name="experiment">The experiment on it.</param>
+/// <summary>A broken variant of a simulated experiment, whose own checks must catch it.</summary>
 internal sealed class SimulatedMutant(string name, ISimulatedExperiment experiment) : IMutant
 {
     private const int Seed = 1;
 
-    /// <summary>Those of all simulated experiments.</summary>
+    /// <summary>The mutants of all simulated experiments.</summary>
     public static IReadOnlyList<SimulatedMutant> All { get; } =
     [
         .. ExperimentCommand.Experiments.OfType<ISimulatedExperiment>()

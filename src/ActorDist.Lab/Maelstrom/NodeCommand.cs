@@ -77,7 +77,7 @@ internal static class NodeCommand
     };
     private static readonly Option<bool> Json = new("--json") { Description = "Print only the result, as one JSON object." };
 
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create()
     {
         var test = new Command(

@@ -10,7 +10,7 @@ using ActorDist.Verification.Judgements;
 namespace ActorDist.Lab.Maelstrom;
 
 /// <summary>One test: starts the nodes, runs clients under faults, heals, reads every node and checks the history.</summary>
-/// <param name="options">What is tested, and how.</param>
+/// <param name="options">The test's options.</param>
 /// <param name="launch">Starts one node.</param>
 /// <param name="run">Records the run.</param>
 /// <param name="logFolder">Receives the nodes' standard error.</param>

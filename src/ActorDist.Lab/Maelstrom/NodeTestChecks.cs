@@ -9,7 +9,7 @@ using ActorDist.Verification.Models.CasRegister;
 namespace ActorDist.Lab.Maelstrom;
 
 /// <summary>Checks a finished node test: the workload's checkers, then the requirements that apply to every node.</summary>
-/// <param name="options">What was tested.</param>
+/// <param name="options">The test's options.</param>
 /// <param name="workload">The workload that ran.</param>
 /// <param name="history">The clients' operations and the faults.</param>
 /// <param name="healedAt">The end of the main phase, on the history's clock.</param>

@@ -3,19 +3,19 @@ using ActorDist.Lab.Maelstrom.Workloads;
 
 namespace ActorDist.Lab.Maelstrom;
 
-/// <summary>What is tested, and how.</summary>
+/// <summary>Options of a node test.</summary>
 /// <param name="Workload">The workload's name.</param>
-/// <param name="Program">The program as people named it.</param>
+/// <param name="Program">The program as given on the command line.</param>
 /// <param name="Arguments">Its arguments.</param>
-/// <param name="Work">What the workload is told.</param>
+/// <param name="Work">The workload's options.</param>
 /// <param name="Latency">How long messages between nodes take.</param>
-/// <param name="Rate">Operations a second.</param>
+/// <param name="Rate">Operations per second.</param>
 /// <param name="TimeLimit">How long clients work.</param>
-/// <param name="Faults">What is broken meanwhile.</param>
-/// <param name="FaultInterval">How long something is broken, and then whole, on average.</param>
-/// <param name="Recovery">How long nodes have in the end until they must show what is right.</param>
-/// <param name="Availability">The least part of operations that must be done; null for any.</param>
-/// <param name="Seed">Seed of what is left to chance.</param>
+/// <param name="Faults">The faults to inject.</param>
+/// <param name="FaultInterval">The mean duration of a fault, and of the gap between faults.</param>
+/// <param name="Recovery">The time that nodes get to converge before the final reads.</param>
+/// <param name="Availability">The fraction of operations that must succeed, if any.</param>
+/// <param name="Seed">The random seed.</param>
 internal sealed record NodeTestOptions(
     string Workload,
     string Program,
@@ -30,12 +30,12 @@ internal sealed record NodeTestOptions(
     double? Availability,
     int Seed)
 {
-    /// <summary>Shows people what nodes say on standard error.</summary>
+    /// <summary>Prints the nodes' standard error.</summary>
     public bool LogErrors { get; init; }
 
-    /// <summary>Shows people every message when it is sent.</summary>
+    /// <summary>Prints every message when it is sent.</summary>
     public bool LogSent { get; init; }
 
-    /// <summary>Shows people every message when it arrives.</summary>
+    /// <summary>Prints every message when it arrives.</summary>
     public bool LogReceived { get; init; }
 }

@@ -6,30 +6,30 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Maelstrom;
 
-/// <summary>What came of a test.</summary>
-/// <param name="Workload">What was asked.</param>
-/// <param name="Events">What clients asked and were told.</param>
-/// <param name="Judgements">A judgement a property.</param>
-/// <param name="Answered">Who was answered.</param>
-/// <param name="Journal">What went over the network.</param>
+/// <summary>The result of a node test.</summary>
+/// <param name="Workload">The workload that ran.</param>
+/// <param name="Events">The client history.</param>
+/// <param name="Judgements">One result per property.</param>
+/// <param name="Answered">Availability by node and phase.</param>
+/// <param name="Journal">The network traffic.</param>
 internal sealed record NodeTestResult(
     Workload Workload, IReadOnlyList<HistoryEvent> Events, IReadOnlyDictionary<string, Judgement> Judgements, IReadOnlyList<Availability> Answered, MessageJournal Journal)
 {
-    /// <summary>That nodes keep the protocol.</summary>
+    /// <summary>Property: nodes follow the protocol.</summary>
     public const string Protocol = "protocol";
 
-    /// <summary>That nodes start, and go on until they are killed.</summary>
+    /// <summary>Property: nodes start, and run until they are killed.</summary>
     public const string Running = "running";
 
-    /// <summary>That every kind of operation was done once.</summary>
+    /// <summary>Property: every kind of operation succeeded at least once.</summary>
     public const string Answering = "answering";
 
-    /// <summary>That every node returned all acknowledged data at the end.</summary>
+    /// <summary>Property: every node returned all acknowledged data at the end.</summary>
     public const string FinalReads = "final-reads";
 
-    /// <summary>That enough operations were done.</summary>
+    /// <summary>Property: the required fraction of operations succeeded.</summary>
     public const string Availability = "availability";
 
-    /// <summary>The worst judgement: violated, then unknown, then held. Of two unknown ones that which tells what to do.</summary>
+    /// <summary>The worst result: violated, then unknown, then held. Ties go to the later result, which carries the advice.</summary>
     public Judgement Worst => Judgements.Values.Reverse().MaxBy(each => each.Verdict)!;
 }

@@ -11,17 +11,17 @@ using Verdict = ActorDist.Verification.Judgements.Verdict;
 
 namespace ActorDist.Lab.Maelstrom;
 
-/// <summary>One test or several, shown to the person who asked for them.</summary>
-/// <param name="options">The first test; each has the next seed.</param>
-/// <param name="count">How many.</param>
-/// <param name="report">The folder that is asked for; null for one of its own.</param>
+/// <summary>Runs one or more node tests and prints their results.</summary>
+/// <param name="options">The first test's options. Each further test increments the seed.</param>
+/// <param name="count">The number of tests.</param>
+/// <param name="report">The report directory, or null for a temporary one.</param>
 /// <param name="json">Whether the result alone is printed, as JSON.</param>
-/// <param name="command">Does it again.</param>
+/// <param name="command">The command line that reproduces the run.</param>
 internal sealed class NodeTestSession(NodeTestOptions options, int count, string? report, bool json, string command)
 {
     private const int ExitUnknown = 3;
 
-    /// <summary>Does them; the exit code is that of the last.</summary>
+    /// <summary>Runs the tests until one does not pass, and returns the last one's exit code.</summary>
     public async Task<int> RunAsync(CancellationToken cancellation)
     {
         string program;

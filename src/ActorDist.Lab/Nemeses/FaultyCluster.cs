@@ -9,42 +9,39 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Nemeses;
 
-/// <summary>A cluster in which faults are made; the run keeps them, with what was seen of each.</summary>
-/// <param name="home">The cluster.</param>
-/// <param name="links">What breaks the links between its nodes.</param>
-/// <param name="run">Keeps what happens.</param>
+/// <summary>Injects faults into a cluster and records them with their evidence.</summary>
 internal sealed class FaultyCluster(ClusterHome home, ILinks links, RunRecorder run)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(300);
 
-    /// <summary>How long a fault goes on beyond its time for what is to be seen under it.</summary>
+    /// <summary>The maximum extension of a fault while required observations are missing.</summary>
     private static readonly TimeSpan Longer = TimeSpan.FromSeconds(20);
 
     private static readonly TimeSpan EndPatience = TimeSpan.FromMinutes(3);
 
-    /// <summary>Where somebody waits for the end of everything, which ends all faults too.</summary>
+    /// <summary>The heal timeout after cancellation. It is short, because stopping the cluster ends all faults anyway.</summary>
     private static readonly TimeSpan StoppedPatience = TimeSpan.FromSeconds(5);
 
-    /// <summary>What breaks links.</summary>
+    /// <summary>The link fault injector.</summary>
     public ILinks Links => links;
 
-    /// <summary>The node of a name.</summary>
+    /// <summary>Looks up a node by name.</summary>
     public NodeProcess Node(string name) => home.Node(name);
 
     /// <summary>Whether there is a node of that name, and it runs.</summary>
     public bool IsRunning(string name) => home.Running.Any(node => string.Equals(node.Name, name, StringComparison.Ordinal));
 
-    /// <summary>Starts a node and waits until it takes part.</summary>
+    /// <summary>Starts a node and waits until it is ready.</summary>
     /// <param name="name">The node.</param>
-    /// <param name="cancellation">Ends it.</param>
-    /// <param name="through">A command that prepares its surroundings and then becomes the node (exec); null for none.</param>
-    /// <exception cref="ClusterException">It ended, or the time is over.</exception>
+    /// <param name="cancellation">Cancels the wait.</param>
+    /// <param name="through">An optional wrapper command that execs the node.</param>
+    /// <exception cref="ClusterException">The node exited or timed out.</exception>
     public Task StartAsync(string name, CancellationToken cancellation, IReadOnlyList<string>? through = null) =>
         new ClusterControl(home).StartAsync(name, new Progress<string>(), cancellation, through);
 
-    /// <summary>Starts a node and waits for nothing.</summary>
+    /// <summary>Starts a node without waiting.</summary>
     /// <param name="name">The node.</param>
-    /// <param name="through">A command that prepares its surroundings and then becomes the node (exec); null for none.</param>
+    /// <param name="through">An optional wrapper command that execs the node.</param>
     /// <exception cref="ClusterException">It runs already, or a port is taken.</exception>
     public void Launch(string name, IReadOnlyList<string>? through = null)
     {
@@ -52,7 +49,7 @@ internal sealed class FaultyCluster(ClusterHome home, ILinks links, RunRecorder 
         home.Node(name).Start(home.Spec, others.Count > 0 ? others : home.Spec.Seeds(), through);
     }
 
-    /// <summary>Starts a node with the seeds that it was founded with, whoever runs, and waits for nothing.</summary>
+    /// <summary>Starts a node with its configured seed nodes, running or not, and does not wait.</summary>
     /// <exception cref="ClusterException">It runs already, or a port is taken.</exception>
     public void LaunchAsConfigured(string name) => home.Node(name).Start(home.Spec, home.Spec.Seeds());
 
@@ -63,18 +60,18 @@ internal sealed class FaultyCluster(ClusterHome home, ILinks links, RunRecorder 
     public void Forget(string name) =>
         home.Save(home.Spec with { Nodes = [.. home.Spec.Nodes.Where(node => !string.Equals(node.Name, name, StringComparison.Ordinal))] });
 
-    /// <summary>Changes the replicas, through a node that is not concerned.</summary>
-    /// <returns>The replicas.</returns>
-    /// <exception cref="ClusterException">It did not come about.</exception>
+    /// <summary>Changes the replica set through an unaffected node.</summary>
+    /// <returns>The new replica set.</returns>
+    /// <exception cref="ClusterException">The change timed out.</exception>
     public Task<IReadOnlyList<string>> ChangeReplicasAsync(IReadOnlyList<string> add, IReadOnlyList<string> remove, CancellationToken cancellation) =>
         ReplicaSet.ChangeAsync(home.Nodes, add, remove, cancellation);
 
-    /// <summary>Takes the disk of a node in that was wiped.</summary>
+    /// <summary>Adds a wiped node back to the replica set.</summary>
     /// <exception cref="ClusterException">It did not become a replica.</exception>
     public Task TakeInAsync(string name, CancellationToken cancellation) => ChangeReplicasAsync([name], [], cancellation);
 
-    /// <summary>Begins a fault.</summary>
-    /// <exception cref="ClusterException">It could not be made.</exception>
+    /// <summary>Injects and records a fault.</summary>
+    /// <exception cref="ClusterException">The injection failed.</exception>
     public async Task BeginAsync(Fault fault, CancellationToken cancellation)
     {
         string? seen;
@@ -84,7 +81,7 @@ internal sealed class FaultyCluster(ClusterHome home, ILinks links, RunRecorder 
         }
         catch (Exception e) when (e is ClusterException or HttpRequestException or IOException)
         {
-            // What a node's log ends with stands behind the first line.
+            // Keep only the first line. The rest is the tail of a node's log.
             run.FaultNotMade(fault.What, e.Message.Split(Environment.NewLine)[0]);
             throw e as ClusterException ?? new ClusterException($"{fault.What}: {e.Message}", e);
         }
@@ -95,9 +92,9 @@ internal sealed class FaultyCluster(ClusterHome home, ILinks links, RunRecorder 
             run.Observed(fault.On, seen);
     }
 
-    /// <summary>Ends a fault.</summary>
-    /// <returns>What showed until now that it was there; null where nothing new did.</returns>
-    /// <exception cref="ClusterException">It is still there.</exception>
+    /// <summary>Heals a fault.</summary>
+    /// <returns>New evidence of its effect, or null.</returns>
+    /// <exception cref="ClusterException">The fault could not be healed.</exception>
     public async Task<string?> EndAsync(Fault fault, CancellationToken cancellation)
     {
         string? seen;
@@ -114,13 +111,14 @@ internal sealed class FaultyCluster(ClusterHome home, ILinks links, RunRecorder 
         return seen;
     }
 
-    /// <summary>Makes faults that overlap, and ends them all at once.</summary>
+    /// <summary>Injects overlapping faults, then heals them together.</summary>
     /// <param name="faults">The faults.</param>
-    /// <param name="lasts">For how long.</param>
-    /// <param name="watch">Called when all are made; what it gives says whether all was seen since that is to be seen under them. They go on a while longer where it was not.</param>
-    /// <param name="cancellation">Ends them early.</param>
-    /// <exception cref="ClusterException">One could not be made, or not be ended.</exception>
-    /// <exception cref="UnsafeNodeException">A node did under them what it must never do.</exception>
+    /// <param name="lasts">The minimum duration.</param>
+    /// <param name="watch">Called after the injection. The faults are extended, up to a limit, until the predicate that it returns is
+    /// true.</param>
+    /// <param name="cancellation">Heals the faults early.</param>
+    /// <exception cref="ClusterException">A fault could not be injected or healed.</exception>
+    /// <exception cref="UnsafeNodeException">A node behaved unsafely.</exception>
     public async Task MakeAsync(IReadOnlyList<Fault> faults, TimeSpan lasts, Func<Func<bool>> watch, CancellationToken cancellation)
     {
         List<Fault> begun = [];
@@ -171,13 +169,13 @@ internal sealed class FaultyCluster(ClusterHome home, ILinks links, RunRecorder 
         }
         catch (HttpRequestException)
         {
-            // Its node is busy, or has ended itself, as one that is cut off does; what was seen of the fault until now is kept.
+            // The node is busy, or shut down after a partition. The evidence so far is kept.
         }
     }
 
     /// <summary>
-    /// All at once, as whoever mends a cluster would: a node that has gone may be what another one waits for to take part again. One that cannot be
-    /// ended does not keep the others from it, nor what was found under them from being known.
+    /// Heals faults concurrently, because one node may need another to rejoin. Returns the first failure instead of throwing, so that it
+    /// cannot mask an earlier finding.
     /// </summary>
     private async Task<ClusterException?> EndAllAsync(IEnumerable<Fault> faults, TimeSpan patience)
     {

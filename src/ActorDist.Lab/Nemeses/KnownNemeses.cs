@@ -149,7 +149,7 @@ internal static class KnownNemeses
     }) with
     {
         LosesDisk = isWiped,
-        // It founds a cluster, whose node the others look for only once they have removed the last start.
+        // The wiped node bootstraps its own cluster. The others look for it only after removing its previous incarnation.
         ChangesMachines = isWiped,
     };
 

@@ -7,7 +7,7 @@ namespace ActorDist.Lab.Nemeses;
 /// <summary><c>lab nemeses</c>.</summary>
 internal static class NemesesCommand
 {
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create() => new Command(
         "nemeses", "List the faults and whether each works on this machine.").WithAction((_, _) =>
     {

@@ -2,11 +2,11 @@ using ActorDist.Lab.Nemeses.Links;
 
 namespace ActorDist.Lab.Nemeses;
 
-/// <summary>One way to break a cluster.</summary>
+/// <summary>A kind of fault.</summary>
 /// <param name="Name">Its name, of letters and hyphens.</param>
-/// <param name="Does">What it does, as a sentence.</param>
-/// <param name="Away">Who is away while its fault lasts.</param>
-/// <param name="Draw">Draws a fault of real processes. Null if only the simulator can inject it.</param>
+/// <param name="Does">A one-sentence description.</param>
+/// <param name="Away">The nodes that the fault makes unavailable.</param>
+/// <param name="Draw">Creates a random instance for real processes. Null if only the simulator supports the fault.</param>
 internal sealed record Nemesis(string Name, string Does, Away Away, Func<IReadOnlyList<string>, Random, Fault>? Draw = null)
 {
     /// <summary>Another released name.</summary>
@@ -21,23 +21,25 @@ internal sealed record Nemesis(string Name, string Does, Away Away, Func<IReadOn
     /// <summary>Whether the amount is a clock error, which can be negative.</summary>
     public bool ShiftsClock { get; init; }
 
-    /// <summary>Whether a disk is lost by it: what was on two disks may be gone with both at once, and not with one after another.</summary>
+    /// <summary>
+    /// Whether the fault destroys a disk. Two such faults must not overlap, because they could destroy both copies of a write.
+    /// </summary>
     public bool LosesDisk { get; init; }
 
-    /// <summary>Whether it breaks links: all of them are made whole at once, so that no two such faults overlap.</summary>
+    /// <summary>Whether the fault breaks links. Two such faults must not overlap, because all links heal together.</summary>
     public bool IsOfLinks { get; init; }
 
-    /// <summary>Whether a machine comes or goes by it, of which a fault of links, drawn before, knows nothing.</summary>
+    /// <summary>Whether the fault adds or removes a machine, which a link fault planned earlier would not cover.</summary>
     public bool ChangesMachines { get; init; }
 
-    /// <summary>Why it cannot be made on a machine, in a world; null where it can.</summary>
+    /// <summary>Returns why the fault is unavailable on a machine and in a world, or null if it is available.</summary>
     public Func<Machine, string, string?> Lacks { get; init; } = (_, _) => null;
 
     /// <summary>Whether it is a fault of links that would leave all links of these nodes alone.</summary>
     public bool AffectsNoLink(IReadOnlyList<string> chosen, IReadOnlyList<string> others) =>
         IsOfLinks && (Shape is null ? others.Count == 0 : !Shape(chosen, others).Faults.Any(each => each.On([.. chosen, .. others]).Any()));
 
-    /// <summary>How many of so many nodes are away while its fault lasts.</summary>
+    /// <summary>The number of nodes that the fault makes unavailable in a cluster of the given size.</summary>
     public int AwayOf(int nodes) => Away switch
     {
         Away.Nobody => 0,
@@ -46,29 +48,27 @@ internal sealed record Nemesis(string Name, string Does, Away Away, Func<IReadOn
         _ => nodes,
     };
 
-    /// <summary>Whether its fault may last together with another's: a majority hears each other still.</summary>
+    /// <summary>Whether two faults are compatible and together leave a connected majority.</summary>
     public bool MayOverlap(Nemesis other, int nodes) =>
         AwayOf(nodes) + other.AwayOf(nodes) <= (nodes - 1) / 2
         && !((IsOfLinks || ChangesMachines) && (other.IsOfLinks || other.ChangesMachines)) && !(LosesDisk && other.LosesDisk);
 }
 
-/// <summary>Which nodes do not take part while a fault lasts.</summary>
+/// <summary>The nodes that a fault makes unavailable.</summary>
 internal enum Away
 {
-    /// <summary>All do.</summary>
+    /// <summary>No node.</summary>
     Nobody,
 
-    /// <summary>One does not.</summary>
+    /// <summary>One node.</summary>
     Node,
 
-    /// <summary>A minority does not.</summary>
+    /// <summary>A minority.</summary>
     Minority,
 
-    /// <summary>Nobody does, until all are started again.</summary>
+    /// <summary>All nodes, until they are restarted.</summary>
     Everybody,
 
-    /// <summary>
-    /// There is no side that a resolver could keep: such a fault is made only where nobody is downed and nobody ends itself, or everybody would.
-    /// </summary>
+    /// <summary>The partition has no clean side for a resolver to keep. Downing must be disabled, or every node would shut down.</summary>
     NoSide,
 }

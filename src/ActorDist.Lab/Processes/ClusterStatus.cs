@@ -8,7 +8,7 @@ namespace ActorDist.Lab.Processes;
 /// <summary>Looks at every node of a cluster.</summary>
 internal static class ClusterStatus
 {
-    /// <summary>The nodes, by their numbers. A node that does not answer is still reported, by what the others say.</summary>
+    /// <summary>Returns the status of each node in order. An unresponsive node is described from its peers' views.</summary>
     public static async Task<IReadOnlyList<NodeStatus>> ReadAsync(ClusterHome home, CancellationToken cancellation)
     {
         MembersView[] views =
@@ -25,7 +25,7 @@ internal static class ClusterStatus
         ];
     }
 
-    /// <summary>The simulated cloud; null where the cluster has none.</summary>
+    /// <summary>Returns the simulated cloud's status, or null if there is no cloud.</summary>
     public static async Task<CloudStatus?> ReadCloudAsync(ClusterHome home, CancellationToken cancellation)
     {
         if (home.Cloud is not { } cloud)
@@ -43,7 +43,7 @@ internal static class ClusterStatus
             }
             catch (HttpRequestException)
             {
-                // It stands in the table all the same, without its sums.
+                // Still list the cloud, without its totals.
             }
         }
 
@@ -77,15 +77,15 @@ internal static class ClusterStatus
 
 /// <summary>One node as the operating system and the cluster see it.</summary>
 /// <param name="Name">n1, n2 ...</param>
-/// <param name="Pid">Its process, where it runs.</param>
+/// <param name="Pid">The process ID, if alive.</param>
 /// <param name="Process">Whether the process runs.</param>
-/// <param name="Member">Its status as a member; null where no node that answers knows it.</param>
-/// <param name="Reachable">Whether no node suspects it; null where it is no member.</param>
+/// <param name="Member">The member status, or null if no responding node knows it.</param>
+/// <param name="Reachable">Whether no node suspects it. Null for a non-member.</param>
 /// <param name="Address">Akka remoting.</param>
 /// <param name="Http">Its HTTP routes.</param>
 /// <param name="Http2">The same routes over HTTP/2 without TLS.</param>
 /// <param name="Pbm">Its command host.</param>
-/// <param name="ResidentMebibytes">Memory in RAM, MiB, where it runs.</param>
+/// <param name="ResidentMebibytes">Resident memory in MiB, if alive.</param>
 internal sealed record NodeStatus(
     string Name,
     int? Pid,
@@ -105,18 +105,17 @@ internal sealed record NodeStatus(
     public bool IsCoordinator { get; init; }
 }
 
-/// <summary>The simulated cloud as the operating system sees it, and what it says of itself.</summary>
-/// <param name="Pid">Its process, where it runs.</param>
+/// <summary>The simulated cloud's process state and totals.</summary>
+/// <param name="Pid">The process ID, if alive.</param>
 /// <param name="Process">Whether the process runs.</param>
 /// <param name="Http">Its HTTP routes.</param>
-/// <param name="Servers">Servers that exist; null where it did not answer.</param>
+/// <param name="Servers">Existing servers, or null if the cloud did not answer.</param>
 /// <param name="Created">Servers that were ever created.</param>
-/// <param name="Refused">Calls that came with an epoch that was over.</param>
-/// <param name="ResidentMebibytes">Memory in RAM, MiB, where it runs.</param>
+/// <param name="Refused">Calls rejected for a stale epoch.</param>
+/// <param name="ResidentMebibytes">Resident memory in MiB, if alive.</param>
 internal sealed record CloudStatus(
     int? Pid, NodeState Process, string Http, long? Servers, long? Created, long? Refused, double? ResidentMebibytes)
 {
-    /// <summary>One line for people.</summary>
     public override string ToString() =>
         $"cloud {Pid?.ToString() ?? "-"} {Process.ToString().ToLowerInvariant()} {Http}: {Servers?.ToString() ?? "-"} servers, "
         + $"{Created?.ToString() ?? "-"} ever created, {(Refused > 0 ? $"{Refused} calls of replaced owners refused, " : "")}"

@@ -24,7 +24,7 @@ internal sealed class NodeStarter(ClusterHome home, IProgress<string> progress)
     /// <summary>Starts those of the nodes that have ended or are stranded, and waits until all of them are ready.</summary>
     /// <param name="names">The nodes.</param>
     /// <param name="withReplicas">Also starts the replicas that an earlier, smaller <c>up</c> left out.</param>
-    /// <param name="cancellation">Ends the wait.</param>
+    /// <param name="cancellation">Cancels the wait.</param>
     /// <returns>False if they wait for other nodes, or for a partition to heal.</returns>
     /// <exception cref="ClusterException">A node cannot start, or is not ready for no visible reason.</exception>
     public async Task<bool> StartAsync(IEnumerable<string> names, bool withReplicas, CancellationToken cancellation)

@@ -2,7 +2,7 @@ using Spectre.Console;
 
 namespace ActorDist.Lab.Processes;
 
-/// <summary>Shows on standard error what a start still waits for: one live line on a terminal, a line per change elsewhere.</summary>
+/// <summary>Shows startup progress on standard error: one live line on a terminal, otherwise one line per change.</summary>
 internal static class StartProgress
 {
     /// <summary>Runs the work and shows what it reports.</summary>

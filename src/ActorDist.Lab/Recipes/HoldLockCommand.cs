@@ -8,15 +8,15 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Recipes;
 
 /// <summary>
-/// <c>lab hold-lock</c>: a holder that trusts its lock, to be paused. It takes a lock and writes to a fenced resource with its token, again
-/// and again, without ever looking whether it still holds the lock: only the resource can stop it.
+/// <c>lab hold-lock</c>: a naive lock holder for pause tests. It keeps writing with its fencing token without checking the lock, so only
+/// the fenced resource can stop it.
 /// </summary>
 internal static class HoldLockCommand
 {
     private const int ExitRefused = 3;
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create()
     {
         var node = new Option<string>("--node") { Description = "The node's HTTP address, such as http://127.0.0.1:8081/.", Required = true };

@@ -7,19 +7,17 @@ using ActorDist.Verification.Models.VersionedRegister;
 
 namespace ActorDist.Lab.Registers;
 
-/// <summary>
-/// Clients that work on a few registers through changing nodes, each one operation at a time, and the history of what they were told.
-/// </summary>
-/// <param name="nodes">The nodes that they go to.</param>
-/// <param name="clients">How many there are.</param>
-/// <param name="prefix">First part of the registers' names, so that a workload has them to itself.</param>
-/// <param name="seed">Seed of what they do.</param>
+/// <summary>Sequential clients that use a few registers through random nodes and record a history.</summary>
+/// <param name="nodes">The nodes to call.</param>
+/// <param name="clients">The number of clients.</param>
+/// <param name="prefix">A register name prefix unique to this workload.</param>
+/// <param name="seed">The random seed.</param>
 internal sealed class RegisterWorkload(IReadOnlyList<Uri> nodes, int clients, string prefix, int seed)
 {
     private const int Registers = 4;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(6);
 
-    /// <summary>Between two operations of a client: enough operations to find a fault, few enough to judge all of them.</summary>
+    /// <summary>The pause between a client's operations. It yields enough operations to find a bug, and few enough to check.</summary>
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(30);
 
     private readonly HistoryRecorder<RegisterCommand, RegisterReply> _history = new(clients);
@@ -30,10 +28,10 @@ internal sealed class RegisterWorkload(IReadOnlyList<Uri> nodes, int clients, st
     /// <summary>Operations answered so far.</summary>
     public long Done => Interlocked.Read(ref _done);
 
-    /// <summary>Lets the clients work until told to stop; what they have under way then is waited for.</summary>
+    /// <summary>Runs the clients until stopped, then waits for operations in flight.</summary>
     public Task RunAsync(CancellationToken stop) => Task.WhenAll(Enumerable.Range(0, clients).Select(client => WorkAsync(client, stop)));
 
-    /// <summary>Judges everything that the clients were told.</summary>
+    /// <summary>Checks the history for linearizability.</summary>
     public LinearizabilityResult<RegisterCommand, RegisterReply> Judge()
     {
         List<Operation<RegisterCommand, RegisterReply>> operations = [];
@@ -42,7 +40,7 @@ internal sealed class RegisterWorkload(IReadOnlyList<Uri> nodes, int clients, st
             .Judge(operations);
     }
 
-    /// <summary>Everything that was asked about a key, in the order of asking, those that certainly failed too: what to look at after a violation.</summary>
+    /// <summary>Lists all operations on a key in call order, including failed ones, for debugging a violation.</summary>
     public IEnumerable<string> Tell(string key)
     {
         List<Operation<RegisterCommand, RegisterReply>> operations = [];
@@ -51,10 +49,10 @@ internal sealed class RegisterWorkload(IReadOnlyList<Uri> nodes, int clients, st
             $"{each.Call} to {(each.Return == Operation<RegisterCommand, RegisterReply>.Never ? "-" : each.Return)} process {each.Process}: {each.Input} -> {each.Outcome} {each.Output}");
     }
 
-    /// <summary>What a client asks next.</summary>
-    /// <param name="random">Decides.</param>
+    /// <summary>Picks a client's next command.</summary>
+    /// <param name="random">The random source.</param>
     /// <param name="seen">The last answer that the client had from this register.</param>
-    /// <param name="fresh">A value that nobody has written.</param>
+    /// <param name="fresh">A unique value to write.</param>
     public static RegisterCommand Next(Random random, in RegisterReply seen, string fresh) => random.Next(10) switch
     {
         0 or 1 or 2 => RegisterCommand.Put(fresh),

@@ -5,10 +5,10 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Reports;
 
-/// <summary>Who was answered: a row a store and side, a column a phase, in each the part that was answered as a bar.</summary>
+/// <summary>The availability table: one row per store and side, one column per phase, and a bar of outcomes in each cell.</summary>
 internal static class AvailabilityTable
 {
-    /// <summary>Writes it; nothing where nobody was asked.</summary>
+    /// <summary>Renders the table, or an empty string if there were no operations.</summary>
     public static string Of(RunRecord run)
     {
         if (run.Availability.Count == 0)

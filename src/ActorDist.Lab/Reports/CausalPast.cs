@@ -5,9 +5,8 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Lab.Reports;
 
 /// <summary>
-/// What each operation of a history could know of, as its vector clock with one entry a client (Fidge 1988, Mattern 1989): an operation comes
-/// after those of its client before it, and one that returned a value after the write of that value. A value that was written twice to a
-/// key says nothing.
+/// Assigns each operation a vector clock with one entry per client (Fidge 1988, Mattern 1989), from program order and reads-from edges. A
+/// value written twice to a key is ambiguous and adds no edge.
 /// </summary>
 internal sealed class CausalPast
 {
@@ -19,9 +18,9 @@ internal sealed class CausalPast
 
     private CausalPast(VectorClock[] clocks, int[] sources) => (_clocks, _sources) = (clocks, sources);
 
-    /// <summary>Works it out.</summary>
+    /// <summary>Computes the clocks.</summary>
     /// <param name="operations">The operations of a history of registers, in the order of their calls.</param>
-    /// <param name="clients">How many clients there are; a retired process goes on under its number plus this.</param>
+    /// <param name="clients">The client count. A process number modulo this count identifies its client.</param>
     public static CausalPast Of(IReadOnlyList<DrawnOperation> operations, int clients)
     {
         var (clocks, sources) = (new VectorClock[operations.Count], new int[operations.Count]);
@@ -38,7 +37,7 @@ internal sealed class CausalPast
         return new CausalPast(clocks, sources);
     }
 
-    /// <summary>The operation whose value an operation returned; <see cref="None"/> where it returned none, or it is not certain whose.</summary>
+    /// <summary>The index of the write that an operation read from, or <see cref="None"/> if there is none or it is ambiguous.</summary>
     public int SourceOf(int operation) => _sources[operation];
 
     /// <summary>An operation's clock, such as [c0:3 c2:1].</summary>

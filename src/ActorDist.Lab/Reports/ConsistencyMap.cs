@@ -54,12 +54,12 @@ internal static class ConsistencyMap
         ["fresh-reads"] = "No read returns a value that was replaced before it began.",
     };
 
-    /// <summary>What a model promises, for those who do not know it; empty where it is none of these.</summary>
+    /// <summary>Explains a model in one sentence. Empty for an unknown model.</summary>
     public static string PromiseOf(string model) => Promises.GetValueOrDefault(model, "");
 
     /// <summary>
-    /// What each model came to. A model that was judged keeps its judge's word; one that was not decided is held where a stronger one was
-    /// judged held, and violated where a weaker one was judged violated. Judges that contradict each other are shown as unknown.
+    /// Returns each model's verdict. An undecided model is held if a stronger one held, and violated if a weaker one was violated.
+    /// Contradictory checkers yield unknown.
     /// </summary>
     public static IReadOnlyDictionary<string, ModelCell> Cells(IReadOnlyDictionary<string, Judgement> verdicts)
     {

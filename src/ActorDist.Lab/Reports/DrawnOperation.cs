@@ -5,25 +5,25 @@ namespace ActorDist.Lab.Reports;
 
 /// <summary>An operation as it is drawn.</summary>
 /// <param name="Invocation">Its call.</param>
-/// <param name="Completion">Its end; null where the client still waits.</param>
+/// <param name="Completion">Its completion, or null if still pending.</param>
 internal sealed record DrawnOperation(HistoryEvent Invocation, HistoryEvent? Completion)
 {
     /// <summary>When it was called, in seconds.</summary>
     public double From => (Invocation.Time ?? 0) / 1e9;
 
-    /// <summary>When it ended, in seconds; its call where it never did.</summary>
+    /// <summary>The end time in seconds, or the call time if it never ended.</summary>
     public double To => (Completion?.Time ?? Invocation.Time ?? 0) / 1e9;
 
-    /// <summary>How it ended, in Jepsen's words.</summary>
+    /// <summary>The outcome as a Jepsen event type.</summary>
     public EventType End => Completion?.Type ?? EventType.Info;
 
     /// <summary>Whether it may have changed something.</summary>
     public bool IsWrite => Invocation.Function is "write" or "cas";
 
-    /// <summary>What it wrote, or would have; null where it only read.</summary>
+    /// <summary>The value that it tried to write, or null for a read.</summary>
     public string? Written => IsWrite ? (Invocation.Value is JsonArray pair ? pair[^1] : Invocation.Value)?.ToJsonString() : null;
 
-    /// <summary>What it found; null where it found nothing, or it is not known.</summary>
+    /// <summary>The value that it observed, or null if absent or unknown.</summary>
     public string? Found => End != EventType.Ok ? null : Invocation.Function switch
     {
         "read" => Completion!.Value?.ToJsonString(),
@@ -34,7 +34,7 @@ internal sealed record DrawnOperation(HistoryEvent Invocation, HistoryEvent? Com
     /// <summary>Its colour.</summary>
     public string Colour => ColourOf(End);
 
-    /// <summary>The colour of all that ended so.</summary>
+    /// <summary>The colour of an outcome.</summary>
     public static string ColourOf(EventType end) => end switch
     {
         EventType.Ok => "#2f6fb3",
@@ -42,13 +42,13 @@ internal sealed record DrawnOperation(HistoryEvent Invocation, HistoryEvent? Com
         _ => "#8250df",
     };
 
-    /// <summary>What it was, for people.</summary>
+    /// <summary>The tooltip text.</summary>
     public string Text =>
         $"process {Invocation.Process}, key {Invocation.Key}: {Invocation.Function} {Short(Invocation.Value)} "
         + $"{End.ToString().ToLowerInvariant()} {(End == EventType.Ok ? Short(Completion!.Value) ?? "nil" : "")}, "
         + FormattableString.Invariant($"{From:0.000} to {To:0.000} s");
 
-    /// <summary>A read of a whole set may be long.</summary>
+    /// <summary>Truncates long values, such as a read of a whole set.</summary>
     private static string? Short(JsonNode? value)
     {
         const int Most = 300;

@@ -4,7 +4,7 @@ using ActorDist.Lab.Runs;
 
 namespace ActorDist.Lab.Reports;
 
-/// <summary>Latency of each operation, and operations a second, over the run, with the faults as bands.</summary>
+/// <summary>Plots latency and throughput over the run, with faults as shaded bands.</summary>
 internal static class LatencyChart
 {
     private const int Width = 960;
@@ -16,7 +16,7 @@ internal static class LatencyChart
     private const double LeastMs = 0.1;
     private const double MostMs = 10_000;
 
-    /// <summary>Draws it.</summary>
+    /// <summary>Renders the chart as SVG.</summary>
     public static string Draw(JudgedHistory history, RunRecord run)
     {
         var operations = DrawnOperation.Of(history.Events);
@@ -34,7 +34,7 @@ internal static class LatencyChart
         var free = 0.0;
         foreach (var phase in run.Phases.Where(phase => phase.From < end && phase.To > start && X(Math.Max(phase.From, start)) >= free))
         {
-            // A name that would stand on the one before is left out.
+            // Labels that would overlap the previous one are skipped.
             var left = X(Math.Max(phase.From, start));
             free = left + (phase.Name.Length * 5);
             svg.Append(CultureInfo.InvariantCulture, $"<text x=\"{left:0.0}\" y=\"9\" font-size=\"9\">{Svg.Text(phase.Name)}</text>\n");

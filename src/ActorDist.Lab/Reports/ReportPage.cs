@@ -50,7 +50,7 @@ internal static partial class ReportPage
         return PlayerPage.Of($"{run.Experiment}: {word}", page.ToString(), Playback.Of(run, histories));
     }
 
-    /// <summary>Each model as a coloured word that leads to the reason.</summary>
+    /// <summary>Renders each model as a coloured link to its details.</summary>
     private static string Promised(JudgedHistory history) => $"<p>{T(history.Store)}: " + string.Join(" ", Cells(history).Select(each =>
         $"<a class=\"{Word(each.Value.Verdict)}\" href=\"#{T(history.Store)}-{T(each.Key)}\">{T(each.Key)}&nbsp;{(each.Value.Verdict switch { Verdict.Held => "&#10003;", Verdict.Violated => "&#10007;", _ => "?" })}</a>")) + "</p>";
 
@@ -115,7 +115,7 @@ internal static partial class ReportPage
         page.Append("</table>\n");
     }
 
-    /// <summary>Judges know no unit of time; here it is nanoseconds.</summary>
+    /// <summary>Rewrites the raw nanosecond times in a checker's message as seconds.</summary>
     internal static string InSeconds(string sentence) => Nanoseconds().Replace(sentence, time =>
         string.Create(CultureInfo.InvariantCulture, $"{long.Parse(time.ValueSpan, CultureInfo.InvariantCulture) / 1e9:0.000} s"));
 

@@ -6,23 +6,23 @@ using ActorDist.Verification.Judgements;
 namespace ActorDist.Lab.Reports;
 
 /// <summary>
-/// The clients' operations over time, a line a client, each with its vector clock, and a line from each write to whoever read it; those of a
-/// witness are marked.
+/// Draws operations over time, one lane per client, with vector clocks and lines from writes to their reads. Counterexamples are
+/// highlighted.
 /// </summary>
 internal static class SpaceTimeDiagram
 {
-    /// <summary>More cannot be told apart on a page.</summary>
+    /// <summary>Keeps the diagram readable.</summary>
     private const int MostDrawn = 400;
 
     private const int Width = 1600;
     private const int Left = 70;
     private const int Row = 26;
-    /// <summary>So many clocks can be read; of more, those of a witness.</summary>
+    /// <summary>Above this many operations, only those in a counterexample get clock labels.</summary>
     private const int MostClocks = 40;
 
     private const string Marked = "#c0282d";
 
-    /// <summary>Draws the whole history, or of a long one the part around the first witness, or its beginning.</summary>
+    /// <summary>Draws the history. A long one is cropped to the last counterexample operation, or to its beginning.</summary>
     public static string Draw(JudgedHistory history, RunRecord run)
     {
         var operations = DrawnOperation.Of(history.Events);

@@ -4,10 +4,10 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Reports;
 
-/// <summary>What all drawings have in common.</summary>
+/// <summary>Shared SVG helpers.</summary>
 internal static class Svg
 {
-    /// <summary>The colour of a verdict; with a word beside it everywhere, for those who do not see colours.</summary>
+    /// <summary>The colour of a verdict. Always pair it with text for colour-blind readers.</summary>
     public static string Colour(Verdict verdict) => verdict switch
     {
         Verdict.Held => "#1a7f37",
@@ -15,7 +15,7 @@ internal static class Svg
         _ => "#6e7781",
     };
 
-    /// <summary>Text that may have any character.</summary>
+    /// <summary>Escapes text for markup.</summary>
     public static string Text(string text) => WebUtility.HtmlEncode(text);
 
     /// <summary>The start of a drawing.</summary>

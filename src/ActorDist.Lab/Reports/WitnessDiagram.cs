@@ -4,17 +4,17 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Reports;
 
-/// <summary>The few operations that cannot be explained together, a row each, over the order of their calls and returns: not to scale.</summary>
+/// <summary>Draws a counterexample, one row per operation. The axis shows the order of calls and returns and is not to scale.</summary>
 internal static class WitnessDiagram
 {
-    /// <summary>More are no longer seen at a glance.</summary>
+    /// <summary>Keeps the diagram readable.</summary>
     private const int Most = 20;
 
     private const int Width = 1000;
     private const int Left = 330;
     private const int Row = 30;
 
-    /// <summary>Draws it; the last operation is the one whose reply is impossible.</summary>
+    /// <summary>Renders the SVG. The counterexample's last operation is the one with the impossible reply.</summary>
     public static string Draw(IReadOnlyList<WitnessOperation> witness)
     {
         WitnessOperation[] shown = [.. witness.TakeLast(Most).OrderBy(each => each.Call)];

@@ -9,10 +9,9 @@ using ActorDist.Verification.Judgements;
 namespace ActorDist.Lab.Runs;
 
 /// <summary>
-/// A run on disk: <c>run.json</c>, a history a store in Jepsen's shape (<c>history-STORE.jsonl</c>), <c>verdicts.json</c>, and what
-/// people read: <c>report.html</c> with its drawings beside it.
+/// A run's output directory: <c>run.json</c>, one Jepsen-style <c>history-STORE.jsonl</c> per store, <c>verdicts.json</c>, and
+/// <c>report.html</c> with its SVG files.
 /// </summary>
-/// <param name="folder">The folder.</param>
 internal sealed class RunFolder(string folder)
 {
     private const string RunFile = "run.json";
@@ -25,7 +24,7 @@ internal sealed class RunFolder(string folder)
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
     };
 
-    /// <summary>The page for people.</summary>
+    /// <summary>The path of the HTML report.</summary>
     public string Report => Path.Combine(folder, "report.html");
 
     /// <summary>Writes a run and its report.</summary>
@@ -91,7 +90,7 @@ internal sealed class RunFolder(string folder)
         }
     }
 
-    /// <summary>A store's name comes from a file when a run is read: it must not lead out of the folder.</summary>
+    /// <summary>Validates the store name against path traversal, because it may come from a file.</summary>
     private string HistoryFile(string store) => store.Length > 0 && store.All(c => char.IsAsciiLetterOrDigit(c) || c == '-')
         ? Path.Combine(folder, $"history-{store}.jsonl")
         : throw new FormatException($"'{store}' is not a valid store name. Use letters, digits and hyphens.");

@@ -7,7 +7,7 @@ namespace ActorDist.Lab.Runs;
 /// <summary><c>lab report DIR</c> and <c>lab rejudge DIR</c>.</summary>
 internal static class RunFolderCommands
 {
-    /// <summary>The commands.</summary>
+    /// <summary>Builds the commands.</summary>
     public static IEnumerable<Command> Create()
     {
         var folder = new Argument<DirectoryInfo>("folder") { Description = "The run's output directory." };

@@ -2,22 +2,22 @@ using ActorDist.Lab.Demo;
 
 namespace ActorDist.Lab.Runs;
 
-/// <summary>What is kept of a run beside its histories and the judges' verdicts.</summary>
+/// <summary>The saved record of a run, excluding its histories and checker results.</summary>
 /// <param name="Experiment">Its name on the command line.</param>
-/// <param name="Claim">What it shows.</param>
+/// <param name="Claim">The statement under test.</param>
 /// <param name="World">simulated, processes or namespaces.</param>
-/// <param name="Seed">Seed of what was left to chance.</param>
-/// <param name="Command">Runs it again.</param>
-/// <param name="Began">When, on the machine's clock; every other time is on one monotonic clock.</param>
-/// <param name="Nodes">The nodes' names; none where everything happened in one process.</param>
-/// <param name="Settings">The nodes' settings over the lab's profile.</param>
+/// <param name="Seed">The random seed.</param>
+/// <param name="Command">The command line that reproduces the run.</param>
+/// <param name="Began">The wall-clock start time. All other times use one monotonic clock.</param>
+/// <param name="Nodes">The node names. Empty for a simulation.</param>
+/// <param name="Settings">Overrides of the lab profile.</param>
 /// <param name="Verdict">Whether the claim held.</param>
-/// <param name="Reason">Why it did not; null where it did.</param>
-/// <param name="Counts">What was counted.</param>
-/// <param name="Events">What happened.</param>
+/// <param name="Reason">The explanation, or null if the claim held.</param>
+/// <param name="Counts">Named measurements.</param>
+/// <param name="Events">The event log.</param>
 /// <param name="Phases">The run's parts.</param>
-/// <param name="Faults">What was broken.</param>
-/// <param name="Availability">Who was answered.</param>
+/// <param name="Faults">The injected faults.</param>
+/// <param name="Availability">Outcome counts by store, phase and side.</param>
 internal sealed record RunRecord(
     string Experiment,
     string Claim,
@@ -35,10 +35,10 @@ internal sealed record RunRecord(
     IReadOnlyList<RunFault> Faults,
     IReadOnlyList<Availability> Availability)
 {
-    /// <summary>What was measured, a table each.</summary>
+    /// <summary>The measurement tables.</summary>
     public IReadOnlyList<RunTable> Tables { get; init; } = [];
 
-    /// <summary>Messages that are drawn, in the order in which they were sent; none where nobody saw them.</summary>
+    /// <summary>The messages to draw, in send order. Empty if none were captured.</summary>
     public IReadOnlyList<RunMessage> Messages { get; init; } = [];
 
     /// <summary>The run's <see cref="Timeline"/>.</summary>

@@ -5,12 +5,12 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Runs;
 
-/// <summary>Keeps what happens in a run, for its report. Every time is read from the one clock of the timeline. Thread-safe.</summary>
-/// <param name="timeline">Shows it to people at once.</param>
+/// <summary>Records a run for its report. All times come from one clock. Thread-safe.</summary>
+/// <param name="timeline">Prints events as they happen.</param>
 /// <param name="clock">Replaces the timeline's clock.</param>
 internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock = null)
 {
-    /// <summary>Where operations are counted that began in one phase and ended in another.</summary>
+    /// <summary>The pseudo-phase of operations that span a phase boundary.</summary>
     public const string AcrossPhases = "across phases";
 
     /// <summary>The phase before an experiment names one.</summary>
@@ -30,7 +30,7 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
     /// <summary>The marks for the player.</summary>
     public Timeline Timeline => LazyInitializer.EnsureInitialized(ref field, () => new Timeline(() => Seconds));
 
-    /// <summary>Told of every operation when it has ended; null where nobody looks.</summary>
+    /// <summary>An optional callback for each completed operation.</summary>
     public Action<SeenOperation>? Seen { get; set; }
 
     /// <summary>The time of histories: nanoseconds since the run's start.</summary>
@@ -46,7 +46,7 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
         }
     }
 
-    /// <summary>What was said.</summary>
+    /// <summary>The event log.</summary>
     public IReadOnlyList<RunEvent> Events
     {
         get
@@ -69,7 +69,7 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
         }
     }
 
-    /// <summary>The faults; those that nobody ended end now.</summary>
+    /// <summary>The faults. Active ones have the current time as their end.</summary>
     public IReadOnlyList<RunFault> Faults
     {
         get
@@ -82,7 +82,7 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
         }
     }
 
-    /// <summary>Who was answered.</summary>
+    /// <summary>Outcome counts by store, phase and side.</summary>
     public IReadOnlyList<Availability> Availability
     {
         get
@@ -92,7 +92,7 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
         }
     }
 
-    /// <summary>What was measured.</summary>
+    /// <summary>The measurement tables.</summary>
     public IReadOnlyList<RunTable> Tables
     {
         get
@@ -106,7 +106,7 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
 
     private double Seconds => Elapsed.TotalSeconds;
 
-    /// <summary>Something happened.</summary>
+    /// <summary>Records and prints an event.</summary>
     public void Say(string what, string detail)
     {
         timeline.Event(what, detail);
@@ -114,7 +114,7 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
             _events.Add(new RunEvent(Seconds, what, detail));
     }
 
-    /// <summary>Something was measured.</summary>
+    /// <summary>Records and prints a table.</summary>
     public void Measured(RunTable table)
     {
         timeline.Table(table);
@@ -130,9 +130,9 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
         timeline.Event("phase", name);
     }
 
-    /// <summary>A fault was made.</summary>
-    /// <param name="on">What is broken: what the fault ends and is observed under.</param>
-    /// <param name="what">In words for people.</param>
+    /// <summary>Records an injected fault.</summary>
+    /// <param name="on">The target name, used later to add evidence and to end the fault.</param>
+    /// <param name="what">The description.</param>
     /// <param name="shape">Where the player draws it.</param>
     public void FaultBegan(string on, string what, FaultShape? shape = null)
     {
@@ -140,14 +140,14 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
             _faults.Add(new OpenFault(on, what, Seconds) { Shape = shape });
     }
 
-    /// <summary>A fault could not be made.</summary>
+    /// <summary>Records a failed injection.</summary>
     public void FaultNotMade(string what, string why)
     {
         lock (_lock)
             _faults.Add(new OpenFault("", what, Seconds) { To = Seconds, NotMade = why });
     }
 
-    /// <summary>Something was observed that only what is broken there explains.</summary>
+    /// <summary>Adds evidence to the active faults on a target.</summary>
     public void Observed(string on, string evidence)
     {
         lock (_lock)
@@ -157,9 +157,7 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
         }
     }
 
-    /// <summary>All that was broken there is whole again.</summary>
-    /// <param name="on">What.</param>
-    /// <param name="evidence">What was counted meanwhile; null where nobody counted.</param>
+    /// <summary>Marks all faults on a target as healed, with optional final evidence.</summary>
     public void FaultsEnded(string on, string? evidence)
     {
         lock (_lock)
@@ -187,7 +185,7 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
             return Lasting(on).Any(fault => fault.Evidence.Count == 0);
     }
 
-    /// <summary>Everything is whole again.</summary>
+    /// <summary>Marks all faults as healed.</summary>
     public void EveryFaultEnded()
     {
         lock (_lock)
@@ -197,7 +195,7 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
         }
     }
 
-    /// <summary>A store whose clients' history is kept.</summary>
+    /// <summary>Starts recording a store's client history.</summary>
     /// <param name="name">Its name, of letters and hyphens: files are named after it.</param>
     /// <param name="clients">How many clients work at once.</param>
     /// <param name="sideOf">The side of the cluster on which a node is.</param>
@@ -209,7 +207,7 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
         return store;
     }
 
-    /// <summary>The judges' verdicts of a store whose clients have ended.</summary>
+    /// <summary>Checks a store's history and caches the results. Its clients must have finished.</summary>
     public IReadOnlyDictionary<string, Judgement> Judge(StoreHistory store)
     {
         if (!_verdicts.TryGetValue(store.Store, out var verdicts))
@@ -221,11 +219,11 @@ internal sealed class RunRecorder(DemoTimeline timeline, Func<TimeSpan>? clock =
         return verdicts;
     }
 
-    /// <summary>All histories, the faults in them as Jepsen has them, and their verdicts.</summary>
+    /// <summary>Returns all histories with their Jepsen-style nemesis events and verdicts.</summary>
     public IReadOnlyList<JudgedHistory> Histories() =>
         [.. _stores.Select(store => new JudgedHistory(store.Store, store.Clients, WithFaults(store.Events()), Judge(store)))];
 
-    /// <summary>Events with the faults among them, in the order of time.</summary>
+    /// <summary>Merges the faults into a history as nemesis events, in time order.</summary>
     public IReadOnlyList<HistoryEvent> WithFaults(IReadOnlyList<HistoryEvent> events) =>
     [
         .. events.Concat(Faults.Where(fault => fault.NotMade is null).SelectMany(fault => (HistoryEvent[])

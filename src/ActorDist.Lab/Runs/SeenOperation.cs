@@ -3,14 +3,14 @@ using ActorDist.Verification.Models.CasRegister;
 
 namespace ActorDist.Lab.Runs;
 
-/// <summary>An operation that has ended, for those who watch a run.</summary>
+/// <summary>A completed operation, for live display.</summary>
 /// <param name="Store">The store's name.</param>
 /// <param name="Node">The node that it went to.</param>
 /// <param name="Key">The object.</param>
-/// <param name="Input">What was asked.</param>
+/// <param name="Input">The request.</param>
 /// <param name="Outcome">How it ended.</param>
-/// <param name="Output">The reply, where it was answered.</param>
-/// <param name="Began">When it was asked, in the time of histories.</param>
+/// <param name="Output">The reply, if any.</param>
+/// <param name="Began">The call time in nanoseconds since the run's start.</param>
 /// <param name="Ended">When it ended.</param>
 internal sealed record SeenOperation(
     string Store, string Node, string Key, CasRegisterInput Input, OperationOutcome Outcome, CasRegisterOutput Output, long Began, long Ended)

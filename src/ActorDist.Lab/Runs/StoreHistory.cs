@@ -4,7 +4,7 @@ using ActorDist.Verification.Models.CasRegister;
 
 namespace ActorDist.Lab.Runs;
 
-/// <summary>Records what the clients of one store are told, and which side of the cluster told it. Thread-safe.</summary>
+/// <summary>Records one store's client history and its availability on each side of the cluster. Thread-safe.</summary>
 /// <param name="run">The run.</param>
 /// <param name="store">The store's name.</param>
 /// <param name="clients">How many clients work at once; they are processes 0, 1 and so on.</param>
@@ -22,7 +22,7 @@ internal sealed class StoreHistory(RunRecorder run, string store, int clients, F
     /// <summary>How many clients work at once.</summary>
     public int Clients => clients;
 
-    /// <summary>Who was answered.</summary>
+    /// <summary>Outcome counts by phase and side.</summary>
     public IReadOnlyList<Availability> Availability
     {
         get
@@ -32,13 +32,8 @@ internal sealed class StoreHistory(RunRecorder run, string store, int clients, F
         }
     }
 
-    /// <summary>Does an operation and records it.</summary>
-    /// <param name="process">The client's process.</param>
-    /// <param name="node">The node that it goes to.</param>
-    /// <param name="key">The object.</param>
-    /// <param name="input">What is asked.</param>
-    /// <param name="ask">Asks it.</param>
-    /// <returns>The process under which the client goes on, how it ended, and the reply.</returns>
+    /// <summary>Executes and records an operation.</summary>
+    /// <returns>The client's next process number, the outcome and the reply.</returns>
     public async Task<(int Process, OperationOutcome Outcome, CasRegisterOutput Output)> DoAsync(
         int process,
         string node,
@@ -68,7 +63,7 @@ internal sealed class StoreHistory(RunRecorder run, string store, int clients, F
         run.Timeline.Add(seen.ToMark());
         run.Seen?.Invoke(seen);
 
-        // What was asked before the links were cut, or answered after they were whole, says nothing about who is available meanwhile.
+        // An operation that spans two phases says nothing about the availability in either.
         phase = string.Equals(phase, run.CurrentPhase, StringComparison.Ordinal) ? phase : RunRecorder.AcrossPhases;
         lock (_lock)
         {

@@ -5,7 +5,7 @@ using ActorDist.Verification.Models.CasRegister;
 
 namespace ActorDist.Lab.Runs;
 
-/// <summary>Judges a store's history under every model of single objects that there is a judge of.</summary>
+/// <summary>Checks a store's history against every supported single-object consistency model.</summary>
 internal static class StoreJudging
 {
     /// <summary>The strongest model.</summary>
@@ -13,10 +13,10 @@ internal static class StoreJudging
 
     private const string Sequential = "sequential";
 
-    /// <summary>For one model; what is not decided then is unknown.</summary>
+    /// <summary>The time limit per model, after which the verdict is unknown.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(8);
 
-    /// <summary>Hard to judge where outcomes are unknown: what is not decided soon is not decided later either.</summary>
+    /// <summary>A shorter limit, because with unknown outcomes this search either ends quickly or not at all.</summary>
     private static readonly TimeSpan SequentialPatience = TimeSpan.FromSeconds(2);
 
     private static readonly (string Model, string Judge)[] Models =
@@ -31,14 +31,14 @@ internal static class StoreJudging
         ("fresh-reads", "fresh-reads"),
     ];
 
-    /// <summary>Judges events of registers that had no value before.</summary>
-    /// <exception cref="FormatException">The events are no history of registers.</exception>
+    /// <summary>Checks a history of initially empty registers.</summary>
+    /// <exception cref="FormatException">The events are not a register history.</exception>
     public static IReadOnlyDictionary<string, Judgement> Judge(IReadOnlyList<HistoryEvent> events)
     {
         var verdicts = new Dictionary<string, Judgement>(StringComparer.Ordinal);
         foreach (var (model, judge) in Models)
         {
-            // Every other model asks less than the strongest.
+            // Linearizability implies every other model.
             verdicts.Add(
                 model,
                 (verdicts.GetValueOrDefault(Linearizable) is { Verdict: Verdict.Held } strongest ? strongest : Judge(judge, events)) with { Property = model });
@@ -47,10 +47,8 @@ internal static class StoreJudging
         return verdicts;
     }
 
-    /// <summary>Judges events by one judge of <c>lab judge</c>.</summary>
-    /// <param name="judge">Its name.</param>
-    /// <param name="events">The history.</param>
-    /// <exception cref="FormatException">The events are none that it reads.</exception>
+    /// <summary>Runs one named <c>lab judge</c> checker.</summary>
+    /// <exception cref="FormatException">The checker cannot parse the events.</exception>
     public static Judgement Judge(string judge, IReadOnlyList<HistoryEvent> events)
     {
         using var bound = new CancellationTokenSource(string.Equals(judge, Sequential, StringComparison.Ordinal) ? SequentialPatience : Patience);

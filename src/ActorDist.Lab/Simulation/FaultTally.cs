@@ -1,6 +1,6 @@
 namespace ActorDist.Lab.Simulation;
 
-/// <summary>What really happened in a run or in many; a fault that was planned but had no effect is not in here.</summary>
+/// <summary>Counts the fault effects that actually occurred in one or more runs.</summary>
 internal sealed class FaultTally
 {
     private readonly long[] _counts = new long[Enum.GetValues<ObservedFault>().Length];

@@ -12,7 +12,7 @@ internal enum ObservedFault
     /// <summary>Messages that came long after later ones.</summary>
     MessagesLate,
 
-    /// <summary>Messages lost to a cut.</summary>
+    /// <summary>Messages dropped by a cut link.</summary>
     MessagesCut,
 
     /// <summary>Messages to a node that was down.</summary>
@@ -21,10 +21,10 @@ internal enum ObservedFault
     /// <summary>Processes killed.</summary>
     Crashes,
 
-    /// <summary>Changes that a crash took because they were not synced.</summary>
+    /// <summary>Unsynced writes lost in a crash.</summary>
     WritesLost,
 
-    /// <summary>Commits of which a crash left only a beginning.</summary>
+    /// <summary>Commits that only partly survived a crash.</summary>
     TornCommits,
 
     /// <summary>Processes stopped for a while.</summary>
@@ -36,13 +36,13 @@ internal enum ObservedFault
     /// <summary>Disks lost.</summary>
     DisksLost,
 
-    /// <summary>Changes of the configuration, joint and stable counted each.</summary>
+    /// <summary>Configuration changes, counting joint and stable ones separately.</summary>
     Reconfigurations,
 
     /// <summary>Tombstones removed by an acceptor.</summary>
     TombstonesDropped,
 
-    /// <summary>Operations presented again to another node.</summary>
+    /// <summary>Operations retried on another node.</summary>
     Retries,
 
     /// <summary>Stale reads answered by a node that was cut off.</summary>

@@ -6,7 +6,7 @@ using ActorDist.Lab.Simulation.World;
 namespace ActorDist.Lab.Simulation;
 
 /// <summary>
-/// The people of a simulated cluster: they replace, add and remove replicas and collect deleted registers, and try again until done.
+/// Simulated operators that replace, add and remove replicas, retrying until done, and garbage-collect deleted registers.
 /// </summary>
 internal sealed class Operators(SimulatedWorld world, bool collects)
 {
@@ -14,7 +14,7 @@ internal sealed class Operators(SimulatedWorld world, bool collects)
     private const int CollectAtMost = 8;
     private const int CollectPatience = 200;
 
-    /// <summary>Longer than a copy of an operation can live: its deadline on the slowest clock.</summary>
+    /// <summary>Exceeds the lifetime of any duplicate operation, which is its deadline on the slowest clock.</summary>
     private const int Retention = 450;
 
     private readonly Dictionary<Tombstone, long> _seen = [];
@@ -24,12 +24,12 @@ internal sealed class Operators(SimulatedWorld world, bool collects)
     private SimulatedNode? _driver;
     private int _drivenLife;
 
-    /// <summary>Whether every change asked for is through.</summary>
+    /// <summary>Whether all requested changes have completed.</summary>
     public bool IsDone => _target is null && _wanted.Count == 0;
 
     public void Ask(PlannedFault change) => _wanted.Enqueue(change);
 
-    /// <summary>Looks after the change under way, and begins the next one when there is none.</summary>
+    /// <summary>Advances the current change, or starts the next one.</summary>
     public void Look()
     {
         if (collects)

@@ -1,12 +1,12 @@
 namespace ActorDist.Lab.Simulation;
 
-/// <summary>What a run showed.</summary>
+/// <summary>The outcome of a simulated run.</summary>
 internal enum RunVerdict
 {
     /// <summary>Nothing was violated, and operations succeeded during and after the faults.</summary>
     Held,
 
-    /// <summary>Nothing was violated, but too little succeeded or the judge ran out of budget, so the run proves nothing.</summary>
+    /// <summary>Inconclusive: too few operations succeeded, or the checker ran out of budget.</summary>
     Unknown,
 
     /// <summary>An invariant did not hold.</summary>

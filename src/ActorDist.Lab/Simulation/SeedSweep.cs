@@ -11,10 +11,10 @@ internal static class SeedSweep
 
     /// <summary>Runs the seeds from <paramref name="first"/> on.</summary>
     /// <param name="first">The first seed.</param>
-    /// <param name="count">How many.</param>
-    /// <param name="factory">Makes what makes the replicas of a run.</param>
-    /// <param name="done">Told how many seeds more are done.</param>
-    /// <param name="cancellation">Stops it; what was run counts.</param>
+    /// <param name="count">The number of seeds.</param>
+    /// <param name="factory">Creates each run's replica factory.</param>
+    /// <param name="done">Called with the number of newly completed seeds.</param>
+    /// <param name="cancellation">Stops the sweep. Completed runs still count.</param>
     public static SweepSummary Run(long first, long count, Func<ReplicaFactory> factory, Action<int> done, CancellationToken cancellation)
     {
         var summary = new SweepSummary();

@@ -43,7 +43,7 @@ internal sealed class SeededRandom
     /// <summary>Uniform in [0, 1).</summary>
     public double Unit() => (Next() >> 11) * (1.0 / (1UL << 53));
 
-    /// <summary>True so often in a thousand.</summary>
+    /// <summary>Returns true with the given probability per thousand.</summary>
     public bool Chance(int perMille) => perMille > 0 && Below(1000) < perMille;
 
     private static ulong Split(ref ulong state)

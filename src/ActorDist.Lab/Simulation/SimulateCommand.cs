@@ -14,7 +14,7 @@ internal static class SimulateCommand
     private const int ExitViolated = 1;
     private const int ExitUnknown = 3;
 
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create()
     {
         var seed = new Option<long?>("--seed") { Description = "The first seed. Without --count, only this seed is run." };

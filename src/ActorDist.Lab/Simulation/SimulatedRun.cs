@@ -11,18 +11,17 @@ using RegisterState = ActorDist.Verification.Models.VersionedRegister.RegisterSt
 namespace ActorDist.Lab.Simulation;
 
 /// <summary>
-/// Runs one plan from start to verdict: clients and faults, then everything heals, then every register is read through every node, then
-/// the history is judged.
+/// Runs one plan: clients and faults, healing, a read of every register through every node, and the linearizability check.
 /// </summary>
 internal sealed class SimulatedRun
 {
-    /// <summary>Milliseconds after the faults within which everything must have ended.</summary>
+    /// <summary>The time in ms that pending work gets to finish after the faults.</summary>
     private const int Liveness = 20_000;
 
     /// <summary>Milliseconds before the final phase of a run without faults.</summary>
     private const int ShortestMainPhase = 500;
 
-    /// <summary>Milliseconds that the network stays hostile until something succeeds.</summary>
+    /// <summary>The maximum time in ms to postpone healing while waiting for a first success.</summary>
     private const int LongestWait = 3000;
 
     private const int LookEvery = 50;
@@ -193,7 +192,7 @@ internal sealed class SimulatedRun
         _world.Nodes[fault.Node].CutOffSince = null;
     }
 
-    /// <summary>One lost disk is what a configuration of three survives, and only while no other change is under way.</summary>
+    /// <summary>Allows one disk loss per run, and none during a reconfiguration, because three replicas cannot survive more.</summary>
     private bool CanLose(SimulatedNode node)
     {
         var configuration = _world.Newest;

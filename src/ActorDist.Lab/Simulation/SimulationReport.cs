@@ -4,7 +4,7 @@ using ActorDist.Lab.Simulation.Monitors;
 
 namespace ActorDist.Lab.Simulation;
 
-/// <summary>The one JSON object with which a simulation ends.</summary>
+/// <summary>The final JSON report of a simulation.</summary>
 internal sealed record SimulationReport(
     long FirstSeed,
     long Seeds,

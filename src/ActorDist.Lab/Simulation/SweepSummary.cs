@@ -1,6 +1,6 @@
 namespace ActorDist.Lab.Simulation;
 
-/// <summary>What many runs showed together.</summary>
+/// <summary>Aggregated results of many runs.</summary>
 internal sealed class SweepSummary
 {
     private const int MostUnknownListed = 20;
@@ -30,7 +30,7 @@ internal sealed class SweepSummary
     /// <summary>States chosen.</summary>
     public long Chosen { get; private set; }
 
-    /// <summary>What really happened.</summary>
+    /// <summary>The fault effects that occurred.</summary>
     public FaultTally Tally { get; } = new();
 
     /// <summary>The violating run with the lowest seed.</summary>

@@ -5,7 +5,7 @@ using static ActorDist.Core.Consensus.RegisterProtocol;
 
 namespace ActorDist.Lab.Simulation;
 
-/// <summary>Messages in the words of a trace.</summary>
+/// <summary>Formats protocol messages for the trace.</summary>
 internal static class TraceLines
 {
     public static string Describe(Message message) => message switch

@@ -1,8 +1,8 @@
 namespace ActorDist.Lab.Soak;
 
-/// <summary>A fault that a round is to make, or two that overlap.</summary>
-/// <param name="Nemeses">Who makes it: one, or two that may be at work together.</param>
-/// <param name="After">How long after the end of the one before, or after the beginning.</param>
+/// <summary>A scheduled fault, or two that overlap.</summary>
+/// <param name="Nemeses">The names of one or two compatible faults.</param>
+/// <param name="After">The delay after the previous fault, or after the start.</param>
 /// <param name="For">How long it lasts.</param>
-/// <param name="Seed">Seed of what is left to the nemeses, such as the node.</param>
+/// <param name="Seed">Seeds the fault's random choices, such as the node.</param>
 internal sealed record PlannedFault(IReadOnlyList<string> Nemeses, TimeSpan After, TimeSpan For, int Seed);

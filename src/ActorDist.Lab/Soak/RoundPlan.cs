@@ -2,17 +2,17 @@ using ActorDist.Lab.Nemeses;
 
 namespace ActorDist.Lab.Soak;
 
-/// <summary>What a round does, which its seed alone decides.</summary>
+/// <summary>The plan of a soak round, generated from its seed.</summary>
 /// <param name="Seed">The seed.</param>
-/// <param name="NobodyLeaves">Whether nobody is downed and nobody ends itself, so that both sides of a cut go on.</param>
-/// <param name="Workloads">The names of the workloads that run beside one another.</param>
+/// <param name="NobodyLeaves">Disables downing, so that both sides of a partition keep running.</param>
+/// <param name="Workloads">The workloads that run concurrently.</param>
 /// <param name="Faults">The faults, one after the other.</param>
 internal sealed record RoundPlan(int Seed, bool NobodyLeaves, IReadOnlyList<string> Workloads, IReadOnlyList<PlannedFault> Faults)
 {
     private const int LeastWorkloads = 3;
     private const int MostWorkloads = 5;
 
-    /// <summary>One fault in so many has another one beside it, where there is one that may.</summary>
+    /// <summary>One fault in this many is paired with a second, compatible one.</summary>
     private const int Overlaps = 3;
 
     private static readonly TimeSpan ShortestFault = TimeSpan.FromSeconds(4);
@@ -27,7 +27,7 @@ internal sealed record RoundPlan(int Seed, bool NobodyLeaves, IReadOnlyList<stri
     /// <param name="time">For how long faults are made.</param>
     public static RoundPlan Of(int seed, IReadOnlyList<string> workloads, IReadOnlyList<Nemesis> nemeses, int nodes, TimeSpan time)
     {
-        // A node that has gone for good stays a member where nobody is downed, and then no new one can join.
+        // Without downing, a machine that is gone stays a member and blocks all joins, so machine changes require downing.
         var nobodyLeaves = nemeses.All(nemesis => nemesis.Away == Away.NoSide)
             || (SoakSeeds.NobodyLeaves(seed) && !nemeses.All(nemesis => nemesis.ChangesMachines));
         var possible = nemeses.Where(nemesis => nobodyLeaves ? !nemesis.ChangesMachines : nemesis.Away != Away.NoSide).ToList();
@@ -43,7 +43,7 @@ internal sealed record RoundPlan(int Seed, bool NobodyLeaves, IReadOnlyList<stri
                 ShortestFault.TotalSeconds + (random.NextDouble() * Math.Max(0, most - ShortestFault.TotalSeconds)));
             var together = Together(possible, nodes, nobodyLeaves, random);
             faults.Add(new PlannedFault([.. together.Select(nemesis => nemesis.Name)], after, lasts, random.Next()));
-            // With another fault beside it, what only that one's disk has may take a while to reach the others.
+            // After a disk loss that overlapped another fault, re-replication may be slow. Plan no further disk loss.
             if (together.Count > 1 && together.Any(nemesis => nemesis.LosesDisk))
                 possible.RemoveAll(nemesis => nemesis.LosesDisk);
             left -= after + lasts;
@@ -53,7 +53,7 @@ internal sealed record RoundPlan(int Seed, bool NobodyLeaves, IReadOnlyList<stri
             seed, nobodyLeaves, [.. drawn.Take(random.Next(LeastWorkloads, MostWorkloads + 1)).Order(StringComparer.Ordinal)], faults);
     }
 
-    /// <summary>One nemesis, or two; broken links are the last to be made: a node that starts needs them.</summary>
+    /// <summary>Picks one or two faults. A link fault goes last, because a restarting node needs working links.</summary>
     private static IReadOnlyList<Nemesis> Together(IReadOnlyList<Nemesis> possible, int nodes, bool nobodyLeaves, Random random)
     {
         var first = possible[random.Next(possible.Count)];
@@ -62,7 +62,7 @@ internal sealed record RoundPlan(int Seed, bool NobodyLeaves, IReadOnlyList<stri
             ? [.. ((Nemesis[])[first, others[random.Next(others.Count)]]).OrderBy(nemesis => nemesis.IsOfLinks)]
             : [first];
 
-        // Nobody joins while somebody is away whom nobody removes, not even a node that was started again.
+        // Without downing, one unavailable node prevents another from rejoining.
         bool KeepsOut(Nemesis one, Nemesis other) => nobodyLeaves && one.Away != Away.Nobody && other.Away != Away.Nobody;
     }
 }

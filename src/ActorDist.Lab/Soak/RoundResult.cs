@@ -5,21 +5,21 @@ using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
 
 namespace ActorDist.Lab.Soak;
 
-/// <summary>What a round came to, and what its verdict rests on.</summary>
-/// <param name="Plan">What it was to do.</param>
-/// <param name="Workloads">What its workloads came to.</param>
-/// <param name="Faults">The faults, with what was observed of them.</param>
-/// <param name="Main">From when to when faults were made, in seconds since the round's start.</param>
+/// <summary>The results and evidence of a soak round.</summary>
+/// <param name="Plan">The round's plan.</param>
+/// <param name="Workloads">The result of each workload.</param>
+/// <param name="Faults">The faults and their evidence.</param>
+/// <param name="Main">The fault period, in seconds since the round's start.</param>
 internal sealed record RoundResult(
     RoundPlan Plan, IReadOnlyList<WorkloadResult> Workloads, IReadOnlyList<RunFault> Faults, (double From, double To) Main)
 {
-    /// <summary>How long it took, from when nothing was broken any more, until every workload was answered again; null where one never was.</summary>
+    /// <summary>The time from healing until every workload succeeded again, or null if one never did.</summary>
     public TimeSpan? Progress { get; init; }
 
-    /// <summary>Why the cluster did not come back, or a workload was not answered again, when nothing was broken any more; null where they were.</summary>
+    /// <summary>Describes a failure to recover after healing, or unsafe node behaviour. Null if there was neither.</summary>
     public string? Stuck { get; init; }
 
-    /// <summary>What the laboratory itself could not do; null where nothing.</summary>
+    /// <summary>A failure of the test harness itself, if any.</summary>
     public string? Trouble { get; init; }
 
     /// <summary>The result of reading every node after healing.</summary>
@@ -41,7 +41,7 @@ internal sealed record RoundResult(
         }
     }
 
-    /// <summary>The verdict, and why it is not held.</summary>
+    /// <summary>Returns the verdict, with a reason if the round did not pass.</summary>
     public (Verdict Verdict, string? Reason) Decide()
     {
         if (Violation() is { } violation)

@@ -6,20 +6,20 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Soak;
 
-/// <summary>The cluster that lives through a whole soak: its nodes are restarted on their disks, with other settings where a round needs that.</summary>
-/// <param name="options">How many nodes, and their settings.</param>
-/// <param name="progress">Told what a start waits for.</param>
+/// <summary>The cluster shared by all rounds of a soak. Nodes keep their disks, and restart if a round needs different settings.</summary>
 internal sealed class SoakCluster(SoakOptions options, IProgress<string> progress) : IAsyncDisposable
 {
-    /// <summary>Copies that were apart compare themselves often enough for a round to see them meet.</summary>
+    /// <summary>Runs anti-entropy often enough for replicas to converge within a round.</summary>
     private const string Exchange = "actordist.quorum.exchange-every=2s";
 
-    /// <summary>The lab's profile is for a quiet machine; on a busy one a start alone holds others up for a second, and they would be removed for that.</summary>
+    /// <summary>
+    /// The lab profile assumes an idle machine. On a busy one, starting a node can stall the others for a second and get them downed.
+    /// </summary>
     private const string HeartbeatPause = "akka.cluster.failure-detector.acceptable-heartbeat-pause=3s";
 
     private const string BuildTime = "200ms";
 
-    /// <summary>Five nodes that start at once on a busy machine take minutes; a cluster that is stuck is so for ever.</summary>
+    /// <summary>Generous, because five nodes can take minutes to start on a busy machine, and a stuck cluster stays stuck.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(4);
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(300);
@@ -34,18 +34,18 @@ internal sealed class SoakCluster(SoakOptions options, IProgress<string> progres
     /// <summary>The nodes.</summary>
     public ClusterHome Home => _home;
 
-    /// <summary>What breaks links.</summary>
+    /// <summary>The link fault injector.</summary>
     public ILinks Links => (ILinks?)_namespaces ?? (_switches ??= new FaultSwitchLinks(() => _home.Nodes));
 
-    /// <summary>Where the nodes live.</summary>
+    /// <summary>The world that the nodes run in.</summary>
     public string World => options.World;
 
-    /// <summary>The settings of every node over the lab's profile.</summary>
+    /// <summary>The setting overrides of every node.</summary>
     public IReadOnlyList<string> Settings => _home.Spec.Settings;
 
-    /// <summary>Starts the cluster, or starts it again where it was started in the other mode.</summary>
-    /// <param name="nobodyLeaves">Whether nobody is downed and nobody ends itself.</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <summary>Starts the cluster, or restarts it if the downing mode has changed.</summary>
+    /// <param name="nobodyLeaves">Disables downing and self-shutdown.</param>
+    /// <param name="cancellation">Cancels the start.</param>
     /// <exception cref="ClusterException">It did not start.</exception>
     public async Task UseAsync(bool nobodyLeaves, CancellationToken cancellation)
     {
@@ -62,9 +62,9 @@ internal sealed class SoakCluster(SoakOptions options, IProgress<string> progres
         _nobodyLeaves = nobodyLeaves;
     }
 
-    /// <summary>Makes everything whole: every link, every node that was paused or has ended, by itself or not; waits until all see each other Up.</summary>
-    /// <returns>What was lost on links that were broken until now; null where nothing was.</returns>
-    /// <exception cref="ClusterException">That did not come about.</exception>
+    /// <summary>Heals all links, resumes or restarts all nodes, and waits until every node is Up and a replica.</summary>
+    /// <returns>A description of the traffic lost on the healed links, if any.</returns>
+    /// <exception cref="ClusterException">The cluster did not recover in time.</exception>
     public async Task<string?> MendAsync(CancellationToken cancellation)
     {
         foreach (var paused in _home.Nodes.Where(node => node.State == NodeState.Paused))
@@ -74,7 +74,7 @@ internal sealed class SoakCluster(SoakOptions options, IProgress<string> progres
         {
             try
             {
-                // One that was removed while it was away finds out and ends itself only now.
+                // A node that was removed during a fault may only now notice and shut down.
                 foreach (var ended in _home.Nodes.Where(node => node.State == NodeState.Ended).ToList())
                 {
                     var others = _home.Running.Select(node => node.Spec).ToList();
@@ -104,7 +104,7 @@ internal sealed class SoakCluster(SoakOptions options, IProgress<string> progres
     /// <summary>Removes the nodes' logs and data.</summary>
     public void Delete() => Directory.Delete(_home.Folder, recursive: true);
 
-    /// <summary>Gives the cluster its cloud, and each node a network of its own where that is asked.</summary>
+    /// <summary>Adds the cloud to the spec, and network namespaces if requested.</summary>
     private async Task<ClusterSpec> PlaceAsync(ClusterSpec spec, CancellationToken cancellation)
     {
         var cloud = CloudSpec.Of(freePort: true, BuildTime);

@@ -22,7 +22,7 @@ internal static class SoakCommand
         Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create()
     {
         var minutes = BoundedOption.Number("--minutes", "Start new rounds for this many minutes.", 10, 1, 7 * 24 * 60);
@@ -130,8 +130,8 @@ internal static class SoakCommand
         };
     }
 
-    /// <summary>Those that were named, or all that can be made here; of the others it is said why not.</summary>
-    /// <exception cref="ClusterException">One that was named cannot be made here.</exception>
+    /// <summary>Returns the requested faults, or by default all that this machine supports. Prints why any are skipped.</summary>
+    /// <exception cref="ClusterException">A requested fault is unavailable.</exception>
     private static IReadOnlyList<string> Possible(SoakOptions options, SoakProgress progress)
     {
         var possible = new List<string>();

@@ -2,16 +2,16 @@ using ActorDist.Lab.Experiments;
 
 namespace ActorDist.Lab.Soak;
 
-/// <summary>What is asked of a soak.</summary>
-/// <param name="Time">New rounds begin until this is over.</param>
-/// <param name="MostRounds">And not more than these; null for any number.</param>
-/// <param name="FaultTime">For how long each round makes faults.</param>
+/// <summary>Options of a soak.</summary>
+/// <param name="Time">No round starts after this time.</param>
+/// <param name="MostRounds">The round limit, if any.</param>
+/// <param name="FaultTime">The length of each round's fault period.</param>
 /// <param name="Seed">The first round's seed.</param>
 /// <param name="Nodes">How many nodes.</param>
 /// <param name="Workloads">The workloads to draw from.</param>
 /// <param name="Nemeses">The nemeses to draw from.</param>
-/// <param name="World">Where the nodes live: see <see cref="Worlds"/>.</param>
-/// <param name="Settings">Settings of every node over the lab's profile.</param>
+/// <param name="World">One of <see cref="Worlds"/>.</param>
+/// <param name="Settings">Setting overrides for every node.</param>
 internal sealed record SoakOptions(
     TimeSpan Time,
     int? MostRounds,

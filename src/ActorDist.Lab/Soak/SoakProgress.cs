@@ -3,7 +3,7 @@ using Spectre.Console;
 
 namespace ActorDist.Lab.Soak;
 
-/// <summary>Shows people how a soak goes: a line a round, and what it does now as one live line on a terminal, or as plain lines elsewhere.</summary>
+/// <summary>Prints a soak's progress. The current activity is a live line on a terminal, and plain lines otherwise.</summary>
 internal sealed class SoakProgress : IProgress<string>
 {
     private const int PlainWidth = 240;
@@ -12,7 +12,7 @@ internal sealed class SoakProgress : IProgress<string>
     private string _last = "";
     private StatusContext? _status;
 
-    /// <summary>On standard output, or on standard error where that shall have nothing but the report.</summary>
+    /// <summary>Writes to standard output, or to standard error if standard output is reserved for the JSON report.</summary>
     public SoakProgress(bool onlyReport)
     {
         _console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(onlyReport ? Console.Error : Console.Out) });
@@ -20,7 +20,7 @@ internal sealed class SoakProgress : IProgress<string>
             _console.Profile.Width = PlainWidth;
     }
 
-    /// <summary>Does the soak under a live line, where there is a terminal.</summary>
+    /// <summary>Runs the soak with a live status line if there is a terminal.</summary>
     public Task WhileAsync(Func<Task> soak) => !_console.Profile.Out.IsTerminal
         ? soak()
         : _console.Status().StartAsync("starting", context =>
@@ -29,14 +29,14 @@ internal sealed class SoakProgress : IProgress<string>
             return soak();
         });
 
-    /// <summary>What it does from now on.</summary>
+    /// <summary>Sets the current activity.</summary>
     public void Doing(string what)
     {
         _doing = what;
         Report("");
     }
 
-    /// <summary>How far it is with that.</summary>
+    /// <summary>Updates the progress of the current activity.</summary>
     public void Report(string value)
     {
         var line = value.Length == 0 ? _doing : $"{_doing}: {value}";
@@ -62,6 +62,6 @@ internal sealed class SoakProgress : IProgress<string>
             $"          {of.EscapeMarkup()}: [bold {color}]{verdict.ToString().ToLowerInvariant()}[/]{(reason is null ? "" : ": " + reason.EscapeMarkup())}");
     }
 
-    /// <summary>A line that stays.</summary>
+    /// <summary>Prints a permanent line.</summary>
     public void Line(FormattableString markup) => _console.MarkupLineInterpolated(markup);
 }

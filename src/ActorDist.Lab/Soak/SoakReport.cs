@@ -4,20 +4,13 @@ using ActorDist.Lab.Runs;
 
 namespace ActorDist.Lab.Soak;
 
-/// <summary>The last round on disk, with a table of all rounds: histories of those before are gone, unless they are undecided.</summary>
+/// <summary>Saves the latest round with a table of all rounds. Earlier rounds are kept only if their verdict was unknown.</summary>
 internal static class SoakReport
 {
     private const int MostRows = 500;
 
-    /// <summary>Writes it in place of the round before.</summary>
-    /// <param name="folder">Where.</param>
-    /// <param name="run">The round's clock, and what was kept of it.</param>
-    /// <param name="result">What it came to.</param>
-    /// <param name="rounds">All rounds, this one the last.</param>
-    /// <param name="began">When the round began, on the machine's clock.</param>
-    /// <param name="cluster">The cluster.</param>
-    /// <param name="again">The command that does the round again.</param>
-    /// <returns>The page.</returns>
+    /// <summary>Writes the report of the last of <paramref name="rounds"/>, replacing the previous one.</summary>
+    /// <returns>The path of the HTML report.</returns>
     public static string Write(
         string folder, RunRecorder run, RoundResult result, IReadOnlyList<SoakRow> rounds, DateTimeOffset began, SoakCluster cluster, string again)
     {
@@ -49,7 +42,7 @@ internal static class SoakReport
         return kept.Report;
     }
 
-    /// <summary>A place without what an earlier round or soak has left there.</summary>
+    /// <summary>Deletes any existing directory at a path, and returns the path.</summary>
     private static string Vacated(string place)
     {
         if (Directory.Exists(place))

@@ -59,7 +59,7 @@ internal sealed class SoakRound(SoakCluster cluster, RoundPlan plan, RunRecorder
         run.EveryFaultEnded();
     }
 
-    /// <summary>The faults, no two of the same node.</summary>
+    /// <summary>Creates the planned faults, each on a different node.</summary>
     private List<Fault> Draw(PlannedFault planned)
     {
         var random = new Random(planned.Seed);

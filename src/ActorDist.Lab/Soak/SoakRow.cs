@@ -3,18 +3,18 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Soak;
 
-/// <summary>A round as a soak remembers it.</summary>
+/// <summary>The summary of one soak round.</summary>
 /// <param name="Round">Its number, from 1.</param>
 /// <param name="Seed">Its seed.</param>
 /// <param name="Workloads">Its workloads.</param>
-/// <param name="Faults">How many faults were made and proven.</param>
-/// <param name="NotMade">How many could not be made.</param>
+/// <param name="Faults">Faults with an observed effect.</param>
+/// <param name="NotMade">Faults that could not be injected.</param>
 /// <param name="Ok">Operations answered.</param>
 /// <param name="Failed">Operations certainly not done.</param>
 /// <param name="Unknown">Operations of unknown outcome.</param>
-/// <param name="ProgressMs">Milliseconds until every workload was answered again after the faults; null where one never was.</param>
+/// <param name="ProgressMs">Milliseconds from healing until every workload succeeded, or null if one never did.</param>
 /// <param name="Verdict">The verdict.</param>
-/// <param name="Reason">Why it is not held; null where it is.</param>
+/// <param name="Reason">The explanation, or null if the round passed.</param>
 internal sealed record SoakRow(
     int Round,
     int Seed,
@@ -28,7 +28,7 @@ internal sealed record SoakRow(
     Verdict Verdict,
     string? Reason)
 {
-    /// <summary>Of a round.</summary>
+    /// <summary>Summarizes a round's result.</summary>
     public static SoakRow Of(int round, RoundResult result)
     {
         var (verdict, reason) = result.Decide();

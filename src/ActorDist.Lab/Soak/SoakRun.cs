@@ -7,13 +7,10 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Soak;
 
-/// <summary>Rounds on one cluster until the time is over, somebody stops them, or one is violated.</summary>
-/// <param name="options">What is asked.</param>
-/// <param name="folder">Where the last round is kept.</param>
-/// <param name="progress">Shows people how it goes.</param>
+/// <summary>Runs rounds on one cluster until the time limit, cancellation or a violation.</summary>
 internal sealed class SoakRun(SoakOptions options, string folder, SoakProgress progress)
 {
-    /// <summary>What a soak shows.</summary>
+    /// <summary>The guarantee under test.</summary>
     public const string Claim =
         "Under concurrent workloads and faults, no acknowledged operation is lost, repeated or reordered, and the cluster recovers after "
         + "the heal.";
@@ -25,15 +22,15 @@ internal sealed class SoakRun(SoakOptions options, string folder, SoakProgress p
     /// <summary>The rounds so far.</summary>
     public IReadOnlyList<SoakRow> Rounds => _rows;
 
-    /// <summary>The page of the last round; null before it.</summary>
+    /// <summary>The path of the latest HTML report, if any.</summary>
     public string? Report { get; private set; }
 
     /// <summary>How long it has run.</summary>
     public TimeSpan Elapsed => _clock.Elapsed;
 
-    /// <summary>Runs it.</summary>
-    /// <param name="keep">Whether the nodes' logs and data are left whatever the verdict.</param>
-    /// <param name="stop">Ends it early: the round that runs is judged.</param>
+    /// <summary>Runs the soak.</summary>
+    /// <param name="keep">Keeps logs and data regardless of the verdict.</param>
+    /// <param name="stop">Stops early. The current round is still checked.</param>
     /// <exception cref="ClusterException">The cluster did not start.</exception>
     public async Task<(Verdict Verdict, string? Reason)> RunAsync(bool keep, CancellationToken stop)
     {
@@ -57,7 +54,7 @@ internal sealed class SoakRun(SoakOptions options, string folder, SoakProgress p
         return verdict;
     }
 
-    /// <summary>What does a round again.</summary>
+    /// <summary>The command line that reproduces a round.</summary>
     public string Again(int seed) => string.Join(' ', (string[])
     [
         Installation.Current.Hint("./scripts/lab.sh soak"),

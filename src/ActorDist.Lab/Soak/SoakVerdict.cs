@@ -4,12 +4,12 @@ using RunCoverage = ActorDist.Verification.Judgements.RunCoverage;
 
 namespace ActorDist.Lab.Soak;
 
-/// <summary>What rounds come to together: a violation above all, and no round that showed nothing counts as held.</summary>
+/// <summary>Combines round verdicts. A violation takes precedence, and one inconclusive round makes the soak unknown.</summary>
 internal static class SoakVerdict
 {
-    /// <summary>Decides.</summary>
+    /// <summary>Returns the soak's verdict and reason.</summary>
     /// <param name="rounds">The rounds.</param>
-    /// <param name="wasStopped">Whether somebody ended the soak before its time.</param>
+    /// <param name="wasStopped">Whether the soak was cancelled.</param>
     /// <param name="missedNemeses">The nemeses that the user named and that had no effect in any round.</param>
     public static (Verdict Verdict, string? Reason) Of(IReadOnlyList<SoakRow> rounds, bool wasStopped, params IEnumerable<string> missedNemeses)
     {

@@ -5,27 +5,24 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Soak;
 
-/// <summary>What a workload of a round came to.</summary>
+/// <summary>The result of one workload in a round.</summary>
 /// <param name="Name">Its name.</param>
-/// <param name="Kinds">The kinds of operations of which each must be answered while faults are made.</param>
-/// <param name="Operations">What its clients asked and were told.</param>
-/// <param name="Judgements">A judgement a property.</param>
+/// <param name="Kinds">The operation kinds that must each succeed during the fault period.</param>
+/// <param name="Operations">The client history.</param>
+/// <param name="Judgements">One result per property.</param>
 internal sealed record WorkloadResult(
     string Name, IReadOnlyList<string> Kinds, IReadOnlyList<ClientOperation> Operations, IReadOnlyList<Judgement> Judgements)
 {
     /// <summary>Whether each kind must be answered during every fault too.</summary>
     public bool NeedsMajorityOnly { get; init; } = true;
 
-    /// <summary>Its history as it is kept; null where nobody wants it.</summary>
+    /// <summary>The history to save in the report, if any.</summary>
     public JudgedHistory? History { get; init; }
 
-    /// <summary>How many operations ended so.</summary>
+    /// <summary>Counts the operations with an outcome.</summary>
     public int Count(OperationOutcome outcome) => Operations.Count(each => each.Outcome == outcome);
 
-    /// <summary>Whether an operation was answered within a time, in seconds since the round's start.</summary>
-    /// <param name="kind">Of this kind.</param>
-    /// <param name="from">From when.</param>
-    /// <param name="to">Until when.</param>
+    /// <summary>Whether an operation of this kind succeeded within an interval, in seconds since the round's start.</summary>
     public bool WasAnswered(string kind, double from, double to) => Operations.Any(each =>
         each is { Outcome: OperationOutcome.Ok, Return: { } end } && end / 1e9 >= from && end / 1e9 <= to
         && string.Equals(each.Function, kind, StringComparison.Ordinal));

@@ -16,7 +16,7 @@ internal sealed class WorkloadRun(IFaultBackEnd cluster, IReadOnlyList<(string N
     private static readonly TimeSpan FinishTimeout = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>For each remaining step of a run that was stopped.</summary>
+    /// <summary>The timeout of each remaining step after cancellation.</summary>
     private static readonly TimeSpan StoppedTimeout = TimeSpan.FromSeconds(8);
 
     /// <summary>How long the clients work before the first fault and after the recovery.</summary>

@@ -28,10 +28,10 @@ internal sealed class Director(ClusterHome standing, string reports, bool withCl
     /// <summary>Completes when the current act has ended.</summary>
     public Task Running => _running;
 
-    /// <summary>What clients are told.</summary>
+    /// <summary>The live feed of client operations.</summary>
     public OperationFeed Feed => _play.Feed;
 
-    /// <summary>The cluster that the page shows.</summary>
+    /// <summary>The cluster that the dashboard shows.</summary>
     public Scene Scene => Volatile.Read(ref _scene);
 
     /// <summary>The experiment that runs, or the last one; null before the first.</summary>
@@ -56,8 +56,8 @@ internal sealed class Director(ClusterHome standing, string reports, bool withCl
             _play.Begin(++_runs);
     }
 
-    /// <summary>Begins an experiment, or judges what the clients of the standing cluster were told.</summary>
-    /// <exception cref="ClusterException">Another one runs, or there is none of that name.</exception>
+    /// <summary>Starts an experiment, or checks the history of the background clients.</summary>
+    /// <exception cref="ClusterException">Another act is running, or the name is unknown.</exception>
     public void Begin(string name)
     {
         var experiment = ExperimentCommand.Experiments.FirstOrDefault(each => string.Equals(each.Name, name, StringComparison.Ordinal));
@@ -110,11 +110,11 @@ internal sealed class Director(ClusterHome standing, string reports, bool withCl
             throw new ClusterException("No tour step is waiting to continue.");
     }
 
-    /// <summary>Ends the experiment that runs; what was recorded until then is judged.</summary>
+    /// <summary>Stops the current act. Its partial history is still checked.</summary>
     public void Stop() => _stop.Cancel();
 
-    /// <summary>Starts a node of the cluster on the stage that has ended, or lets a paused one go on.</summary>
-    /// <exception cref="ClusterException">There is none of that name, or it did not start.</exception>
+    /// <summary>Restarts an exited node of the displayed cluster, or resumes a paused one.</summary>
+    /// <exception cref="ClusterException">The node is unknown or did not start.</exception>
     public async Task StartNodeAsync(string name, CancellationToken cancellation)
     {
         var home = Scene.Home;
@@ -124,7 +124,7 @@ internal sealed class Director(ClusterHome standing, string reports, bool withCl
             await new ClusterControl(home).StartAsync(name, new Progress<string>(), cancellation);
     }
 
-    /// <summary>The page of a run's report; null where there is none.</summary>
+    /// <summary>Returns the path of a run's HTML report, or null if there is none.</summary>
     public string? Report(string run)
     {
         var file = new RunFolder(Path.Combine(reports, run)).Report;

@@ -11,24 +11,21 @@ using Verdict = ActorDist.Verification.Judgements.Verdict;
 namespace ActorDist.Lab.Stage;
 
 /// <summary>
-/// Clients that read and write both stores of the standing cluster, one at each node, while people break it; whenever they like, what the clients
-/// were told is judged. Scaling requests flow beside them, so that shards have owners, and get new ones.
+/// Background clients that use both stores on each node while the user injects faults. Their history can be checked on demand. Scaling
+/// requests run alongside them to keep shards allocated.
 /// </summary>
-/// <param name="home">The cluster.</param>
-/// <param name="links">Its links.</param>
-/// <param name="feed">Shows the operations.</param>
 internal sealed class FreePlay(ClusterHome home, ILinks links, OperationFeed feed) : IAsyncDisposable
 {
-    /// <summary>How it is called among the experiments.</summary>
+    /// <summary>The name in the experiment list.</summary>
     public const string Name = "free-play";
 
-    /// <summary>What is to be shown.</summary>
+    /// <summary>The guarantee under test.</summary>
     public const string Claim = "Whatever you break, the registers stay linearizable.";
 
-    /// <summary>A few operations a second at each node: enough to see, and to judge minutes of them at once.</summary>
+    /// <summary>A few operations per second and node: enough to watch, and few enough to check minutes of history.</summary>
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Often enough that a shard which lost its owner is asked for within seconds.</summary>
+    /// <summary>Short enough that an orphaned shard gets a request within seconds.</summary>
     private static readonly TimeSpan RequestGap = TimeSpan.FromMilliseconds(100);
 
     private const int Requests = 500;
@@ -42,7 +39,7 @@ internal sealed class FreePlay(ClusterHome home, ILinks links, OperationFeed fee
     /// <summary>Shows the operations.</summary>
     public OperationFeed Feed => feed;
 
-    /// <summary>What happens since the clients began.</summary>
+    /// <summary>The record since the clients last started.</summary>
     public RunRecorder Recorder { get; private set; } = new(new DemoTimeline(silent: true));
 
     /// <summary>Starts the clients. The seed names their keys, so it must be new to the cluster.</summary>
@@ -71,7 +68,7 @@ internal sealed class FreePlay(ClusterHome home, ILinks links, OperationFeed fee
         _stop = null;
     }
 
-    /// <summary>Judges what the clients were told, who must have ended, and writes the report.</summary>
+    /// <summary>Checks the histories and writes the report. The clients must have stopped.</summary>
     public Finding Judge(RunFolder folder, IReadOnlyList<string> nodes)
     {
         var finding = Judge();
@@ -98,7 +95,7 @@ internal sealed class FreePlay(ClusterHome home, ILinks links, OperationFeed fee
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            // The clients end together.
+            // Normal shutdown.
         }
     }
 

@@ -7,9 +7,7 @@ using Yarp.ReverseProxy.Forwarder;
 
 namespace ActorDist.Lab.Stage;
 
-/// <summary>Passes requests on to nodes of the cluster on the stage, whichever that is now: the page asks one address, whatever lives or dies.</summary>
-/// <param name="forwarder">Passes them on.</param>
-/// <param name="current">Returns the cluster.</param>
+/// <summary>Proxies requests to the displayed cluster, so that the dashboard keeps one address as nodes come and go.</summary>
 internal sealed class NodeDoor(IHttpForwarder forwarder, Func<Scene> current) : IDisposable
 {
     private readonly HttpMessageInvoker _client = new(new SocketsHttpHandler
@@ -22,7 +20,7 @@ internal sealed class NodeDoor(IHttpForwarder forwarder, Func<Scene> current) : 
         ConnectTimeout = TimeSpan.FromSeconds(1),
     });
 
-    /// <summary>Passes a request on to any node that can answer.</summary>
+    /// <summary>Forwards a request to a running node.</summary>
     public Task ToAnyAsync(HttpContext http)
     {
         var scene = current();
@@ -52,7 +50,7 @@ internal sealed class NodeDoor(IHttpForwarder forwarder, Func<Scene> current) : 
         await forwarder.SendAsync(http, node.Spec.Http.ToString(), _client, ForwarderRequestConfig.Empty, new ToPath(path), until.Token);
     }
 
-    /// <summary>The node sees the address that the browser does, so its own guards hold.</summary>
+    /// <summary>Preserves the browser's Host header, so that the node's own origin checks still apply.</summary>
     private sealed class ToPath(string path) : HttpTransformer
     {
         public override async ValueTask TransformRequestAsync(

@@ -4,10 +4,10 @@ using ActorDist.Verification.Models.CasRegister;
 
 namespace ActorDist.Lab.Stage;
 
-/// <summary>What clients were told lately, as the page draws it, each under a number of its own. Thread-safe.</summary>
+/// <summary>A numbered buffer of recent client operations for the dashboard. Thread-safe.</summary>
 internal sealed class OperationFeed
 {
-    /// <summary>More than come between two looks of a page.</summary>
+    /// <summary>More than the operations between two dashboard polls.</summary>
     private const int Kept = 4000;
 
     private readonly Lock _lock = new();
@@ -15,14 +15,14 @@ internal sealed class OperationFeed
     private readonly List<string> _stores = [];
     private long _last;
 
-    /// <summary>Forgets the stores: what comes is about others.</summary>
+    /// <summary>Resets the known stores for a new run.</summary>
     public void Begin()
     {
         lock (_lock)
             _stores.Clear();
     }
 
-    /// <summary>Takes an operation that has ended.</summary>
+    /// <summary>Adds a completed operation.</summary>
     public void Take(SeenOperation operation)
     {
         lock (_lock)
@@ -32,7 +32,7 @@ internal sealed class OperationFeed
             var isRead = operation.Input.Function == CasRegisterFunction.Read;
             _rows.Enqueue(new OperationRow(
                 ++_last,
-                // The page has two strips: the first store that is asked agrees, the second does not.
+                // The dashboard has two strips. The first store to complete an operation is assumed to be the linearizable one.
                 _stores.IndexOf(operation.Store) == 0 ? "registers" : "quorum",
                 operation.Node,
                 isRead ? "read" : "write",
@@ -44,7 +44,7 @@ internal sealed class OperationFeed
         }
     }
 
-    /// <summary>The operations after one, and the number of the last.</summary>
+    /// <summary>Returns the latest sequence number and the operations after the given one.</summary>
     public (long Last, IReadOnlyList<OperationRow> Rows) After(long number)
     {
         lock (_lock)
@@ -52,8 +52,8 @@ internal sealed class OperationFeed
     }
 }
 
-/// <summary>An operation as the page draws it.</summary>
-/// <param name="Number">Its number; the page asks for those after the last that it has.</param>
+/// <summary>An operation as the dashboard draws it.</summary>
+/// <param name="Number">The sequence number, used as the polling cursor.</param>
 /// <param name="Store">registers or quorum.</param>
 /// <param name="Node">The node that was asked.</param>
 /// <param name="Kind">read or write.</param>

@@ -4,14 +4,11 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Stage;
 
-/// <summary>A cluster on the stage. When another one takes its place, whatever still reads from it is ended.</summary>
+/// <summary>The cluster that the dashboard shows. Disposing it cancels the requests still proxied to it.</summary>
 internal sealed class Scene : IDisposable
 {
     private readonly CancellationTokenSource _over = new();
 
-    /// <summary>Puts a cluster on the stage.</summary>
-    /// <param name="home">The cluster.</param>
-    /// <param name="number">Tells the page that it looks at another cluster.</param>
     public Scene(ClusterHome home, int number) => (Home, Number, Over) = (home, number, _over.Token);
 
     /// <summary>The cluster.</summary>
@@ -24,13 +21,13 @@ internal sealed class Scene : IDisposable
     public IReadOnlyList<NodeProcess> Running =>
         [.. Home.Running.OrderBy(node => !string.Equals(node.Name, Preferred, StringComparison.Ordinal))];
 
-    /// <summary>Its number.</summary>
+    /// <summary>Lets the dashboard detect a switch to another cluster.</summary>
     public int Number { get; }
 
-    /// <summary>What each node has said last of the cluster, by its name.</summary>
+    /// <summary>Each node's latest overview, by node name.</summary>
     public ConcurrentDictionary<string, JsonObject> Said { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>Cancelled when another one takes its place.</summary>
+    /// <summary>Cancelled when another scene replaces this one.</summary>
     public CancellationToken Over { get; }
 
     /// <inheritdoc/>

@@ -13,7 +13,7 @@ internal static class StageCommand
     private const int DefaultPort = 8060;
     private const int DefaultNodes = 5;
 
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create()
     {
         var port = BoundedOption.Number("--port", "The tour's port on loopback.", DefaultPort, 1, ushort.MaxValue);

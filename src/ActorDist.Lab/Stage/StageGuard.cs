@@ -5,8 +5,7 @@ using Microsoft.AspNetCore.Http;
 namespace ActorDist.Lab.Stage;
 
 /// <summary>
-/// Lets in only who sits at this machine: programs, and the stage's own page. Other sites' pages may ask a browser for 127.0.0.1 too, and a name that
-/// an attacker points there would make his page one of this machine's.
+/// Accepts only requests with a loopback Host header and no foreign Origin. This blocks cross-site requests and DNS rebinding.
 /// </summary>
 internal static class StageGuard
 {

@@ -7,13 +7,10 @@ using Microsoft.AspNetCore.Routing;
 
 namespace ActorDist.Lab.Stage;
 
-/// <summary>The stage's address on loopback: its own routes below /stage, and for all else the nodes' page and routes.</summary>
+/// <summary>The tour's loopback web server. It serves /stage itself and proxies other routes to the nodes.</summary>
 internal static class StageHost
 {
-    /// <summary>Listens until disposed.</summary>
-    /// <param name="port">Where, on loopback by all its names.</param>
-    /// <param name="director">Decides what is on the stage.</param>
-    /// <param name="cancellation">Gives up the start.</param>
+    /// <summary>Starts the server, which listens until disposed.</summary>
     /// <exception cref="IOException">The port is taken.</exception>
     public static async Task<WebApplication> StartAsync(int port, Director director, CancellationToken cancellation)
     {

@@ -5,8 +5,8 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Stage;
 
 /// <summary>
-/// The overview of a cluster as somebody sees it who stands outside and hears every node: each tells of itself, also where the nodes do not hear each
-/// other. It has the form of a node's, with the processes' states and the scene's number beside it.
+/// Combines each node's report about itself into one overview, which stays complete during a partition. It has the format of a node's
+/// overview, plus process states and the scene number.
 /// </summary>
 internal static class WholeOverview
 {
@@ -41,7 +41,7 @@ internal static class WholeOverview
             .Select(node => node!.DeepClone());
     }
 
-    /// <summary>What a node says, or said last: one that is busy, or just dying, does not vanish from the picture for that.</summary>
+    /// <summary>Returns a node's overview, or its cached one, so that a busy node does not vanish from the dashboard.</summary>
     private static async Task<JsonObject?> HearAsync(Scene scene, NodeProcess node, string query, CancellationToken cancellation)
     {
         if (await AskAsync(node, query, cancellation) is { } now)
@@ -57,7 +57,7 @@ internal static class WholeOverview
         }
         catch (HttpRequestException)
         {
-            // The next look tells.
+            // The next poll retries.
             return null;
         }
     }

@@ -5,12 +5,12 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Upgrades;
 
-/// <summary><c>lab upgrade</c>: another version under the load of the one that runs, node by node, and back.</summary>
+/// <summary><c>lab upgrade</c>: a rolling upgrade and rollback under load.</summary>
 internal static class UpgradeCommand
 {
     private const int ExitViolated = 1;
 
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create()
     {
         var from = new Option<FileInfo>("--from") { Description = "Path to the actordist executable to upgrade from.", Required = true };

@@ -9,10 +9,9 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Lab.Upgrades;
 
 /// <summary>
-/// Who changes things in every store all the while, as behind a load balancer: a node that is being restarted gets nothing. Each change has a
-/// name and is tried until it is acknowledged; then it must be found ever after.
+/// Writes continuously to every store and, like a load balancer, skips a restarting node. Each write is retried until acknowledged and must
+/// then survive.
 /// </summary>
-/// <param name="clock">The run's clock.</param>
 internal sealed class UpgradeLoad(Stopwatch clock)
 {
     private const string Name = "upgrade";
@@ -22,7 +21,7 @@ internal sealed class UpgradeLoad(Stopwatch clock)
     private static readonly TimeSpan TryTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan GiveUpAfter = TimeSpan.FromSeconds(60);
 
-    /// <summary>A change a store, by a number: the same one again does nothing more.</summary>
+    /// <summary>Builds each store's numbered write. Repeating a number is idempotent.</summary>
     private static readonly IReadOnlyDictionary<string, Func<int, (HttpMethod Method, string Route, HttpContent? Body)>> Stores =
         new Dictionary<string, Func<int, (HttpMethod Method, string Route, HttpContent? Body)>>(StringComparer.Ordinal)
         {
@@ -41,20 +40,20 @@ internal sealed class UpgradeLoad(Stopwatch clock)
     /// <summary>Checks the scaling requests.</summary>
     public Auditor Auditor { get; } = new();
 
-    /// <summary>Tries that were not acknowledged: when each was sent and given up, and why.</summary>
+    /// <summary>The failed attempts, with their start and end times and errors.</summary>
     public ConcurrentQueue<(TimeSpan From, TimeSpan To, string Why)> Failures { get; } = new();
 
     /// <summary>The longest time from the first try of a change to its answer.</summary>
     public TimeSpan Longest { get; private set; }
 
-    /// <summary>What was acknowledged, by store.</summary>
+    /// <summary>The number of acknowledged writes per store.</summary>
     public IReadOnlyDictionary<string, int> Acknowledged => _acknowledged.Keys.CountBy(change => change.Store, StringComparer.Ordinal)
         .ToDictionary(StringComparer.Ordinal);
 
-    /// <summary>Whom changes are sent to from now on.</summary>
+    /// <summary>Sets the nodes that receive writes.</summary>
     public void Use(IEnumerable<NodeProcess> nodes) => _targets = [.. nodes];
 
-    /// <summary>Goes on until it is cancelled; changes that were begun are seen through.</summary>
+    /// <summary>Writes until cancelled, then finishes the writes in progress.</summary>
     /// <exception cref="ClusterException">A change was never acknowledged.</exception>
     public Task RunAsync(CancellationToken stop) => Task.WhenAll(Enumerable.Range(0, Workers).Select(_ => Task.Run(
         async () =>
@@ -69,7 +68,7 @@ internal sealed class UpgradeLoad(Stopwatch clock)
         },
         CancellationToken.None)));
 
-    /// <summary>What was acknowledged and is not there at a node.</summary>
+    /// <summary>Lists the acknowledged writes that cannot be read through a node.</summary>
     public async Task<IReadOnlyList<string>> MissingAsync(NodeProcess node, CancellationToken cancellation)
     {
         var numbers = _acknowledged.Keys.ToLookup(change => change.Store, change => change.Number, StringComparer.Ordinal);
@@ -130,11 +129,11 @@ internal sealed class UpgradeLoad(Stopwatch clock)
         return OperationOutcome.Ok;
     }
 
-    /// <returns>Why it was not acknowledged; null where it was.</returns>
+    /// <returns>The error, or null on success.</returns>
     private static async Task<string?> TryAsync(NodeProcess node, string store, int number)
     {
         var (method, route, body) = Stores[store](number);
-        // What adds must be named; the others' changes done twice are the same as done once.
+        // Only the increment needs an idempotency key. The other writes are safe to repeat.
         var name = store is "register" ? $"{number}" : null;
         var reply = await NodeHttp.SendAsync(method, new Uri(node.Spec.Http, route), body, TryTimeout, CancellationToken.None, ("Idempotency-Key", name));
         return reply.IsDone ? null : reply.Error;

@@ -4,13 +4,13 @@ using ActorDist.Lab.Demo;
 
 namespace ActorDist.Lab.Upgrades;
 
-/// <summary>What came of an upgrade under load.</summary>
-/// <param name="Verdict">Held where nothing was lost and nothing failed but for what a restart costs.</param>
-/// <param name="Reason">Why not; null where it held.</param>
+/// <summary>The result of a rolling upgrade under load.</summary>
+/// <param name="Verdict">Held if no write was lost and requests failed only during restarts.</param>
+/// <param name="Reason">The explanation, or null if the run passed.</param>
 /// <param name="Restarts">How many nodes were started with the other version.</param>
-/// <param name="Acknowledged">Changes that were acknowledged, by the store that took them.</param>
-/// <param name="AgainDuringRestarts">Tries that failed while a node was restarted, and were made again at another one.</param>
-/// <param name="FailedOtherwise">Tries that failed at any other time.</param>
+/// <param name="Acknowledged">Acknowledged writes per store.</param>
+/// <param name="AgainDuringRestarts">Attempts that failed during a restart and were retried.</param>
+/// <param name="FailedOtherwise">Attempts that failed at any other time.</param>
 /// <param name="LongestSeconds">The longest time from the first try of a change to its answer.</param>
 internal sealed record UpgradeReport(
     Verdict Verdict,
@@ -26,6 +26,6 @@ internal sealed record UpgradeReport(
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
     };
 
-    /// <summary>One line.</summary>
+    /// <summary>Serializes the report as one line of JSON.</summary>
     public string ToJson() => JsonSerializer.Serialize(this, Format);
 }

@@ -5,26 +5,24 @@ using Checked = ActorDist.Verification.Judgements.Verdict;
 
 namespace ActorDist.Lab.Upgrades;
 
-/// <summary>Three nodes of one version; each leaves and comes back as the other one while changes go on; then the same back again.</summary>
-/// <param name="home">The cluster's folder.</param>
-/// <param name="timeline">What happens.</param>
+/// <summary>Upgrades three nodes one at a time under load, then rolls them back.</summary>
 internal sealed class UpgradeRun(ClusterHome home, DemoTimeline timeline)
 {
     private const int Nodes = 3;
 
-    /// <summary>How long after a restart something may still fail because of it: others learn of a new start of an address by gossip.</summary>
+    /// <summary>The grace period for failures after a restart, while gossip spreads the new incarnation.</summary>
     private static readonly TimeSpan Aftermath = TimeSpan.FromSeconds(3);
 
-    /// <summary>Both versions work side by side for a while.</summary>
+    /// <summary>The pause between restarts, which exercises the mixed-version cluster.</summary>
     private static readonly TimeSpan Between = TimeSpan.FromSeconds(3);
 
     private readonly List<(TimeSpan From, TimeSpan To)> _restarts = [];
 
-    /// <summary>Runs it.</summary>
-    /// <param name="from">The program of the version that runs.</param>
-    /// <param name="to">The program of the other one.</param>
-    /// <param name="oneWay">Whether there is no way back.</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <summary>Runs the upgrade.</summary>
+    /// <param name="from">The initial executable.</param>
+    /// <param name="to">The executable to upgrade to.</param>
+    /// <param name="oneWay">Skips the rollback.</param>
+    /// <param name="cancellation">Stops the run.</param>
     /// <exception cref="ClusterException">A node did not start, or a change was never acknowledged.</exception>
     public async Task<UpgradeReport> RunAsync(string from, string to, bool oneWay, CancellationToken cancellation)
     {

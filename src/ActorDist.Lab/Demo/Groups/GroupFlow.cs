@@ -5,8 +5,8 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Demo.Groups;
 
 /// <summary>
-/// Groups that grow and shrink by turns. Each change is asked for as an impatient client does, of several nodes at once under one key,
-/// again and again until some node acknowledges it; the next one only when the group has the servers that it should have.
+/// Repeatedly grows and shrinks scaling groups. Each change goes to several nodes at once with one idempotency key and is retried until
+/// acknowledged. The next change starts only after the group has converged.
 /// </summary>
 internal sealed class GroupFlow
 {
@@ -30,11 +30,11 @@ internal sealed class GroupFlow
         (_nodes, _groups, _seed, _ended) = (nodes, groups, seed, ended);
 
     /// <summary>Creates the groups.</summary>
-    /// <param name="nodes">The nodes; those that ended are not asked.</param>
-    /// <param name="groups">How many groups.</param>
-    /// <param name="seed">The same seed asks for the same changes.</param>
-    /// <param name="cancellation">Ends it.</param>
-    /// <param name="ended">Told of each step when it has ended, with the place of its group; null where nobody asks.</param>
+    /// <param name="nodes">The nodes to call. Scaling requests skip those that have exited.</param>
+    /// <param name="groups">The number of groups.</param>
+    /// <param name="seed">The same seed requests the same changes.</param>
+    /// <param name="cancellation">Cancels the creation.</param>
+    /// <param name="ended">Called after each step with the group's index.</param>
     /// <exception cref="HttpRequestException">A group could not be created.</exception>
     public static async Task<GroupFlow> CreateAsync(
         IReadOnlyList<NodeProcess> nodes, int groups, int seed, CancellationToken cancellation, Action<int, ScalingStep>? ended = null)
@@ -43,14 +43,14 @@ internal sealed class GroupFlow
         return new GroupFlow(nodes, created, seed, ended);
     }
 
-    /// <summary>Lets every group end the change that it is at, and make one more.</summary>
+    /// <summary>Tells each group to stop after its current change and one more.</summary>
     public void Finish() => _enough.TrySetResult();
 
-    /// <summary>Asks until <see cref="Finish"/>; what was asked of each group, in its order.</summary>
+    /// <summary>Sends changes until <see cref="Finish"/> is called. Returns each group's steps in order.</summary>
     public async Task<IReadOnlyList<(GroupHandle Group, IReadOnlyList<ScalingStep> Steps)>> RunAsync(CancellationToken cancellation) =>
         await Task.WhenAll(_groups.Select(async (group, i) => (group, await ScaleAsync(group, i, new Random(_seed + i), cancellation))));
 
-    /// <summary>What an answer leaves unknown is asked for again under the same key, of each node once.</summary>
+    /// <summary>Creates a group. On 503 it retries with the same idempotency key, trying each node once.</summary>
     private static async Task<GroupHandle> CreateAsync(IReadOnlyList<NodeProcess> nodes, int number, int seed, CancellationToken cancellation)
     {
         for (var turn = number; ; turn++)
@@ -83,7 +83,7 @@ internal sealed class GroupFlow
                 step = step with { IsConverged = await HasAsync(group, servers, cancellation) };
             steps.Add(step);
             _ended?.Invoke(place, step);
-            // What became of a request that nobody acknowledged is unknown, and so is what the next one would start from.
+            // After a step that did not converge, the group's size is unknown, so further steps cannot be checked.
             if (!step.IsConverged)
                 break;
         }
@@ -116,18 +116,21 @@ internal sealed class GroupFlow
             {
                 var node = NextNode();
                 var state = await node.StateAsync(group, token);
-                // A server counts no more from when it was chosen to go, and is deleted after that.
+                // A server drops out of the capacity counts before it is deleted, so also wait for convergence.
                 return state.DesiredCapacity == servers && state.ActiveCapacity == servers && await node.IsConvergedAsync(group, token);
             }
             catch (HttpRequestException)
             {
-                // The node died, or there is no majority for the moment; another is asked.
+                // The node died or has no majority right now. The retry uses another node.
                 return false;
             }
         },
         cancellation);
 
-    /// <summary>The patience runs once the flow is told to finish: before that a fault may be under way, and on a busy machine a blackout outlasts it.</summary>
+    /// <summary>
+    /// Polls a condition. The timeout starts only when the flow is told to finish, because an earlier blackout could outlast it on a busy
+    /// machine.
+    /// </summary>
     private async Task<bool> UntilAsync(Func<CancellationToken, Task<bool>> condition, CancellationToken cancellation)
     {
         while (!_enough.Task.IsCompleted)
@@ -140,7 +143,7 @@ internal sealed class GroupFlow
         return await Polling.UntilAsync(condition, Patience, Interval, cancellation);
     }
 
-    /// <summary>One that has not ended, where there is one.</summary>
+    /// <summary>Picks the next node round-robin, preferring nodes that have not exited.</summary>
     private GroupClient NextNode()
     {
         IReadOnlyList<NodeProcess> alive = [.. _nodes.Where(node => node.State != NodeState.Ended)];

@@ -3,19 +3,16 @@ using ActorDist.Testbed.Cloud;
 namespace ActorDist.Lab.Demo.Groups;
 
 /// <summary>
-/// The judge of groups: each change was asked for when the one before had converged, so the cloud's ledger must show them one after the
-/// other, exactly as asked. "Remove two" that removes four shows as a third deletion in a row.
+/// Checks a group against the cloud's ledger. Each change was requested after the previous one converged, so the ledger must show exactly
+/// those changes in order. For example, a repeated "remove two" shows up as a third consecutive deletion.
 /// </summary>
-/// <param name="Violation">What the ledger shows that nobody asked for, or lacks; null where nothing.</param>
-/// <param name="Gap">What is not known; null where nothing.</param>
+/// <param name="Violation">An unexpected or missing change, if any.</param>
+/// <param name="Gap">Why the check is inconclusive, if it is.</param>
 /// <param name="Created">Servers that the cloud created.</param>
 /// <param name="Deleted">Servers that the cloud deleted.</param>
 internal sealed record GroupLedger(string? Violation, string? Gap, int Created, int Deleted)
 {
-    /// <summary>Compares one group.</summary>
-    /// <param name="name">The group's name.</param>
-    /// <param name="steps">What was asked, in its order.</param>
-    /// <param name="ledger">What the cloud did for the group, in its order.</param>
+    /// <summary>Compares one group's requests with its ledger entries. Both must be in chronological order.</summary>
     public static GroupLedger Judge(string name, IReadOnlyList<ScalingStep> steps, IEnumerable<LedgerEntry> ledger)
     {
         var done = ledger.Select(entry => entry.Action switch { "created" => 1, "deleted" => -1, _ => 0 }).Where(change => change != 0).ToArray();
@@ -44,7 +41,7 @@ internal sealed record GroupLedger(string? Violation, string? Gap, int Created, 
 
     private static string Count(int change) => change < 0 ? $"{-change} deleted" : $"{change} created";
 
-    /// <summary>Changes the same way follow each other in the ledger without a border between them.</summary>
+    /// <summary>Groups consecutive steps in the same direction, because the ledger shows no boundary between them.</summary>
     private static IEnumerable<List<ScalingStep>> Runs(IReadOnlyList<ScalingStep> steps)
     {
         for (var from = 0; from < steps.Count;)

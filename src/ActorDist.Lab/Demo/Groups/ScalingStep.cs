@@ -1,16 +1,16 @@
 namespace ActorDist.Lab.Demo.Groups;
 
-/// <summary>One request to a group, and what was seen of it.</summary>
-/// <param name="Key">The key under which it was sent, to several nodes at once.</param>
-/// <param name="Change">Servers to add; below 0, to remove.</param>
+/// <summary>One scaling request and its observed outcome.</summary>
+/// <param name="Key">The idempotency key.</param>
+/// <param name="Change">The number of servers to add, or to remove if negative.</param>
 internal sealed record ScalingStep(string Key, int Change)
 {
     /// <summary>Whether some node acknowledged it.</summary>
     public bool IsAcknowledged { get; init; }
 
-    /// <summary>Whether the group was seen to have what was asked for; the next step is asked for only after that.</summary>
+    /// <summary>Whether the group reached the requested size. The next step waits for this.</summary>
     public bool IsConverged { get; init; }
 
-    /// <summary>Why a node refused it; null where none did.</summary>
+    /// <summary>The error, if a node rejected the request.</summary>
     public string? Refusal { get; init; }
 }

@@ -6,25 +6,19 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Experiments.Clocks;
 
 /// <summary>
-/// One writer at each node, who reads an object and writes it in place of what was read, as the seed interleaves them. One step is done at a
-/// time, so the driver knows exactly which write happened before which.
+/// Runs one read-then-write client per node, randomly interleaved. Steps run one at a time, so the exact happens-before order is known.
 /// </summary>
-/// <param name="cluster">The cluster.</param>
-/// <param name="random">Interleaves them.</param>
 internal sealed class CausalWriters(ExperimentCluster cluster, Random random)
 {
     private const string Get = "r=2&sloppy=off";
     private const string Put = "w=2&sloppy=off";
 
-    /// <summary>Values that were shown beside one whose writer had seen them, and which that one should have replaced.</summary>
+    /// <summary>The number of values returned as siblings of a write that should have replaced them.</summary>
     public int NotReplaced { get; private set; }
 
-    /// <summary>Writes one object so often.</summary>
-    /// <param name="name">The object's name in its bucket.</param>
-    /// <param name="writes">How often.</param>
-    /// <param name="cancellation">Ends it.</param>
-    /// <returns>The writes, by their numbers.</returns>
-    /// <exception cref="ClusterException">Something was not answered.</exception>
+    /// <summary>Writes one object the given number of times.</summary>
+    /// <returns>The writes in order.</returns>
+    /// <exception cref="ClusterException">A get or put failed.</exception>
     public async Task<IReadOnlyList<CausalWrite>> WriteAsync(string name, int writes, CancellationToken cancellation)
     {
         var done = new List<CausalWrite>(writes);
@@ -58,7 +52,7 @@ internal sealed class CausalWriters(ExperimentCluster cluster, Random random)
         return done;
     }
 
-    /// <summary>The time of a node's own clock, as last-write-wins has it: that of an object of its own, written there now.</summary>
+    /// <summary>Samples a node's last-write-wins clock by writing a fresh object there and reading its timestamp.</summary>
     private async Task<HybridTimestamp> StampAsync(string node, string name, CancellationToken cancellation)
     {
         var write = await cluster.Quorum(node).PutAsync($"lww/{name}", "now", "w=1&sloppy=off", context: null, cancellation);

@@ -9,8 +9,8 @@ using ActorDist.Verification.Models.CasRegister;
 namespace ActorDist.Lab.Experiments.Clocks;
 
 /// <summary>
-/// A clock that is set back while its node runs. What the node takes in after another's write was acknowledged gets an earlier time than
-/// that one; where the last write wins it loses. A register reads no clock.
+/// Sets a running node's clock back. Its writes then get older timestamps than earlier writes, so last-write-wins discards them. Registers
+/// do not depend on clocks.
 /// </summary>
 internal sealed class ClockSkew : IClusterExperiment
 {
@@ -65,7 +65,7 @@ internal sealed class ClockSkew : IClusterExperiment
         StoreHistory History(string store) => cluster.Run.Store(store, cluster.Nodes.Count, _ => "all");
     }
 
-    /// <summary>Writes at a right clock, then at the other node, then reads at the third; counts second writes that are gone.</summary>
+    /// <summary>Writes each key on n1, overwrites it on n2 and reads it on n3. Counts the lost overwrites.</summary>
     private static async Task<(int Acknowledged, int Lost)> WriteAsync(
         ExperimentCluster cluster, (IRegisterStore Store, StoreHistory History) on, string phase, CancellationToken cancellation)
     {

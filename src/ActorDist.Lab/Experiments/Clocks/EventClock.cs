@@ -8,9 +8,10 @@ internal sealed class EventClock
 {
     private readonly Dictionary<string, long> _counts = new(StringComparer.Ordinal);
 
-    /// <summary>Reads a clock.</summary>
-    /// <param name="text">The text; null for the history without events.</param>
-    /// <exception cref="ClusterException">The text cannot be read, or a replica has counted in two epochs, which no two answers name alike.</exception>
+    /// <summary>Parses a clock.</summary>
+    /// <param name="text">The text, or null for an empty clock.</param>
+    /// <exception cref="ClusterException">The text is malformed, or has a replica with two epochs, whose names are not stable across
+    /// replies.</exception>
     public EventClock(string? text)
     {
         foreach (var entry in (text ?? "").Trim('{', '}').Split(", ", StringSplitOptions.RemoveEmptyEntries))

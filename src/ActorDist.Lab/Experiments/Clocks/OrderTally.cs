@@ -1,9 +1,9 @@
 namespace ActorDist.Lab.Experiments.Clocks;
 
-/// <summary>How two kinds of clocks order the pairs of writes of an object, beside what really happened.</summary>
+/// <summary>Compares how vector clocks and wall clocks order pairs of writes with their true causal order.</summary>
 internal sealed class OrderTally
 {
-    /// <summary>What <see cref="Rows"/> are.</summary>
+    /// <summary>The column headers.</summary>
     public static readonly string[] Columns =
         ["phase", "clock", "causally related pairs", "ordered wrongly", "concurrent pairs", "given an order"];
 
@@ -13,13 +13,13 @@ internal sealed class OrderTally
     /// <summary>Pairs of which neither saw the other.</summary>
     public int Concurrent { get; private set; }
 
-    /// <summary>Related pairs that the vector clocks order otherwise, or not at all.</summary>
+    /// <summary>Causally related pairs that the vector clocks reverse or treat as concurrent.</summary>
     public int WrongByVector { get; private set; }
 
     /// <summary>Concurrent pairs that the vector clocks order.</summary>
     public int OrderedByVector { get; private set; }
 
-    /// <summary>Related pairs whose cause has no earlier time than the effect.</summary>
+    /// <summary>Causally related pairs that the wall clocks reverse or tie.</summary>
     public int WrongByWall { get; private set; }
 
     /// <summary>Adds all pairs of one object's writes.</summary>
@@ -32,7 +32,7 @@ internal sealed class OrderTally
         }
     }
 
-    /// <summary>For people.</summary>
+    /// <summary>Formats the counts as table rows.</summary>
     public IEnumerable<IReadOnlyList<string>> Rows(string phase) =>
     [
         [phase, "vector", $"{Related}", $"{WrongByVector}", $"{Concurrent}", $"{OrderedByVector}"],

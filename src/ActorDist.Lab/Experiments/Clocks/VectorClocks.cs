@@ -6,8 +6,7 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Experiments.Clocks;
 
 /// <summary>
-/// The store's dots and clocks against the happens-before that the driver knows, and against the nodes' wall clocks, first right and then one
-/// of them wrong.
+/// Checks the store's vector clocks and the nodes' wall clocks against the known happens-before order, with and without clock skew.
 /// </summary>
 internal sealed class VectorClocks : IClusterExperiment
 {
@@ -79,7 +78,9 @@ internal sealed class VectorClocks : IClusterExperiment
             : Finding.Held(counts);
     }
 
-    /// <summary>Writes with one context at all nodes at once, then one that saw them all; how many objects showed each.</summary>
+    /// <summary>
+    /// Writes concurrently on all nodes, then with the merged context. Counts the objects that kept, and then replaced, all siblings.
+    /// </summary>
     private static async Task<(int Kept, int Replaced)> SiblingsAsync(ExperimentCluster cluster, CancellationToken cancellation)
     {
         var (kept, replaced) = (0, 0);

@@ -2,7 +2,7 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Lab.Experiments.Consensus;
 
-/// <summary>No wait to speak of: a proposer that was refused begins again in the next millisecond.</summary>
+/// <summary>No backoff: a rejected proposer retries after 1 ms.</summary>
 internal sealed class AtOnce : IBackoff
 {
     /// <inheritdoc/>

@@ -11,18 +11,18 @@ internal static class Duel
 {
     private const int Proposers = 2;
 
-    /// <summary>When the first one proposes: all have installed their configuration by then.</summary>
+    /// <summary>The time of the first proposal in ms, by which all replicas have installed their configuration.</summary>
     public const int First = 20;
 
-    /// <summary>Milliseconds after the first at which the second proposes: as the first has its promises.</summary>
+    /// <summary>The second proposer's delay in ms, timed to coincide with the first one receiving its promises.</summary>
     private const int Behind = 5;
 
     private static readonly RegisterKey Key = new("register/duel");
 
-    /// <summary>Runs one.</summary>
-    /// <param name="seed">Decides what a randomised backoff waits.</param>
-    /// <param name="backoff">Wait after a conflict, made of a source of uniform numbers in [0, 1).</param>
-    /// <param name="ballots">It ends after so many ballots.</param>
+    /// <summary>Runs one duel.</summary>
+    /// <param name="seed">Seeds the backoff.</param>
+    /// <param name="backoff">Creates the backoff from a uniform random source in [0, 1).</param>
+    /// <param name="ballots">The ballot limit.</param>
     /// <param name="sent">Called with each message and its travel time in milliseconds.</param>
     public static DuelResult Run(int seed, Func<Func<double>, IBackoff> backoff, int ballots, Action<SimulatedWorld, Envelope, long>? sent = null)
     {
@@ -71,11 +71,11 @@ internal static class Duel
     }
 }
 
-/// <summary>What became of a duel.</summary>
+/// <summary>The result of a duel.</summary>
 /// <param name="Milliseconds">Simulated time that it took.</param>
 /// <param name="Prepared">Ballots begun.</param>
 /// <param name="Proposed">Ballots for which a majority had promised, so that a state was proposed.</param>
 /// <param name="Chosen">Ballots that a majority accepted.</param>
 /// <param name="IsDecided">Whether both proposers were told that their command is done.</param>
-/// <param name="Violation">What safety was broken; null for none.</param>
+/// <param name="Violation">The safety violation, if any.</param>
 internal sealed record DuelResult(long Milliseconds, int Prepared, int Proposed, int Chosen, bool IsDecided, string? Violation);

@@ -4,24 +4,24 @@ using static ActorDist.Core.Consensus.RegisterProtocol;
 namespace ActorDist.Lab.Experiments.Consensus;
 
 /// <summary>
-/// A fair but unlucky schedule: every message is delivered, accepts later than all others, so that the other proposer's prepare is there
-/// first. It looks at nothing but the kind of message and counts what it sees.
+/// A fair but unlucky schedule. It delivers every message but delays accepts, so that the rival's prepare arrives first. It also counts
+/// ballots.
 /// </summary>
 internal sealed class DuelSchedule
 {
-    /// <summary>Milliseconds that an accept travels longer than other messages, which travel one.</summary>
+    /// <summary>The extra delay of an accept in ms. Other messages take 1 ms.</summary>
     public const int AcceptDelay = 15;
 
     private readonly HashSet<Ballot> _prepared = [];
     private readonly HashSet<Ballot> _proposed = [];
 
-    /// <summary>Ballots for which a prepare left.</summary>
+    /// <summary>The number of ballots that sent a prepare.</summary>
     public int Prepared => _prepared.Count;
 
-    /// <summary>Ballots for which an accept left.</summary>
+    /// <summary>The number of ballots that sent an accept.</summary>
     public int Proposed => _proposed.Count;
 
-    /// <summary>How many milliseconds later than others a message is delivered.</summary>
+    /// <summary>Returns a message's extra delay in ms.</summary>
     public long Detour(Envelope envelope)
     {
         switch (envelope.Message)

@@ -4,8 +4,9 @@ using ActorDist.Lab.Runs;
 namespace ActorDist.Lab.Experiments.Consensus;
 
 /// <summary>
-/// Fischer, Lynch and Paterson (JACM 1985): no deterministic protocol decides in every asynchronous run in which one may fail. Here is such a
-/// run of CASPaxos, in which nobody fails at all, and the randomised wait that ends it with probability one once delays are bounded.
+/// Illustrates Fischer, Lynch and Paterson (JACM 1985): no deterministic consensus protocol terminates in every asynchronous run if one
+/// process may fail. Shows a CASPaxos livelock without failures, which randomised backoff ends with probability one once delays are
+/// bounded.
 /// </summary>
 internal sealed class DuellingProposers : ISimulatedExperiment
 {
@@ -16,14 +17,13 @@ internal sealed class DuellingProposers : ISimulatedExperiment
 
     private readonly Func<Func<double>, IBackoff> _backoff;
 
-    /// <summary>The experiment, with the backoff that the replicas have.</summary>
+    /// <summary>Uses the replicas' real backoff.</summary>
     public DuellingProposers()
         : this(unit => new JitteredBackoff(ShortestBackoff, LongestBackoff, unit))
     {
     }
 
-    /// <summary>The experiment with another backoff.</summary>
-    /// <param name="backoff">Makes one of a source of uniform numbers in [0, 1).</param>
+    /// <summary>Uses a custom backoff, created from a uniform random source in [0, 1).</summary>
     public DuellingProposers(Func<Func<double>, IBackoff> backoff) => _backoff = backoff;
 
     /// <inheritdoc/>

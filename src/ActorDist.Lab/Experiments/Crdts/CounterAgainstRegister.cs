@@ -5,7 +5,9 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Experiments.Crdts;
 
-/// <summary>The same sum kept twice by clients at every node: read, add one and write to a last-writer-wins register; and in a counter that merges.</summary>
+/// <summary>
+/// Increments concurrently from every node in two ways: by read-modify-write on a last-write-wins register, and on a CRDT counter.
+/// </summary>
 internal sealed class CounterAgainstRegister : IClusterExperiment
 {
     private const int AddsEach = 20;

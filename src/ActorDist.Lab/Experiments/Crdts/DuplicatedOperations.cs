@@ -5,8 +5,8 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Lab.Experiments.Crdts;
 
 /// <summary>
-/// One counter by operations and one by states, counted at three nodes. At n2 one in five operations of others is delivered twice and at n3
-/// never, above the broadcast that would have noticed. States are gossiped again and again anyhow, and come twice all the time.
+/// Compares operation-based and state-based counters under faulty delivery. Above the broadcast layer, n2 duplicates and n3 drops one in
+/// five remote operations. States need no injected fault, because gossip redelivers them constantly.
 /// </summary>
 internal sealed class DuplicatedOperations : IClusterExperiment
 {
@@ -68,7 +68,7 @@ internal sealed class DuplicatedOperations : IClusterExperiment
             : Finding.Held(counts);
     }
 
-    /// <summary>What each node shows once it is as expected, or when that was waited for in vain.</summary>
+    /// <summary>Polls until the counts are as expected or the timeout expires, and returns each node's last count.</summary>
     private static async Task<long[]> SettledAsync(
         ExperimentCluster cluster, string type, string name, Func<long[], bool> isExpected, CancellationToken cancellation, int seconds = 20)
     {

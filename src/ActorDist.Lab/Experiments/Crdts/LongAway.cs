@@ -5,8 +5,8 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Lab.Experiments.Crdts;
 
 /// <summary>
-/// Nodes that were away for longer than it is remembered what was pruned meanwhile: 6 s here, 10 days where nobody changed it. What one of them had
-/// counted is another's when they come back, and nobody knows any more that it was moved.
+/// Keeps nodes down for longer than pruning markers live (6 s here, 10 days by default). A returning node then holds counter entries that
+/// were folded into another node's, and could count them twice.
 /// </summary>
 internal sealed class LongAway : IClusterExperiment
 {
@@ -41,7 +41,7 @@ internal sealed class LongAway : IClusterExperiment
 
         cluster.Run.Phase("one-away");
         await cluster.KillAsync("n3", cancellation);
-        // Of three members one alone is no majority, and ends itself; of the two that are left, the other one may go and come back.
+        // Wait for n3's removal before killing n1. Otherwise n2 would be a minority of three and shut down.
         await ExperimentCluster.UntilAsync(
             async token => (await Task.WhenAll(((string[])["n1", "n2"]).Select(name => cluster.Node(name).Client.MembersAsync(token)))).All(view => view.Member("n3") is null),
             "n3 is no longer a member",
@@ -56,7 +56,7 @@ internal sealed class LongAway : IClusterExperiment
             return Finding.Violated($"after a long outage of n3, {afterOne}");
 
         cluster.Run.Phase("all-away");
-        // n3 is the first to go, and what it counted is moved: the others must still know that when all come back.
+        // Kill n3 first, so that its entry is pruned. The pruning marker must then survive the full outage.
         await ChangeAsync("n3", "pncounter", "likes", new CrdtAct("inc", By: Second));
         await cluster.KillAsync("n3", cancellation);
         await UntilPrunedAsync(cluster, "n3", cancellation);
@@ -73,7 +73,7 @@ internal sealed class LongAway : IClusterExperiment
                 throw new ClusterException($"{node} did not confirm a change of {name}");
         }
 
-        // What a node shows that never comes to show what it should; null where all do. A read of all merges what every node has.
+        // Describes the first node that does not converge to the expected state, or returns null. Reading at "all" merges every replica.
         async Task<string?> OtherAsync(long likes)
         {
             foreach (var node in cluster.Nodes)
@@ -95,7 +95,7 @@ internal sealed class LongAway : IClusterExperiment
                     }
                     catch (HttpRequestException)
                     {
-                        // One that has just come back does not answer the others yet.
+                        // A node that has just restarted may not answer its peers yet.
                         return false;
                     }
                 }

@@ -5,7 +5,7 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Experiments.Crdts;
 
-/// <summary>The talk's picture of a convergent set: copies that were apart meet at their union, however flaky the links between them.</summary>
+/// <summary>The talk's convergent set example: diverged replicas converge to their union despite flaky links.</summary>
 internal sealed class SetMerge : IClusterExperiment
 {
     private const int Rounds = 4;
@@ -35,7 +35,7 @@ internal sealed class SetMerge : IClusterExperiment
                 return Finding.Violated(unheard);
 
             cluster.Run.Phase($"apart-{round}");
-            // Each round another node hears of the others last.
+            // Rotate the roles, so that each round merges in a different order.
             var (alone, left, right) = (nodes[round % 3], nodes[(round + 1) % 3], nodes[(round + 2) % 3]);
             await cluster.BreakAsync(new LinkFault.Partition([left], [alone, right]), $"{left} is isolated", cancellation);
             await cluster.BreakAsync(new LinkFault.Partition([right], [alone, left]), $"{right} is isolated", cancellation);
@@ -73,7 +73,7 @@ internal sealed class SetMerge : IClusterExperiment
 
         async Task<string> ShownAsync(string node, string name) => string.Join(',', await cluster.Crdts(node).ElementsAsync(Type, name, cancellation));
 
-        // What a node shows that never comes to show what it should; null where all do.
+        // Describes the first node that does not converge to the expected set, or returns null.
         async Task<string?> OtherAsync(IEnumerable<string> all, string name, string expected)
         {
             foreach (var node in all)

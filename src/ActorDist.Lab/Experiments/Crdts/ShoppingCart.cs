@@ -5,7 +5,9 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Experiments.Crdts;
 
-/// <summary>A cart with milk in it, and a cut link: one side takes the milk out, the other puts more of it in. Who wins is a choice of the type.</summary>
+/// <summary>
+/// During a partition, one side removes milk from a cart while the other adds it. The set type determines which change wins.
+/// </summary>
 internal sealed class ShoppingCart : IClusterExperiment
 {
     private const string AddWins = "aw-set";
@@ -67,7 +69,7 @@ internal sealed class ShoppingCart : IClusterExperiment
 
         async Task<bool> IsAsync(string node, string type, string expected) => string.Equals(await ShownAsync(node, type), expected, StringComparison.Ordinal);
 
-        // What all nodes show in the end; of nodes that never show the same, what each shows.
+        // Returns the converged cart, or all distinct carts if the nodes do not converge.
         async Task<string> MeetAsync(string type)
         {
             string[] all = [];
@@ -75,7 +77,7 @@ internal sealed class ShoppingCart : IClusterExperiment
                 async _ =>
                 {
                     all = await Task.WhenAll(cluster.Nodes.Select(node => ShownAsync(node.Name, type)));
-                    // Eggs are only at the other side until both have met.
+                    // Eggs were added on one side only, so seeing them everywhere proves a merge.
                     return all.Distinct(StringComparer.Ordinal).Count() == 1 && all[0].Contains("eggs", StringComparison.Ordinal);
                 },
                 ExperimentCluster.Patience,

@@ -3,7 +3,7 @@ using Akka.Remote;
 
 namespace ActorDist.Lab.Experiments.FailureDetection;
 
-/// <summary>A failure detector that watches heartbeats on a clock of its own, and what it believed.</summary>
+/// <summary>Feeds heartbeats to a failure detector on a simulated clock and records its suspicions.</summary>
 internal static class DetectorTrial
 {
     /// <summary>Milliseconds within which a crash must be detected.</summary>
@@ -13,10 +13,10 @@ internal static class DetectorTrial
     private const string Target = "target";
     private const long Nanoseconds = 1_000_000;
 
-    /// <summary>Milliseconds between two looks at the detector.</summary>
+    /// <summary>The polling interval in ms.</summary>
     private const int Look = 50;
 
-    /// <summary>Runs the detector over the heartbeats and judges it.</summary>
+    /// <summary>Runs the detector over the heartbeats and checks its suspicions.</summary>
     public static FailureDetectorResult Judge(Heartbeats heartbeats, Func<Clock, FailureDetector> create)
     {
         var now = 0L;

@@ -3,11 +3,10 @@ using ActorDist.Lab.Simulation;
 namespace ActorDist.Lab.Experiments.FailureDetection;
 
 /// <summary>
-/// When the heartbeats of one process arrive: every second, with jitter of the network, now and then lost, and late altogether when the
-/// process stands still, as in a long collection of garbage. Then it crashes.
+/// Simulated heartbeats of one process until it crashes: one per second, with network jitter, occasional loss and GC-like pauses.
 /// </summary>
-/// <param name="Arrivals">Milliseconds since the start, rising.</param>
-/// <param name="Crash">When it ended.</param>
+/// <param name="Arrivals">Arrival times in ms, ascending.</param>
+/// <param name="Crash">The crash time in ms.</param>
 internal sealed record Heartbeats(IReadOnlyList<long> Arrivals, long Crash)
 {
     /// <summary>Milliseconds between two heartbeats.</summary>
@@ -19,7 +18,7 @@ internal sealed record Heartbeats(IReadOnlyList<long> Arrivals, long Crash)
     private const int ShortestPause = 200;
     private const int LongestPause = 4000;
 
-    /// <summary>Those of a process that lives for so many of them.</summary>
+    /// <summary>Simulates a process that sends the given number of heartbeats.</summary>
     public static Heartbeats Of(SeededRandom random, int count)
     {
         var arrivals = new List<long>(count);
@@ -30,7 +29,7 @@ internal sealed record Heartbeats(IReadOnlyList<long> Arrivals, long Crash)
             if (random.Chance(LostPerMille))
                 continue;
             var delay = (long)(-JitterMean * Math.Log(1 - random.Unit()));
-            // One connection: what was sent later does not arrive earlier.
+            // Heartbeats share one connection, so they arrive in order.
             last = Math.Max(last + 1, sentAt + delay);
             arrivals.Add(last);
         }

@@ -7,8 +7,8 @@ using Akka.Remote;
 namespace ActorDist.Lab.Experiments.FailureDetection;
 
 /// <summary>
-/// The phi-accrual failure detector (Hayashibara et al., SRDS 2004) that Akka.Remote has, over simulated heartbeats: what its threshold
-/// trades. Quality in the terms of Chen, Toueg and Aguilera: detection time, mistakes and how long they last.
+/// Measures the threshold trade-off of Akka.Remote's phi accrual failure detector (Hayashibara et al., SRDS 2004) on simulated heartbeats.
+/// Uses the metrics of Chen, Toueg and Aguilera: detection time, mistake rate and mistake duration.
 /// </summary>
 internal sealed class PhiThresholds : ISimulatedExperiment
 {
@@ -27,8 +27,7 @@ internal sealed class PhiThresholds : ISimulatedExperiment
     {
     }
 
-    /// <summary>The experiment with another detector.</summary>
-    /// <param name="create">Makes one of its threshold and the clock that it reads.</param>
+    /// <summary>Uses a custom detector, created from a threshold and a clock.</summary>
     public PhiThresholds(Func<double, Clock, FailureDetector> create) => _create = create;
 
     /// <inheritdoc/>

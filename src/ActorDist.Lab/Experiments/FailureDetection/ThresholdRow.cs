@@ -3,33 +3,33 @@ using ActorDist.Verification.Workloads.FailureDetection;
 
 namespace ActorDist.Lab.Experiments.FailureDetection;
 
-/// <summary>How a detector did with one threshold.</summary>
+/// <summary>A detector's results at one threshold.</summary>
 /// <param name="Threshold">The threshold.</param>
 /// <param name="Mistakes">How often a live process was suspected.</param>
-/// <param name="MistakesAnHour">The same an hour of a live process.</param>
+/// <param name="MistakesAnHour">False suspicions per hour of process uptime.</param>
 /// <param name="MeanMistake">How long such a suspicion lasted, in milliseconds; 0 for none.</param>
 /// <param name="MeanDetection">From a crash to the suspicion, in milliseconds.</param>
-/// <param name="LongestDetection">The longest of them.</param>
+/// <param name="LongestDetection">The longest detection time, in milliseconds.</param>
 internal sealed record ThresholdRow(
     double Threshold, long Mistakes, double MistakesAnHour, long MeanMistake, long MeanDetection, long LongestDetection)
 {
-    /// <summary>What <see cref="Cells"/> are.</summary>
+    /// <summary>The column headers.</summary>
     public static readonly string[] Columns =
         ["threshold", "mistakes", "mistakes per hour", "mistake duration, mean ms", "detection, mean ms", "detection, longest ms"];
 
     private const double Nanoseconds = 1e6;
 
-    /// <summary>For people.</summary>
+    /// <summary>The formatted table cells.</summary>
     public IReadOnlyList<string> Cells =>
     [
         Threshold.ToString(CultureInfo.InvariantCulture), $"{Mistakes}", MistakesAnHour.ToString("0.0", CultureInfo.InvariantCulture), $"{MeanMistake}",
         $"{MeanDetection}", $"{LongestDetection}",
     ];
 
-    /// <summary>Sums results up.</summary>
-    /// <param name="threshold">The threshold of all.</param>
-    /// <param name="results">One a process.</param>
-    /// <param name="alive">Seconds that the processes lived together.</param>
+    /// <summary>Aggregates the results of one threshold.</summary>
+    /// <param name="threshold">The threshold.</param>
+    /// <param name="results">One result per process.</param>
+    /// <param name="alive">Total process uptime in seconds.</param>
     public static ThresholdRow Of(double threshold, List<FailureDetectorResult> results, double alive)
     {
         var mistakes = results.SelectMany(result => result.MistakeDurations).ToList();

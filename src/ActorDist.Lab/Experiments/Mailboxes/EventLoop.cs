@@ -5,8 +5,8 @@ using Akka.Configuration;
 namespace ActorDist.Lab.Experiments.Mailboxes;
 
 /// <summary>
-/// Many senders increment one counter, first all by themselves and then through an actor; the code of the increment is the same. By themselves
-/// they take turns on one thread, so that their increments meet on a machine of any size: where tasks wait for one another, one thread is no lock.
+/// Runs the same increment code from many senders, first directly and then through an actor. The direct senders share one thread, so they
+/// interleave on any machine. A single thread gives no mutual exclusion across awaits.
 /// </summary>
 internal sealed class EventLoop : ISimulatedExperiment
 {
@@ -16,13 +16,12 @@ internal sealed class EventLoop : ISimulatedExperiment
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
     private readonly Func<SharedCounter, Props> _actor;
 
-    /// <summary>The experiment.</summary>
     public EventLoop()
         : this(CounterActor.Props)
     {
     }
 
-    /// <summary>The experiment with another actor, of the same messages.</summary>
+    /// <summary>Uses a custom actor that handles the same messages.</summary>
     public EventLoop(Func<SharedCounter, Props> actor) => _actor = actor;
 
     /// <inheritdoc/>
@@ -55,7 +54,7 @@ internal sealed class EventLoop : ISimulatedExperiment
         {
             var actor = system.ActorOf(_actor(counter));
             await Task.WhenAll(Enumerable.Range(0, Senders).Select(_ => Task.Run(() => Send(actor), cancellation)));
-            // The question is behind all increments in the mailbox.
+            // The query queues behind all increments in the mailbox.
             count = await actor.Ask<long>(CounterActor.Get.Message, Patience, cancellation);
         }
         catch (AskTimeoutException)

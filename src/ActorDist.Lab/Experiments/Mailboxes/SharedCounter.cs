@@ -1,16 +1,16 @@
 namespace ActorDist.Lab.Experiments.Mailboxes;
 
-/// <summary>A counter whose increment lets others go first between its read and its write, as any increment may.</summary>
+/// <summary>A counter that yields between its read and its write, to expose races.</summary>
 internal sealed class SharedCounter
 {
     private int _inside;
     private int _mostInside;
     private long _value;
 
-    /// <summary>What it counts to.</summary>
+    /// <summary>The current count.</summary>
     public long Value => Volatile.Read(ref _value);
 
-    /// <summary>How many were between their read and their write at the same time, at most: 1 where somebody keeps them apart.</summary>
+    /// <summary>The peak number of concurrent increments. It is 1 under mutual exclusion.</summary>
     public int MostInside => Volatile.Read(ref _mostInside);
 
     /// <summary>Adds one: read, yield, write.</summary>

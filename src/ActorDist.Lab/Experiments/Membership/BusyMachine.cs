@@ -4,7 +4,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Membership;
 
-/// <summary>Ten minutes of six busy loops beside the nodes: slow is not dead, and nothing may take it for that.</summary>
+/// <summary>Runs six busy loops beside the nodes for ten minutes, to check that slow nodes are not downed.</summary>
 internal sealed class BusyMachine : IClusterExperiment
 {
     private const int Loops = 6;
@@ -33,7 +33,7 @@ internal sealed class BusyMachine : IClusterExperiment
         {
             cluster.Say("busy", $"{Loops} loops for {Duration.TotalMinutes:0} minutes");
             var clock = Stopwatch.StartNew();
-            // Where a node has ended nothing more can be shown.
+            // Stop early if a node exits, because the claim has already failed.
             for (var said = Word; clock.Elapsed < Duration && cluster.Nodes.All(IsRunning); await Task.Delay(Interval, cancellation))
             {
                 foreach (var node in cluster.Nodes)

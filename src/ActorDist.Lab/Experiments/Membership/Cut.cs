@@ -5,9 +5,9 @@ using ActorDist.Testbed.Requests;
 
 namespace ActorDist.Lab.Experiments.Membership;
 
-/// <summary>A cut between the first nodes and the last two, held until one side is gone.</summary>
+/// <summary>Partitions the last two nodes from the rest until one side shuts down.</summary>
 /// <param name="first">How many nodes are on the first side.</param>
-/// <param name="oneWay">Only what the last two send is lost.</param>
+/// <param name="oneWay">Drops only the messages sent by the last two nodes.</param>
 internal sealed class Cut(int first, bool oneWay = false) : SplitExperiment
 {
     private const int Last = 2;

@@ -3,7 +3,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Membership;
 
-/// <summary>A cut of three against two that comes and goes, each time for longer than the failure detectors wait.</summary>
+/// <summary>Repeatedly partitions the cluster 3 / 2, each time long enough to trigger the failure detectors.</summary>
 internal sealed class Flapping : SplitExperiment
 {
     private const int Times = 4;

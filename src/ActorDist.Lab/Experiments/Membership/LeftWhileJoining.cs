@@ -2,7 +2,9 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Membership;
 
-/// <summary>The leader moves nobody up, so a node stays joining; then the only member stands still. Akka's resolver does nothing for such a node.</summary>
+/// <summary>
+/// Holds a node in Joining by suspending leader actions, then pauses the only member. Akka's split brain resolver ignores this case.
+/// </summary>
 internal sealed class LeftWhileJoining : IClusterExperiment
 {
     private const int Downed = 255;

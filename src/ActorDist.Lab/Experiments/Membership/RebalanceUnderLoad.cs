@@ -6,7 +6,7 @@ using Judged = ActorDist.Verification.Judgements.Verdict;
 
 namespace ActorDist.Lab.Experiments.Membership;
 
-/// <summary>Nodes come and go on purpose while requests flow, so shards move from node to node with requests for them under way.</summary>
+/// <summary>Adds and removes nodes under load, so that shards move while requests are in flight.</summary>
 internal sealed class RebalanceUnderLoad : IClusterExperiment
 {
     private const string Replica = "n3";
@@ -109,8 +109,8 @@ internal sealed class RebalanceUnderLoad : IClusterExperiment
     }
 
     /// <summary>
-    /// Submits requests that were acknowledged before shards moved, as somebody would who lost the answer: whoever owns one now must find it
-    /// done. Returns how many were acknowledged again, and the first that was rejected or got another request's result.
+    /// Resends requests acknowledged before the shards moved, which the new owners must recognize as done. Returns the number acknowledged
+    /// again, and the first request that was rejected or got another request's result.
     /// </summary>
     private static async Task<(int Again, ScalingRequest? Wrong)> AskAgainAsync(
         ExperimentCluster cluster, IReadOnlyList<ScalingRequest> requests, CancellationToken cancellation)

@@ -2,7 +2,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Membership;
 
-/// <summary>All nodes are killed, and one is started by itself, with nobody to ask but itself: as on a machine that comes back before the others.</summary>
+/// <summary>Kills all nodes and restarts one as its own seed node, like a machine that reboots before the others.</summary>
 internal sealed class SecondCluster : IClusterExperiment
 {
     private const string First = "n1";

@@ -6,7 +6,7 @@ namespace ActorDist.Lab.Experiments.Membership;
 /// <summary>Asks a node that may be starting or ending for its members.</summary>
 internal static class SeenMembers
 {
-    /// <summary>The members of the cluster that a node is in; none where it is in none, or does not answer.</summary>
+    /// <summary>Returns the members that a node sees. The list is empty if it has not joined or does not answer.</summary>
     public static async Task<IReadOnlyList<MemberView>> SeenMembersAsync(this NodeProcess node, CancellationToken cancellation)
     {
         try

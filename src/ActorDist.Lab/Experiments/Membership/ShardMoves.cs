@@ -3,13 +3,12 @@ using ActorDist.Testbed.Requests;
 
 namespace ActorDist.Lab.Experiments.Membership;
 
-/// <summary>Where the shards of request IDs live, as the first node sees it, and how many have moved since the last look.</summary>
-/// <param name="cluster">The cluster.</param>
+/// <summary>Tracks the placement of request shards, as seen by the first node.</summary>
 internal sealed class ShardMoves(ExperimentCluster cluster)
 {
     private IReadOnlyDictionary<string, string> _homes = new Dictionary<string, string>(StringComparer.Ordinal);
 
-    /// <summary>Shards that have another home than at the last look; those that had none then do not count.</summary>
+    /// <summary>Counts the shards that moved since the last call, excluding newly allocated ones.</summary>
     public async Task<int> CountAsync(CancellationToken cancellation)
     {
         var (before, now) = (_homes, _homes);
@@ -28,7 +27,7 @@ internal sealed class ShardMoves(ExperimentCluster cluster)
     }
 
     /// <summary>Waits until a node has a shard.</summary>
-    /// <exception cref="ClusterException">It got none.</exception>
+    /// <exception cref="ClusterException">The wait timed out.</exception>
     public Task UntilServesAsync(string node, CancellationToken cancellation) => ExperimentCluster.UntilAsync(
         async token => (await cluster.Nodes[0].Client.ShardsAsync(token)).Regions
             .Any(region => string.Equals(region.Name, node, StringComparison.Ordinal) && region.Shards.Count > 0),

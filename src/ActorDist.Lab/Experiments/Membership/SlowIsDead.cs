@@ -2,7 +2,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Membership;
 
-/// <summary>SIGSTOP for longer than the resolver waits: nobody can tell a node that stands still from a dead one, except itself, later.</summary>
+/// <summary>Pauses a node with SIGSTOP until the resolver removes it. Its peers cannot distinguish the pause from a crash.</summary>
 internal sealed class SlowIsDead : SplitExperiment
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);

@@ -5,12 +5,12 @@ using ActorDist.Testbed.Requests;
 namespace ActorDist.Lab.Experiments.Membership;
 
 /// <summary>
-/// What becomes of a cluster whose nodes lose each other: exactly one side lives on, it serves every shard where it has a majority of the
-/// replicas, and it takes nothing over from a process that still runs.
+/// Base class of the split brain experiments. Exactly one side must survive, and it must serve every shard if it has a majority of the
+/// replicas. No node may be removed while it is still running.
 /// </summary>
 internal abstract class SplitExperiment : IClusterExperiment
 {
-    /// <summary>With 50 shards the chance that one has none of them is below 2 %.</summary>
+    /// <summary>Enough that the probability of any of 50 shards getting no request is below 2 %.</summary>
     private const int Requests = 400;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
@@ -24,14 +24,14 @@ internal abstract class SplitExperiment : IClusterExperiment
     /// <inheritdoc/>
     public virtual ClusterSpec Cluster => ClusterSpec.Of(5, "demo", freePorts: true, ["actordist.faults.enabled=on"]);
 
-    /// <summary>Those that must live on; whoever else lives at the end must be a member with them.</summary>
+    /// <summary>The nodes that must survive. Any other survivor must be in their cluster.</summary>
     protected abstract IReadOnlyList<NodeProcess> Survivors(IReadOnlyList<NodeProcess> nodes);
 
-    /// <summary>Those that must end; the others may, or may stay members.</summary>
+    /// <summary>The nodes that must shut down.</summary>
     protected virtual IReadOnlyList<NodeProcess> Losers(IReadOnlyList<NodeProcess> nodes) => [.. nodes.Except(Survivors(nodes))];
 
-    /// <summary>Breaks what the experiment is about, and mends it where that belongs to it.</summary>
-    /// <returns>What was seen meanwhile that contradicts the claim; null for nothing.</returns>
+    /// <summary>Injects the fault, and heals it if the experiment calls for that.</summary>
+    /// <returns>An observation that contradicts the claim, or null.</returns>
     protected abstract Task<string?> SplitAsync(ExperimentCluster cluster, CancellationToken cancellation);
 
     /// <inheritdoc/>
@@ -51,7 +51,7 @@ internal abstract class SplitExperiment : IClusterExperiment
         try
         {
             contradiction = await SplitAsync(cluster, cancellation);
-            // What was taken over too early stays so: nothing more is waited for then.
+            // A premature removal already decides the verdict, so stop waiting.
             isSettled = contradiction is null && await Polling.UntilAsync(
                 async token => watch.TooEarly.Count > 0 || losers.All(node => watch.EndOf(node) is not null) && await watch.AgreesAsync(token),
                 ExperimentCluster.Patience,
@@ -94,13 +94,10 @@ internal abstract class SplitExperiment : IClusterExperiment
             : Finding.Held([.. counts]).Given(await auditor.FinishAsync(survivors, cloud: null, cancellation));
     }
 
-    /// <summary>What is wrong where <see cref="ServesAsync"/> says no.</summary>
+    /// <summary>The reason reported if <see cref="ServesAsync"/> returns false.</summary>
     protected virtual string NotServed => "a shard did not answer on the surviving side";
 
-    /// <summary>Whether what lives on serves as it should: the owner of every request answers.</summary>
-    /// <param name="requestIds">Requests acknowledged before.</param>
-    /// <param name="survivors">The side that lives on.</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <summary>Checks the surviving side. By default, the owner of every earlier request must answer.</summary>
     protected virtual Task<bool> ServesAsync(
         IReadOnlyList<string> requestIds, IReadOnlyList<NodeProcess> survivors, CancellationToken cancellation) =>
         TakeoverProbe.WaitAsync(requestIds, [.. survivors.Select(node => node.Client)], ExperimentCluster.Patience, cancellation);

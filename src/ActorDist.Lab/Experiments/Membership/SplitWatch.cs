@@ -6,11 +6,9 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Experiments.Membership;
 
 /// <summary>
-/// Watches processes and what each node takes for the members, while links are broken or processes stand still: when each process ended, and
-/// when each node first saw each other one removed. A node that removed a running one has taken over from somebody who may still act.
+/// Records when each process exits and when each peer sees it removed. Removing a running node risks two active owners. All nodes must
+/// start in one cluster.
 /// </summary>
-/// <param name="nodes">The nodes, all of which are members of each other.</param>
-/// <param name="clock">The clock of all times.</param>
 internal sealed class SplitWatch(IReadOnlyList<NodeProcess> nodes, Stopwatch clock)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(20);
@@ -23,10 +21,10 @@ internal sealed class SplitWatch(IReadOnlyList<NodeProcess> nodes, Stopwatch clo
     /// <summary>The nodes whose process has ended.</summary>
     public IReadOnlyList<NodeProcess> Ended => [.. nodes.Where(node => _ended.ContainsKey(node.Name))];
 
-    /// <summary>The nodes that run or stand still.</summary>
+    /// <summary>The nodes that are running or paused.</summary>
     public IReadOnlyList<NodeProcess> Living => [.. nodes.Where(node => !_ended.ContainsKey(node.Name))];
 
-    /// <summary>What some node saw removed while its process ran on: a sentence each.</summary>
+    /// <summary>Describes each removal of a node that was still running.</summary>
     public IReadOnlyList<string> TooEarly =>
     [
         .. _removals.Where(pair => pair.Value.State == NodeState.Running)
@@ -34,16 +32,13 @@ internal sealed class SplitWatch(IReadOnlyList<NodeProcess> nodes, Stopwatch clo
                 $"{pair.Key.Viewer} removed {pair.Key.Member} at {pair.Value.At.TotalSeconds:0.00} s, while that node was still running"),
     ];
 
-    /// <summary>
-    /// The shortest time from the end of a process until a living node saw it removed, which is how long surely nobody acted for it; null where
-    /// nobody was removed after its end.
-    /// </summary>
+    /// <summary>The shortest time from a node's exit to its removal by a survivor, or null if there was no such removal.</summary>
     public TimeSpan? Margin => _removals
         .Where(pair => pair.Value.State == NodeState.Ended && !_ended.ContainsKey(pair.Key.Viewer))
         .Select(pair => _ended.TryGetValue(pair.Key.Member, out var end) ? pair.Value.At - end : (TimeSpan?)null)
         .Min();
 
-    /// <summary>Whether every living node takes exactly the living for members.</summary>
+    /// <summary>Whether every live node sees exactly the live nodes as members, all Up and reachable.</summary>
     public async Task<bool> AgreesAsync(CancellationToken cancellation)
     {
         var living = Living.Select(node => node.Name).Order(StringComparer.Ordinal).ToList();
@@ -97,7 +92,7 @@ internal sealed class SplitWatch(IReadOnlyList<NodeProcess> nodes, Stopwatch clo
     {
         while (viewer.State != NodeState.Ended)
         {
-            // A node that has left its own list is going down, and what it says of others is no takeover.
+            // Ignore a node that no longer sees itself as Up. It is shutting down and cannot take over.
             if (await MembersAsync(viewer, stop) is { } view && view.Member(viewer.Name) is { IsUp: true })
             {
                 foreach (var other in nodes.Where(other => view.Member(other.Name) is null && !_removals.ContainsKey((viewer.Name, other.Name))))

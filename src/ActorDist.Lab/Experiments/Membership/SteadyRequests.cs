@@ -5,20 +5,18 @@ using ActorDist.Testbed.Requests;
 
 namespace ActorDist.Lab.Experiments.Membership;
 
-/// <summary>Requests that flow at a steady rate until told to stop; what is under way then is waited for.</summary>
-/// <param name="flow">Sends them.</param>
-/// <param name="requests">At most these.</param>
+/// <summary>Sends the given requests at a steady rate until stopped.</summary>
 internal sealed class SteadyRequests(RequestFlow flow, IReadOnlyList<ScalingRequest> requests)
 {
     private static readonly TimeSpan Gap = TimeSpan.FromMilliseconds(10);
     private int _sent;
 
-    /// <summary>Those that were sent.</summary>
+    /// <summary>The requests sent so far.</summary>
     public IReadOnlyList<ScalingRequest> Sent => [.. requests.Take(_sent)];
 
     /// <summary>Sends until told to stop.</summary>
-    /// <param name="stop">Ends it without harm to what is under way.</param>
-    /// <param name="cancellation">Ends it at once.</param>
+    /// <param name="stop">Stops sending and waits for requests in flight.</param>
+    /// <param name="cancellation">Aborts immediately.</param>
     public Task RunAsync(CancellationToken stop, CancellationToken cancellation) => flow.SendAsync(PacedAsync(stop, cancellation), cancellation);
 
     private async IAsyncEnumerable<ScalingRequest> PacedAsync(CancellationToken stop, [EnumeratorCancellation] CancellationToken cancellation)

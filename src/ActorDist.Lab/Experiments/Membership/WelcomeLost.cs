@@ -4,12 +4,12 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Experiments.Membership;
 
 /// <summary>
-/// A member takes a node in, and its link is cut while the welcome is under way. It removes the node as unreachable and quarantines it; the node
-/// has never heard of a membership, so no resolver ends it.
+/// Cuts the link while a joining node's Welcome is in flight. The member removes and quarantines the node. The node never learns that it
+/// joined, so its resolver does not shut it down.
 /// </summary>
 internal sealed class WelcomeLost : IClusterExperiment
 {
-    /// <summary>For so long the welcome is under way.</summary>
+    /// <summary>The time that the Welcome spends in flight.</summary>
     private const string Delay = "2s";
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
@@ -30,7 +30,7 @@ internal sealed class WelcomeLost : IClusterExperiment
     /// <inheritdoc/>
     public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
     {
-        // The fault switch breaks links by names, and learns a node's name when it is a member.
+        // Join once first: the fault switch addresses links by node name, and only learns the names of members.
         var member = cluster.Node("n1");
         var joining = cluster.StartThrough("n2", member);
         await ExperimentCluster.UntilAsync(token => AreUpAsync(joining, token), $"{joining.Name} is up", cancellation);

@@ -6,18 +6,18 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Experiments.Network;
 
 /// <summary>
-/// Three of the fallacies of distributed computing (Deutsch): the network is reliable, latency is zero, bandwidth is infinite. Each is made
-/// wrong by the nodes' fault switch and measured from inside, by what a client of one node waits.
+/// Breaks three of Deutsch's fallacies with the fault switch: reliable network, zero latency and infinite bandwidth. Measures each through
+/// client latency.
 /// </summary>
 internal sealed class Fallacies : IClusterExperiment
 {
     private const int Delay = 50;
     private const int Rate = 128 * 1024;
 
-    /// <summary>Milliseconds after which TCP sends again what was lost, less what a timer may be early.</summary>
+    /// <summary>TCP's retransmission timeout in ms, less a margin for early timers.</summary>
     private const double Retransmission = 180;
 
-    /// <summary>Milliseconds that a round trip may take longer than its cause explains, on a busy machine.</summary>
+    /// <summary>The extra round-trip time in ms that is tolerated on a busy machine.</summary>
     private const double Busy = 100;
 
     /// <inheritdoc/>
@@ -36,7 +36,7 @@ internal sealed class Fallacies : IClusterExperiment
     /// <inheritdoc/>
     public async Task<Finding> RunAsync(ExperimentCluster cluster, CancellationToken cancellation)
     {
-        // The first requests of a process are slow for reasons of its own.
+        // Warm up, because a process's first requests are slow.
         await RoundTrips.MeasureAsync("warm-up", cluster.Quorum("n1"), isCut: false, cancellation);
         var before = await MeasureAsync(cluster, "before", fault: null, "", cancellation);
         var delay = await MeasureAsync(cluster, "latency", new LinkFault.Slow(Delay: $"{Delay}ms"), $"every link delays by {Delay} ms", cancellation);

@@ -5,17 +5,17 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Network;
 
-/// <summary>Round trips between the nodes as a client of one of them sees them: gets that all three replicas must answer, and puts of a large value.</summary>
-/// <param name="Phase">When.</param>
-/// <param name="Gets">How long gets took that were answered, in milliseconds, rising.</param>
-/// <param name="Unanswered">Gets that were not.</param>
-/// <param name="Put">How long a large put took, the median in milliseconds; null where none was tried.</param>
+/// <summary>Client latency of gets that need all three replicas, and of large puts.</summary>
+/// <param name="Phase">The phase name.</param>
+/// <param name="Gets">Latencies of answered gets in ms, ascending.</param>
+/// <param name="Unanswered">The number of unanswered gets.</param>
+/// <param name="Put">The median latency of a large put in ms, if measured.</param>
 internal sealed record RoundTrips(string Phase, IReadOnlyList<double> Gets, int Unanswered, double? Put)
 {
     /// <summary>Bytes of a large value.</summary>
     public const int LargeValue = 60 * 1024;
 
-    /// <summary>What <see cref="Cells"/> are.</summary>
+    /// <summary>The column headers.</summary>
     public static readonly string[] Columns =
         ["phase", "gets answered by three", "median ms", "p90 ms", "longest ms", "not answered", "put of 60 KiB, median ms"];
 
@@ -25,24 +25,19 @@ internal sealed record RoundTrips(string Phase, IReadOnlyList<double> Gets, int 
     private const string Key = "sets/round-trip";
     private static readonly string Large = new('x', LargeValue);
 
-    /// <summary>The middle one; 0 where none was answered.</summary>
+    /// <summary>The median get latency, or 0 if none was answered.</summary>
     public double Median => At(0.5);
 
-    /// <summary>For people.</summary>
+    /// <summary>The formatted table cells.</summary>
     public IReadOnlyList<string> Cells =>
         [Phase, $"{Gets.Count}", .. Gets.Count > 0 ? (string[])[Text(Median), Text(At(0.9)), Text(At(1))] : ["", "", ""], $"{Unanswered}", Put is { } put ? Text(put) : ""];
 
-    /// <summary>In a line.</summary>
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,
         $"{(Gets.Count > 0 ? $"median round trip {Text(Median)} ms" : "no round trip")}, {Unanswered} not answered{(Put is { } put ? $", put of 60 KiB {put:0} ms" : "")}");
 
-    /// <summary>Measures through one node.</summary>
-    /// <param name="phase">When.</param>
-    /// <param name="node">The quorum store through it.</param>
-    /// <param name="isCut">Whether nobody is expected to be answered: then less is asked, and not for long.</param>
-    /// <param name="cancellation">Ends it.</param>
-    /// <exception cref="ClusterException">A put was not done.</exception>
+    /// <summary>Measures through one node. During a partition it sends fewer gets, with a short timeout, and no puts.</summary>
+    /// <exception cref="ClusterException">A put failed.</exception>
     public static async Task<RoundTrips> MeasureAsync(string phase, QuorumHttpClient node, bool isCut, CancellationToken cancellation)
     {
         var (gets, unanswered, puts) = (new List<double>(Asked), 0, new List<double>(Puts));

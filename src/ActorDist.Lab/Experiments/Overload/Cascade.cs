@@ -3,13 +3,13 @@ using ActorDist.Lab.Runs;
 
 namespace ActorDist.Lab.Experiments.Overload;
 
-/// <summary>The load of a dead server moves to the survivors; whether they follow it is decided by what they do with what they cannot serve.</summary>
+/// <summary>Simulates a cascading failure. A dead server's load moves to the others, which survive only if they shed the excess.</summary>
 internal sealed class Cascade : ISimulatedExperiment
 {
-    /// <summary>Requests that wait half a second: answered well within a client's patience.</summary>
+    /// <summary>Half a second of queued work, well within the client timeout.</summary>
     private const int Bound = 50;
 
-    /// <summary>The part of what the survivors can serve that must be answered in time.</summary>
+    /// <summary>The required goodput, as a share of the survivors' capacity.</summary>
     private const double Enough = 0.95;
 
     private const int Survivors = OverloadModel.Servers - 1;
@@ -21,8 +21,7 @@ internal sealed class Cascade : ISimulatedExperiment
     {
     }
 
-    /// <summary>The experiment with another back-pressure.</summary>
-    /// <param name="limit">Requests that wait at a server at most; null for none.</param>
+    /// <summary>Uses a custom queue limit, or unbounded queues for null.</summary>
     public Cascade(int? limit) => _limit = limit;
 
     /// <inheritdoc/>

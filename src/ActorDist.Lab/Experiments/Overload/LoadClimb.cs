@@ -1,9 +1,9 @@
 namespace ActorDist.Lab.Experiments.Overload;
 
-/// <summary>What clients saw under a rising load.</summary>
+/// <summary>The measurements under a rising load.</summary>
 /// <param name="Capacity">The best rate before, during or after it, in requests per second.</param>
 /// <param name="Windows">One for each of <see cref="Steps"/>.</param>
-/// <param name="After">Half the capacity, from five seconds after the burst.</param>
+/// <param name="After">A window at half the capacity, starting five seconds after the burst.</param>
 /// <param name="ResidentMiB">The memory of the largest node, at capacity and at the end of the burst.</param>
 internal sealed record LoadClimb(double Capacity, IReadOnlyList<OfferedLoad.Window> Windows, OfferedLoad.Window After, (long Before, long After) ResidentMiB)
 {

@@ -14,7 +14,9 @@ namespace ActorDist.Lab.Experiments.Overload;
 /// </summary>
 internal sealed class LoadConnection : IDisposable
 {
-    /// <summary>Below a node's stream limit. So many small bodies also fit its flow control window, which is therefore not tracked.</summary>
+    /// <summary>
+    /// Below a node's stream limit. This many small bodies also fit in the flow control window, so the window is not tracked.
+    /// </summary>
     private const int MaxOpen = 900;
 
     private const int HeaderLength = 9, BufferSize = 16 * 1024;

@@ -8,7 +8,7 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Lab.Experiments.Overload;
 
 /// <summary>Scaling requests for ten groups, from clients that wait five seconds and never retry.</summary>
-/// <param name="nodes">Get the requests in turn.</param>
+/// <param name="nodes">The nodes to call, round-robin.</param>
 /// <param name="audit">Checks a sample of the requests, which go to groups of their own.</param>
 internal sealed class OfferedLoad(IReadOnlyList<NodeProcess> nodes, ScalingAudit? audit) : IDisposable
 {
@@ -105,7 +105,7 @@ internal sealed class OfferedLoad(IReadOnlyList<NodeProcess> nodes, ScalingAudit
         Interlocked.Decrement(ref _open);
     }
 
-    /// <summary>Requests per second, and the 99th percentile of the executed ones.</summary>
+    /// <summary>Request rates per second, and the p99 latency of executed requests.</summary>
     public sealed record Window(double Offered, double Goodput, double Rejected, double? P99Ms)
     {
         public bool IsNormal => Offered > 0 && Goodput >= 0.9 * Offered;

@@ -1,7 +1,7 @@
 namespace ActorDist.Lab.Experiments.Overload;
 
-/// <summary>Servers with queues, and clients who ask again; time goes in ticks of ten milliseconds.</summary>
-/// <param name="QueueLimit">Requests that wait at a server at most, where more are refused at once; null: no limit, no back-pressure.</param>
+/// <summary>A model of queueing servers and retrying clients. One tick is 10 ms.</summary>
+/// <param name="QueueLimit">The queue length at which a server rejects requests, or null for no back-pressure.</param>
 internal sealed record OverloadModel(int? QueueLimit)
 {
     /// <summary>Ticks in a second; a server serves one request a tick.</summary>
@@ -10,16 +10,16 @@ internal sealed record OverloadModel(int? QueueLimit)
     /// <summary>Servers at the start.</summary>
     public const int Servers = 5;
 
-    /// <summary>Requests a second: 86 % of what five servers can do, more than four can.</summary>
+    /// <summary>Requests per second: 86 % of five servers' capacity, and more than four can serve.</summary>
     public const int LoadPerSecond = 430;
 
-    /// <summary>Requests that fit into a server's memory; one with more of them ends.</summary>
+    /// <summary>The queue length above which a server runs out of memory and dies.</summary>
     public const int Memory = 2000;
 
-    /// <summary>Ticks after which a client that has no answer, or was refused, asks again.</summary>
+    /// <summary>Ticks until a client retries an unanswered or rejected request.</summary>
     public const int Patience = TicksPerSecond;
 
-    /// <summary>Times that a client asks.</summary>
+    /// <summary>The maximum attempts per client.</summary>
     public const int Attempts = 3;
 
     /// <summary>Seconds until one server is killed.</summary>
@@ -28,6 +28,6 @@ internal sealed record OverloadModel(int? QueueLimit)
     /// <summary>Seconds of the whole run.</summary>
     public const int Duration = 180;
 
-    /// <summary>At the end, seconds over which it is measured how much is answered.</summary>
+    /// <summary>The final period over which goodput is measured, in seconds.</summary>
     public const int Measured = 30;
 }

@@ -2,7 +2,7 @@ using ActorDist.Lab.Simulation;
 
 namespace ActorDist.Lab.Experiments.Overload;
 
-/// <summary>One run of the model. A client that is not answered within its patience asks another server, and what it asked before is served all the same.</summary>
+/// <summary>One run of the model. A client that times out retries on a random server, but its earlier request stays queued.</summary>
 internal sealed class OverloadRun
 {
     private readonly List<Queue<Client>> _servers = [.. Enumerable.Range(0, OverloadModel.Servers).Select(_ => new Queue<Client>())];
@@ -21,7 +21,7 @@ internal sealed class OverloadRun
 
     private OverloadRun(OverloadModel model, int seed) => (_model, _random) = (model, new SeededRandom(seed));
 
-    /// <summary>Runs it.</summary>
+    /// <summary>Runs the model.</summary>
     public static OverloadResult Of(OverloadModel model, int seed) => new OverloadRun(model, seed).Run();
 
     private OverloadResult Run()
@@ -76,7 +76,7 @@ internal sealed class OverloadRun
         _longestQueue = Math.Max(_longestQueue, queue.Count);
         if (queue.Count <= OverloadModel.Memory)
             return;
-        // Out of memory: all that waits there is lost, and its clients will ask the others.
+        // Out of memory: the queued requests are lost, and their clients will retry elsewhere.
         _servers.Remove(queue);
         _deaths.Add(_tick);
     }
@@ -124,11 +124,11 @@ internal sealed class OverloadRun
     }
 }
 
-/// <summary>What became of it.</summary>
+/// <summary>The result of one run of the model.</summary>
 /// <param name="Deaths">When servers ran out of memory, in seconds.</param>
-/// <param name="AnsweredBefore">Clients answered a second before the kill.</param>
-/// <param name="AnsweredAtTheEnd">Clients answered a second at the end.</param>
-/// <param name="Refused">Times that a full queue refused.</param>
+/// <param name="AnsweredBefore">Answers per second before the kill.</param>
+/// <param name="AnsweredAtTheEnd">Answers per second at the end.</param>
+/// <param name="Refused">Requests rejected by a full queue.</param>
 /// <param name="GaveUp">Clients that were never answered.</param>
 /// <param name="Wasted">Requests served for clients that had their answer or had given up.</param>
 /// <param name="LongestQueue">Most requests that waited at one server.</param>

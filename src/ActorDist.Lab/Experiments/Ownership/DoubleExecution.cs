@@ -9,8 +9,7 @@ using Judged = ActorDist.Verification.Judgements.Verdict;
 namespace ActorDist.Lab.Experiments.Ownership;
 
 /// <summary>
-/// Each request goes to both sides of a partition at the same time. Each side's membership gives it an owner of its own; only what decides
-/// makes the second one harmless.
+/// Sends each request to both sides of a partition. Membership alone would give it two owners. Only consensus prevents a second execution.
 /// </summary>
 internal sealed class DoubleExecution : IClusterExperiment
 {
@@ -98,7 +97,7 @@ internal sealed class DoubleExecution : IClusterExperiment
 
     private static Func<SubmitReply[], bool> IsExecutedAt(int side) => replies => replies[side].Outcome == SubmitOutcome.Executed;
 
-    /// <summary>Submits it again at both sides, under its ID, until both have said what became of it.</summary>
+    /// <summary>Retries a request on both sides until both acknowledge it.</summary>
     private static async Task<OperationOutcome> SettleAsync(ExperimentCluster cluster, ScalingRequest request, CancellationToken cancellation)
     {
         var isSettled = await Polling.UntilAsync(
@@ -112,7 +111,7 @@ internal sealed class DoubleExecution : IClusterExperiment
         return isSettled ? OperationOutcome.Ok : OperationOutcome.Unknown;
     }
 
-    /// <summary>Waits until a node's membership calls exactly these unreachable.</summary>
+    /// <summary>Waits until a node reports exactly these nodes as unreachable.</summary>
     private static async Task UntilSuspectsAsync(
         ExperimentCluster cluster, string node, IReadOnlyCollection<string> others, CancellationToken cancellation)
     {

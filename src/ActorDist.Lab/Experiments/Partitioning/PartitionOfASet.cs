@@ -7,7 +7,7 @@ using ActorDist.Verification.Workloads.Partitions;
 
 namespace ActorDist.Lab.Experiments.Partitioning;
 
-/// <summary>The numbers 1 to 5 over five nodes, each worked on by exactly one, by the recipe <c>partition</c>; one node dies.</summary>
+/// <summary>Divides the numbers 1 to 5 among five nodes with the <c>partition</c> recipe, then kills a node.</summary>
 internal sealed class PartitionOfASet : IClusterExperiment
 {
     private const string Victim = "n3";
@@ -16,7 +16,9 @@ internal sealed class PartitionOfASet : IClusterExperiment
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Again = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>What may pass from the end of a lease until a survivor owns the number: a sweep, a decision, a look, and all that on a busy machine.</summary>
+    /// <summary>
+    /// The time allowed from lease expiry to a new owner. It covers a sweep, a consensus round and a poll on a busy machine.
+    /// </summary>
     private static readonly TimeSpan LongestGap = TimeSpan.FromSeconds(20);
 
     /// <inheritdoc/>
@@ -82,7 +84,7 @@ internal sealed class PartitionOfASet : IClusterExperiment
             : Finding.Held(counts);
     }
 
-    /// <summary>On a busy machine a young node may answer too late for a session; its member then comes again.</summary>
+    /// <summary>Rejoins after a lost session, because a cold node on a busy machine may answer too late.</summary>
     private static async Task WorkAsync(PartitionWorker worker, CancellationToken stop)
     {
         while (!stop.IsCancellationRequested)
@@ -92,7 +94,7 @@ internal sealed class PartitionOfASet : IClusterExperiment
         }
     }
 
-    /// <summary>What each member owns, once nobody has two numbers.</summary>
+    /// <summary>Waits until each number has a different owner, and returns the assignment.</summary>
     private static async Task<Dictionary<string, IReadOnlyDictionary<string, long>>> UntilDividedAsync(
         IReadOnlyList<PartitionWorker> workers, CancellationToken cancellation)
     {
@@ -113,7 +115,7 @@ internal sealed class PartitionOfASet : IClusterExperiment
         $"{Names.Of(workers.Select(worker => worker.Name))} own all numbers",
         cancellation);
 
-    /// <summary>Writes as the dead node would if it had only been paused: with the epochs that it had.</summary>
+    /// <summary>Writes with the dead node's stale epochs, as if it had only been paused, and counts the rejections.</summary>
     private static async Task<int> RefusedAsync(RecipeHttpClient recipes, IReadOnlyDictionary<string, long> orphans, CancellationToken cancellation)
     {
         var refused = 0;

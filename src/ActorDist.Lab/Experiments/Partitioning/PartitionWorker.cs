@@ -6,13 +6,13 @@ using ActorDist.Verification.Workloads.Partitions;
 namespace ActorDist.Lab.Experiments.Partitioning;
 
 /// <summary>
-/// A member of a partition that knows the cluster through one node only. It owns what the partition's state gives it, while its session is
-/// valid by its own clock: for a lease from the moment at which the last renewal that succeeded was sent.
+/// A member of the partition recipe that uses a single node. It acts on its assigned items only while its session is valid by its own
+/// clock: for one lease after it sent the last successful renewal.
 /// </summary>
-/// <param name="run">Its clock.</param>
-/// <param name="node">Its node, and its name as a member.</param>
-/// <param name="process">Its number in what is judged.</param>
-/// <param name="client">The node's recipes.</param>
+/// <param name="run">Provides the clock.</param>
+/// <param name="node">The node to call. The member takes its name.</param>
+/// <param name="process">The process number in the history.</param>
+/// <param name="client">The node's recipe client.</param>
 /// <param name="set">The set's name.</param>
 internal sealed class PartitionWorker(RunRecorder run, NodeProcess node, int process, RecipeHttpClient client, string set = PartitionWorker.Numbers)
 {
@@ -34,13 +34,13 @@ internal sealed class PartitionWorker(RunRecorder run, NodeProcess node, int pro
     /// <summary>Its name as a member.</summary>
     public string Name => node.Name;
 
-    /// <summary>How often it has seen the partition's state.</summary>
+    /// <summary>The number of successful reads of the partition's state.</summary>
     public long Looks => Interlocked.Read(ref _looks);
 
-    /// <summary>What it owned from when to when.</summary>
+    /// <summary>The completed ownership intervals.</summary>
     public IReadOnlyList<PartHold> Holds => _holds;
 
-    /// <summary>What it owns and has written to, and the epoch of each, which is its fencing token.</summary>
+    /// <summary>The items that this worker owns and has written to, with their epochs (fencing tokens).</summary>
     public IReadOnlyDictionary<string, long> Owned
     {
         get
@@ -54,7 +54,10 @@ internal sealed class PartitionWorker(RunRecorder run, NodeProcess node, int pro
 
     private bool IsValid => run.Now < ValidUntil;
 
-    /// <summary>Joins under a new session, and follows the partition until that is over or it is told to stop. Ends at once where it is not let in.</summary>
+    /// <summary>
+    /// Joins with a new session and tracks the assignment until the session expires or the worker is stopped. Returns at once if the join
+    /// fails.
+    /// </summary>
     public async Task BelongAsync(IReadOnlyList<string> items, CancellationToken stop)
     {
         if (!await JoinAsync(items, stop))
@@ -68,7 +71,7 @@ internal sealed class PartitionWorker(RunRecorder run, NodeProcess node, int pro
             }
             catch (HttpRequestException)
             {
-                // Its node does not answer; it goes on until its session is over by its own clock.
+                // The node did not answer. Keep trying until the session expires locally.
             }
 
             await Task.Delay(Interval, CancellationToken.None);
@@ -87,7 +90,7 @@ internal sealed class PartitionWorker(RunRecorder run, NodeProcess node, int pro
         {
             _renewedAt = run.Now;
             _session = await client.OpenAsync(Lease, stop);
-            // Its name may still be in the partition under the session that was lost.
+            // The join can fail while an earlier, lost session still holds this name.
             return (await client.DoAsync(_key, "join", new { Session = _session, Name, Items = items }, stop)).IsOk;
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException)
@@ -141,7 +144,7 @@ internal sealed class PartitionWorker(RunRecorder run, NodeProcess node, int pro
         }
     }
 
-    /// <summary>The resource that an item stands for, which refuses a lower epoch than it has seen.</summary>
+    /// <summary>The key of an item's fenced resource, which rejects stale epochs.</summary>
     public static string Fenced(string item, string set = Numbers) => $"fenced/{set}-{item}";
 
     private void End(string item)

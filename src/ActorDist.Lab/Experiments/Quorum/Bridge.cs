@@ -7,8 +7,8 @@ using ActorDist.Verification.Models.VersionedRegister;
 namespace ActorDist.Lab.Experiments.Quorum;
 
 /// <summary>
-/// One node in both groups, so both are three of five. Each side writes in place of what it read; the quorum store takes both and shows
-/// them as siblings, because a quorum of replies is no agreement; a register takes one and refuses the other.
+/// One node bridges a partition, so each side reaches three of five. Both sides read and overwrite a key. The quorum store keeps both
+/// writes as siblings, because a quorum of replies is not consensus. A register accepts only one.
 /// </summary>
 internal sealed class Bridge : IClusterExperiment
 {
@@ -98,11 +98,11 @@ internal sealed class Bridge : IClusterExperiment
     private static bool IsTaken((OperationOutcome Outcome, RegisterReply Reply) write) =>
         write.Outcome == OperationOutcome.Ok && write.Reply.Status == RegisterStatus.Ok;
 
-    /// <summary>The register said no, or the node said that it certainly did nothing.</summary>
+    /// <summary>Whether the write definitely had no effect.</summary>
     private static bool IsRefused((OperationOutcome Outcome, RegisterReply Reply) write) =>
         write.Outcome == OperationOutcome.Failed || write.Outcome == OperationOutcome.Ok && write.Reply.Status != RegisterStatus.Ok;
 
-    /// <summary>Both sides read, then both write in place of what they read.</summary>
+    /// <summary>Both sides read the key, then write with the context that they read.</summary>
     private static async Task<bool> WriteBothAsync(ExperimentCluster cluster, string key, CancellationToken cancellation)
     {
         var (left, right) = (cluster.Quorum(Left), cluster.Quorum(Right));

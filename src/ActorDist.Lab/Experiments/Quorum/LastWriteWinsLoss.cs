@@ -3,8 +3,8 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Experiments.Quorum;
 
 /// <summary>
-/// Skewed clocks and last-write-wins. A node whose clock is behind takes a write in after another was acknowledged, and gives it a time
-/// before that one's: it is acknowledged, and gone. The same writes as siblings are both kept.
+/// Shows last-write-wins losing acknowledged writes: a node with a slow clock gives a later write an earlier timestamp. A bucket with
+/// siblings keeps both writes.
 /// </summary>
 internal sealed class LastWriteWinsLoss : IClusterExperiment
 {
@@ -40,7 +40,7 @@ internal sealed class LastWriteWinsLoss : IClusterExperiment
             : Finding.Held(counts);
     }
 
-    /// <summary>Puts at the right clock, then, once that is acknowledged, at the slow one; counts what is left of the second.</summary>
+    /// <summary>Writes each key on n1 and then on a second node, and counts the lost second writes.</summary>
     private static async Task<(int Acknowledged, int Lost)> WriteAsync(
         ExperimentCluster cluster, string bucket, string second, CancellationToken cancellation)
     {

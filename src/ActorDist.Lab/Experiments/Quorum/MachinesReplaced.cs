@@ -3,8 +3,7 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Experiments.Quorum;
 
 /// <summary>
-/// Three of five machines are lost one after another, each as soon as the one before it has been replaced. Some objects had all of their
-/// three primaries there: what they hold has been handed from disk to disk.
+/// Replaces three of five machines, one at a time. Some objects lose all three original primaries and survive only through handoff.
 /// </summary>
 internal sealed class MachinesReplaced : IClusterExperiment
 {

@@ -3,40 +3,35 @@ using ActorDist.Testbed.Clients;
 
 namespace ActorDist.Lab.Experiments.Quorum;
 
-/// <summary>The quorum store through a node's HTTP, with what is known of each request's outcome.</summary>
-/// <param name="node">The base of the node's routes.</param>
+/// <summary>A client of one node's quorum store HTTP API.</summary>
 internal sealed class QuorumHttpClient(Uri node)
 {
-    /// <summary>Asks for a session.</summary>
+    /// <summary>The token that starts a new session.</summary>
     public const string NewSession = "new";
 
     private const string ContextHeader = "Quorum-Context";
     private const string SessionHeader = "Quorum-Session";
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
-    /// <summary>Puts a text.</summary>
+    /// <summary>Writes a text value.</summary>
     /// <param name="key">bucket/name.</param>
     /// <param name="value">The text.</param>
-    /// <param name="query">The request's own numbers, such as <c>w=2</c>; may be empty.</param>
-    /// <param name="context">What it replaces; null for a blind put.</param>
-    /// <param name="cancellation">Ends the wait.</param>
+    /// <param name="query">Query parameters such as <c>w=2</c>, or empty.</param>
+    /// <param name="context">The context of the values to replace, or null for a blind put.</param>
+    /// <param name="cancellation">Cancels the wait.</param>
     /// <param name="session">The session's token for this key, or <see cref="NewSession"/>; null for none.</param>
     public Task<QuorumWrite> PutAsync(
         string key, string value, string query, string? context, CancellationToken cancellation, string? session = null) =>
         WriteAsync(HttpMethod.Put, key, new StringContent(value), query, context, session, cancellation);
 
-    /// <summary>Deletes what the context saw.</summary>
-    /// <param name="key">bucket/name.</param>
-    /// <param name="query">The request's own numbers, such as <c>w=2</c>; may be empty.</param>
-    /// <param name="context">What is deleted.</param>
-    /// <param name="cancellation">Ends the wait.</param>
+    /// <summary>Deletes the values that the context covers.</summary>
     public Task<QuorumWrite> DeleteAsync(string key, string query, string context, CancellationToken cancellation) =>
         WriteAsync(HttpMethod.Delete, key, body: null, query, context, session: null, cancellation);
 
     /// <summary>Gets all values.</summary>
     /// <param name="key">bucket/name.</param>
-    /// <param name="query">The request's own numbers, such as <c>r=1</c>; may be empty.</param>
-    /// <param name="cancellation">Ends the wait.</param>
+    /// <param name="query">Query parameters such as <c>r=1</c>, or empty.</param>
+    /// <param name="cancellation">Cancels the wait.</param>
     /// <param name="session">The session's token for this key, or <see cref="NewSession"/>; null for none.</param>
     public async Task<QuorumRead> GetAsync(string key, string query, CancellationToken cancellation, string? session = null)
     {
@@ -53,7 +48,7 @@ internal sealed class QuorumHttpClient(Uri node)
         };
     }
 
-    /// <summary>Where an object is placed, as this node sees it, and what each replica that answers holds of it.</summary>
+    /// <summary>Returns this node's view of an object's placement, with the state of each replica that answers.</summary>
     /// <exception cref="HttpRequestException">The node does not answer.</exception>
     public Task<QuorumPlacement> PlacementAsync(string key, CancellationToken cancellation) =>
         NodeHttp.GetAsync<QuorumPlacement>(At("v1/quorum-replicas/", key, ""), Patience, cancellation);

@@ -4,14 +4,14 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Experiments.Quorum;
 
 /// <summary>
-/// A partition. The side that has one primary of three refuses strict writes with w=2 and takes sloppy ones, a fallback standing in; when
-/// the links are whole again the fallbacks hand over, and every replica holds the writes of both sides and nothing that they replaced.
+/// In a partition, the side with one of three primaries rejects strict w=2 writes but accepts sloppy ones through a fallback. After hinted
+/// handoff, every replica must have both sides' writes and no overwritten value.
 /// </summary>
 internal sealed class QuorumMajority : IClusterExperiment
 {
     private const int Keys = 20;
 
-    /// <summary>Keys without a primary in the minority: what is written there reaches them by its hints only.</summary>
+    /// <summary>The number of keys with no primary in the minority. Minority writes to them survive only as hints.</summary>
     private const int HintedKeys = 5;
 
     private const string Strict = "w=2&sloppy=off&timeout=3s";
@@ -100,7 +100,7 @@ internal sealed class QuorumMajority : IClusterExperiment
         return [.. shared, .. hinted];
     }
 
-    /// <summary>Waits until every object shows the writes of both sides; how many never did, and how many show anything else.</summary>
+    /// <summary>Waits for every object to show both sides' writes. Counts the objects that lack one, and those with other values.</summary>
     private static async Task<(int Lost, int Wrong)> LostAsync(
         ExperimentCluster cluster, IReadOnlyList<string> keys, CancellationToken cancellation)
     {
@@ -124,7 +124,7 @@ internal sealed class QuorumMajority : IClusterExperiment
         return (lost, wrong);
     }
 
-    /// <summary>Puts in place of what one replica on this side holds.</summary>
+    /// <summary>Reads the key with r=1 and overwrites the result.</summary>
     private static async Task<QuorumWrite> ReplaceAsync(
         QuorumHttpClient node, string key, string value, string query, CancellationToken cancellation)
     {

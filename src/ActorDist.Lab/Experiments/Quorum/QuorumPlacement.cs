@@ -2,9 +2,9 @@ using System.Text.Json.Serialization;
 
 namespace ActorDist.Lab.Experiments.Quorum;
 
-/// <summary>Where an object is placed, and what its replicas hold.</summary>
+/// <summary>An object's placement and replica states.</summary>
 /// <param name="PreferenceList">All replicas in the key's order.</param>
-/// <param name="Inspections">What each replica that answered holds.</param>
+/// <param name="Inspections">The state of each replica that answered.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 internal sealed record QuorumPlacement(IReadOnlyList<PlaceView> PreferenceList, IReadOnlyList<HoldingView> Inspections)
 {
@@ -26,16 +26,16 @@ internal sealed record QuorumPlacement(IReadOnlyList<PlaceView> PreferenceList, 
     }
 }
 
-/// <summary>A replica in the order of a key.</summary>
+/// <summary>An entry in a key's preference list.</summary>
 /// <param name="Node">Its name.</param>
 /// <param name="IsPrimary">Whether it is one of the key's primaries.</param>
 /// <param name="IsUp">Whether the node that was asked believes that it can reach it.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 internal sealed record PlaceView(string Node, bool IsPrimary, bool IsUp);
 
-/// <summary>What a replica holds of an object.</summary>
+/// <summary>One replica's copy of an object.</summary>
 /// <param name="Node">Its name.</param>
-/// <param name="Siblings">Number of values; 0 for nothing.</param>
-/// <param name="Digest">The same wherever the same is held.</param>
+/// <param name="Siblings">The number of values.</param>
+/// <param name="Digest">A hash that is equal for identical copies.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 internal sealed record HoldingView(string Node, int Siblings, string Digest);

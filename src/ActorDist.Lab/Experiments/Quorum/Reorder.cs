@@ -6,8 +6,8 @@ using ActorDist.Verification.Models.VersionedRegister;
 namespace ActorDist.Lab.Experiments.Quorum;
 
 /// <summary>
-/// Two writes at the same time, each at its own node. Every replica takes in what comes first, so one is seen to have come first here
-/// and the other there; a register agrees on one order for all.
+/// Writes concurrently through two nodes. Quorum replicas apply writes in arrival order and can disagree on which came first. A register
+/// has one order.
 /// </summary>
 internal sealed class Reorder : IClusterExperiment
 {
@@ -58,7 +58,7 @@ internal sealed class Reorder : IClusterExperiment
             : Finding.Held(counts);
     }
 
-    /// <summary>The value that this node showed alone before it showed both; null where it showed both at once.</summary>
+    /// <summary>Returns the value that this node saw first, or null if both appeared in the same read.</summary>
     private static async Task<string?> FirstSeenAsync(QuorumHttpClient node, string key, CancellationToken cancellation)
     {
         string? first = null;
@@ -66,7 +66,7 @@ internal sealed class Reorder : IClusterExperiment
         patience.CancelAfter(Settle);
         while (!patience.IsCancellationRequested)
         {
-            // What this node itself holds: r=1 is answered by the replica that is nearest.
+            // The nearest replica answers r=1, so this reads the node's own copy.
             var read = await node.GetAsync(key, "r=1&sloppy=off", cancellation);
             if (read.Values.Count > 1)
                 return first;

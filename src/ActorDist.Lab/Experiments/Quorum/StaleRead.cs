@@ -3,8 +3,7 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Experiments.Quorum;
 
 /// <summary>
-/// A read that hits another node. A node misses puts while it is down; asked alone when it is back, it answers from before them. With
-/// r + w above n somebody who knows is always among those asked.
+/// A node misses puts while it is down, then serves stale values with r=1. If r + w exceeds n, every read includes an up-to-date replica.
 /// </summary>
 internal sealed class StaleRead : IClusterExperiment
 {
@@ -39,7 +38,7 @@ internal sealed class StaleRead : IClusterExperiment
         var (stale, missed) = (0, 0);
         for (var i = 0; i < Keys; i++)
         {
-            // Each key is read once with r=1 only: the read repairs what it finds behind.
+            // Read each key only once, because read repair fixes the stale copy.
             if (i % 2 == 0)
                 stale += await SeesOldAsync(cluster, i, "r=1&sloppy=off", cancellation) ? 1 : 0;
             else

@@ -11,7 +11,7 @@ namespace ActorDist.Lab.Experiments.Scaling;
 /// </summary>
 internal sealed class RemoveTwo : IClusterExperiment
 {
-    /// <summary>More than all copies of the request could take away, so that each of them is seen in the ledger.</summary>
+    /// <summary>Large enough that every duplicate execution would delete servers and show in the ledger.</summary>
     private const int Grown = 32;
     private const int Removed = -2;
     private const string With = "talk/one-id";

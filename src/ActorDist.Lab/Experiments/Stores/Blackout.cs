@@ -9,7 +9,7 @@ using ActorDist.Verification.Models.CasRegister;
 
 namespace ActorDist.Lab.Experiments.Stores;
 
-/// <summary>All nodes lose their power at once while clients write to every store, so that only what was synced is left of any copy.</summary>
+/// <summary>Cuts power to all nodes while clients write to every store. Only fsynced data survives.</summary>
 internal sealed class Blackout : IClusterExperiment
 {
     private const long Value = 1;
@@ -76,10 +76,10 @@ internal sealed class Blackout : IClusterExperiment
             async item => (await cluster.Crdts("n1").ElementsAsync(type, $"{Name}-{type}", cancellation)).Contains(item, StringComparer.Ordinal));
     }
 
-    /// <summary>Items that are written to one store, each once.</summary>
-    /// <param name="Name">What they are.</param>
-    /// <param name="Write">Writes one through a node; whether that was acknowledged.</param>
-    /// <param name="IsThere">Whether one is there; null where nobody answers.</param>
+    /// <summary>Writes unique items to one store and checks that they survive.</summary>
+    /// <param name="Name">The label in the results.</param>
+    /// <param name="Write">Writes an item through a node and returns whether it was acknowledged.</param>
+    /// <param name="IsThere">Checks for an item. Returns null if the read fails.</param>
     private sealed record Store(string Name, Func<string, string, Task<bool>> Write, Func<string, Task<bool?>> IsThere)
     {
         private readonly ConcurrentBag<string> _acknowledged = [];
@@ -97,8 +97,8 @@ internal sealed class Blackout : IClusterExperiment
             }
         }));
 
-        /// <summary>How many are gone; copies that were behind may catch up first.</summary>
-        /// <exception cref="ClusterException">Nobody answers for some.</exception>
+        /// <summary>Counts the lost acknowledged items, after giving lagging replicas time to catch up.</summary>
+        /// <exception cref="ClusterException">Some items could not be read.</exception>
         public async Task<long> LostAsync(CancellationToken cancellation)
         {
             var (missing, silent) = (_acknowledged.ToHashSet(StringComparer.Ordinal), 0);

@@ -4,7 +4,9 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Experiments.Stores;
 
-/// <summary>One partition and both stores: the one that stays linearizable refuses on one side, the one that answers everywhere does not stay so.</summary>
+/// <summary>
+/// Runs both stores through one partition. Registers give up availability in the minority, and the quorum store gives up linearizability.
+/// </summary>
 internal sealed class CapTheorem : IClusterExperiment
 {
     /// <inheritdoc/>

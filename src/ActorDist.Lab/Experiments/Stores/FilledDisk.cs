@@ -7,7 +7,7 @@ using ActorDist.Verification.Models.CasRegister;
 
 namespace ActorDist.Lab.Experiments.Stores;
 
-/// <summary>The disk of one node fills up to the last byte while clients write through all of them, and has room again.</summary>
+/// <summary>Fills one node's disk completely while clients write through all nodes, then frees the space.</summary>
 internal sealed class FilledDisk : IClusterExperiment
 {
     private const string On = "n3";

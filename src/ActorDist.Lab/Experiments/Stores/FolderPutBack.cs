@@ -5,8 +5,8 @@ using ActorDist.Verification.Models.CasRegister;
 namespace ActorDist.Lab.Experiments.Stores;
 
 /// <summary>
-/// One of three nodes gets its folder back from a copy. Registers were written between the copy and now while another node was away, so
-/// those two are a majority that has forgotten what was acknowledged, if the copy may vote.
+/// Restores one of three nodes from an old copy of its data directory. A second node missed the same writes, so the two would form a
+/// majority without them if the restored node could vote.
 /// </summary>
 internal sealed class FolderPutBack : IClusterExperiment
 {
@@ -14,7 +14,7 @@ internal sealed class FolderPutBack : IClusterExperiment
     private const long Old = 1;
     private const long New = 2;
 
-    /// <summary>The others are told what a disk holds a moment after it does.</summary>
+    /// <summary>The time for peers to learn how far a disk has advanced.</summary>
     private static readonly TimeSpan Told = TimeSpan.FromSeconds(1);
 
     /// <inheritdoc/>

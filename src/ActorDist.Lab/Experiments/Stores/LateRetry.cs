@@ -4,12 +4,12 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Experiments.Stores;
 
 /// <summary>
-/// A client that never saw the answer to an increment sends it again under the same name, through every node, when far more than a register remembers by
-/// itself has happened since. Another deletes a scaling group by its name, and asks again when a new group is called so.
+/// Retries an increment on every node after its idempotency key has left the register's built-in history. Also retries a group deletion
+/// after a new group has taken the name.
 /// </summary>
 internal sealed class LateRetry : IClusterExperiment
 {
-    /// <summary>A register remembers 128 operations itself; older ones have receipts.</summary>
+    /// <summary>More than the 128 operations that a register remembers inline. Older ones move to idempotency records.</summary>
     private const int Others = 300;
 
     private const int AtOnce = 16;

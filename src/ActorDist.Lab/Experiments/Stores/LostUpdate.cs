@@ -5,7 +5,7 @@ using ActorDist.Verification.Models.CasRegister;
 
 namespace ActorDist.Lab.Experiments.Stores;
 
-/// <summary>Clients that read a number, add one and write it back: a linearizable register does not keep them apart, compare-and-swap does.</summary>
+/// <summary>Shows that read-modify-write loses updates even on a linearizable register, and that compare-and-swap does not.</summary>
 internal sealed class LostUpdate : IClusterExperiment
 {
     private const int UpdatesEach = 20;

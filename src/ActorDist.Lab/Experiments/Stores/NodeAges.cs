@@ -3,33 +3,33 @@ using ActorDist.Verification.Staleness;
 
 namespace ActorDist.Lab.Experiments.Stores;
 
-/// <summary>How old the values were that a node answered from its own copy, and how old it said they may be.</summary>
+/// <summary>The measured and self-reported staleness of one node's local reads.</summary>
 /// <param name="Node">The node.</param>
 /// <param name="Reads">Reads that it answered.</param>
-/// <param name="Stale">Those whose value had been replaced.</param>
-/// <param name="Versions">The most times that one had been.</param>
-/// <param name="Oldest">The longest time since one was replaced.</param>
-/// <param name="OldestSaid">The highest age that it said.</param>
-/// <param name="Unsaid">Reads of which it could not say an age.</param>
-/// <param name="Understated">The most by which a value was older than it said; zero where none was.</param>
+/// <param name="Stale">Reads that returned an overwritten value.</param>
+/// <param name="Versions">The largest lag in versions.</param>
+/// <param name="Oldest">The largest measured age, counted from the overwrite.</param>
+/// <param name="OldestSaid">The largest reported age.</param>
+/// <param name="Unsaid">Reads without a reported age.</param>
+/// <param name="Understated">The largest excess of measured over reported age, or zero.</param>
 internal sealed record NodeAges(
     string Node, int Reads, int Stale, int Versions, TimeSpan Oldest, TimeSpan OldestSaid, int Unsaid, TimeSpan Understated)
 {
-    /// <summary>What <see cref="Cells"/> are.</summary>
+    /// <summary>The column headers.</summary>
     public static readonly string[] Columns =
     [
         "node", "side", "reads answered", "stale", "most versions behind", "oldest, ms", "oldest reported, ms", "age not reported",
         "age understated by at most, ms",
     ];
 
-    /// <summary>For people.</summary>
+    /// <summary>The formatted table cells.</summary>
     public IReadOnlyList<string> Cells =>
     [
         Node, TwoSides.SideOf(Node), $"{Reads}", $"{Stale}", $"{Versions}", Milliseconds(Oldest), Milliseconds(OldestSaid), $"{Unsaid}",
         Milliseconds(Understated),
     ];
 
-    /// <summary>Puts together what was measured and what was said of the same reads.</summary>
+    /// <summary>Pairs each read's measured age with its reported age.</summary>
     public static NodeAges Of(string node, IEnumerable<ReadStaleness> measured, IReadOnlyCollection<TimeSpan?> said)
     {
         var reads = measured.Select(read => (read.Versions, Age: TimeSpan.FromMicroseconds(read.Age / 1000.0)))

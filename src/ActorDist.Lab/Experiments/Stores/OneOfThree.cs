@@ -12,7 +12,7 @@ internal sealed class OneOfThree : IClusterExperiment
 {
     private const int Rounds = 20;
 
-    /// <summary>What each register holds before.</summary>
+    /// <summary>The initial value of each register.</summary>
     private const long Before = -1;
 
     /// <inheritdoc/>

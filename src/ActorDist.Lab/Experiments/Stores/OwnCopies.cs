@@ -17,7 +17,7 @@ internal sealed class OwnCopies(ExperimentCluster cluster) : IRegisterStore
 
     private readonly ConcurrentDictionary<string, ConcurrentQueue<TimeSpan?>> _ages = new(StringComparer.Ordinal);
 
-    /// <summary>Of each read that a node answered, in their order, how old the node said the value may be; null where it could not say.</summary>
+    /// <summary>The age bounds that a node reported, in read order. An entry is null if it reported none.</summary>
     public IReadOnlyCollection<TimeSpan?> AgesSaidBy(string node) => _ages.GetOrAdd(node, _ => []);
 
     /// <inheritdoc/>

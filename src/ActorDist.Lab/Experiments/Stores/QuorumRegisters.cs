@@ -5,9 +5,9 @@ using ActorDist.Verification.Models.CasRegister;
 
 namespace ActorDist.Lab.Experiments.Stores;
 
-/// <summary>The quorum store where the last write wins, the available side of CAP.</summary>
+/// <summary>A last-write-wins bucket of the quorum store, the available side of CAP.</summary>
 /// <param name="cluster">The cluster.</param>
-/// <param name="answers">How many replicas' answers a read needs, and a write.</param>
+/// <param name="answers">The value of both r and w.</param>
 internal sealed class QuorumRegisters(ExperimentCluster cluster, int answers = 1) : IRegisterStore
 {
     /// <inheritdoc/>
@@ -29,6 +29,6 @@ internal sealed class QuorumRegisters(ExperimentCluster cluster, int answers = 1
         return (write.Outcome, CasRegisterOutput.Done);
     }
 
-    /// <summary>The object of a key.</summary>
+    /// <summary>Maps a key to its object path.</summary>
     public static string Object(string key) => $"lww/{key}";
 }

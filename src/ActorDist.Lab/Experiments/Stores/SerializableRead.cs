@@ -6,12 +6,12 @@ using ActorDist.Verification.Staleness;
 namespace ActorDist.Lab.Experiments.Stores;
 
 /// <summary>
-/// The option that etcd calls a serializable read: a node answers from its own copy, without a quorum. It is available on both sides of a
-/// partition and as old as the partition, while linearizable reads of registers like it are refused to the minority.
+/// Shows what etcd calls a serializable read: a node answers from its own copy, without a quorum. In a minority, these reads stay available
+/// but grow stale, while linearizable reads fail.
 /// </summary>
 internal sealed class SerializableRead : IClusterExperiment
 {
-    /// <summary>By how much a value may be older than its node said: the news that it was current has travelled for so long at most.</summary>
+    /// <summary>The tolerance for an understated age. It covers the delay of the message that confirmed the value as current.</summary>
     private static readonly TimeSpan Travel = TimeSpan.FromSeconds(1);
 
     /// <inheritdoc/>
@@ -34,7 +34,7 @@ internal sealed class SerializableRead : IClusterExperiment
         var fresh = cluster.Run.Judge(linearizable)[StoreJudging.Linearizable];
         var old = cluster.Run.Judge(stale)[StoreJudging.Linearizable];
 
-        // A client stays at its node and asks one thing at a time, so its reads and what the node said of them are in one order.
+        // Each client is sequential and uses one node, so its reads line up with that node's reported ages.
         var reads = new StalenessMeter().Measure(stale.Operations()).Reads.ToLookup(read => read.Process % stale.Clients);
         var ages = cluster.Nodes.Select((node, client) => NodeAges.Of(node.Name, reads[client], copies.AgesSaidBy(node.Name))).ToList();
         cluster.Run.Measured(new RunTable(

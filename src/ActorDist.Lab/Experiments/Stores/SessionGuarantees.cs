@@ -3,7 +3,7 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Experiments.Stores;
 
-/// <summary>Clients that move between the sides of a partition: with one replica's answer they see their own writes undone and time go back.</summary>
+/// <summary>Moves clients between the sides of a partition. With r=1 and w=1 they lose read-your-writes and monotonic reads.</summary>
 internal sealed class SessionGuarantees : IClusterExperiment
 {
     private static readonly string[] Lost = ["read-your-writes", "monotonic-reads"];

@@ -4,21 +4,23 @@ using ActorDist.Verification.Models.CasRegister;
 
 namespace ActorDist.Lab.Experiments.Stores;
 
-/// <summary>Clients that read and write a few registers, one operation at a time each, every value written once.</summary>
-/// <param name="cluster">The cluster; client i lives at its node i.</param>
-/// <param name="store">What is asked.</param>
-/// <param name="history">What they are told.</param>
-/// <param name="areMoving">Whether each goes to any node, or stays at its own.</param>
+/// <summary>Sequential clients that read a few registers and write unique values.</summary>
+/// <param name="cluster">The cluster. Client i uses node i.</param>
+/// <param name="store">The store under test.</param>
+/// <param name="history">Records the operations.</param>
+/// <param name="areMoving">Sends each operation to a random node instead.</param>
 internal sealed class StoreClients(ExperimentCluster cluster, IRegisterStore store, StoreHistory history, bool areMoving)
 {
     private const int Keys = 2;
 
     private int _lastValue;
 
-    /// <summary>Between two operations of a client. By itself enough of them to find a violation, few enough to judge all.</summary>
+    /// <summary>
+    /// The pause between a client's operations. The default yields enough operations to find a violation, and few enough to check.
+    /// </summary>
     public TimeSpan Think { get; init; } = TimeSpan.FromMilliseconds(60);
 
-    /// <summary>Lets them work until told to stop; what they have under way then is waited for.</summary>
+    /// <summary>Runs the clients until stopped, then waits for operations in flight.</summary>
     public Task RunAsync(CancellationToken stop) => Task.WhenAll(Enumerable.Range(0, history.Clients).Select(client => WorkAsync(client, stop)));
 
     private async Task WorkAsync(int client, CancellationToken stop)

@@ -4,10 +4,10 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Stores;
 
-/// <summary>One partition of five nodes, three against two, while clients work on two stores: before, cutting, partition, healing, after.</summary>
+/// <summary>Partitions five nodes 3 / 2 and heals them while clients use two stores.</summary>
 internal static class TwoSides
 {
-    /// <summary>The phase in which both sides do not hear each other.</summary>
+    /// <summary>The phase in which the partition is fully in effect.</summary>
     public const string Partition = "partition";
 
     /// <summary>The side with three nodes.</summary>
@@ -24,12 +24,12 @@ internal static class TwoSides
     /// <summary>The cluster that it needs.</summary>
     public static ClusterSpec Cluster => ExperimentCluster.WhereNobodyLeaves(5, "actordist.quorum.exchange-every=2s");
 
-    /// <summary>Does it with registers and the quorum store, and returns both histories, which are complete then.</summary>
+    /// <summary>Runs the scenario on registers and the quorum store, and returns both histories.</summary>
     public static Task<(StoreHistory Registers, StoreHistory Quorum)> RunAsync(
         ExperimentCluster cluster, bool areMoving, CancellationToken cancellation) =>
         RunAsync(cluster, ("registers", new ConsensusRegisters(cluster)), ("quorum", new QuorumRegisters(cluster)), areMoving, cancellation);
 
-    /// <summary>Does it with two stores, each under a name of letters and hyphens, and returns their histories, which are complete then.</summary>
+    /// <summary>Runs the scenario on two stores and returns their histories. Store names may contain only letters and hyphens.</summary>
     public static async Task<(StoreHistory First, StoreHistory Second)> RunAsync(
         ExperimentCluster cluster, (string Name, IRegisterStore Store) first, (string Name, IRegisterStore Store) second, bool areMoving,
         CancellationToken cancellation)
@@ -43,7 +43,7 @@ internal static class TwoSides
         try
         {
             await Task.Delay(Whole, cancellation);
-            // Until the nodes believe it, nothing is said of who is available.
+            // Use a separate phase until the nodes detect the partition, so that the transition does not count toward availability.
             cluster.Run.Phase("cutting");
             await cluster.BreakAsync(
                 new LinkFault.Partition(Three, Two), $"partition {Names.Of(Three)} / {Names.Of(Two)}", cancellation);

@@ -5,8 +5,8 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Lab.Experiments.Transactions;
 
 /// <summary>
-/// A transaction that is refused when one of its registers has voted already: what it wanted to write stands there for a few milliseconds. A plain write
-/// of the other register, at the same time, makes that happen now and then, and a reader that may see such things says when it did.
+/// Provokes an aborted read. A racing plain write sometimes aborts a transaction after one register has voted, leaving its value staged for
+/// a few milliseconds. A read-uncommitted observer confirms when this happened.
 /// </summary>
 internal static class AbortedRead
 {
@@ -14,12 +14,12 @@ internal static class AbortedRead
     private const string Y = "y";
     private const int MostRounds = 150;
 
-    /// <summary>So often it must have stood there, and not been seen, before that says something.</summary>
+    /// <summary>The number of staged values that the reader must miss before the test stops early.</summary>
     private const int EnoughChances = 3;
 
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(15);
 
-    /// <summary>Plays it until a reader of the level has found such a value, or has had its chances.</summary>
+    /// <summary>Returns true if the reader saw an aborted value, false if it missed them all, and null if none was staged.</summary>
     public static async Task<bool?> PlayAsync(Interleaving play, CancellationToken cancellation)
     {
         await play.SetAsync((X, 10), (Y, 20));

@@ -2,18 +2,18 @@ using ActorDist.Core.Transactions;
 
 namespace ActorDist.Lab.Experiments.Transactions;
 
-/// <summary>The anomalies of transactions as Adya, Berenson and Hermitage have them, each with the interleaving that shows it.</summary>
+/// <summary>The transaction anomalies of Adya, Berenson and Hermitage, each with an interleaving that provokes it.</summary>
 internal static class Anomalies
 {
     private const string X = "x";
     private const string Y = "y";
 
-    /// <summary>A register that holds how many others there are under its name.</summary>
+    /// <summary>A register that counts the registers under its prefix.</summary>
     private const string Directory = "accounts/";
 
     private const int Tries = 5;
 
-    /// <summary>Where writes leave a transaction at its commit only, two must meet there: so often they are sent at once.</summary>
+    /// <summary>Writes are buffered until commit, so some anomalies need two commits to race. This is the number of tries.</summary>
     private const int Rounds = 10;
 
     private static readonly Anomaly[] Each =
@@ -55,7 +55,7 @@ internal static class Anomalies
             Isolation.Serializable, Isolation.RepeatableRead, OldSnapshotAsync),
     ];
 
-    /// <summary>Each of them, the worst first, and all at once.</summary>
+    /// <summary>One experiment per anomaly, most severe first, and one that runs them all.</summary>
     public static IReadOnlyList<IExperiment> All { get; } = [.. Each, new IsolationTable(Each)];
 
     private static async Task<bool?> DirtyWriteAsync(Interleaving play, CancellationToken cancellation)
@@ -151,7 +151,7 @@ internal static class Anomalies
         return await one.CommitAsync() ? await two.CommitAsync() : null;
     }
 
-    /// <summary>T1 counts the accounts and writes that down; T2 rests on what was written down, and opens another account.</summary>
+    /// <summary>T1 counts the accounts and stores the count. Meanwhile T2 reads the stored count and opens another account.</summary>
     private static async Task<bool?> PhantomAsync(Interleaving play, CancellationToken cancellation)
     {
         await play.SetAsync((X, 0), (Directory, 2));
@@ -166,7 +166,9 @@ internal static class Anomalies
         return isOpened ? await one.CommitAsync() : null;
     }
 
-    /// <summary>Where it is allowed a node answers with what it read not long ago; a slow machine may have forgotten that meanwhile.</summary>
+    /// <summary>
+    /// Some levels let a node answer from a recent snapshot. Tries several times, because the snapshot may expire on a slow machine.
+    /// </summary>
     private static async Task<bool?> OldSnapshotAsync(Interleaving play, CancellationToken cancellation)
     {
         for (var number = 1; number <= Tries; number++)

@@ -3,15 +3,12 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Transactions;
 
-/// <summary>
-/// Something that cannot happen to transactions that come one after another, as an interleaving that is played at each isolation level: it must come out
-/// at those that allow it, and at no other.
-/// </summary>
+/// <summary>Runs one interleaving at each isolation level. The anomaly must occur at exactly the levels that allow it.</summary>
 /// <param name="name">Its name on the command line.</param>
-/// <param name="claim">What happens, and where.</param>
+/// <param name="claim">Describes the anomaly and the levels that allow it.</param>
 /// <param name="first">The strongest level that allows it.</param>
 /// <param name="last">The weakest that does.</param>
-/// <param name="play">Plays it: whether it came out; null where the run did not show it.</param>
+/// <param name="play">Runs the interleaving. Returns whether the anomaly occurred, or null if inconclusive.</param>
 internal sealed class Anomaly(string name, string claim, Isolation first, Isolation last, Func<Interleaving, CancellationToken, Task<bool?>> play) : IIsolationExperiment
 {
     /// <inheritdoc/>
@@ -26,7 +23,7 @@ internal sealed class Anomaly(string name, string claim, Isolation first, Isolat
     /// <inheritdoc/>
     public bool TakesMoreNodes => true;
 
-    /// <summary>The levels at which it is played.</summary>
+    /// <summary>The levels to test.</summary>
     private IReadOnlyList<Isolation> Levels { get; init; } = Enum.GetValues<Isolation>();
 
     /// <inheritdoc/>
@@ -45,7 +42,7 @@ internal sealed class Anomaly(string name, string claim, Isolation first, Isolat
         return PlayedAnomaly.Find(found, [.. found.Select(each => (each.Level.Name(), each.IsFound is true ? 1L : 0))]);
     }
 
-    /// <summary>Plays it at a level, and draws what happened.</summary>
+    /// <summary>Runs the interleaving at one level and records its steps as a table.</summary>
     public async Task<PlayedAnomaly> PlayAsync(ExperimentCluster cluster, Isolation level, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();

@@ -7,8 +7,8 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Lab.Experiments.Transactions;
 
 /// <summary>
-/// Spanner's commit wait: of two transactions, one answered before the other begins at another node, the first must have the earlier timestamp, though one
-/// clock is fast and the other slow. The machine's processes share its clock, so how wrong a node's is, is set.
+/// Tests Spanner's commit wait. If one transaction finishes before another starts on a different node, it must have the earlier timestamp
+/// despite clock skew. The skew is injected, because all nodes share one machine.
 /// </summary>
 internal sealed class CommitWait : IClusterExperiment
 {

@@ -2,9 +2,9 @@ using ActorDist.Core.Transactions;
 
 namespace ActorDist.Lab.Experiments.Transactions;
 
-/// <summary>An experiment about isolation levels: at all of them, or at one.</summary>
+/// <summary>An experiment that covers all isolation levels and can be restricted to one.</summary>
 internal interface IIsolationExperiment : IClusterExperiment
 {
-    /// <summary>The same at one level only.</summary>
+    /// <summary>Restricts the experiment to one level.</summary>
     IExperiment At(Isolation level);
 }

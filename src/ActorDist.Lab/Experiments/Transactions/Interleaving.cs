@@ -7,29 +7,29 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Experiments.Transactions;
 
-/// <summary>The steps of a few transactions in the order in which they are made, as textbooks draw them: a column a transaction.</summary>
+/// <summary>Runs a few transactions step by step and records a textbook schedule, one column per transaction.</summary>
 /// <param name="cluster">The nodes.</param>
 /// <param name="prefix">The first part of the registers' names.</param>
-/// <param name="level">What the transactions may see of each other.</param>
+/// <param name="level">The isolation level.</param>
 internal sealed class Interleaving(ExperimentCluster cluster, string prefix, Isolation level)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
     private readonly Lock _lock = new();
     private readonly List<(string Who, string What)> _steps = [];
 
-    /// <summary>The level of all of them.</summary>
+    /// <summary>The isolation level of all transactions.</summary>
     public Isolation Level => level;
 
-    /// <summary>Begins a transaction of a client of a node.</summary>
+    /// <summary>Begins a transaction on a node.</summary>
     public OpenTransaction Begin(string name, string node) => new(this, name, Door(node));
 
-    /// <summary>The node's door for whoever is not part of the drawing.</summary>
+    /// <summary>Returns a client whose requests are not recorded in the schedule.</summary>
     public TransactionHttpClient Door(string node) => new(cluster.Node(node).Spec.Http, Patience);
 
-    /// <summary>The whole name of a register.</summary>
+    /// <summary>Adds the prefix to a register name.</summary>
     public string Register(string name) => $"{prefix}-{name}";
 
-    /// <summary>Sets registers, before anything begins.</summary>
+    /// <summary>Sets the initial values and clears the schedule.</summary>
     public async Task SetAsync(params (string Name, long Value)[] registers)
     {
         lock (_lock)
@@ -38,7 +38,7 @@ internal sealed class Interleaving(ExperimentCluster cluster, string prefix, Iso
         Say("", string.Join(", ", registers.Select(each => $"{each.Name} = {each.Value}")));
     }
 
-    /// <summary>Reads registers when everybody has ended, all at one moment.</summary>
+    /// <summary>Reads the final values atomically.</summary>
     public async Task<long[]> EndAsync(params string[] names)
     {
         var values = (await DoneAsync(new TransactionAsk([.. names.Select(name => AskedStep.Read(Register(name)))]))).Responses
@@ -47,7 +47,7 @@ internal sealed class Interleaving(ExperimentCluster cluster, string prefix, Iso
         return values;
     }
 
-    /// <summary>What a client of a node finds in a register, again and again, while something else is done.</summary>
+    /// <summary>Polls a register until a task completes, and returns all values seen.</summary>
     public async Task<IReadOnlySet<long>> LookAsync(string node, string register, Isolation at, Task until)
     {
         var (door, found) = (Door(node), new SortedSet<long>());
@@ -61,14 +61,14 @@ internal sealed class Interleaving(ExperimentCluster cluster, string prefix, Iso
         return found;
     }
 
-    /// <summary>A transaction did something; nobody in particular where it has no name.</summary>
+    /// <summary>Records a transaction's step. An empty name puts it in the register state column.</summary>
     public void Say(string who, string what)
     {
         lock (_lock)
             _steps.Add((who, what));
     }
 
-    /// <summary>The drawing.</summary>
+    /// <summary>Renders the schedule as a table.</summary>
     public RunTable Draw(string title)
     {
         var transactions = _steps.Select(step => step.Who).Where(who => who.Length > 0).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToArray();
@@ -81,10 +81,10 @@ internal sealed class Interleaving(ExperimentCluster cluster, string prefix, Iso
 
     internal static string Text(long value) => value.ToString(CultureInfo.InvariantCulture);
 
-    /// <summary>The number in a register, 0 where there is none.</summary>
+    /// <summary>Parses a register's value. A missing register is 0.</summary>
     internal static long Number(FoundRegister found) => found.Exists ? long.Parse(found.Value!, CultureInfo.InvariantCulture) : 0;
 
-    /// <summary>What prepares and what looks at the end must be done, at the strongest level.</summary>
+    /// <summary>Sends a setup or final-read transaction at the strongest level, and throws if it fails.</summary>
     private async Task<TransactionReply> DoneAsync(TransactionAsk ask)
     {
         var reply = await Door(cluster.Nodes[0].Name).SendAsync(ask, CancellationToken.None);

@@ -4,8 +4,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Experiments.Transactions;
 
-/// <summary>Which isolation level lets which anomaly through: all of them, one after the other.</summary>
-/// <param name="anomalies">The anomalies.</param>
+/// <summary>Tabulates which anomalies occur at each isolation level.</summary>
 internal sealed class IsolationTable(IReadOnlyList<Anomaly> anomalies) : IIsolationExperiment
 {
     /// <inheritdoc/>

@@ -6,18 +6,15 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Lab.Experiments.Transactions;
 
 /// <summary>
-/// A transaction of several requests, as an application makes it that thinks between them: each says what was read before, and the last has all writes.
-/// Without isolation each step is done at once.
+/// An interactive transaction. Each request carries the read set so far, and the commit carries the buffered writes. Without isolation,
+/// writes apply immediately.
 /// </summary>
-/// <param name="told">Where its steps are drawn.</param>
-/// <param name="name">Its name there.</param>
-/// <param name="door">Its node.</param>
 internal sealed class OpenTransaction(Interleaving told, string name, TransactionHttpClient door)
 {
     private readonly SortedDictionary<string, long> _read = new(StringComparer.Ordinal);
     private readonly List<AskedStep> _writes = [];
 
-    /// <summary>Reads a register, 0 where there is none; null where what it had read before has changed, so that it must begin again.</summary>
+    /// <summary>Reads a register (0 if missing). Returns null and resets the transaction if an earlier read is outdated.</summary>
     public async Task<long?> ReadAsync(string register)
     {
         var reply = await SendAsync(AskedStep.Read(told.Register(register)));
@@ -36,7 +33,7 @@ internal sealed class OpenTransaction(Interleaving told, string name, Transactio
         return value;
     }
 
-    /// <summary>Writes a register: at the commit, or at once where there is no isolation.</summary>
+    /// <summary>Buffers a write until commit, or applies it immediately if there is no isolation.</summary>
     public async Task WriteAsync(string register, long value)
     {
         var write = AskedStep.Write(told.Register(register), Interleaving.Text(value));
@@ -47,7 +44,7 @@ internal sealed class OpenTransaction(Interleaving told, string name, Transactio
         Say($"{register} := {value}");
     }
 
-    /// <summary>Commits; false where it was refused, so that it must begin again.</summary>
+    /// <summary>Commits. Returns false on a conflict.</summary>
     public async Task<bool> CommitAsync()
     {
         var reply = _writes.Count == 0 ? null : await SendAsync([.. _writes]);

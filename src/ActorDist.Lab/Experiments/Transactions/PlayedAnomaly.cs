@@ -2,14 +2,14 @@ using ActorDist.Core.Transactions;
 
 namespace ActorDist.Lab.Experiments.Transactions;
 
-/// <summary>What came of an anomaly at a level.</summary>
+/// <summary>The result of testing one anomaly at one level.</summary>
 /// <param name="Name">The anomaly.</param>
 /// <param name="Level">The level.</param>
 /// <param name="IsAllowed">Whether the level allows it.</param>
-/// <param name="IsFound">Whether it came out; null where the run did not show it.</param>
+/// <param name="IsFound">Whether the anomaly occurred, or null if inconclusive.</param>
 internal sealed record PlayedAnomaly(string Name, Isolation Level, bool IsAllowed, bool? IsFound)
 {
-    /// <summary>Wrong where a level lets through what it forbids; open where one shows nothing, or not what it allows.</summary>
+    /// <summary>Violated if a forbidden anomaly occurred. Unknown if a test was inconclusive or an allowed anomaly did not occur.</summary>
     public static Finding Find(IReadOnlyCollection<PlayedAnomaly> played, params (string, long)[] counts)
     {
         PlayedAnomaly[] wrong = [.. played.Where(each => each is { IsFound: true, IsAllowed: false })];

@@ -6,7 +6,6 @@ namespace ActorDist.Lab.Experiments.Transactions;
 /// <summary>The experiments about transactions.</summary>
 internal static class TransactionExperiments
 {
-    /// <summary>All of them.</summary>
     public static IReadOnlyList<IExperiment> All { get; } =
     [
         .. Anomalies.All,

@@ -3,6 +3,6 @@ using ActorDist.Lab.Simulation.World;
 namespace ActorDist.Lab.KillMatrix.Replicas;
 
 /// <summary>A deliberately broken variant.</summary>
-/// <param name="Name">What is broken.</param>
-/// <param name="Factory">Makes the factory of one run's replicas.</param>
+/// <param name="Name">The name of the defect.</param>
+/// <param name="Factory">Creates the replica factory for one run.</param>
 internal sealed record BrokenReplica(string Name, Func<ReplicaFactory> Factory);

@@ -3,7 +3,7 @@ using ActorDist.Lab.Simulation.World;
 
 namespace ActorDist.Lab.KillMatrix.Replicas;
 
-/// <summary>A disk seen through a wrapper that breaks one thing.</summary>
+/// <summary>Base class for wrappers that add one defect to a simulated disk.</summary>
 internal abstract class BrokenStore(SimulatedDisk disk) : IAcceptorStore
 {
     public virtual long DurableCommit => disk.DurableCommit;

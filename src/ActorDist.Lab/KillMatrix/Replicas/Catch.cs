@@ -2,7 +2,7 @@ namespace ActorDist.Lab.KillMatrix.Replicas;
 
 /// <summary>An invariant that a mutant violated.</summary>
 /// <param name="Invariant">Its number.</param>
-/// <param name="Name">What it demands.</param>
-/// <param name="Seed">The first seed.</param>
-/// <param name="Detail">What was seen.</param>
+/// <param name="Name">The invariant's description.</param>
+/// <param name="Seed">The first seed that violated it.</param>
+/// <param name="Detail">The violation.</param>
 internal sealed record Catch(string Invariant, string Name, long Seed, string Detail);

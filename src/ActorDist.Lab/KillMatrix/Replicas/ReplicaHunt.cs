@@ -4,21 +4,21 @@ using ActorDist.Lab.Simulation.Plans;
 
 namespace ActorDist.Lab.KillMatrix.Replicas;
 
-/// <summary>What caught one mutant.</summary>
-/// <param name="Mutant">What was broken.</param>
+/// <summary>The result of simulating one mutant.</summary>
+/// <param name="Mutant">The mutant's name.</param>
 /// <param name="Seeds">Seeds run.</param>
-/// <param name="CaughtBy">Invariants violated, each with the first seed and what was seen; empty when it got away.</param>
+/// <param name="CaughtBy">The violated invariants. Empty if the mutant went undetected.</param>
 internal sealed record ReplicaHunt(string Mutant, int Seeds, IReadOnlyList<Catch> CaughtBy)
 {
-    /// <summary>Seeds run at once; a mutant that got away gets more.</summary>
+    /// <summary>The number of seeds per parallel batch. Batches run until the mutant is caught.</summary>
     private const int Batch = 256;
 
     private const int MostBatches = 40;
 
-    /// <summary>Hunts a mutant. The same seeds always catch the same.</summary>
+    /// <summary>Simulates a mutant until it violates an invariant or the seeds run out. The result is deterministic.</summary>
     public static ReplicaHunt Hunt(BrokenReplica mutant, CancellationToken cancellation) => Hunt(mutant, MostBatches, cancellation);
 
-    /// <summary>Hunts a mutant with at most so many batches of seeds.</summary>
+    /// <summary>Simulates a mutant for at most the given number of batches.</summary>
     public static ReplicaHunt Hunt(BrokenReplica mutant, int batches, CancellationToken cancellation)
     {
         var caught = new SortedDictionary<string, Catch>(StringComparer.Ordinal);

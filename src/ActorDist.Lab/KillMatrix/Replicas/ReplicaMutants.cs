@@ -4,10 +4,10 @@ using ActorDist.Lab.Simulation.World;
 
 namespace ActorDist.Lab.KillMatrix.Replicas;
 
-/// <summary>All of them. They break the replicas from outside: through what a replica is given, never through a switch in it.</summary>
+/// <summary>The replica mutants. They replace a replica's dependencies, so the production code needs no switches for them.</summary>
 internal static class ReplicaMutants
 {
-    /// <summary>In the order of the matrix.</summary>
+    /// <summary>All replica mutants, in display order.</summary>
     public static IReadOnlyList<BrokenReplica> All { get; } =
     [
         new("quorum of one", () => new Broken { QuorumRule = (_, _) => new QuorumOfOne() }),

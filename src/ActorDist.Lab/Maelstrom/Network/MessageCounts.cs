@@ -7,6 +7,6 @@ namespace ActorDist.Lab.Maelstrom.Network;
 /// <param name="Servers">Among nodes and services.</param>
 internal sealed record MessageCounts(long Clients, long Servers)
 {
-    /// <summary>One more.</summary>
+    /// <summary>Returns the counts with one message added.</summary>
     public MessageCounts With(Message message) => message.IsOfClient ? this with { Clients = Clients + 1 } : this with { Servers = Servers + 1 };
 }

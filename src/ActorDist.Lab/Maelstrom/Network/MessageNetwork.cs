@@ -5,33 +5,31 @@ using ActorDist.Lab.Simulation;
 namespace ActorDist.Lab.Maelstrom.Network;
 
 /// <summary>
-/// The network between nodes, clients and services: it delays, loses and reorders messages as it was told and by chance. No clock of its own:
-/// the same seed and the same calls give the same deliveries.
+/// A simulated network that delays, drops and reorders messages. The caller supplies the time, so the same seed and calls give the same
+/// deliveries.
 /// </summary>
-/// <param name="latency">How long messages between nodes, and to services, take.</param>
-/// <param name="random">Chance.</param>
 internal sealed class MessageNetwork(Latency latency, SeededRandom random)
 {
     private readonly PriorityQueue<Delivery, (long At, long Id)> _underWay = new();
     private readonly HashSet<(string From, string To)> _cut = [];
     private long _next;
 
-    /// <summary>When the next message arrives; null where none is under way.</summary>
+    /// <summary>The next arrival time, or null if no message is in flight.</summary>
     public long? NextAt => _underWay.TryPeek(out _, out var first) ? first.At : null;
 
-    /// <summary>Of a thousand messages that involve no client, how many are lost.</summary>
+    /// <summary>The loss rate per thousand for non-client messages.</summary>
     public int LossPerMille { get; set; }
 
-    /// <summary>How much longer than usual such a message takes, in nanoseconds.</summary>
+    /// <summary>The extra delay of non-client messages, in nanoseconds.</summary>
     public long Delay { get; set; }
 
     /// <summary>How many messages faults have dropped or delayed.</summary>
     public long Affected { get; private set; }
 
-    /// <summary>What one sends to another is lost from now on, and what is under way.</summary>
+    /// <summary>Cuts a link in one direction, which also drops its messages in flight.</summary>
     public void Cut(string from, string to) => _cut.Add((from, to));
 
-    /// <summary>Every link is whole again.</summary>
+    /// <summary>Removes all faults.</summary>
     public void Heal()
     {
         _cut.Clear();
@@ -39,7 +37,7 @@ internal sealed class MessageNetwork(Latency latency, SeededRandom random)
         Delay = 0;
     }
 
-    /// <summary>Takes a message.</summary>
+    /// <summary>Schedules a message for delivery.</summary>
     /// <param name="message">The message.</param>
     /// <param name="now">Nanoseconds on the run's clock.</param>
     public void Send(Message message, long now)
@@ -53,7 +51,7 @@ internal sealed class MessageNetwork(Latency latency, SeededRandom random)
             (isNear ? now : now + Delay + latency.Draw(random), message.Id));
     }
 
-    /// <summary>Gives the next message that has arrived, or would have; null where none has.</summary>
+    /// <summary>Dequeues the next due message, even a lost one. Returns null if none is due.</summary>
     public Delivery? Take(long now)
     {
         if (!_underWay.TryPeek(out var first, out var place) || place.At > now)
@@ -65,7 +63,7 @@ internal sealed class MessageNetwork(Latency latency, SeededRandom random)
     }
 }
 
-/// <summary>A message at the end of its way.</summary>
+/// <summary>A message that was delivered or lost.</summary>
 /// <param name="Message">The message.</param>
 /// <param name="Sent">When it was sent.</param>
 /// <param name="IsLost">Whether it was lost on the way.</param>

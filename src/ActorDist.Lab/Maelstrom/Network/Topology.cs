@@ -1,6 +1,6 @@
 namespace ActorDist.Lab.Maelstrom.Network;
 
-/// <summary>Which nodes are told to be neighbours, where a workload suggests that. Every node reaches every other one all the same.</summary>
+/// <summary>The neighbour graphs that a workload can suggest to nodes. They do not restrict the network.</summary>
 internal static class Topology
 {
     private static readonly Dictionary<string, Func<int, IEnumerable<(int, int)>>> Shapes = new(StringComparer.Ordinal)
@@ -30,7 +30,7 @@ internal static class Topology
         return neighbours.ToDictionary(node => node.Key, node => (IReadOnlyList<string>)node.Value, StringComparer.Ordinal);
     }
 
-    /// <summary>Rows of a square that the last nodes may not fill.</summary>
+    /// <summary>A square grid, whose last row may be incomplete.</summary>
     private static IEnumerable<(int, int)> Grid(int count)
     {
         var side = (int)Math.Ceiling(Math.Sqrt(count));

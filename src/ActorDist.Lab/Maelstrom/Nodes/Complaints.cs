@@ -1,20 +1,22 @@
 namespace ActorDist.Lab.Maelstrom.Nodes;
 
-/// <summary>What a node did that no node may do, whatever it is tested for. The first complaint ends the test. Thread-safe.</summary>
+/// <summary>
+/// Records node errors that are fatal in any workload, such as a crash or protocol violation. The first one ends the test. Thread-safe.
+/// </summary>
 internal sealed class Complaints : IDisposable
 {
     private readonly CancellationTokenSource _raised = new();
     private Complaint? _first;
 
-    /// <summary>The first one; null where there is none.</summary>
+    /// <summary>The first error, if any.</summary>
     public Complaint? First => _first;
 
-    /// <summary>Cancelled with the first one.</summary>
+    /// <summary>Cancelled on the first error.</summary>
     public CancellationToken Raised => _raised.Token;
 
-    /// <summary>Complains.</summary>
-    /// <param name="property">What it did not keep.</param>
-    /// <param name="sentence">What the node did, and what to do about it.</param>
+    /// <summary>Reports an error.</summary>
+    /// <param name="property">The violated property.</param>
+    /// <param name="sentence">Describes the error and how to fix it.</param>
     public void Raise(string property, string sentence)
     {
         if (Interlocked.CompareExchange(ref _first, new Complaint(property, sentence), comparand: null) is null)
@@ -25,7 +27,5 @@ internal sealed class Complaints : IDisposable
     public void Dispose() => _raised.Dispose();
 }
 
-/// <summary>A complaint.</summary>
-/// <param name="Property">What was not kept.</param>
-/// <param name="Sentence">What a node did.</param>
+/// <summary>A fatal node error: the violated property and a description.</summary>
 internal sealed record Complaint(string Property, string Sentence);

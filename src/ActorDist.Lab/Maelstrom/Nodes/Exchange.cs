@@ -11,7 +11,7 @@ namespace ActorDist.Lab.Maelstrom.Nodes;
 /// <param name="network">The network.</param>
 /// <param name="services">The services by their names.</param>
 /// <param name="clock">Nanoseconds since the run's start.</param>
-/// <param name="journal">Keeps what was delivered and lost.</param>
+/// <param name="journal">Records delivered and lost messages.</param>
 /// <param name="time">Provides the timers.</param>
 internal sealed class Exchange(
     MessageNetwork network, IReadOnlyDictionary<string, IService> services, Func<long> clock, MessageJournal journal, TimeProvider time)
@@ -24,7 +24,7 @@ internal sealed class Exchange(
     private ITimer? _nextDelivery;
     private bool _isDisposed;
 
-    /// <summary>A name for another client.</summary>
+    /// <summary>Allocates a client name.</summary>
     public string NewClient() => $"c{Interlocked.Increment(ref _clients) - 1}";
 
     /// <summary>Adds a node that is starting. Messages from its peers are queued until it has processed init.</summary>
@@ -44,7 +44,7 @@ internal sealed class Exchange(
         }
     }
 
-    /// <summary>A node is gone: nobody gets an answer from it any more.</summary>
+    /// <summary>Removes a node and ends all pending requests to it without a reply.</summary>
     public void Disconnect(string node)
     {
         lock (_lock)
@@ -62,8 +62,8 @@ internal sealed class Exchange(
             change(network);
     }
 
-    /// <summary>Takes a message from a node.</summary>
-    /// <returns>Whether there is anybody of the name that it is for.</returns>
+    /// <summary>Sends a node's message.</summary>
+    /// <returns>Whether the destination is a known node, client or service.</returns>
     public bool Send(string sender, Message message)
     {
         lock (_lock)
@@ -79,7 +79,7 @@ internal sealed class Exchange(
 
     /// <summary>A client asks a node and waits.</summary>
     /// <returns>The answer's body. Null after a timeout, a cancellation or the node's exit.</returns>
-    /// <exception cref="NodeAwayException">The node is not there, so that it certainly got no request.</exception>
+    /// <exception cref="NodeAwayException">The node is unavailable, so the request was not sent.</exception>
     public async Task<JsonObject?> AskAsync(string client, string node, long number, JsonObject request, TimeSpan patience, CancellationToken cancellation)
     {
         var answer = new TaskCompletionSource<JsonObject?>(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -154,7 +154,7 @@ internal sealed class Exchange(
 
     private void Answer(Message message)
     {
-        // An answer that comes when nobody waits any more is no mistake of the node.
+        // A late reply is not a protocol error, so ignore it.
         if (message.InReplyTo is { } number && _waiting.TryGetValue((message.Destination, number), out var waiting))
             waiting.Answer.TrySetResult(message.Body);
     }
@@ -189,5 +189,5 @@ internal sealed class Exchange(
     }
 }
 
-/// <summary>A node is not there: what was asked of it certainly was not done.</summary>
+/// <summary>The node is unavailable, so the request definitely had no effect.</summary>
 internal sealed class NodeAwayException : Exception;

@@ -2,11 +2,10 @@ using System.Text;
 
 namespace ActorDist.Lab.Maelstrom.Nodes;
 
-/// <summary>Reads the lines of a program that may print anything: a line without end is cut off.</summary>
-/// <param name="reader">What it prints.</param>
+/// <summary>Reads lines from an untrusted program, truncating those that are too long.</summary>
 internal sealed class LineReader(TextReader reader)
 {
-    /// <summary>A message of more characters is none that a node should send.</summary>
+    /// <summary>The maximum line length in characters.</summary>
     public const int LongestLine = 16 * 1024 * 1024;
 
     private readonly char[] _buffer = new char[16 * 1024];
@@ -14,7 +13,7 @@ internal sealed class LineReader(TextReader reader)
     private int _next;
     private int _end;
 
-    /// <summary>The next line without its end; null where there is none any more.</summary>
+    /// <summary>Returns the next line without its terminator, or null at the end of the stream.</summary>
     public async Task<string?> ReadAsync()
     {
         while (true)

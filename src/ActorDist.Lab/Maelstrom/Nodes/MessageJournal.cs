@@ -4,26 +4,26 @@ using ActorDist.Lab.Runs;
 
 namespace ActorDist.Lab.Maelstrom.Nodes;
 
-/// <summary>What went over the network: all of it counted, and the messages themselves up to a bound.</summary>
+/// <summary>Counts all network messages and keeps a bounded number of them.</summary>
 /// <param name="nodes">The nodes' names.</param>
-/// <param name="showSent">Shows people a message when it is sent; null where they did not ask.</param>
-/// <param name="showReceived">The same when it arrives.</param>
+/// <param name="showSent">An optional callback for each sent message.</param>
+/// <param name="showReceived">An optional callback for each delivered message.</param>
 internal sealed class MessageJournal(IReadOnlyList<string> nodes, Action<Message>? showSent, Action<Message>? showReceived)
 {
-    /// <summary>More are counted only.</summary>
+    /// <summary>Messages beyond this limit are only counted.</summary>
     private const int MostKept = 200_000;
 
     private readonly Lock _lock = new();
     private readonly List<RunMessage> _messages = [];
     private MessageCounts _counts = new(0, 0);
 
-    /// <summary>How many were lost, on links that were cut, by chance or because their receiver was away.</summary>
+    /// <summary>Messages lost to partitions, random loss or a dead receiver.</summary>
     public long Lost { get; private set; }
 
     /// <summary>How many were sent from one node to another.</summary>
     public long BetweenNodes { get; private set; }
 
-    /// <summary>How many there were.</summary>
+    /// <summary>The counts of all delivered and lost messages.</summary>
     public MessageCounts Counts
     {
         get
@@ -33,7 +33,7 @@ internal sealed class MessageJournal(IReadOnlyList<string> nodes, Action<Message
         }
     }
 
-    /// <summary>Whether a name is a node's, whether that runs now or not.</summary>
+    /// <summary>Whether a name belongs to a node, running or not.</summary>
     public bool Knows(string name) => nodes.Contains(name, StringComparer.Ordinal);
 
     /// <summary>A message was sent.</summary>
@@ -44,10 +44,10 @@ internal sealed class MessageJournal(IReadOnlyList<string> nodes, Action<Message
         showSent?.Invoke(message);
     }
 
-    /// <summary>A message came to the end of its way.</summary>
+    /// <summary>Records a delivered or lost message.</summary>
     /// <param name="message">The message.</param>
     /// <param name="sent">When it was sent.</param>
-    /// <param name="received">When it arrived; null where it was lost.</param>
+    /// <param name="received">The arrival time, or null if it was lost.</param>
     public void Arrived(Message message, long sent, long? received)
     {
         lock (_lock)
@@ -62,9 +62,7 @@ internal sealed class MessageJournal(IReadOnlyList<string> nodes, Action<Message
             showReceived?.Invoke(message);
     }
 
-    /// <summary>The messages in the order in which they were sent, those around a time of the run: the last before it, and a few after.</summary>
-    /// <param name="time">The time.</param>
-    /// <param name="most">How many.</param>
+    /// <summary>Returns a window of messages in send order, about three quarters of them before the given time.</summary>
     public IReadOnlyList<RunMessage> Around(long time, int most)
     {
         lock (_lock)

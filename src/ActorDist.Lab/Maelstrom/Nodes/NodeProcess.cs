@@ -8,8 +8,8 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Maelstrom.Nodes;
 
 /// <summary>
-/// A program under test, one start of it: reads messages on its standard input, and writes them to its standard output. It has a process group of its own,
-/// so that what it starts itself is broken and ended with it.
+/// One run of the program under test, which exchanges messages over standard input and output. It has its own process group, so signals
+/// also reach its children.
 /// </summary>
 internal sealed class NodeProcess : INodeProcess
 {
@@ -32,10 +32,10 @@ internal sealed class NodeProcess : INodeProcess
         _ = WriteAsync();
     }
 
-    /// <summary>Ends with the program, once all that it printed is read: its exit code.</summary>
+    /// <summary>Completes with the exit code after the output has been read.</summary>
     public Task<int> Ended { get; }
 
-    /// <summary>Starts it.</summary>
+    /// <summary>Starts the program.</summary>
     /// <param name="program">Its path.</param>
     /// <param name="arguments">Its arguments.</param>
     /// <param name="read">Receives each line of its standard output.</param>
@@ -54,15 +54,15 @@ internal sealed class NodeProcess : INodeProcess
             StandardErrorEncoding = Encoding.UTF8,
         };
 
-        // An executable of .NET looks for the runtime in the usual places only; this process knows where one really is.
+        // A .NET executable searches only the default runtime locations, so point it at this process's runtime.
         start.Environment.TryAdd("DOTNET_ROOT", Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "../../..")));
         return new NodeProcess(Process.Start(start)!, read, readErrors);
     }
 
-    /// <summary>Gives it a message to read, some time.</summary>
+    /// <summary>Queues a message for the program's input.</summary>
     public void Write(Message message) => _input.Writer.TryWrite(message);
 
-    /// <summary>SIGKILL to it and all that it started; waits until it is gone.</summary>
+    /// <summary>Sends SIGKILL to the program and its children, and waits for its exit.</summary>
     public async Task KillAsync()
     {
         if (HasGroups)
@@ -72,7 +72,7 @@ internal sealed class NodeProcess : INodeProcess
         await Ended.WaitAsync(SignalTimeout);
     }
 
-    /// <summary>SIGSTOP: waits until it stands still. False where it has ended meanwhile.</summary>
+    /// <summary>Sends SIGSTOP and waits until the process is paused. Returns false if it has exited.</summary>
     public Task<bool> PauseAsync(CancellationToken cancellation)
     {
         Send(Signal.Stop);
@@ -82,10 +82,10 @@ internal sealed class NodeProcess : INodeProcess
     /// <summary>SIGCONT.</summary>
     public void Resume() => Send(Signal.Continue);
 
-    /// <summary>To the whole group, where it has one.</summary>
+    /// <summary>Signals the process group, or the process alone if it has none.</summary>
     private void Send(Signal signal)
     {
-        // It is no group yet in its first moment.
+        // The group does not exist until setsid has run.
         if (_identity is { IsAlive: true } own && !(HasGroups && LinuxProcessTable.SendToGroup(own, signal)))
             own.Send(signal);
     }
@@ -101,7 +101,7 @@ internal sealed class NodeProcess : INodeProcess
         await _process.WaitForExitAsync();
         _input.Writer.TryComplete();
 
-        // What it started may hold its output open.
+        // Bound the wait, because a child process may keep the output open.
         await Task.WhenAny(_reading, Task.Delay(LastWords));
         return _process.ExitCode;
     }
@@ -118,7 +118,7 @@ internal sealed class NodeProcess : INodeProcess
         }
         catch (IOException)
         {
-            // It has closed its input or ended; whoever waits for its exit code learns of the latter.
+            // The program closed its input or exited. An exit is reported through Ended.
         }
     }
 }

@@ -3,7 +3,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Maelstrom.Nodes;
 
-/// <summary>The program that people want tested: found, or a sentence that says what to do about it.</summary>
+/// <summary>Locates the program under test and diagnoses why it cannot start.</summary>
 internal static class NodeProgram
 {
     private const int Beginning = 256;
@@ -19,7 +19,7 @@ internal static class NodeProgram
 
     private static ReadOnlySpan<byte> Mark => [0xEF, 0xBB, 0xBF];
 
-    /// <summary>The whole path of a program: as it is given, or on PATH where it has no slash and is not here.</summary>
+    /// <summary>Resolves a program's full path. A bare name that is not in the working directory is looked up on PATH.</summary>
     /// <exception cref="ClusterException">It cannot be started; the message says what to do.</exception>
     public static string Find(string program)
     {
@@ -40,11 +40,11 @@ internal static class NodeProgram
             : path;
     }
 
-    /// <summary>Why a file cannot be started, and what to do; null where it can.</summary>
-    /// <param name="program">As people named it.</param>
+    /// <summary>Explains why a file cannot be started and how to fix it. Returns null if it can start.</summary>
+    /// <param name="program">The path as the user gave it.</param>
     /// <param name="start">Its first bytes.</param>
-    /// <param name="isExecutable">Whether anybody may execute it.</param>
-    /// <param name="isInstalled">Whether there is a program of a name or path.</param>
+    /// <param name="isExecutable">Whether any execute bit is set.</param>
+    /// <param name="isInstalled">Checks that an interpreter exists.</param>
     public static string? Complaint(string program, ReadOnlySpan<byte> start, bool isExecutable, Predicate<string> isInstalled)
     {
         var kind = Path.GetExtension(program);

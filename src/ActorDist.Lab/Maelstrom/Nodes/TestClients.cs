@@ -9,17 +9,11 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Maelstrom.Nodes;
 
-/// <summary>The clients: each asks one node, one operation after the other, and all that they ask and are told is their history.</summary>
-/// <param name="workload">What they ask.</param>
-/// <param name="options">The nodes, the concurrency and the timeouts.</param>
-/// <param name="exchange">Carries what they say.</param>
-/// <param name="complaints">Of answers that have not the form of the protocol.</param>
-/// <param name="run">The run.</param>
-/// <param name="time">Provides the timers.</param>
+/// <summary>Runs the workload's clients and records their history. Each client calls one node, one operation at a time.</summary>
 internal sealed class TestClients(
     Workload workload, NodeTestOptions options, Exchange exchange, Complaints complaints, RunRecorder run, TimeProvider time)
 {
-    /// <summary>How an event says that its node was not there.</summary>
+    /// <summary>The error suffix of an operation whose node was unavailable.</summary>
     public const string Away = " is away";
 
     private const int MinRetries = 2;
@@ -34,7 +28,7 @@ internal sealed class TestClients(
     private readonly int[] _finalSuccesses = new int[options.Work.Clients];
     private readonly bool[] _isFinished = new bool[options.Work.Clients];
 
-    /// <summary>What was asked and told until now.</summary>
+    /// <summary>The history so far.</summary>
     public IReadOnlyList<HistoryEvent> Events
     {
         get
@@ -44,17 +38,16 @@ internal sealed class TestClients(
         }
     }
 
-    /// <summary>Who was answered, by node and phase.</summary>
+    /// <summary>Outcome counts by node and phase.</summary>
     public IReadOnlyList<Availability> Availability(string store)
     {
         lock (_lock)
             return [.. _ends.Select(each => new Availability(store, each.Key.Phase, each.Key.Node, each.Value[0], each.Value[1], each.Value[2])).OrderBy(each => options.Work.Nodes.Index().First(node => string.Equals(node.Item, each.Side, StringComparison.Ordinal)).Index)];
     }
 
-    /// <summary>Asks at a rate, whichever client is free, until it is cancelled; returns when every operation has ended.</summary>
-    /// <param name="rate">Operations a second, on average; 0 for none.</param>
-    /// <param name="random">Chance.</param>
-    /// <param name="cancellation">The end.</param>
+    /// <summary>
+    /// Issues operations through idle clients until cancelled, then waits for those in flight. The rate is a mean per second and may be 0.
+    /// </summary>
     public async Task WorkAsync(double rate, SeededRandom random, CancellationToken cancellation)
     {
         var (free, working) = (Enumerable.Range(0, options.Work.Clients).ToList(), new Dictionary<Task, int>());
@@ -147,7 +140,7 @@ internal sealed class TestClients(
         if (type == EventType.Info || (type == EventType.Ok && call.EndsProcess))
             _processOf[client] += options.Work.Clients;
 
-        // What was asked before a fault, or answered after it, says nothing about who is available meanwhile.
+        // An operation that spans two phases says nothing about the availability in either.
         phase = string.Equals(phase, run.CurrentPhase, StringComparison.Ordinal) ? phase : RunRecorder.AcrossPhases;
         lock (_lock)
         {

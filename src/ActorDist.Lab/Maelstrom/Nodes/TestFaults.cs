@@ -6,20 +6,14 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Maelstrom.Nodes;
 
-/// <summary>Breaks links and nodes by chance while clients work: for a time, then all is whole for a time, and so on.</summary>
-/// <param name="nodes">The nodes.</param>
-/// <param name="exchange">Has the links.</param>
-/// <param name="journal">Counts what is lost.</param>
-/// <param name="run">The run.</param>
-/// <param name="random">Chance.</param>
-/// <param name="time">Provides the timers.</param>
+/// <summary>Injects random link and node faults, alternating with healthy periods.</summary>
 internal sealed class TestFaults(
     IReadOnlyList<TestedNode> nodes, Exchange exchange, MessageJournal journal, RunRecorder run, Random random, TimeProvider time)
 {
     /// <summary>The phase in which nothing is broken.</summary>
     public const string Whole = "nothing broken";
 
-    /// <summary>The phase in which something is.</summary>
+    /// <summary>The phase in which a fault is active.</summary>
     public const string Broken = "under faults";
 
     private const int HalfLost = 500;
@@ -49,7 +43,7 @@ internal sealed class TestFaults(
         Observed,
     }
 
-    /// <summary>What can be broken, with what becomes of it.</summary>
+    /// <summary>The supported faults and their descriptions.</summary>
     public static IReadOnlyDictionary<string, string> Known { get; } = new Dictionary<string, string>(StringComparer.Ordinal)
     {
         ["partition"] = "cut, isolate or ring, at random",
@@ -64,11 +58,11 @@ internal sealed class TestFaults(
         ["slow"] = "every message takes 100 ms longer",
     };
 
-    /// <summary>Breaks things until it is cancelled, and makes them whole.</summary>
-    /// <param name="faults">Of <see cref="Known"/>.</param>
-    /// <param name="interval">How long something is broken, and then whole, on average.</param>
+    /// <summary>Injects and heals faults until cancelled.</summary>
+    /// <param name="faults">Keys of <see cref="Known"/>.</param>
+    /// <param name="interval">The mean duration of a fault, and of the gap between faults.</param>
     /// <param name="timeLimit">The length of the test. Every fault is injected within it.</param>
-    /// <param name="cancellation">The end.</param>
+    /// <param name="cancellation">Stops the injection.</param>
     public Task MakeAsync(IReadOnlyList<string> faults, TimeSpan interval, TimeSpan timeLimit, CancellationToken cancellation)
     {
         _atStart = (journal.BetweenNodes, journal.Counts.Servers);

@@ -3,9 +3,7 @@ using ActorDist.Lab.Maelstrom.Protocol;
 
 namespace ActorDist.Lab.Maelstrom.Nodes;
 
-/// <summary>A node of the test through all its starts.</summary>
-/// <param name="name">Its name.</param>
-/// <param name="place">What all nodes have in common.</param>
+/// <summary>A node under test, across restarts.</summary>
 internal sealed class TestedNode(string name, NodePlace place)
 {
     private const int LinesShown = 12;
@@ -18,7 +16,7 @@ internal sealed class TestedNode(string name, NodePlace place)
     /// <summary>Its name.</summary>
     public string Name => name;
 
-    /// <summary>Whether it runs, or stands still.</summary>
+    /// <summary>Whether the process is running or paused.</summary>
     public bool IsThere => _process is { Ended.IsCompleted: false };
 
     /// <summary>Starts nodes together. Every init is answered before any node gets the workload's first message.</summary>
@@ -30,7 +28,7 @@ internal sealed class TestedNode(string name, NodePlace place)
         await Task.WhenAll(nodes.Select(node => node.IntroduceAsync(cancellation)));
     }
 
-    /// <summary>SIGKILL: whoever waits for an answer of it waits no more.</summary>
+    /// <summary>Kills the node with SIGKILL and ends all pending requests to it.</summary>
     public async Task KillAsync()
     {
         _life.MayEnd = true;
@@ -39,7 +37,7 @@ internal sealed class TestedNode(string name, NodePlace place)
             await process.KillAsync();
     }
 
-    /// <summary>SIGSTOP. False where it has ended.</summary>
+    /// <summary>Sends SIGSTOP. Returns false if the node has exited.</summary>
     public async Task<bool> PauseAsync(CancellationToken cancellation) => _process is { } process && await process.PauseAsync(cancellation);
 
     /// <summary>SIGCONT.</summary>
@@ -83,7 +81,7 @@ internal sealed class TestedNode(string name, NodePlace place)
         place.Exchange.AdmitClients(name);
     }
 
-    /// <summary>Asks for something that only has to be confirmed. True too where the node has ended, or confirmed something else: others complain of that.</summary>
+    /// <summary>Sends a setup request. Returns false only on a timeout, because an exit or a wrong reply is reported separately.</summary>
     private async Task<bool> TellAsync(JsonObject request, CancellationToken cancellation)
     {
         try
@@ -117,7 +115,7 @@ internal sealed class TestedNode(string name, NodePlace place)
         }
         catch (FormatException wrong)
         {
-            // What it was killed in the middle of is no message.
+            // A kill can truncate the last line, which is not a protocol error.
             if (!life.MayEnd)
                 place.Complaints.Raise(NodeTestResult.Protocol, $"{name} violated the protocol: line {number} of its standard output {wrong.Message}.");
         }
@@ -160,7 +158,7 @@ internal sealed class TestedNode(string name, NodePlace place)
         }
     }
 
-    /// <summary>One start of it. Whoever watches that start must not take the next for it.</summary>
+    /// <summary>The state of one incarnation, so that callbacks of an old process cannot affect its successor.</summary>
     private sealed class Life
     {
         /// <summary>Whether it was killed by the test.</summary>
@@ -171,14 +169,14 @@ internal sealed class TestedNode(string name, NodePlace place)
     }
 }
 
-/// <summary>What all nodes of a test have in common.</summary>
+/// <summary>The environment shared by all nodes of a test.</summary>
 /// <param name="Launch">Starts the program.</param>
-/// <param name="Nodes">The names of all.</param>
-/// <param name="Introduction">What each is told after its init.</param>
-/// <param name="Exchange">Carries what they say.</param>
-/// <param name="Complaints">Of what no node may do.</param>
-/// <param name="LogFolder">Where their standard errors go.</param>
-/// <param name="ShowError">Shows people a line of a node's standard error; null where they did not ask.</param>
+/// <param name="Nodes">All node names.</param>
+/// <param name="Introduction">Creates the workload's setup message, sent after init.</param>
+/// <param name="Exchange">Routes messages.</param>
+/// <param name="Complaints">Collects fatal node errors.</param>
+/// <param name="LogFolder">Receives the nodes' standard error.</param>
+/// <param name="ShowError">An optional callback for each line of standard error.</param>
 internal sealed record NodePlace(
     NodeLauncher Launch,
     IReadOnlyList<string> Nodes,

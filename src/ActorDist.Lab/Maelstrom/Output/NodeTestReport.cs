@@ -6,10 +6,10 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Maelstrom.Output;
 
-/// <summary>A test as a folder with its page, and as one JSON object.</summary>
+/// <summary>Writes a test's results as a report directory or as one JSON object.</summary>
 internal static class NodeTestReport
 {
-    /// <summary>More cannot be followed on a page.</summary>
+    /// <summary>Keeps the message diagram readable.</summary>
     private const int MostMessages = 150;
 
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web)
@@ -73,7 +73,7 @@ internal static class NodeTestReport
             Format);
     }
 
-    /// <summary>The same word as runs have it.</summary>
+    /// <summary>Converts a checker verdict to a run verdict.</summary>
     public static Demo.Verdict Word(Verdict verdict) => verdict switch
     {
         Verdict.Held => Demo.Verdict.Held,

@@ -7,12 +7,11 @@ using ActorDist.Verification.Workloads.Sets;
 
 namespace ActorDist.Lab.Maelstrom.Output;
 
-/// <summary>What was measured in a test, as tables.</summary>
+/// <summary>Builds the measurement tables of a node test.</summary>
 internal static class NodeTestTables
 {
     private static readonly double[] Quantiles = [0, 0.5, 0.95, 0.99, 1];
 
-    /// <summary>The tables.</summary>
     public static IReadOnlyList<RunTable> Of(NodeTestResult result)
     {
         var operations = DrawnOperation.Of(result.Events);

@@ -3,36 +3,33 @@ using System.Text.Json.Nodes;
 
 namespace ActorDist.Lab.Maelstrom.Protocol;
 
-/// <summary>A message of Maelstrom's protocol: one JSON object a line.</summary>
-/// <param name="Source">Who sent it.</param>
-/// <param name="Destination">Whom it is for.</param>
-/// <param name="Body">What it says: a type, and what belongs to that.</param>
+/// <summary>A Maelstrom protocol message, sent as one JSON object per line.</summary>
 internal sealed record Message(string Source, string Destination, JsonObject Body)
 {
     private const int MostShown = 200;
 
     private static readonly JsonSerializerOptions Readable = new() { Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    /// <summary>Counts the messages of a run; nodes may ignore it.</summary>
+    /// <summary>A sequence number within the run. Nodes may ignore it.</summary>
     public long Id { get; init; }
 
-    /// <summary>What it is: echo, echo_ok, error and the like; empty where that is missing.</summary>
+    /// <summary>The body's type, such as echo or echo_ok. Empty if missing.</summary>
     public string Type => TextOf("type") ?? "";
 
-    /// <summary>The number under which an answer is awaited; null where none is.</summary>
+    /// <summary>The <c>msg_id</c>, if present.</summary>
     public long? Number => NumberOf("msg_id");
 
-    /// <summary>The number of the message that this one answers; null where it answers none.</summary>
+    /// <summary>The <c>in_reply_to</c>, if present.</summary>
     public long? InReplyTo => NumberOf("in_reply_to");
 
-    /// <summary>Clients are called c and a number. What they send takes no time: as if each sat beside its node.</summary>
+    /// <summary>Whether the sender or receiver is a client. Such messages have no latency.</summary>
     public bool IsOfClient => IsClient(Source) || IsClient(Destination);
 
     /// <summary>Whether a name is a client's.</summary>
     public static bool IsClient(string name) => name.StartsWith('c');
 
     /// <summary>Reads a line that a node printed.</summary>
-    /// <exception cref="FormatException">It is no message; the sentence says why.</exception>
+    /// <exception cref="FormatException">The line is not a valid message.</exception>
     public static Message Parse(string line)
     {
         JsonNode? node;
@@ -50,7 +47,7 @@ internal sealed record Message(string Source, string Destination, JsonObject Bod
         return new Message(Name(message, "src", line), Name(message, "dest", line), message["body"] as JsonObject ?? throw Lacking("body", "an object", line));
     }
 
-    /// <summary>The line for a node.</summary>
+    /// <summary>Serializes the message for a node's input.</summary>
     public string ToLine() => new JsonObject
     {
         ["id"] = Id,
@@ -59,10 +56,10 @@ internal sealed record Message(string Source, string Destination, JsonObject Bod
         ["body"] = Body.DeepClone(),
     }.ToJsonString(Readable);
 
-    /// <summary>The answer of an error.</summary>
+    /// <summary>Creates the body of an error reply.</summary>
     public static JsonObject Error(int code, string text) => new() { ["type"] = "error", ["code"] = code, ["text"] = text };
 
-    /// <summary>Text as it is shown to people: not more than a line or two.</summary>
+    /// <summary>Truncates text for display.</summary>
     public static string Shown(string text) => text.Length <= MostShown ? text : $"{text[..MostShown]}... ({text.Length} characters)";
 
     /// <inheritdoc/>

@@ -2,10 +2,10 @@ using System.Text.Json.Nodes;
 
 namespace ActorDist.Lab.Maelstrom.Protocol;
 
-/// <summary>An error that a node answers: its code says whether what was asked certainly was not done.</summary>
-/// <param name="Code">0 to 30 have a meaning; nodes have their own from 1000.</param>
-/// <param name="Name">What it is called.</param>
-/// <param name="IsDefinite">Whether it certainly was not done, and will not be.</param>
+/// <summary>A Maelstrom error code.</summary>
+/// <param name="Code">Codes 0 to 30 are predefined. Custom codes start at 1000.</param>
+/// <param name="Name">The error's name.</param>
+/// <param name="IsDefinite">Whether the operation definitely did not and will not take effect.</param>
 internal sealed record ProtocolError(long Code, string Name, bool IsDefinite)
 {
     /// <summary>The key has no value.</summary>
@@ -14,7 +14,7 @@ internal sealed record ProtocolError(long Code, string Name, bool IsDefinite)
     /// <summary>The key has another value.</summary>
     public const int PreconditionFailed = 22;
 
-    /// <summary>What was asked is nothing that is offered.</summary>
+    /// <summary>The request type is not supported.</summary>
     public const int NotSupported = 10;
 
     private static readonly Dictionary<long, ProtocolError> Known = new ProtocolError[]
@@ -32,10 +32,10 @@ internal sealed record ProtocolError(long Code, string Name, bool IsDefinite)
         new(30, "txn-conflict", IsDefinite: true),
     }.ToDictionary(error => error.Code);
 
-    /// <summary>Whether an event's error tells that a right node may have refused too: for what its keys had, or for another transaction.</summary>
+    /// <summary>Whether a correct node could return this error, because of a key's state or a transaction conflict.</summary>
     public static bool IsOfState(string error) => Known.Values.Any(each => each.Code >= KeyDoesNotExist && error.StartsWith($"{each.Name}:", StringComparison.Ordinal));
 
-    /// <summary>The error of an answer; one without a known code may mean anything.</summary>
+    /// <summary>Parses an error reply. An unknown code is treated as indefinite.</summary>
     public static ProtocolError Of(JsonObject body) => body["code"] is JsonValue value && value.TryGetValue<long>(out var code)
         ? Known.GetValueOrDefault(code) ?? new ProtocolError(code, $"error {code}", IsDefinite: false)
         : new ProtocolError(-1, "error without a code", IsDefinite: false);

@@ -2,10 +2,10 @@ using ActorDist.Lab.Simulation;
 
 namespace ActorDist.Lab.Maelstrom.Services;
 
-/// <summary>The services that every network has, by the names under which they are asked.</summary>
+/// <summary>The built-in services, keyed by their network names.</summary>
 internal static class AllServices
 {
-    /// <summary>New ones, without any values.</summary>
+    /// <summary>Creates the services with empty state.</summary>
     public static IReadOnlyDictionary<string, IService> Create(SeededRandom random) => new Dictionary<string, IService>(StringComparer.Ordinal)
     {
         ["lin-kv"] = new LinearizableStore(),

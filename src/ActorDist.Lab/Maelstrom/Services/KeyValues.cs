@@ -4,9 +4,7 @@ using ActorDist.Lab.Maelstrom.Protocol;
 
 namespace ActorDist.Lab.Maelstrom.Services;
 
-/// <summary>
-/// Values by their keys, and the time of each on a logical clock (Lamport 1978). Requests are read, write and cas.
-/// </summary>
+/// <summary>An immutable key-value map with Lamport timestamps. It supports read, write and cas.</summary>
 internal sealed class KeyValues
 {
     private readonly ImmutableDictionary<string, (long Time, JsonNode? Value)> _values;
@@ -38,7 +36,7 @@ internal sealed class KeyValues
         };
     }
 
-    /// <summary>Of each key the value that was written last by the logical clocks; of two at the same time this one's.</summary>
+    /// <summary>Merges two maps, keeping the newer value of each key. This map wins ties.</summary>
     public KeyValues Merge(KeyValues other)
     {
         var merged = _values.ToBuilder();

@@ -3,8 +3,7 @@ using ActorDist.Lab.Simulation;
 
 namespace ActorDist.Lab.Maelstrom.Services;
 
-/// <summary><c>lww-kv</c>: copies that answer by themselves and exchange what they have now and then. The last write of a key wins, by logical clocks.</summary>
-/// <param name="random">Chance.</param>
+/// <summary><c>lww-kv</c>: independent replicas that merge at random. The last write wins, by logical clock.</summary>
 internal sealed class LastWriteWinsStore(SeededRandom random) : IService
 {
     private const int Copies = 5;

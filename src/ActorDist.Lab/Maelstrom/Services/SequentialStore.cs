@@ -5,13 +5,12 @@ using ActorDist.Lab.Simulation;
 namespace ActorDist.Lab.Maelstrom.Services;
 
 /// <summary>
-/// <c>seq-kv</c>: all see the changes in one order, but a client may see the past, any state since the last that it saw. What changes something
-/// happens in the present, and whoever asked for it is there from then on.
+/// <c>seq-kv</c>: changes have one global order, but a read may return any state at or after the client's last one. A change applies to the
+/// latest state and advances the client to it.
 /// </summary>
-/// <param name="random">Chance.</param>
 internal sealed class SequentialStore(SeededRandom random) : IService
 {
-    /// <summary>Older states than these are forgotten.</summary>
+    /// <summary>The number of recent states to keep.</summary>
     private const int Remembered = 32;
 
     private readonly List<KeyValues> _states = [KeyValues.Empty];

@@ -3,7 +3,7 @@ using ActorDist.Lab.Maelstrom.Protocol;
 
 namespace ActorDist.Lab.Maelstrom.Services;
 
-/// <summary><c>lin-tso</c>: numbers from 0, each given once, and later ones greater.</summary>
+/// <summary><c>lin-tso</c>: strictly increasing timestamps, starting at 0.</summary>
 internal sealed class TimestampOracle : IService
 {
     private long _next;

@@ -24,7 +24,7 @@ internal static class AllWorkloads
     /// <summary>All names.</summary>
     public static IReadOnlyCollection<string> Names => Known.Keys;
 
-    /// <summary>A workload that begins.</summary>
+    /// <summary>Creates the named workload.</summary>
     public static Workload Create(string name, WorkloadOptions options, SeededRandom random) => Known[name](options, random);
 
     private static Transactions OfTransactions(WorkloadOptions options, SeededRandom random, string write) =>

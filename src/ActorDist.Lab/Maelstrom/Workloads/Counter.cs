@@ -4,9 +4,7 @@ using ActorDist.Lab.Simulation;
 
 namespace ActorDist.Lab.Maelstrom.Workloads;
 
-/// <summary><c>g-counter</c> and <c>pn-counter</c>: every node shows the sum of all that was added, in the end.</summary>
-/// <param name="random">Chance.</param>
-/// <param name="onlyGrows">Whether nothing negative is added.</param>
+/// <summary><c>g-counter</c> and <c>pn-counter</c>: every node eventually returns the sum of all additions.</summary>
 internal sealed class Counter(SeededRandom random, bool onlyGrows) : Workload
 {
     private const int Most = 4;

@@ -4,7 +4,7 @@ using ActorDist.Lab.Simulation;
 
 namespace ActorDist.Lab.Maelstrom.Workloads;
 
-/// <summary><c>echo</c>: what is sent comes back.</summary>
+/// <summary><c>echo</c>: a node returns each payload unchanged.</summary>
 internal sealed class Echo(SeededRandom random) : Workload
 {
     private const int Texts = 128;
@@ -27,7 +27,7 @@ internal sealed class Echo(SeededRandom random) : Workload
         var text = $"Please echo {random.Below(Texts)}";
         return Call.Ask("echo", text, new JsonObject { ["type"] = "echo", ["echo"] = text }, "echo", echo =>
         {
-            // The checker would take an object for a whole reply, as Maelstrom records it.
+            // Reject objects here, because the checker would mistake one for a full reply body in Maelstrom's history format.
             if (echo is JsonObject)
                 throw ReplyValues.Expected("a string", echo);
         });

@@ -5,10 +5,10 @@ using ActorDist.Lab.Simulation;
 namespace ActorDist.Lab.Maelstrom.Workloads;
 
 /// <summary>
-/// <c>g-set</c> and <c>broadcast</c>: what was added at one node is there at every node in the end. The two differ in their words, and in that nodes of
-/// the latter are told their neighbours.
+/// <c>g-set</c> and <c>broadcast</c>: every added element eventually reaches every node. They differ only in message names, and in that
+/// broadcast nodes receive a topology.
 /// </summary>
-/// <param name="random">Chance.</param>
+/// <param name="random">The random source.</param>
 /// <param name="topology">The neighbours of each node; null for a g-set.</param>
 internal sealed class GrowingSet(SeededRandom random, IReadOnlyDictionary<string, IReadOnlyList<string>>? topology) : Workload
 {

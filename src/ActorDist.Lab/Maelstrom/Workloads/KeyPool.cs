@@ -2,20 +2,17 @@ using ActorDist.Lab.Simulation;
 
 namespace ActorDist.Lab.Maelstrom.Workloads;
 
-/// <summary>
-/// The keys on which transactions and logs work: a few at a time, the later ones of them more often. A key that was written often enough gives way to
-/// a new one. Every value is written once to its key.
-/// </summary>
-/// <param name="random">Chance.</param>
-/// <param name="count">How many at a time.</param>
-/// <param name="mostWrites">How often one is written.</param>
+/// <summary>A small set of active keys for transactions and logs, with skewed access. Values are unique per key.</summary>
+/// <param name="random">The random source.</param>
+/// <param name="count">The number of active keys.</param>
+/// <param name="mostWrites">The number of writes after which a key is replaced.</param>
 internal sealed class KeyPool(SeededRandom random, int count, int mostWrites)
 {
     private readonly long[] _keys = [.. Enumerable.Range(0, count)];
     private readonly int[] _writes = new int[count];
     private long _next = count;
 
-    /// <summary>The present ones.</summary>
+    /// <summary>The active keys.</summary>
     public IReadOnlyList<long> Present => _keys;
 
     /// <summary>A key to read.</summary>
@@ -30,7 +27,7 @@ internal sealed class KeyPool(SeededRandom random, int count, int mostWrites)
         return (_keys[place], ++_writes[place]);
     }
 
-    /// <summary>Each place twice as often as the one before.</summary>
+    /// <summary>Picks a slot. Each is about twice as likely as the one before.</summary>
     private int Place()
     {
         var place = count - 1;

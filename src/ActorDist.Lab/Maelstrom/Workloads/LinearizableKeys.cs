@@ -14,8 +14,8 @@ internal sealed class LinearizableKeys : Workload
     private const int Values = 5;
 
     /// <summary>
-    /// A process whose operation has an unknown outcome is followed by another, and each such operation makes judging harder: so a group takes a new key
-    /// after so many processes, and after so many operations too.
+    /// Each unknown outcome starts a new process and makes checking harder. A group therefore moves to a new key after this many processes,
+    /// or after the operation limit.
     /// </summary>
     private const int MostProcesses = 20;
 
@@ -27,7 +27,6 @@ internal sealed class LinearizableKeys : Workload
     private readonly Group[] _groups;
     private int _keys;
 
-    /// <summary>Clients for so many nodes.</summary>
     public LinearizableKeys(SeededRandom random, int nodes, int clients)
     {
         var groups = Math.Max(1, clients / (2 * nodes));
@@ -67,7 +66,7 @@ internal sealed class LinearizableKeys : Workload
 
     private int GroupOf(int client) => Math.Min(client / (2 * _nodes), _groups.Length - 1);
 
-    /// <summary>A key that does not exist has no value; what was written cannot be gone again.</summary>
+    /// <summary>Records "key does not exist" as a read of null, so that the checker notices a lost write.</summary>
     private static Call Read(int key) => Call.Ask("read", null, Request("read", key), "value", Check) with
     {
         Key = $"{key}",

@@ -5,11 +5,11 @@ using ActorDist.Lab.Simulation;
 namespace ActorDist.Lab.Maelstrom.Workloads;
 
 /// <summary><c>txn-list-append</c> and <c>txn-rw-register</c>: transactions on several keys keep a consistency model.</summary>
-/// <param name="random">Chance.</param>
+/// <param name="random">The random source.</param>
 /// <param name="keys">The keys.</param>
-/// <param name="write">What a step that writes is called: append or w.</param>
+/// <param name="write">The name of the write step: append or w.</param>
 /// <param name="mostSteps">How many steps a transaction has at most.</param>
-/// <param name="models">The models.</param>
+/// <param name="models">The consistency models to check.</param>
 internal sealed class Transactions(SeededRandom random, KeyPool keys, string write, int mostSteps, IReadOnlyList<string> models) : Workload
 {
     /// <inheritdoc/>

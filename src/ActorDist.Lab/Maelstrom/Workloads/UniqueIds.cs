@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace ActorDist.Lab.Maelstrom.Workloads;
 
-/// <summary><c>unique-ids</c>: no ID is given twice, by whichever node.</summary>
+/// <summary><c>unique-ids</c>: generated IDs are unique across all nodes.</summary>
 internal sealed class UniqueIds : Workload
 {
     /// <inheritdoc/>

@@ -4,17 +4,17 @@ using ActorDist.Lab.Maelstrom.Network;
 namespace ActorDist.Lab.Maelstrom.Workloads;
 
 /// <summary>
-/// What clients ask of nodes, and how the answers are judged. It has no clock and takes chance as an input: the same calls give the same requests.
+/// Generates client requests and selects their checkers. It is deterministic, with no clock and an injected random source.
 /// </summary>
 internal abstract class Workload
 {
-    /// <summary>What a node must be to pass.</summary>
+    /// <summary>The guarantee under test.</summary>
     public abstract string Claim { get; }
 
-    /// <summary>The judges of <c>lab judge</c> that are asked.</summary>
+    /// <summary>The <c>lab judge</c> models to check.</summary>
     public abstract IReadOnlyList<string> Judges { get; }
 
-    /// <summary>The functions of which each must be done once, or nothing is shown.</summary>
+    /// <summary>The operations that must each succeed at least once.</summary>
     public abstract IReadOnlyList<string> Functions { get; }
 
     /// <summary>Whether the nodes get time to converge before the final reads.</summary>
@@ -29,7 +29,7 @@ internal abstract class Workload
     /// <summary>How long a client waits for an answer.</summary>
     public virtual TimeSpan Patience(Latency latency) => TimeSpan.FromSeconds(5);
 
-    /// <summary>What a node is told after its init; null for nothing.</summary>
+    /// <summary>The setup message to send after init, if any.</summary>
     public virtual JsonObject? Introduction() => null;
 
     /// <summary>A client's next operation.</summary>

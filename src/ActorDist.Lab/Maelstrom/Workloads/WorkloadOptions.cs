@@ -1,13 +1,13 @@
 namespace ActorDist.Lab.Maelstrom.Workloads;
 
-/// <summary>What workloads can be told.</summary>
+/// <summary>Options of a workload.</summary>
 /// <param name="Nodes">The nodes' names.</param>
 /// <param name="Concurrency">How many operations may be in flight.</param>
-/// <param name="Topology">Which nodes are told to be neighbours.</param>
-/// <param name="ConsistencyModels">What transactions must keep.</param>
-/// <param name="KeyCount">On how many keys transactions work at a time; null for the workload's own number.</param>
+/// <param name="Topology">The name of the broadcast topology.</param>
+/// <param name="ConsistencyModels">The models to check transactions against.</param>
+/// <param name="KeyCount">The number of active keys, or null for the default.</param>
 /// <param name="MaxTransactionLength">How many steps a transaction has at most.</param>
-/// <param name="MaxWritesPerKey">How often a key is written.</param>
+/// <param name="MaxWritesPerKey">The number of writes after which a key is replaced.</param>
 internal sealed record WorkloadOptions(
     IReadOnlyList<string> Nodes,
     int Concurrency,

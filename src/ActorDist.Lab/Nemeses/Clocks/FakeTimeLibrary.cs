@@ -7,7 +7,7 @@ internal static class FakeTimeLibrary
 {
     private const string Name = "faketime/libfaketimeMT.so.1";
 
-    /// <summary>Its path on a machine; null where it is not installed.</summary>
+    /// <summary>Returns the library's path, or null if it is not installed.</summary>
     public static string? Find(Machine machine) =>
         new[] { $"/usr/lib/{Triplet}/{Name}", $"/usr/lib/{Name}", $"/usr/lib64/{Name}" }.FirstOrDefault(machine.Exists);
 

@@ -5,10 +5,9 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Nemeses.Clocks;
 
 /// <summary>
-/// The system's clock as one node's process reads it, an hour wrong, by libfaketime: all that asks for the time of day is deceived, and
-/// timers are not. It jumps to the other side while the node runs. The machine's clock is left alone.
+/// Uses libfaketime to set one node's wall clock an hour back, and then an hour ahead while it runs. Timers and the machine's clock are
+/// unaffected.
 /// </summary>
-/// <param name="name">The node.</param>
 internal sealed class FakedTime(string name) : Fault(
     $"time of {name}", $"{name} restarted with a system clock that is an hour off and jumps")
 {
@@ -26,10 +25,10 @@ internal sealed class FakedTime(string name) : Fault(
         await node.KillAsync(cancellation);
         await cluster.StartAsync(name, cancellation,
         [
-            // The steady clock stays right, or every timer would fire at the wrong time; the file is read at each call, so a jump is seen at once.
+            // Leave the monotonic clock alone, or every timer would misfire. Disable the cache, so that a jump takes effect at once.
             "env", $"LD_PRELOAD={library}", $"FAKETIME_TIMESTAMP_FILE={OffsetFile(node)}", "FAKETIME_NO_CACHE=1", "FAKETIME_DONT_FAKE_MONOTONIC=1",
 
-            // Its workaround for waits on the steady clock ends each of them at once, and the runtime's threads then spin on all cores.
+            // This libfaketime workaround makes monotonic waits return immediately, so the runtime's threads would spin on all cores.
             "FAKETIME_FORCE_MONOTONIC_FIX=0",
         ]);
         return await SeenAsync(node, cancellation);
@@ -54,7 +53,7 @@ internal sealed class FakedTime(string name) : Fault(
         return Task.FromResult<string?>(null);
     }
 
-    /// <summary>What the node's answers say of the time, once that is as far off as it is to be.</summary>
+    /// <summary>Returns evidence if the node's HTTP Date header shows the intended offset, otherwise null.</summary>
     private async Task<string?> SeenAsync(NodeProcess node, CancellationToken cancellation)
     {
         var at = new Uri(node.Spec.Http, "alive");

@@ -3,8 +3,7 @@ using ActorDist.Testbed.Links;
 
 namespace ActorDist.Lab.Nemeses.Clocks;
 
-/// <summary>The same clock jumps forth and back while the node runs.</summary>
-/// <param name="name">The node.</param>
+/// <summary>Makes a running node's hybrid clock skew alternate between +30 s and -30 s.</summary>
 internal sealed class JumpingClock(string name) : WrongClock(name, Jumps[0])
 {
     private static readonly string[] Jumps = ["30s", "-30s"];

@@ -3,14 +3,14 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Nemeses.Clocks;
 
-/// <summary>The clock that only hybrid clocks and last-write-wins read is wrong at a node, by the node's own switch.</summary>
+/// <summary>Skews a node's clock through its fault switch. Only hybrid clocks and last-write-wins read that clock.</summary>
 /// <param name="name">The node.</param>
-/// <param name="skew">How wrong, such as -5s.</param>
+/// <param name="skew">The offset, such as -5s.</param>
 internal class WrongClock(string name, string skew) : Fault(ClockOf(name), $"the clock of {name} is skewed by {skew}")
 {
     private const string Right = "0s";
 
-    /// <summary>What such a fault is on.</summary>
+    /// <summary>The fault target name of a node's clock.</summary>
     public static string ClockOf(string name) => $"clock of {name}";
 
     /// <inheritdoc/>
@@ -20,12 +20,12 @@ internal class WrongClock(string name, string skew) : Fault(ClockOf(name), $"the
     /// <inheritdoc/>
     public override async Task<string?> EndAsync(FaultyCluster cluster, CancellationToken cancellation)
     {
-        // Where it has ended, its next start has a right clock.
+        // A node that has exited restarts without the skew.
         if (cluster.Node(name) is { State: not NodeState.Ended } node)
             await new NodeSwitch(node).SkewAsync(Right, cancellation);
         return null;
     }
 
-    /// <summary>What the node's answer shows.</summary>
+    /// <summary>Formats the node's reported skew as evidence.</summary>
     protected string Says(string told) => $"{name} reports a clock skew of {told}";
 }

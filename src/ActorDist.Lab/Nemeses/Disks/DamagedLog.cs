@@ -3,10 +3,9 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Nemeses.Disks;
 
 /// <summary>
-/// A byte of what a killed node had acknowledged has changed on its disk: it must refuse to start, and say which file is damaged. It comes
-/// back with an empty disk, which is another replica.
+/// Kills a node and corrupts one byte of acknowledged data. The node must refuse to start and name the damaged file. It then returns on an
+/// empty disk as a new replica.
 /// </summary>
-/// <param name="name">The node.</param>
 internal sealed class DamagedLog(string name) : Fault(name, $"{name} killed by SIGKILL, and a byte of its log changed")
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);

@@ -7,13 +7,13 @@ using Microsoft.Win32.SafeHandles;
 namespace ActorDist.Lab.Nemeses.Disks;
 
 /// <summary>
-/// A disk of a node's own: a file with a file system in it, mounted over the node's data folder where only the node's process sees it. The
-/// kernel unmounts it when that process ends, whatever becomes of the laboratory.
+/// A file system image mounted over a node's data directory in a private mount namespace. The kernel unmounts it when the node exits, even
+/// if the lab crashes.
 /// </summary>
 /// <param name="node">The node.</param>
 /// <param name="type">The file system.</param>
-/// <param name="options">How it is mounted.</param>
-/// <param name="room">How much it has free at least, in bytes.</param>
+/// <param name="options">The mount options.</param>
+/// <param name="room">The minimum free space, in bytes.</param>
 internal sealed class DiskImage(NodeProcess node, string type, string options, long room)
 {
     private const string Filler = "filler";
@@ -32,18 +32,20 @@ internal sealed class DiskImage(NodeProcess node, string type, string options, l
 
     private string Part => File + ".part";
 
-    /// <summary>What is missing on a machine where none can be made; null where nothing is.</summary>
+    /// <summary>Returns why this machine cannot mount images, or null if it can.</summary>
     public static string? Lack(Machine machine) => machine.LacksRights
         ?? machine.LacksTool(("unshare", "util-linux"), ("losetup", "mount"), ("mke2fs", "e2fsprogs"))
         ?? (machine.Exists("/dev/loop-control") ? null : "the kernel has no loop devices");
 
-    /// <summary>One with little room, which can be filled: ext2 sets nothing aside for a file before it is written, so a full disk is full at once.</summary>
+    /// <summary>
+    /// A small image for disk-full tests. It uses ext2, which does not preallocate, so writes fail as soon as it is full.
+    /// </summary>
     public static DiskImage Small(NodeProcess node) => new(node, "ext2", "loop", 48 * MiB);
 
-    /// <summary>One that can lose its power: with a journal, and writing nothing by itself for as long as a fault lasts.</summary>
+    /// <summary>A journaled image for power-loss tests. Its commit interval outlasts the fault.</summary>
     public static DiskImage Journaled(NodeProcess node) => new(node, "ext4", "loop,commit=600,noauto_da_alloc", 1024 * MiB);
 
-    /// <summary>Prepares the node's surroundings, and becomes the node.</summary>
+    /// <summary>A wrapper command that mounts the image and then execs the node.</summary>
     public IReadOnlyList<string> Through =>
         ["unshare", "--mount", "--propagation", "private", "sh", "-c", $"mount -o {options} \"$0\" \"$1\" && shift && exec \"$@\"", File, node.DataFolder];
 
@@ -51,15 +53,15 @@ internal sealed class DiskImage(NodeProcess node, string type, string options, l
     private string Seen => $"/proc/{node.Identity!.Value.Pid}/root{node.DataFolder}";
 
     /// <summary>
-    /// Makes it with what the node, which does not run, has in its data folder, which is empty then: a node that started on what it kept there
-    /// before would have forgotten what it acknowledged since.
+    /// Moves a stopped node's data into a new image. The data directory is emptied, so that the node can never start from the outdated
+    /// copy.
     /// </summary>
-    /// <exception cref="ClusterException">It could not be made.</exception>
+    /// <exception cref="ClusterException">The image could not be created.</exception>
     public async Task MakeAsync(CancellationToken cancellation)
     {
         var used = new DirectoryInfo(node.DataFolder).EnumerateFiles("*", SearchOption.AllDirectories).Sum(file => file.Length);
         var kibibytes = ((2 * used) + room) / 1024;
-        // Under another name until it is whole, or a fault that was stopped here would put a part back.
+        // Build under a temporary name, so that an interrupted fault cannot restore a partial image.
         await Tool.RunAsync(
             cancellation, "mke2fs", "-q", "-F", "-t", type, "-m", "0", "-d", node.DataFolder, Part, kibibytes.ToString(CultureInfo.InvariantCulture));
         System.IO.File.Move(Part, File);
@@ -67,8 +69,8 @@ internal sealed class DiskImage(NodeProcess node, string type, string options, l
         Directory.CreateDirectory(node.DataFolder);
     }
 
-    /// <summary>Takes all room that is left, while the node runs.</summary>
-    /// <returns>What the system says when a single byte more does not fit.</returns>
+    /// <summary>Uses up all free space while the node runs.</summary>
+    /// <returns>The operating system's error for the last one-byte write.</returns>
     public string Fill()
     {
         using var filler = new FileStream(Path.Combine(Seen, Filler), FileMode.Append, FileAccess.Write, FileShare.None, bufferSize: 0);
@@ -89,14 +91,14 @@ internal sealed class DiskImage(NodeProcess node, string type, string options, l
         }
     }
 
-    /// <summary>Gives the room back, while the node runs.</summary>
+    /// <summary>Frees the space again while the node runs.</summary>
     public void MakeRoom() => System.IO.File.Delete(Path.Combine(Seen, Filler));
 
     /// <summary>
-    /// Takes its power, while the node's process stands still: the file system writes nothing more, so that what was not synced is gone. A file
-    /// that was just written there must be among it.
+    /// Simulates a power loss by shutting the file system down without flushing. The node must be paused. An unsynced canary file later
+    /// proves that data was lost.
     /// </summary>
-    /// <exception cref="ClusterException">The file system goes on.</exception>
+    /// <exception cref="ClusterException">The shutdown failed.</exception>
     public void LosePower()
     {
         using var written = System.IO.File.OpenHandle(Path.Combine(Seen, Unsynced), FileMode.CreateNew, FileAccess.Write);
@@ -107,8 +109,8 @@ internal sealed class DiskImage(NodeProcess node, string type, string options, l
                 $"Cannot simulate a power loss on {File}: {new Win32Exception(Marshal.GetLastPInvokeError()).Message}");
     }
 
-    /// <summary>Puts what the node, which does not run any more, has kept there back into its data folder, where there is room.</summary>
-    /// <exception cref="ClusterException">It could not be read, or kept what a power loss should have taken.</exception>
+    /// <summary>Copies the image's contents back to the data directory and deletes the image. The node must be stopped.</summary>
+    /// <exception cref="ClusterException">The image could not be read, or the canary file survived the power loss.</exception>
     public async Task GiveBackAsync(CancellationToken cancellation)
     {
         if (!System.IO.File.Exists(File))

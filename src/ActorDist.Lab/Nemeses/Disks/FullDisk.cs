@@ -3,10 +3,9 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Nemeses.Disks;
 
 /// <summary>
-/// The disk of a node is full while it runs. The node must take nothing in and say so, and go on by itself when there is room again; what it had
-/// acknowledged is there.
+/// Fills a running node's disk. The node must stop storing writes, report the condition, keep its acknowledged data, and recover when space
+/// is freed.
 /// </summary>
-/// <param name="name">The node.</param>
 internal sealed class FullDisk(string name) : Fault(name, $"{name} restarted on a small disk, which was then filled")
 {
     private const string Said = "is full: ";

@@ -3,10 +3,9 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Nemeses.Disks;
 
 /// <summary>
-/// Nodes that lose their power at one moment, and with it whatever they had not synced, which SIGKILL leaves to the kernel. They live on disks
-/// of their own while it lasts, lose the power at its end, and are started on what is left.
+/// Cuts the power of several nodes at once. Unlike SIGKILL, this discards unsynced data. The nodes run on disk images during the fault,
+/// lose power when it ends, and restart from the surviving data.
 /// </summary>
-/// <param name="names">The nodes.</param>
 internal sealed class PowerLoss(params string[] names)
     : Fault($"power of {Names.Of(names)}", $"{Names.Of(names)} lost power and all unsynced data")
 {
@@ -33,7 +32,7 @@ internal sealed class PowerLoss(params string[] names)
     /// <inheritdoc/>
     public override async Task<string?> EndAsync(FaultyCluster cluster, CancellationToken cancellation)
     {
-        // One that has ended, as a node does that was cut off, has lost its power after its last write.
+        // A node that has already exited, for example after a partition, counts as losing power after its last write.
         var running = _disks.Where(each => each.Node.State != NodeState.Ended).ToList();
         await Task.WhenAll(running.Select(each => each.Node.PauseAsync(cancellation)));
         foreach (var (_, disk) in running)

@@ -4,8 +4,8 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Nemeses.Disks;
 
 /// <summary>
-/// The last commit that a node which does not run has noted as synced, in its journal: blocks of 4 KiB, and a record begins at one with a checksum (4 bytes),
-/// its length (4), the salt that the file has at the same place (8), the sequence number before it (8) and its own (8).
+/// Tampers with the last synced commit in a stopped node's journal. Records start on 4 KiB boundaries with a checksum (4 bytes), a length
+/// (4), the file's salt (8), the previous sequence number (8) and their own (8).
 /// </summary>
 internal sealed class StorageJournal
 {
@@ -22,7 +22,7 @@ internal sealed class StorageJournal
     /// <summary>The file's name.</summary>
     public string Name => Path.GetFileName(_path);
 
-    /// <summary>Finds that of a node; null where its last commit went to RocksDB's log.</summary>
+    /// <summary>Finds a node's last synced commit. Returns null if it went to RocksDB's log instead.</summary>
     public static StorageJournal? Of(NodeProcess node) => In(node.DataFolder);
 
     /// <inheritdoc cref="Of"/>
@@ -46,8 +46,8 @@ internal sealed class StorageJournal
         return null;
     }
 
-    /// <summary>Leaves the beginning of a record behind it, as a power loss in the middle of a write does.</summary>
-    /// <returns>How many bytes of the record are there.</returns>
+    /// <summary>Writes a partial record after the commit, as a power loss during a write would.</summary>
+    /// <returns>The number of bytes written.</returns>
     public int Tear()
     {
         var record = new byte[Torn];
@@ -59,7 +59,7 @@ internal sealed class StorageJournal
         return Torn;
     }
 
-    /// <summary>Changes a byte of it.</summary>
+    /// <summary>Corrupts one byte of the commit.</summary>
     public void Damage() => Write([(byte)(_bytes[_record + HeadSize] ^ 0xFF)], _record + HeadSize);
 
     private void Write(byte[] bytes, int offset)

@@ -5,10 +5,9 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Nemeses.Disks;
 
 /// <summary>
-/// The newest write-ahead log of a node that does not run, as RocksDB writes it: blocks of 32 KiB, in each whole records of a checksum (4
-/// bytes), a length (2), a type (1) and the payload.
+/// Tampers with a stopped node's newest RocksDB write-ahead log. The log has 32 KiB blocks of records, each with a checksum (4 bytes), a
+/// length (2), a type (1) and a payload.
 /// </summary>
-/// <param name="path">The file.</param>
 internal sealed class StorageLog(string path)
 {
     private const int BlockSize = 32 * 1024;
@@ -19,8 +18,8 @@ internal sealed class StorageLog(string path)
     /// <summary>The file's name.</summary>
     public string Name => Path.GetFileName(path);
 
-    /// <summary>Opens that of a node.</summary>
-    /// <exception cref="ClusterException">It has none.</exception>
+    /// <summary>Finds a node's newest log.</summary>
+    /// <exception cref="ClusterException">The node has no log.</exception>
     public static StorageLog Of(NodeProcess node)
     {
         var folder = Path.Combine(node.DataFolder, "storage");
@@ -31,7 +30,7 @@ internal sealed class StorageLog(string path)
     }
 
     /// <summary>Leaves the first half of a record at the end, as a crash in the middle of a write does.</summary>
-    /// <returns>How many bytes of the record are there.</returns>
+    /// <returns>The size of the partial record, or 0 if the log was already torn.</returns>
     public int Tear()
     {
         using var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite);
@@ -79,7 +78,7 @@ internal sealed class StorageLog(string path)
             position += HeaderSize + BinaryPrimitives.ReadUInt16LittleEndian(header.AsSpan(4));
         }
 
-        // Less than a header is padding where the block ends there, and a torn header elsewhere.
+        // A remainder shorter than a header is padding at the end of a block, and a torn header elsewhere.
         return position > file.Length ? position - file.Length : file.Length % BlockSize > BlockSize - HeaderSize ? 0 : file.Length - position;
     }
 }

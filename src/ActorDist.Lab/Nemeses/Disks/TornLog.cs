@@ -1,7 +1,6 @@
 namespace ActorDist.Lab.Nemeses.Disks;
 
-/// <summary>A killed node whose log ends in half a record, as a crash in the middle of a write leaves it: it must start, and have lost nothing.</summary>
-/// <param name="name">The node.</param>
+/// <summary>Kills a node and leaves a partial record at the end of its log. The node must restart without losing data.</summary>
 internal sealed class TornLog(string name) : Fault(name, $"{name} killed by SIGKILL in the middle of a write to its log")
 {
     /// <inheritdoc/>

@@ -1,7 +1,6 @@
 namespace ActorDist.Lab.Nemeses.Disks;
 
-/// <summary>A killed node whose disk is gone; it comes back with an empty one, which is another replica.</summary>
-/// <param name="name">The node.</param>
+/// <summary>Kills a node and wipes its disk. It returns as a new replica.</summary>
 internal sealed class WipedDisk(string name) : Fault(name, $"{name} killed by SIGKILL, and its disk lost")
 {
     /// <inheritdoc/>

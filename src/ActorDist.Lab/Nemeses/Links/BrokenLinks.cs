@@ -2,15 +2,13 @@ using ActorDist.Testbed.Links;
 
 namespace ActorDist.Lab.Nemeses.Links;
 
-/// <summary>Links that lose what is sent over them, or take their time.</summary>
-/// <param name="faults">In which ways; together they are one fault.</param>
-/// <param name="what">In words for people.</param>
+/// <summary>A set of link faults that drop or delay messages, treated as one fault.</summary>
 internal sealed class BrokenLinks(IReadOnlyList<LinkFault> faults, string what) : Fault(AllLinks, what)
 {
-    /// <summary>What such a fault is on.</summary>
+    /// <summary>The target name shared by all link faults.</summary>
     public const string AllLinks = "links";
 
-    /// <summary>In which ways.</summary>
+    /// <summary>The individual link faults.</summary>
     public IReadOnlyList<LinkFault> Faults => faults;
 
     /// <inheritdoc/>
@@ -28,6 +26,6 @@ internal sealed class BrokenLinks(IReadOnlyList<LinkFault> faults, string what) 
         return null;
     }
 
-    /// <summary>Makes every link whole, whoever broke it.</summary>
+    /// <summary>Heals all links, including those broken by other faults.</summary>
     public override Task<string?> EndAsync(FaultyCluster cluster, CancellationToken cancellation) => cluster.Links.HealAsync(cancellation);
 }

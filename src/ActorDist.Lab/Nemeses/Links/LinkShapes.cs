@@ -6,27 +6,27 @@ namespace ActorDist.Lab.Nemeses.Links;
 /// <summary>The links that a fault cuts, given its chosen nodes and the others.</summary>
 internal static class LinkShapes
 {
-    /// <summary>A minority and the others do not hear each other.</summary>
+    /// <summary>Partitions a minority from the majority.</summary>
     public static BrokenLinks Cut(IReadOnlyList<string> minority, IReadOnlyList<string> majority) =>
         new([new LinkFault.Partition(majority, minority)], $"partition {Sorted(majority)} / {Sorted(minority)}");
 
-    /// <summary>The others do not hear a minority, which hears them.</summary>
+    /// <summary>Drops messages from the minority to the majority only.</summary>
     public static BrokenLinks OneWay(IReadOnlyList<string> minority, IReadOnlyList<string> majority) => new(
         [.. minority.SelectMany(from => majority.Select(to => new LinkFault.OneWay(from, to)))],
         $"messages from {Sorted(minority)} to {Sorted(majority)} are dropped");
 
-    /// <summary>One node and the others do not hear each other.</summary>
+    /// <summary>Partitions one node from the others.</summary>
     public static BrokenLinks Isolate(IReadOnlyList<string> chosen, IReadOnlyList<string> others) =>
         new([new LinkFault.Partition(chosen, others)], $"{Names.Of(chosen)} is isolated");
 
-    /// <summary>The first two nodes do not hear each other.</summary>
+    /// <summary>Cuts the link between the first two nodes.</summary>
     public static BrokenLinks OneLink(IReadOnlyList<string> chosen, IReadOnlyList<string> others)
     {
         string[] drawn = [.. chosen, .. others];
         return new BrokenLinks([new LinkFault.Partition([drawn[0]], [drawn[1]])], $"the link between {drawn[0]} and {drawn[1]} is cut");
     }
 
-    /// <summary>Two sides hear one node in common, and not each other.</summary>
+    /// <summary>Partitions two groups that both still reach the first node.</summary>
     public static BrokenLinks Bridge(IReadOnlyList<string> chosen, IReadOnlyList<string> others)
     {
         string[] drawn = [.. chosen, .. others];
@@ -35,7 +35,10 @@ internal static class LinkShapes
             [new LinkFault.Partition(left, right)], $"partition {Names.Of(left)} / {Names.Of(right)}, bridged by {drawn[0]}");
     }
 
-    /// <summary>Each node hears as many neighbours on either side as make a majority with itself, and no two the same: of five, one.</summary>
+    /// <summary>
+    /// Connects each node to just enough ring neighbours for a majority, a different one per node. With five nodes, that is one on each
+    /// side.
+    /// </summary>
     public static BrokenLinks Ring(IReadOnlyList<string> chosen, IReadOnlyList<string> others)
     {
         string[] drawn = [.. chosen, .. others];
@@ -48,7 +51,7 @@ internal static class LinkShapes
         return new BrokenLinks([.. cuts], $"each node in the ring {string.Join(", ", drawn)} reaches only its neighbours");
     }
 
-    /// <summary>Applies a shape to so many random nodes.</summary>
+    /// <summary>Applies a shape to the given number of random nodes.</summary>
     public static BrokenLinks Draw(Func<IReadOnlyList<string>, IReadOnlyList<string>, BrokenLinks> shape, int chosen, IReadOnlyList<string> nodes, Random random)
     {
         string[] drawn = [.. nodes];

@@ -3,12 +3,12 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Nemeses.Machines;
 
 /// <summary>
-/// A machine goes for good with its disk, or a new one comes with an empty disk, or both, and the replicas are changed for that under load; in the
-/// end the other way round, so that the cluster is as large as before.
+/// Removes, adds or replaces a machine and reconfigures the replica set under load. Healing reverses the change, which restores the cluster
+/// size.
 /// </summary>
-/// <param name="goes">The node that goes; null where none does.</param>
-/// <param name="comes">Whether a new one comes.</param>
-/// <param name="farewells">How whoever goes does so, first and in the end.</param>
+/// <param name="goes">The node to remove, if any.</param>
+/// <param name="comes">Whether to add a node with an empty disk.</param>
+/// <param name="farewells">How the removed node departs, in the change and in its reversal.</param>
 internal sealed class ChangedMachines(string? goes, bool comes, (Farewell First, Farewell Last) farewells)
     : Fault(
         goes is null ? "machines" : $"machine {goes}",
@@ -37,7 +37,7 @@ internal sealed class ChangedMachines(string? goes, bool comes, (Farewell First,
     {
         if (farewell is Farewell.Died or Farewell.Left)
             await GoAsync();
-        // Where the other way round was not done to its end, it may never have gone.
+        // If the original change was interrupted, this node may still be running.
         if (newcomer is not null && !cluster.IsRunning(newcomer))
             await cluster.StartAsync(newcomer, cancellation);
         var change = cluster.ChangeReplicasAsync(newcomer is null ? [] : [newcomer], leaver is null ? [] : [leaver], cancellation);

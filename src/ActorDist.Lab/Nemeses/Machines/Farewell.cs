@@ -1,6 +1,6 @@
 namespace ActorDist.Lab.Nemeses.Machines;
 
-/// <summary>How a machine goes for good, and when: before the replicas are changed, while they are, or after.</summary>
+/// <summary>How and when a node departs during a replica set change.</summary>
 internal enum Farewell
 {
     /// <summary>It dies; the change follows.</summary>

@@ -5,17 +5,13 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Nemeses.Machines;
 
 /// <summary>
-/// Changes the replicas as an operator does. When it returns the change is done: everything is on the others, so the next disk may be lost.
+/// Changes the replica set as an operator would. Each call waits until the data is copied, so another disk may be lost afterwards.
 /// </summary>
 internal static class ReplicaSet
 {
-    /// <summary>Brings it about that some disks are replicas and others are none. A disk that was wiped is another replica than before.</summary>
-    /// <param name="nodes">The nodes; one that runs and is not concerned is asked.</param>
-    /// <param name="add">Whose disks are to be replicas.</param>
-    /// <param name="remove">Whose are not.</param>
-    /// <param name="cancellation">Ends it.</param>
-    /// <returns>The replicas.</returns>
-    /// <exception cref="ClusterException">It did not come about.</exception>
+    /// <summary>Adds and removes replicas through an unaffected running node. A wiped node counts as a new replica.</summary>
+    /// <returns>The new replica set.</returns>
+    /// <exception cref="ClusterException">The change timed out.</exception>
     public static async Task<IReadOnlyList<string>> ChangeAsync(
         IReadOnlyList<NodeProcess> nodes, IReadOnlyList<string> add, IReadOnlyList<string> remove, CancellationToken cancellation)
     {
@@ -36,7 +32,7 @@ internal static class ReplicaSet
                 }
                 catch (HttpRequestException)
                 {
-                    // The witness may not have heard of the new disk yet, or another change is under way.
+                    // The node may not know the new disk yet, or another change is in progress.
                 }
 
                 return false;
@@ -46,8 +42,8 @@ internal static class ReplicaSet
         return replicas;
     }
 
-    /// <summary>Takes in the disk of every node that is no replica.</summary>
-    /// <exception cref="ClusterException">One did not become a replica.</exception>
+    /// <summary>Adds every node that is not yet a replica.</summary>
+    /// <exception cref="ClusterException">A change timed out.</exception>
     public static async Task TakeAllInAsync(IReadOnlyList<NodeProcess> nodes, CancellationToken cancellation)
     {
         foreach (var node in nodes)

@@ -4,8 +4,8 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Nemeses.Machines;
 
 /// <summary>
-/// A node that is killed and started again while nobody hears it, with the seeds of its settings, itself among them: it must not found another
-/// cluster for good, nor vote with a memory that it has not.
+/// Restarts an isolated node with its configured seed nodes, which include itself. It must not form a lasting second cluster, or vote after
+/// losing its data.
 /// </summary>
 /// <param name="name">The node.</param>
 /// <param name="others">All others.</param>

@@ -1,7 +1,6 @@
 namespace ActorDist.Lab.Nemeses.Nodes;
 
-/// <summary>A node that SIGKILL has ended; it is started again in the end.</summary>
-/// <param name="name">The node.</param>
+/// <summary>Kills a node with SIGKILL and restarts it on healing.</summary>
 internal sealed class KilledNode(string name) : Fault(name, $"{name} killed by SIGKILL")
 {
     /// <inheritdoc/>

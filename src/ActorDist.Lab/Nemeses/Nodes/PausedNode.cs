@@ -2,8 +2,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Nemeses.Nodes;
 
-/// <summary>A node that SIGSTOP holds where it is, with its connections open.</summary>
-/// <param name="name">The node.</param>
+/// <summary>Pauses a node with SIGSTOP, leaving its connections open.</summary>
 internal sealed class PausedNode(string name) : Fault(name, $"{name} paused by SIGSTOP")
 {
     /// <inheritdoc/>

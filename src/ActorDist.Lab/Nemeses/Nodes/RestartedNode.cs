@@ -2,8 +2,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Lab.Nemeses.Nodes;
 
-/// <summary>A node that is started at once after SIGKILL, while the others still believe in its last start.</summary>
-/// <param name="name">The node.</param>
+/// <summary>Kills a node and restarts it immediately, while its previous incarnation is still a member.</summary>
 internal sealed class RestartedNode(string name) : Fault(name, $"{name} killed by SIGKILL and restarted at once")
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);

@@ -6,8 +6,8 @@ using static ActorDist.Core.Consensus.RegisterProtocol;
 namespace ActorDist.Lab.Simulation.Monitors;
 
 /// <summary>
-/// Watches what acceptors save, tell and still know after a crash: ballots never fall, one value per ballot, durable before told, and no
-/// register comes back after it was collected.
+/// Checks acceptor invariants: ballots never decrease, each ballot has one value, state is durable before it is reported, and collected
+/// registers never return.
 /// </summary>
 internal sealed class AcceptorMonitor(ViolationLog log)
 {
@@ -50,7 +50,7 @@ internal sealed class AcceptorMonitor(ViolationLog log)
             log.Add(Invariants.OneValuePerBallot, $"{key} at {ballot} has two values");
     }
 
-    /// <summary>A node told another one something about its record.</summary>
+    /// <summary>Checks that a message reports only durable state.</summary>
     public void OnTold(SimulatedNode node, Message message)
     {
         switch (message)
@@ -76,7 +76,7 @@ internal sealed class AcceptorMonitor(ViolationLog log)
         }
     }
 
-    /// <summary>A node comes back from a crash with what was durable.</summary>
+    /// <summary>Checks that a restarted node still has everything that it reported before the crash.</summary>
     public void OnRestarted(SimulatedNode node)
     {
         foreach (var ((disk, key), told) in _told)
@@ -86,7 +86,7 @@ internal sealed class AcceptorMonitor(ViolationLog log)
         }
     }
 
-    /// <summary>A replica that was no member any more starts over; nobody counts on what it said before.</summary>
+    /// <summary>A removed replica was cleared, so its earlier promises no longer apply.</summary>
     public void OnCleared(ReplicaId disk)
     {
         foreach (var told in _told.Keys.Where(told => told.Item1 == disk).ToArray())

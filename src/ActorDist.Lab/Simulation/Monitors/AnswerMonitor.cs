@@ -6,7 +6,7 @@ using static ActorDist.Core.Consensus.RegisterProtocol;
 
 namespace ActorDist.Lab.Simulation.Monitors;
 
-/// <summary>Watches what nodes say: answers to clients rest on chosen states, ballots are used once, lost disks are silent.</summary>
+/// <summary>Checks that replies are based on chosen states, that ballots are not reused, and that lost disks send no messages.</summary>
 internal sealed class AnswerMonitor(ViolationLog log, ChosenLedger ledger)
 {
     private readonly Dictionary<(RegisterKey, Ballot, bool IsAccept), int> _users = [];
@@ -16,7 +16,7 @@ internal sealed class AnswerMonitor(ViolationLog log, ChosenLedger ledger)
     /// <summary>A disk is gone for good.</summary>
     public void OnDiskLost(ReplicaId disk) => _lost.Add(disk);
 
-    /// <summary>A replica that was no member any more starts over.</summary>
+    /// <summary>A removed replica was cleared, so forget its stale-read versions.</summary>
     public void OnCleared(ReplicaId disk)
     {
         foreach (var shown in _staleVersions.Keys.Where(shown => shown.Item1 == disk).ToArray())

@@ -5,8 +5,8 @@ using ActorDist.Lab.Simulation.World;
 namespace ActorDist.Lab.Simulation.Monitors;
 
 /// <summary>
-/// Knows, as nobody in the cluster does, which states are chosen: it sees every disk. From that it watches that chosen states form one
-/// line, that versions rise, that an operation is in the line once, and that answers rest on chosen states.
+/// Derives the chosen states from a global view of all disks. Checks that they form one chain, that versions increase, and that each
+/// operation applies once.
 /// </summary>
 internal sealed class ChosenLedger(ViolationLog log, ConfigurationMonitor configurations)
 {
@@ -47,7 +47,7 @@ internal sealed class ChosenLedger(ViolationLog log, ConfigurationMonitor config
         Choose(key, proposal);
     }
 
-    /// <summary>A replica that was no member any more starts over: its votes are gone.</summary>
+    /// <summary>A removed replica was cleared, so discard its votes.</summary>
     public void OnCleared(ReplicaId disk)
     {
         foreach (var line in _lines.Values)
@@ -77,8 +77,7 @@ internal sealed class ChosenLedger(ViolationLog log, ConfigurationMonitor config
     }
 
     /// <summary>
-    /// Whether a majority holds it under some configuration since it was proposed: what too few accepted under one may be held by enough
-    /// under the next.
+    /// Whether a majority of any configuration since the proposal holds it. A minority of one configuration can be a majority of the next.
     /// </summary>
     private bool IsHeldByMajority(Proposal proposal)
     {

@@ -3,7 +3,7 @@ using ActorDist.Lab.Simulation.World;
 
 namespace ActorDist.Lab.Simulation.Monitors;
 
-/// <summary>Watches that there is one configuration per epoch, that each follows the last, and when each was left for good.</summary>
+/// <summary>Checks that each epoch has one configuration, which follows from the previous one. Records when each was superseded.</summary>
 internal sealed class ConfigurationMonitor(ViolationLog log)
 {
     private readonly Dictionary<long, Configuration> _byEpoch = [];
@@ -16,7 +16,7 @@ internal sealed class ConfigurationMonitor(ViolationLog log)
     /// <summary>The configuration of an epoch.</summary>
     public Configuration Of(long epoch) => _byEpoch.GetValueOrDefault(epoch, Configuration.None);
 
-    /// <summary>When an epoch could no longer have a quorum; the end of time while it still can.</summary>
+    /// <summary>The time at which an epoch could no longer form a quorum, or <c>long.MaxValue</c> if it still can.</summary>
     public long LeftAt(long epoch) => _leftAt.GetValueOrDefault(epoch, long.MaxValue);
 
     /// <summary>Called after each step of a node and after each sync.</summary>
@@ -41,7 +41,7 @@ internal sealed class ConfigurationMonitor(ViolationLog log)
     private static bool Same(Configuration left, Configuration right) =>
         ReferenceEquals(left, right) || left.Old.SequenceEqual(right.Old) && left.New.SequenceEqual(right.New);
 
-    /// <summary>Whether those still able to act under the configuration are too few for a quorum of it.</summary>
+    /// <summary>Whether too few replicas remain in the configuration's epoch to form a quorum.</summary>
     private bool IsLeft(Configuration configuration)
     {
         var staying = 0u;

@@ -8,7 +8,7 @@ internal sealed class ViolationLog
     /// <summary>Simulated time, kept by the run.</summary>
     public long Now { get; set; }
 
-    /// <summary>In the order they came up, one for each invariant.</summary>
+    /// <summary>The first violation of each invariant, in order of occurrence.</summary>
     public IReadOnlyList<Violation> Violations => _violations;
 
     internal void Add(string invariant, string detail)

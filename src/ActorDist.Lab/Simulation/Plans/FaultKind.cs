@@ -1,6 +1,6 @@
 namespace ActorDist.Lab.Simulation.Plans;
 
-/// <summary>What can happen to the simulated cluster beside what its network does all the time.</summary>
+/// <summary>The scheduled faults of a simulation, in addition to continuous network faults.</summary>
 internal enum FaultKind
 {
     /// <summary>The process dies with everything that was not synced and starts again after a while.</summary>
@@ -9,10 +9,10 @@ internal enum FaultKind
     /// <summary>Messages from one node to another are lost for a while, one way only.</summary>
     Cut,
 
-    /// <summary>A node hears nobody and nobody hears it for a while.</summary>
+    /// <summary>A node is temporarily partitioned from all others.</summary>
     Isolate,
 
-    /// <summary>The process stands still for a while, then goes on where it was.</summary>
+    /// <summary>The process is paused and later resumed.</summary>
     Pause,
 
     /// <summary>The node's clock jumps ahead.</summary>
@@ -21,13 +21,13 @@ internal enum FaultKind
     /// <summary>The node dies and its disk is lost: it comes back as another replica, outside the configuration.</summary>
     Wipe,
 
-    /// <summary>An operator has a replica replaced: the wiped one by its new disk, or any by a spare node.</summary>
+    /// <summary>An operator replaces a replica, preferably a wiped one, with a spare disk.</summary>
     Replace,
 
-    /// <summary>An operator has spare nodes added, up to five replicas.</summary>
+    /// <summary>An operator adds spare nodes, up to five replicas.</summary>
     Grow,
 
-    /// <summary>An operator has replicas removed, down to three.</summary>
+    /// <summary>An operator removes replicas, down to three.</summary>
     Shrink,
 
     /// <summary>Deleted registers are collected.</summary>

@@ -1,6 +1,6 @@
 namespace ActorDist.Lab.Simulation.Plans;
 
-/// <summary>What a simulated client asks for.</summary>
+/// <summary>The operations of a simulated client.</summary>
 internal enum OperationKind
 {
     /// <summary>Linearizable read.</summary>

@@ -2,18 +2,15 @@ using System.Collections.Immutable;
 
 namespace ActorDist.Lab.Simulation.Plans;
 
-/// <summary>
-/// Everything about a run that is decided before it starts. Made from a seed; a smaller plan made by leaving things out runs just as
-/// well, which is how a violation is shrunk.
-/// </summary>
-/// <param name="Seed">Decides what the network and the disks do, message by message.</param>
-/// <param name="Spares">Nodes beside the three first replicas.</param>
+/// <summary>The script of a run, generated from a seed. Any subset is also a valid plan, which allows shrinking.</summary>
+/// <param name="Seed">Seeds the network and disk behaviour.</param>
+/// <param name="Spares">Nodes in addition to the three initial replicas.</param>
 /// <param name="Keys">Registers used.</param>
 /// <param name="Clients">Each client's operations in order.</param>
-/// <param name="Faults">What happens, by time.</param>
-/// <param name="LossPerMille">Messages lost of a thousand.</param>
-/// <param name="DuplicatePerMille">Messages doubled of a thousand.</param>
-/// <param name="LatePerMille">Messages of a thousand that come late, after messages sent long after them.</param>
+/// <param name="Faults">The faults in time order.</param>
+/// <param name="LossPerMille">Lost messages per thousand.</param>
+/// <param name="DuplicatePerMille">Duplicated messages per thousand.</param>
+/// <param name="LatePerMille">Heavily delayed messages per thousand.</param>
 /// <param name="LongestDelay">Longest ordinary delay of a message, in milliseconds.</param>
 /// <param name="LongestSync">Longest time a group commit takes, in milliseconds.</param>
 /// <param name="SkewedClocks">Whether nodes' clocks run at different speeds.</param>

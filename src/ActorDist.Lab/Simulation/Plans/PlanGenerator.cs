@@ -3,18 +3,18 @@ using System.Collections.Immutable;
 namespace ActorDist.Lab.Simulation.Plans;
 
 /// <summary>
-/// Makes a plan from a seed. Each run draws a few kinds of trouble rather than all of them, so that every combination comes up and a
-/// violation has few causes.
+/// Generates a plan from a seed. Each plan uses only a few fault kinds, so that all combinations occur and a violation has few possible
+/// causes.
 /// </summary>
 internal static class PlanGenerator
 {
     private const int PlanStream = 1;
     private const int Horizon = 600;
 
-    /// <summary>Faults begin after the first operations had a chance: a run in which nothing ever worked proves nothing.</summary>
+    /// <summary>The fault-free period at the start, in ms. A run in which no operation succeeded proves nothing.</summary>
     private const int Quiet = 60;
 
-    /// <summary>What is done to a register that only counts; puts would make increments fail for ever.</summary>
+    /// <summary>The operations on a counter register. A non-numeric put would make later increments fail.</summary>
     private static readonly OperationKind[] Counting =
         [OperationKind.Increment, OperationKind.Increment, OperationKind.Increment, OperationKind.Get, OperationKind.StaleGet];
 

@@ -1,9 +1,9 @@
 namespace ActorDist.Lab.Simulation.Plans;
 
-/// <summary>Something that happens to the simulated cluster at a planned time.</summary>
-/// <param name="Kind">What.</param>
-/// <param name="At">When, in milliseconds of simulated time.</param>
-/// <param name="Duration">How long, in milliseconds, where it ends.</param>
-/// <param name="Node">Whom.</param>
-/// <param name="Other">The other end of a cut.</param>
+/// <summary>A scheduled fault.</summary>
+/// <param name="Kind">The kind of fault.</param>
+/// <param name="At">The start, in simulated milliseconds.</param>
+/// <param name="Duration">The duration in milliseconds, for temporary faults.</param>
+/// <param name="Node">The index of the affected node.</param>
+/// <param name="Other">The other end of a cut link.</param>
 internal sealed record PlannedFault(FaultKind Kind, int At, int Duration, int Node, int Other);

@@ -54,5 +54,7 @@ internal sealed record ClusterOutcome(int Seed, Verdict Verdict, string? Reason)
     public bool IsInvalid { get; init; }
 }
 
-/// <summary>TCP writes between nodes: per second without load, and on top of that per scaling request, from one client and from 64.</summary>
+/// <summary>
+/// TCP writes between nodes: the idle rate per second, and the extra writes per scaling request with 1 and with 64 clients.
+/// </summary>
 internal sealed record MessageCounts(int Members, double IdlePerSecond, double PerSingleRequest, double PerConcurrentRequest);

@@ -59,7 +59,7 @@ internal sealed record ClusterPlan(
     /// <inheritdoc cref="WorkloadPlace.RegisterClients"/>
     public int? RegisterClients { get; init; }
 
-    /// <summary>The last so many nodes are members, but not replicas.</summary>
+    /// <summary>The number of trailing nodes that are members but not replicas.</summary>
     public int Spares { get; init; }
 
     /// <summary>A fault after the final reads. It lasts until the remaining majority has shown that it works.</summary>

@@ -144,7 +144,7 @@ internal sealed class PlanGenerator(int seed)
                 Add(OneIn(60) ? "reset" : Any(brief), at + (_random.NextDouble() * BurstSeconds), isShort: true);
             if (bursts.Count == crashIn)
                 Add(Any(Crashes), at + LogUniform(0.8, BurstSeconds - 0.2), isShort: false);
-            // Backups and replica changes have much code behind few kinds.
+            // Favour backups and replica changes, because these few fault kinds cover much code.
             Add(OneIn(12) ? Any("backup", "backup", "replace") : Any(lasting), at + LogUniform(0.6, BurstSeconds - 0.2), isShort: false);
             bursts.Add(new Burst(at, BurstSeconds));
         }

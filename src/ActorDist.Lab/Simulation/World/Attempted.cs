@@ -1,4 +1,4 @@
 namespace ActorDist.Lab.Simulation.World;
 
-/// <summary>Which attempt of which client a request is.</summary>
+/// <summary>Tags a request with its client and attempt number.</summary>
 internal sealed record Attempted(int Client, int Attempt);

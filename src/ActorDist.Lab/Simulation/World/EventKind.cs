@@ -1,6 +1,6 @@
 namespace ActorDist.Lab.Simulation.World;
 
-/// <summary>What the simulation does next.</summary>
+/// <summary>The kinds of simulation events.</summary>
 internal enum EventKind
 {
     Deliver,

@@ -4,9 +4,7 @@ using ActorDist.Core.StateMachines.Registers;
 
 namespace ActorDist.Lab.Simulation.World;
 
-/// <summary>
-/// Makes the replicas of a run. The kill matrix derives from it to break them from outside; the replica itself has no such switches.
-/// </summary>
+/// <summary>Creates a run's replicas. Mutants override its hooks, so that the production replica needs no test switches.</summary>
 internal class ReplicaFactory
 {
     /// <summary>The cluster's name in every message.</summary>
@@ -14,7 +12,7 @@ internal class ReplicaFactory
 
     private static readonly StateMachineSet Machines = new(new RegisterStateMachine(), new ConfigurationStateMachine());
 
-    /// <summary>Replicas as they are meant to be.</summary>
+    /// <summary>The factory of unmodified replicas.</summary>
     public static ReplicaFactory Correct { get; } = new();
 
     /// <summary>A replica for a node that starts.</summary>
@@ -39,13 +37,13 @@ internal class ReplicaFactory
         return new Replica(Options(options, world), Store(node.Disk));
     }
 
-    /// <summary>What the client's command becomes on its way in.</summary>
+    /// <summary>Lets a mutant alter an incoming client command.</summary>
     public virtual Command OnTheWayIn(Command command) => command;
 
-    /// <summary>What another replica's message becomes on its way in.</summary>
+    /// <summary>Lets a mutant alter an incoming peer message.</summary>
     public virtual Envelope OnTheWayIn(Envelope envelope) => envelope;
 
-    /// <summary>Which incarnation a start gets.</summary>
+    /// <summary>The incarnation number of a starting replica.</summary>
     protected virtual long IncarnationOf(SimulatedNode node) => node.Incarnation;
 
     /// <summary>The replica's options.</summary>

@@ -15,8 +15,8 @@ using ToldStatus = ActorDist.Verification.Models.VersionedRegister.RegisterStatu
 namespace ActorDist.Lab.Simulation.World;
 
 /// <summary>
-/// A client that works through its script, one operation at a time, and writes the history that the judge reads. When a node does not
-/// answer it asks another one under the same operation ID, and it believes only the answer to its last attempt.
+/// A sequential client that runs its script and records a history. It retries on another node with the same operation ID, and ignores
+/// replies to earlier attempts.
 /// </summary>
 internal sealed class SimulatedClient(
     int index, ImmutableArray<PlannedOperation> script, SimulatedWorld world, HistoryRecorder<Asked, Told> history)
@@ -35,13 +35,13 @@ internal sealed class SimulatedClient(
     private long? _since;
     private Command? _command;
 
-    /// <summary>Whether the script is through.</summary>
+    /// <summary>Whether the script has finished.</summary>
     public bool IsDone => _position >= script.Length;
 
     /// <summary>Operations answered ok.</summary>
     public int Succeeded { get; private set; }
 
-    /// <summary>Those of them that were answered while a planned fault was in force.</summary>
+    /// <summary>The operations that succeeded during a planned fault.</summary>
     public int SucceededInFaults { get; private set; }
 
     /// <summary>Node that holds the current attempt, or -1.</summary>
@@ -51,12 +51,12 @@ internal sealed class SimulatedClient(
 
     private RegisterKey Key => KeyOf(Operation.Key);
 
-    /// <summary>The run's register of a number.</summary>
+    /// <summary>The key of the register with this index.</summary>
     public static RegisterKey KeyOf(int number) => new(string.Create(CultureInfo.InvariantCulture, $"register/{number}"));
 
     public void Start() => ScheduleNext();
 
-    /// <summary>The client's entry on the agenda is due: begin the next operation, or lose patience with this attempt.</summary>
+    /// <summary>Handles the client's timer: starts the next operation, or times out the current attempt.</summary>
     public void Wake(int attempt)
     {
         if (IsDone || attempt != _attempt)

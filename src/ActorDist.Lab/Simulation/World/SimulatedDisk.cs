@@ -3,10 +3,10 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Lab.Simulation.World;
 
 /// <summary>
-/// A disk with group commit: changes gather in the open commit, one commit at a time is synced, and a crash loses everything that was
-/// not, except for a torn beginning of the commit being written.
+/// A disk with group commit, which syncs one batch at a time. A crash loses all unsynced changes, except for a random prefix of the batch
+/// being synced.
 /// </summary>
-/// <param name="id">Its identity, which is the replica's.</param>
+/// <param name="id">The replica ID.</param>
 internal sealed class SimulatedDisk(ReplicaId id) : IAcceptorStore
 {
     private readonly SortedDictionary<RegisterKey, Entry> _latest = [];
@@ -18,13 +18,13 @@ internal sealed class SimulatedDisk(ReplicaId id) : IAcceptorStore
     /// <summary>Identity of the replica whose promises it keeps.</summary>
     public ReplicaId Id { get; } = id;
 
-    /// <summary>Told of every change the moment it is saved, long before it is durable.</summary>
+    /// <summary>Called when a change is saved, before it is durable.</summary>
     public Action<RegisterKey, RegisterRecord?, RegisterRecord?>? Saved { get; set; }
 
-    /// <summary>Told of every change that became durable.</summary>
+    /// <summary>Called when a change becomes durable.</summary>
     public Action<RegisterKey, RegisterRecord?>? Synced { get; set; }
 
-    /// <summary>Told when all registers were removed for good.</summary>
+    /// <summary>Called when the removal of all registers becomes durable.</summary>
     public Action? Cleared { get; set; }
 
     /// <inheritdoc/>
@@ -33,7 +33,7 @@ internal sealed class SimulatedDisk(ReplicaId id) : IAcceptorStore
     /// <inheritdoc/>
     public ReplicaMeta Meta => _latestMeta;
 
-    /// <summary>What is on the disk beside the registers whatever happens.</summary>
+    /// <summary>The metadata that would survive a crash.</summary>
     public ReplicaMeta DurableMeta { get; private set; } = ReplicaMeta.New;
 
     /// <summary>Whether there is something to sync and no sync under way.</summary>
@@ -44,7 +44,7 @@ internal sealed class SimulatedDisk(ReplicaId id) : IAcceptorStore
 
     private long OpenCommit => DurableCommit + (_syncing.Count > 0 ? 2 : 1);
 
-    /// <summary>What is on the disk whatever happens.</summary>
+    /// <summary>The record that would survive a crash.</summary>
     public RegisterRecord? Durable(RegisterKey key) => _durable.GetValueOrDefault(key);
 
     /// <inheritdoc/>
@@ -106,10 +106,10 @@ internal sealed class SimulatedDisk(ReplicaId id) : IAcceptorStore
         return found;
     }
 
-    /// <summary>Starts to sync what has gathered.</summary>
+    /// <summary>Starts syncing the pending changes.</summary>
     public void BeginSync() => (_open, _syncing) = (_syncing, _open);
 
-    /// <summary>The sync is through.</summary>
+    /// <summary>Completes the sync.</summary>
     /// <returns>The commit that is now durable.</returns>
     public long EndSync()
     {
@@ -119,9 +119,7 @@ internal sealed class SimulatedDisk(ReplicaId id) : IAcceptorStore
         return ++DurableCommit;
     }
 
-    /// <summary>
-    /// The process dies. A beginning of the commit being written may have reached the disk; the rest and all later changes are lost.
-    /// </summary>
+    /// <summary>Simulates a crash. A random prefix of the batch being synced survives, and all other unsynced changes are lost.</summary>
     /// <returns>Changes lost.</returns>
     public int Crash(SeededRandom random)
     {
@@ -163,6 +161,6 @@ internal sealed class SimulatedDisk(ReplicaId id) : IAcceptorStore
 
     private readonly record struct Entry(RegisterRecord? Record, long Commit);
 
-    /// <summary>A change of a register, of what is beside them, or, without a key, the removal of all registers.</summary>
+    /// <summary>A register change, a metadata change, or, with neither, the removal of all registers.</summary>
     private readonly record struct Change(RegisterKey Key, RegisterRecord? Record, ReplicaMeta? Meta);
 }

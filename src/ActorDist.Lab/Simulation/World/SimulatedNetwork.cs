@@ -2,21 +2,19 @@ using ActorDist.Lab.Simulation.Plans;
 
 namespace ActorDist.Lab.Simulation.World;
 
-/// <summary>
-/// Decides what becomes of each message: lost, doubled, late, cut off, or delivered after a delay that lets others overtake it.
-/// </summary>
+/// <summary>Drops, duplicates, delays and reorders messages.</summary>
 internal sealed class SimulatedNetwork(Plan plan, SeededRandom random, FaultTally tally)
 {
     private readonly Dictionary<(int From, int To), int> _cuts = [];
     private bool _healed;
 
-    /// <summary>Loses messages of one direction until <see cref="Heal"/>; cuts add up.</summary>
+    /// <summary>Cuts a link in one direction until <see cref="Heal"/>. Cuts are reference-counted.</summary>
     public void Cut(int from, int to) => _cuts[(from, to)] = _cuts.GetValueOrDefault((from, to)) + 1;
 
     /// <summary>Ends one cut of a direction.</summary>
     public void Heal(int from, int to) => _cuts[(from, to)] = Math.Max(0, _cuts.GetValueOrDefault((from, to)) - 1);
 
-    /// <summary>Whether messages of a direction are lost to a cut.</summary>
+    /// <summary>Whether a link is cut in this direction.</summary>
     public bool IsCut(int from, int to) => _cuts.GetValueOrDefault((from, to)) > 0;
 
     /// <summary>From now on every message is delivered once.</summary>
@@ -26,7 +24,7 @@ internal sealed class SimulatedNetwork(Plan plan, SeededRandom random, FaultTall
         _healed = true;
     }
 
-    /// <summary>Delays of the copies to deliver; none when the message is lost.</summary>
+    /// <summary>Fills in the delay of each copy to deliver. Returns the number of copies, which is 0 for a lost message.</summary>
     public int Route(int from, int to, Span<long> delays)
     {
         if (IsCut(from, to))

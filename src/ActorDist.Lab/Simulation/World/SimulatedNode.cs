@@ -2,11 +2,11 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Lab.Simulation.World;
 
-/// <summary>A node: one life of a replica after the other on a disk, with a clock of its own.</summary>
+/// <summary>A simulated machine with a disk, a clock and a restartable replica process.</summary>
 /// <param name="index">Position among the nodes.</param>
 /// <param name="disk">The disk it starts with.</param>
 /// <param name="clockOffset">Its clock at the start, in milliseconds.</param>
-/// <param name="clockRate">How fast its clock runs; 1000 is right.</param>
+/// <param name="clockRate">The clock speed per thousand. 1000 is accurate.</param>
 internal sealed class SimulatedNode(int index, SimulatedDisk disk, long clockOffset, int clockRate)
 {
     private readonly Dictionary<RegisterRequest, long> _submitted = [];
@@ -24,19 +24,19 @@ internal sealed class SimulatedNode(int index, SimulatedDisk disk, long clockOff
     /// <summary>The replica running; null while the process is down.</summary>
     public Replica? Replica { get; set; }
 
-    /// <summary>Starts so far; tells events of a dead process from those of a live one.</summary>
+    /// <summary>The number of starts, used to discard events of an earlier process.</summary>
     public int Lives { get; set; }
 
     /// <summary>Incarnation of the disk, raised at every start on it.</summary>
     public long Incarnation { get; set; }
 
-    /// <summary>Stands still until this simulated time.</summary>
+    /// <summary>The simulated time at which its pause ends.</summary>
     public long PausedUntil { get; set; }
 
     /// <summary>When the next tick is scheduled.</summary>
     public long TickAt { get; set; } = long.MaxValue;
 
-    /// <summary>Since when nothing has come in or gone out; null when connected.</summary>
+    /// <summary>The time at which the node was isolated, or null if it is connected.</summary>
     public long? CutOffSince { get; set; }
 
     /// <summary>Its member entry in a configuration.</summary>
@@ -45,7 +45,7 @@ internal sealed class SimulatedNode(int index, SimulatedDisk disk, long clockOff
     /// <summary>Reading of its clock.</summary>
     public long Clock(long now) => _offset + now * clockRate / 1000;
 
-    /// <summary>First simulated time at which its clock reads at least so much.</summary>
+    /// <summary>The first simulated time at which its clock reaches the given reading.</summary>
     public long WhenClockReads(long reading) =>
         reading >= long.MaxValue / 2 ? long.MaxValue : (Math.Max(0, reading - _offset) * 1000 + clockRate - 1) / clockRate;
 

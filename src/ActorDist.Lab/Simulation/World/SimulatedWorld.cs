@@ -4,10 +4,7 @@ using ActorDist.Lab.Simulation.Plans;
 
 namespace ActorDist.Lab.Simulation.World;
 
-/// <summary>
-/// The cluster of one run: nodes, disks, network and the agenda of what happens next. Everything that happens is decided by the plan and
-/// its seed; the same plan gives the same run.
-/// </summary>
+/// <summary>A discrete-event simulation of nodes, disks and the network. The same plan always gives the same run.</summary>
 internal sealed class SimulatedWorld
 {
     private const int SequenceBits = 24;
@@ -53,13 +50,13 @@ internal sealed class SimulatedWorld
     /// <summary>All nodes, running or not.</summary>
     public SimulatedNode[] Nodes { get; }
 
-    /// <summary>What the run draws from.</summary>
+    /// <summary>The run's random source.</summary>
     public SeededRandom Random { get; }
 
-    /// <summary>What really happened.</summary>
+    /// <summary>The fault effects that occurred.</summary>
     public FaultTally Tally { get; } = new();
 
-    /// <summary>What should not have happened.</summary>
+    /// <summary>The invariant violations.</summary>
     public ViolationLog Log { get; } = new();
 
     /// <summary>Whether a planned fault is in force now.</summary>
@@ -77,7 +74,7 @@ internal sealed class SimulatedWorld
         }
     }
 
-    /// <summary>An experiment's own schedule: how many milliseconds later than the network would a message is delivered.</summary>
+    /// <summary>Lets an experiment add a delay in ms to each message.</summary>
     internal Func<Envelope, long>? Detour { get; init; }
 
     internal Action<string>? Trace { get; }
@@ -94,7 +91,7 @@ internal sealed class SimulatedWorld
 
     internal ReplicaFactory Factory => _factory;
 
-    /// <summary>The newest configuration that any running node knows.</summary>
+    /// <summary>The newest configuration on any node's disk.</summary>
     internal Configuration Newest =>
         Nodes.Select(node => node.Disk.Meta.Configuration).MaxBy(configuration => configuration.Epoch)!;
 
@@ -104,7 +101,9 @@ internal sealed class SimulatedWorld
         _agenda.Enqueue(next, (at << SequenceBits) | (_sequence & ((1 << SequenceBits) - 1)));
     }
 
-    /// <summary>The next thing on the agenda up to a time; the world's clock moves to it, or to that time if there is none.</summary>
+    /// <summary>
+    /// Dequeues the next event up to a deadline and advances the clock to it. With no such event, the clock advances to the deadline.
+    /// </summary>
     internal bool TryNext(long end, out SimulationEvent next)
     {
         if (!_agenda.TryPeek(out next, out var priority) || priority >> SequenceBits > end)
@@ -121,7 +120,7 @@ internal sealed class SimulatedWorld
         return true;
     }
 
-    /// <summary>An answer that left a replica since the last call.</summary>
+    /// <summary>Dequeues the next reply to a client.</summary>
     internal bool TryTakeAnswer(out SimulatedNode node, out Completion completion)
     {
         var found = _answers.TryDequeue(out var answer);
@@ -129,7 +128,7 @@ internal sealed class SimulatedWorld
         return found;
     }
 
-    /// <summary>Handles what concerns nodes; false for events that are the run's business.</summary>
+    /// <summary>Handles a node event. Returns false for other events, which the caller must handle.</summary>
     internal bool Handle(in SimulationEvent next)
     {
         if (next.Kind is not (EventKind.Deliver or EventKind.Submit or EventKind.Tick or EventKind.SyncEnd))
@@ -171,7 +170,7 @@ internal sealed class SimulatedWorld
         return true;
     }
 
-    /// <summary>Hands a request to a running node; one that stands still takes it when it goes on.</summary>
+    /// <summary>Submits a request to a live node. A paused node receives it on resuming.</summary>
     internal void Submit(SimulatedNode node, RegisterRequest request)
     {
         if (node.PausedUntil > Now)
@@ -185,7 +184,7 @@ internal sealed class SimulatedWorld
         After(node);
     }
 
-    /// <summary>Has a running node do something that is not a request.</summary>
+    /// <summary>Runs an administrative action on a live replica.</summary>
     internal void Command(SimulatedNode node, Action<Replica, long, Outbox> command)
     {
         command(node.Replica!, node.Clock(Now), _outbox);
@@ -277,7 +276,7 @@ internal sealed class SimulatedWorld
         };
     }
 
-    /// <summary>Carries out what a replica wants done after a step.</summary>
+    /// <summary>Processes a step's output: messages, replies, the next sync and the next timer.</summary>
     private void After(SimulatedNode node)
     {
         Configurations.Observe(node);

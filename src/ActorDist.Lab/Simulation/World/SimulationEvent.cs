@@ -4,10 +4,10 @@ using ActorDist.Lab.Simulation.Plans;
 
 namespace ActorDist.Lab.Simulation.World;
 
-/// <summary>One entry of the simulation's agenda.</summary>
-/// <param name="Kind">What.</param>
-/// <param name="Target">Node, or client.</param>
-/// <param name="Life">The life of the node, or the attempt of the client, it is meant for.</param>
+/// <summary>An entry in the event queue.</summary>
+/// <param name="Kind">The kind of event.</param>
+/// <param name="Target">The node or client index.</param>
+/// <param name="Life">The node start or client attempt that the event belongs to.</param>
 /// <param name="Envelope">The message to deliver.</param>
 /// <param name="Request">The request to hand to a node.</param>
 /// <param name="Fault">The fault that begins or ends.</param>

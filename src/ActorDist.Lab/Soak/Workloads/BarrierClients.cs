@@ -4,7 +4,7 @@ using ActorDist.Verification.Workloads.Barriers;
 
 namespace ActorDist.Lab.Soak.Workloads;
 
-/// <summary>Double barriers, one after the other: nobody goes on before all parties have come.</summary>
+/// <summary>Runs a series of double barriers and checks that no party passes before all have arrived.</summary>
 internal sealed class BarrierClients(WorkloadPlace place) : ISoakWorkload
 {
     private const int Parties = 3;

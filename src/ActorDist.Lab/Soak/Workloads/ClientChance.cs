@@ -1,11 +1,11 @@
 namespace ActorDist.Lab.Soak.Workloads;
 
 /// <summary>
-/// A client's chance, and the nodes that it goes to. One that goes to any node spends nearly all of a cut waiting at those that are cut off, and shows little of
-/// the majority. A wary one stays away for a while from a node that has kept it waiting.
+/// A client's random source and node selection. A client that picks nodes uniformly spends most of a partition waiting on the minority, and
+/// barely tests the majority.
 /// </summary>
-/// <param name="seed">Of the chance.</param>
-/// <param name="isWary">Whether it stays away.</param>
+/// <param name="seed">The random seed.</param>
+/// <param name="isWary">Temporarily avoids nodes that answered slowly.</param>
 /// <param name="time">Its clock.</param>
 internal sealed class ClientChance(int seed, bool isWary, TimeProvider time) : Random(seed)
 {
@@ -14,8 +14,7 @@ internal sealed class ClientChance(int seed, bool isWary, TimeProvider time) : R
     private readonly Dictionary<int, long> _leftAt = [];
     private (int Node, long Since)? _last;
 
-    /// <summary>The node to ask next; the time since the last call counts as a wait at the last one.</summary>
-    /// <param name="nodes">How many there are.</param>
+    /// <summary>Picks the next node index. The time since the last call counts as the previous node's latency.</summary>
     public int NextNode(int nodes)
     {
         var now = time.GetTimestamp();
@@ -27,7 +26,6 @@ internal sealed class ClientChance(int seed, bool isWary, TimeProvider time) : R
         return next;
     }
 
-    /// <summary>The door of <see cref="NextNode"/>.</summary>
-    /// <param name="doors">One for each node.</param>
+    /// <summary>Picks from a list of per-node clients with <see cref="NextNode"/>.</summary>
     public T NextDoor<T>(IReadOnlyList<T> doors) => doors[NextNode(doors.Count)];
 }

@@ -5,9 +5,7 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Soak.Workloads;
 
-/// <summary>What the clients of a workload asked and were told, each one operation at a time. Thread-safe.</summary>
-/// <param name="run">The round's clock.</param>
-/// <param name="clients">How many there are.</param>
+/// <summary>Records the history of a workload's sequential clients. Thread-safe.</summary>
 internal sealed class ClientHistory(RunRecorder run, int clients)
 {
     private readonly Lock _lock = new();
@@ -46,12 +44,7 @@ internal sealed class ClientHistory(RunRecorder run, int clients)
         }
     }
 
-    /// <summary>Records an operation and does it.</summary>
-    /// <param name="client">The client.</param>
-    /// <param name="function">What is asked, in a word.</param>
-    /// <param name="key">The object; null where there is only one.</param>
-    /// <param name="input">The argument; null for none.</param>
-    /// <param name="ask">Asks it: how it ended, and what the client was told.</param>
+    /// <summary>Executes and records an operation. The key is null if the workload has only one object.</summary>
     public async Task<OperationOutcome> DoAsync(
         int client, string function, string? key, JsonNode? input, Func<Task<(OperationOutcome Outcome, JsonNode? Output)>> ask)
     {
@@ -67,7 +60,7 @@ internal sealed class ClientHistory(RunRecorder run, int clients)
     }
 
     /// <summary>Records the call of an operation.</summary>
-    /// <returns>Its number, for its end.</returns>
+    /// <returns>The index to pass to <see cref="End"/>.</returns>
     public int Invoke(int client, string function, string? key, JsonNode? input)
     {
         lock (_lock)
@@ -77,7 +70,7 @@ internal sealed class ClientHistory(RunRecorder run, int clients)
         }
     }
 
-    /// <summary>Records the end of an operation; a client goes on under a new number after an unknown one.</summary>
+    /// <summary>Records a completion. After an unknown outcome, the client continues with a new process number.</summary>
     public void End(int client, int operation, OperationOutcome outcome, JsonNode? output)
     {
         lock (_lock)
@@ -90,14 +83,14 @@ internal sealed class ClientHistory(RunRecorder run, int clients)
         }
     }
 
-    /// <summary>Takes in operations that were recorded elsewhere.</summary>
+    /// <summary>Adds operations that were recorded elsewhere.</summary>
     public void Add(IEnumerable<ClientOperation> operations)
     {
         lock (_lock)
             _operations.AddRange(operations);
     }
 
-    /// <summary>The same as events, calls before returns of the same time.</summary>
+    /// <summary>Converts the operations to events. At equal times, calls precede returns.</summary>
     public IReadOnlyList<HistoryEvent> Events()
     {
         var ends = new List<(long Time, bool IsReturn, ClientOperation Operation)>();

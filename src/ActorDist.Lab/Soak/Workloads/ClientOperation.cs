@@ -5,12 +5,12 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Soak.Workloads;
 
-/// <summary>What a client asked and was told.</summary>
-/// <param name="Process">The client, under a new number after each operation of unknown outcome.</param>
-/// <param name="Function">What was asked, in a word.</param>
-/// <param name="Key">The object; null where there is only one.</param>
+/// <summary>One client operation.</summary>
+/// <param name="Process">The client's process number, which changes after each unknown outcome.</param>
+/// <param name="Function">The operation name.</param>
+/// <param name="Key">The key, or null if there is only one object.</param>
 /// <param name="Input">The argument; null for none.</param>
-/// <param name="Call">When, in nanoseconds since the round's start.</param>
+/// <param name="Call">The call time, in nanoseconds since the round's start.</param>
 internal sealed record ClientOperation(int Process, string Function, string? Key, JsonNode? Input, long Call)
 {
     /// <summary>For JSON in messages. Reports escape it when they show it.</summary>
@@ -22,10 +22,10 @@ internal sealed record ClientOperation(int Process, string Function, string? Key
     public string Summary =>
         $"{Function} {Input?.ToJsonString(Format)} -> {Outcome.ToString().ToLowerInvariant()} {(Output is JsonValue ? $"{Output}" : Output?.ToJsonString(Format))}".TrimEnd();
 
-    /// <summary>What it was told; null where it was told nothing.</summary>
+    /// <summary>The reply, if any.</summary>
     public JsonNode? Output { get; init; }
 
-    /// <summary>When it was told, or gave up; null where it still waits.</summary>
+    /// <summary>The time of the reply or timeout, or null if still pending.</summary>
     public long? Return { get; init; }
 
     /// <summary>How it ended.</summary>

@@ -3,22 +3,20 @@ using ActorDist.Lab.Runs;
 namespace ActorDist.Lab.Soak.Workloads;
 
 /// <summary>
-/// A session of recipes as its client sees it: valid by the client's own clock for a lease from the moment at which the last renewal that
-/// succeeded was sent, through whatever node. One task uses it at a time.
+/// The client's view of a recipe session. It is valid for one lease from when the last successful renewal was sent, by the client's clock.
+/// Not thread-safe.
 /// </summary>
-/// <param name="run">The clock.</param>
-/// <param name="lease">How long it lives without renewal.</param>
 internal sealed class ClientSession(RunRecorder run, TimeSpan lease)
 {
     private long _renewedAt;
 
-    /// <summary>Its name; null where there is none.</summary>
+    /// <summary>The session ID, or null if no session is open.</summary>
     public string? Id { get; private set; }
 
-    /// <summary>Until when it is valid, in nanoseconds since the round's start.</summary>
+    /// <summary>The expiry time, in nanoseconds since the round's start.</summary>
     public long ValidUntil => Id is null ? 0 : _renewedAt + (long)lease.TotalNanoseconds;
 
-    /// <summary>Whether it is valid for half a lease at least, renewed or opened where that is needed.</summary>
+    /// <summary>Renews or opens the session if needed. Returns whether more than half a lease remains.</summary>
     public async Task<bool> EnsureAsync(RecipeDoor door)
     {
         var half = (long)(lease / 2).TotalNanoseconds;
@@ -39,7 +37,7 @@ internal sealed class ClientSession(RunRecorder run, TimeSpan lease)
         return ValidUntil - run.Now > half;
     }
 
-    /// <summary>Gives it up: what it may hold without knowing ends with it.</summary>
+    /// <summary>Closes the session, which releases any grant that the client does not know about.</summary>
     public async Task DropAsync(RecipeDoor door)
     {
         if (Id is not { } known)

@@ -6,15 +6,15 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Soak.Workloads;
 
-/// <summary>A replicated counter at any node: in the end all nodes show one sum, and it lies between what was acknowledged and what was asked.</summary>
-/// <param name="place">Where.</param>
-/// <param name="type">The counter's type.</param>
+/// <summary>
+/// Increments a CRDT counter through random nodes. All must converge on one sum between the acknowledged and attempted increments.
+/// </summary>
 internal sealed class CounterClients(WorkloadPlace place, string type) : ISoakWorkload
 {
     private const string Judged = "counter-bounds";
     private const int Clients = 3;
 
-    /// <summary>Acknowledged by a majority, so that a disk that is wiped takes nothing acknowledged with it.</summary>
+    /// <summary>Majority writes, so that one wiped disk loses no acknowledged increment.</summary>
     private const string Level = "majority";
 
     private static readonly TimeSpan Think = TimeSpan.FromMilliseconds(120);
@@ -85,7 +85,7 @@ internal sealed class CounterClients(WorkloadPlace place, string type) : ISoakWo
         }
         catch (HttpRequestException)
         {
-            // A node is busy or has just come back; all are asked again.
+            // A node is busy or has just restarted. Retry all of them.
             return [];
         }
     }

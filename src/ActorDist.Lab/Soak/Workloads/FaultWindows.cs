@@ -10,7 +10,7 @@ internal sealed class FaultWindows(Func<long> now)
     /// <summary>Until then, all wall clocks have always been correct.</summary>
     public long ClocksAgreeUntil { get; set; }
 
-    /// <summary>Outside a replica change, the first so many nodes are the replica set.</summary>
+    /// <summary>The number of leading nodes that form the replica set, except during a replica change.</summary>
     public int Replicas { get; init; } = int.MaxValue;
 
     /// <summary>Until the result is disposed, a disk may be lost or the replica set may differ.</summary>

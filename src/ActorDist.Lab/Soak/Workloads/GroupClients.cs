@@ -6,8 +6,8 @@ using ActorDist.Verification.Judgements;
 namespace ActorDist.Lab.Soak.Workloads;
 
 /// <summary>
-/// Scaling groups that grow and shrink, each change asked for of several nodes at once under one key: the cloud's ledger shows servers
-/// created and deleted exactly as asked.
+/// Resizes scaling groups, sending each change to several nodes with one idempotency key. The cloud's ledger must match the requests
+/// exactly.
 /// </summary>
 internal sealed class GroupClients(WorkloadPlace place) : ISoakWorkload
 {
@@ -63,7 +63,7 @@ internal sealed class GroupClients(WorkloadPlace place) : ISoakWorkload
                 size);
     }
 
-    /// <summary>A change ends where the next one of its group begins.</summary>
+    /// <summary>Records a completed step and opens the group's next operation.</summary>
     private void Ended(int group, ScalingStep step)
     {
         History.End(group, _open[group], step.IsConverged ? OperationOutcome.Ok : OperationOutcome.Unknown, step.Change);

@@ -2,42 +2,42 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Lab.Soak.Workloads;
 
-/// <summary>Clients that work on one capability of the cluster for a round, and the judges of what they were told.</summary>
+/// <summary>The clients and checkers that test one feature during a round.</summary>
 internal interface ISoakWorkload
 {
-    /// <summary>What its clients asked and were told.</summary>
+    /// <summary>The client history.</summary>
     ClientHistory History { get; }
 
-    /// <summary>The kinds of operations of which each must be answered while faults are made; else nothing was tested.</summary>
+    /// <summary>The operation kinds that must each succeed during the fault period for the round to count.</summary>
     IReadOnlyList<string> Kinds { get; }
 
     /// <summary>
-    /// Whether a majority of the nodes is enough for it, so that each kind must be answered during every fault too: not where the one owner of
-    /// something may be away.
+    /// Whether a majority suffices, so that each kind must succeed during every single fault. False if the workload depends on one owner
+    /// node.
     /// </summary>
     bool NeedsMajorityOnly => true;
 
-    /// <summary>Of its judges, those to which the events alone say enough, as <c>lab judge</c> names them.</summary>
+    /// <summary>The <c>lab judge</c> models that can be rechecked from the events alone.</summary>
     IReadOnlyList<string> Judges => [];
 
     /// <summary>Whether a checker has already found a violation, so that the run can end early.</summary>
     bool HasFailed => false;
 
-    /// <summary>Answers so far, from which progress is seen.</summary>
+    /// <summary>The number of successful operations, used to detect progress.</summary>
     long Answered => History.Answered;
 
     /// <summary>How many operations of a kind were answered so far.</summary>
     long AnsweredOf(string kind) => History.AnsweredOf(kind);
 
-    /// <summary>Makes what it works on.</summary>
-    /// <exception cref="HttpRequestException">It could not.</exception>
+    /// <summary>Creates the objects that the workload uses.</summary>
+    /// <exception cref="HttpRequestException">The setup failed.</exception>
     Task StartAsync(CancellationToken cancellation) => Task.CompletedTask;
 
-    /// <summary>Works until told to stop; what is under way then is waited for.</summary>
+    /// <summary>Runs the clients until stopped, then waits for operations in flight.</summary>
     Task RunAsync(CancellationToken stop);
 
-    /// <summary>Reads what is left at the end, when every node is up and every link whole. What it waits for in vain counts only if it is not cut short.</summary>
-    /// <exception cref="HttpRequestException">It could not be read.</exception>
+    /// <summary>Reads the final state after healing. A wait that is cancelled must not count as a failure to converge.</summary>
+    /// <exception cref="HttpRequestException">The state could not be read.</exception>
     Task FinishAsync(CancellationToken cancellation) => Task.CompletedTask;
 
     /// <summary>Checks a new cluster to which a backup from during the run was restored.</summary>
@@ -46,6 +46,6 @@ internal interface ISoakWorkload
     /// <exception cref="HttpRequestException">The cluster did not answer.</exception>
     Task<string?> CheckRestoredAsync(long backupBegan) => Task.FromResult<string?>(null);
 
-    /// <summary>Judges it all, a judgement a property.</summary>
+    /// <summary>Runs the checkers and returns one result per property.</summary>
     IEnumerable<Judgement> Judge();
 }

@@ -6,8 +6,8 @@ using ActorDist.Verification.Workloads.Locks;
 namespace ActorDist.Lab.Soak.Workloads;
 
 /// <summary>
-/// A lock and a resource that it guards. Holders write with their fencing token, some once more when the lock is no longer theirs: no two
-/// hold the lock with valid sessions, and the resource takes no lower token than it has seen.
+/// Tests a lock with a fenced resource. Holders write with their token, sometimes also after releasing. No two valid sessions may hold the
+/// lock, and the resource must reject stale tokens.
 /// </summary>
 internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
 {
@@ -54,7 +54,7 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
         });
         if (token is not { } granted)
         {
-            // It may hold the lock, or be given it while it stands in the queue: that ends with its session.
+            // The client may hold the lock or still be queued for it. Closing the session releases both.
             if (outcome != OperationOutcome.Failed)
                 await session.DropAsync(door);
             return;
@@ -91,13 +91,13 @@ internal sealed class LockClients(WorkloadPlace place) : ISoakWorkload
         return (end, reply is null ? null : reply.Code == HttpStatusCode.PreconditionFailed ? "stale" : reply.Outcome);
     });
 
-    /// <summary>The writes of which it is known whether they were taken.</summary>
+    /// <summary>The writes that were definitely accepted or rejected.</summary>
     private IEnumerable<ClientOperation> Writes() => History.Operations.Where(each =>
         each is { Function: "put", Outcome: OperationOutcome.Ok } && each.Output?.GetValue<string>() is "ok" or "stale");
 
     /// <summary>
-    /// When the resource decided is not known, only between which call and return. Those that it took are put at the earliest times at which
-    /// their tokens rise; where one cannot be, it stands at its return, before a lower one that was called later.
+    /// Assigns each write the earliest time between its call and return that keeps accepted tokens ascending. If there is none, the write
+    /// gets its return time, which exposes the violation to the checker.
     /// </summary>
     internal static IReadOnlyList<GuardedWrite> InOrder(IEnumerable<ClientOperation> writes)
     {

@@ -7,8 +7,8 @@ using ActorDist.Verification.Workloads.Partitions;
 namespace ActorDist.Lab.Soak.Workloads;
 
 /// <summary>
-/// The numbers 1 to 5 divided over members, one at each node, that come back when their session has ended: no number ever has two owners
-/// with valid sessions. How long one has none is not judged here, for its owner may be cut off or dead.
+/// Divides five items among one member per node. Members rejoin after losing their session. Checks that no item has two valid owners, but
+/// not how long it has none, because owners may be partitioned or dead.
 /// </summary>
 internal sealed class PartitionClients(WorkloadPlace place) : ISoakWorkload
 {

@@ -5,10 +5,10 @@ using ActorDist.Verification.Workloads.Locks;
 namespace ActorDist.Lab.Soak.Workloads;
 
 /// <summary>
-/// A semaphore, a read-write lock, of which a reader has one permit and a writer all, or an election, which has one: never do clients with
-/// valid sessions have more permits than there are.
+/// Checks that valid sessions never hold more permits than exist. In a read-write lock a reader takes one permit and a writer all. An
+/// election has one.
 /// </summary>
-/// <param name="place">Where.</param>
+/// <param name="place">The workload's environment.</param>
 /// <param name="kind">The recipe's kind: semaphore, rwlock or election.</param>
 internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWorkload
 {
@@ -67,7 +67,7 @@ internal sealed class PermitClients(WorkloadPlace place, string kind) : ISoakWor
         });
         if (!isGranted)
         {
-            // It may hold some, or be given them while it stands in the queue: that ends with its session.
+            // The client may hold permits or still be queued for them. Closing the session releases both.
             if (outcome != OperationOutcome.Failed)
                 await session.DropAsync(door);
             return;

@@ -8,8 +8,8 @@ using ActorDist.Verification.Judgements;
 namespace ActorDist.Lab.Soak.Workloads;
 
 /// <summary>
-/// Sessions of the quorum store with one replica's answer (r=1, w=1) at changing nodes: each shows its own writes and never less than it
-/// showed before. An object has one writer, whose values rise, so that the highest sibling is the newest value.
+/// Checks read-your-writes and monotonic reads for quorum sessions with r=1 and w=1 on random nodes. Each object has one writer with
+/// increasing values, so the highest sibling is the newest.
 /// </summary>
 internal sealed class QuorumSessionClients(WorkloadPlace place) : ISoakWorkload
 {

@@ -9,8 +9,8 @@ using ActorDist.Verification.Judgements;
 namespace ActorDist.Lab.Soak.Workloads;
 
 /// <summary>
-/// Sets kept in the quorum store by clients that read all siblings, add an element and put the union in their place (w=2, sloppy): no
-/// acknowledged element is lost, whatever stood in for whom.
+/// Builds sets in the quorum store: read all siblings, add an element and write the union (w=2, sloppy). No acknowledged element may be
+/// lost, even if fallback replicas took it.
 /// </summary>
 internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
 {
@@ -49,7 +49,7 @@ internal sealed class QuorumSetClients(WorkloadPlace place) : ISoakWorkload
                 }
                 catch (HttpRequestException)
                 {
-                    // Its node is busy or has just come back; it is asked again.
+                    // The node is busy or has just restarted. Retry.
                     return false;
                 }
 

@@ -9,9 +9,9 @@ using ActorDist.Verification.Workloads.Replicas;
 
 namespace ActorDist.Lab.Soak.Workloads;
 
-/// <summary>A replicated set to which elements are added at any node: in the end all nodes show the same elements, every acknowledged one among them.</summary>
-/// <param name="place">Where.</param>
-/// <param name="type">The set's type.</param>
+/// <summary>
+/// Adds elements to a CRDT set through random nodes. All must converge on one set that includes every acknowledged element.
+/// </summary>
 internal sealed class SetClients(WorkloadPlace place, string type) : ISoakWorkload
 {
     private const string Judged = "set-full";
@@ -51,7 +51,7 @@ internal sealed class SetClients(WorkloadPlace place, string type) : ISoakWorklo
                 }
                 catch (HttpRequestException)
                 {
-                    // A node is busy or has just come back; all are asked again.
+                    // A node is busy or has just restarted. Retry all of them.
                     return false;
                 }
             },

@@ -5,10 +5,10 @@ using ActorDist.Lab.Soak.Workloads.Transactions;
 
 namespace ActorDist.Lab.Soak.Workloads;
 
-/// <summary>All kinds of work that a soak mixes, by name.</summary>
+/// <summary>The catalogue of soak workloads.</summary>
 internal static class SoakWorkloads
 {
-    /// <summary>A name, of letters and hyphens, and what makes the workload for a round.</summary>
+    /// <summary>The workload factories by name. Names contain only letters and hyphens.</summary>
     public static IReadOnlyDictionary<string, Func<WorkloadPlace, ISoakWorkload>> All { get; } =
         new SortedDictionary<string, Func<WorkloadPlace, ISoakWorkload>>(StringComparer.Ordinal)
         {

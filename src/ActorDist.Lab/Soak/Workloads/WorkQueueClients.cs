@@ -8,8 +8,7 @@ using ActorDist.Verification.Workloads.Effects;
 namespace ActorDist.Lab.Soak.Workloads;
 
 /// <summary>
-/// A work queue: items that were put come again until somebody acknowledges them. Each item whose put was acknowledged is acknowledged once
-/// by who took it, none twice, and none that nobody put.
+/// Tests a work queue with redelivery. Every successfully enqueued item must be acked exactly once, and no other item may appear.
 /// </summary>
 internal sealed class WorkQueueClients(WorkloadPlace place) : ISoakWorkload
 {
@@ -59,7 +58,7 @@ internal sealed class WorkQueueClients(WorkloadPlace place) : ISoakWorkload
         var acks = operations.Where(each => string.Equals(each.Function, "ack", StringComparison.Ordinal)).ToList();
         var done = acks.Where(each => each.Outcome == OperationOutcome.Ok && each.Output?.GetValue<string>() is "ok").ToList();
 
-        // An acknowledgement of unknown outcome may have taken the item away; where it has not, a known one follows.
+        // An ack with an unknown outcome may have removed the item. Count it unless a definite ack exists.
         var maybe = acks.Where(each => each.Outcome == OperationOutcome.Unknown).DistinctBy(Item, StringComparer.Ordinal)
             .ExceptBy(done.Select(Item), Item, StringComparer.Ordinal);
         var judged = new ExactlyOnceJudge().Judge(
@@ -100,7 +99,7 @@ internal sealed class WorkQueueClients(WorkloadPlace place) : ISoakWorkload
         });
         if (outcome == OperationOutcome.Unknown)
         {
-            // It may have taken an item without learning which: that comes again when its session has ended.
+            // The take may have succeeded unseen. Closing the session makes the queue redeliver that item.
             await session.DropAsync(door);
         }
 

@@ -4,20 +4,20 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Lab.Soak.Workloads;
 
-/// <summary>Where a workload of a round works.</summary>
+/// <summary>The environment of one workload in a round.</summary>
 /// <param name="Nodes">The nodes.</param>
-/// <param name="Cloud">The cloud that scaling groups have their servers of; null where there are none.</param>
+/// <param name="Cloud">The simulated cloud, if any.</param>
 /// <param name="Run">The round's clock.</param>
 /// <param name="Name">The workload's name.</param>
 /// <param name="Seed">The round's seed.</param>
 internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProcess? Cloud, RunRecorder Run, string Name, int Seed)
 {
-    /// <summary>How long all nodes may take, when nothing is broken any more, to show the same.</summary>
+    /// <summary>The time that nodes get to converge after healing.</summary>
     public static readonly TimeSpan Convergence = TimeSpan.FromSeconds(60);
 
     private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>How long clients think between two steps, where that is not left to the workload.</summary>
+    /// <summary>Overrides the workload's pause between client steps.</summary>
     public TimeSpan? Think { get; init; }
 
     /// <summary>Maps a workload's own time between two steps to the time to wait now. It takes precedence over <see cref="Think"/>.</summary>
@@ -34,7 +34,7 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
     /// <summary>How long a client resends a request under one idempotency key. It must be below the nodes' retention.</summary>
     public TimeSpan RetryFor { get; init; } = Convergence;
 
-    /// <summary>The first part of the names of what it works on, which no other round has.</summary>
+    /// <summary>The key prefix, unique to this workload and round.</summary>
     public string Prefix => $"{Name}-{Seed}";
 
     /// <summary>The time until a client's next step.</summary>
@@ -46,7 +46,9 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
     /// <summary>The nodes that must serve a CRDT type. Only replicas hold the operation-based ones.</summary>
     public IEnumerable<NodeProcess> Holders(string crdtType) => crdtType.StartsWith("op-", StringComparison.Ordinal) ? Nodes.Take(Faults.Replicas) : Nodes;
 
-    /// <summary>A client's chance. Every second client is wary; the others keep asking nodes that are cut off, which must not answer wrongly.</summary>
+    /// <summary>
+    /// Creates a client's random source. Odd clients avoid slow nodes. Even clients keep calling them, to test partitioned nodes too.
+    /// </summary>
     public ClientChance Chance(int client) => new(unchecked((Seed * 31) + client), isWary: client % 2 == 1, TimeProvider.System);
 
     /// <summary>Resends a keyed request until it succeeds. One in four is sent once more, as if its reply had been lost.</summary>
@@ -66,11 +68,7 @@ internal sealed record WorkloadPlace(IReadOnlyList<NodeProcess> Nodes, CloudProc
         return known;
     }
 
-    /// <summary>Lets clients work in steps until told to stop; the steps under way then are waited for.</summary>
-    /// <param name="clients">How many.</param>
-    /// <param name="think">Between two steps of a client: it keeps the load moderate.</param>
-    /// <param name="step">A step of a client, with chance of its own.</param>
-    /// <param name="stop">Ends it.</param>
+    /// <summary>Runs each client's steps with a pause between them until stopped, then waits for steps in flight.</summary>
     public Task EachAsync(int clients, TimeSpan think, Func<int, ClientChance, Task> step, CancellationToken stop) =>
         Task.WhenAll(Enumerable.Range(0, clients).Select(async client =>
         {

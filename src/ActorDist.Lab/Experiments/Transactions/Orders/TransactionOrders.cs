@@ -3,7 +3,7 @@ using static ActorDist.Lab.Experiments.Transactions.Orders.TransactionSearch;
 
 namespace ActorDist.Lab.Experiments.Transactions.Orders;
 
-/// <summary>Every order of the steps of small transactions. Nothing is left to chance.</summary>
+/// <summary>Exhaustively checks every interleaving of a few small transactions.</summary>
 /// <param name="rules">The rules of the protocol, one of them broken for a mutant.</param>
 internal sealed class TransactionOrders(TransactionRules rules) : ISimulatedExperiment
 {

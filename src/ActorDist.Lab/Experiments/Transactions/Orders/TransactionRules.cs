@@ -1,33 +1,33 @@
 namespace ActorDist.Lab.Experiments.Transactions.Orders;
 
-/// <summary>The rules by which registers and whoever asks them end a transaction; a mutant breaks one.</summary>
+/// <summary>The safety rules of the commit protocol. Each mutant disables one.</summary>
 internal sealed record TransactionRules
 {
     /// <summary>A register that has denied a transaction never votes for it.</summary>
     public bool DenialsStand { get; init; } = true;
 
-    /// <summary>A register votes only while it is as the transaction read it.</summary>
+    /// <summary>A register votes only if it has not changed since the transaction read it.</summary>
     public bool VotesCompare { get; init; } = true;
 
     /// <summary>Registers that were only read vote too.</summary>
     public bool ReadsVote { get; init; } = true;
 
-    /// <summary>It is committed only when all have voted.</summary>
+    /// <summary>A transaction commits only after all participants have voted.</summary>
     public bool AllMustVote { get; init; } = true;
 
-    /// <summary>It is aborted only when one has denied it.</summary>
+    /// <summary>A transaction aborts only after a participant has denied it.</summary>
     public bool AbortsNeedDenials { get; init; } = true;
 
-    /// <summary>A register that has carried it out knows that it has.</summary>
+    /// <summary>A register remembers that it applied a transaction.</summary>
     public bool SettledIsKnown { get; init; } = true;
 
-    /// <summary>A register may forget it only when all have carried it out.</summary>
+    /// <summary>A register forgets a transaction only after all participants have applied it.</summary>
     public bool ForgettingComesLast { get; init; } = true;
 
-    /// <summary>A register that may have forgotten it says nothing about whether it was done.</summary>
+    /// <summary>A "forgotten" reply does not prove that the transaction aborted.</summary>
     public bool ForgottenIsOpen { get; init; } = true;
 
-    /// <summary>Who reads again begins another transaction.</summary>
+    /// <summary>A retry that reads again uses a new transaction ID.</summary>
     public bool NewReadsNewName { get; init; } = true;
 
     /// <summary>Plain writes wait while a register has voted.</summary>

@@ -6,26 +6,26 @@ using ActorDist.Core.Transactions;
 namespace ActorDist.Lab.Experiments.Transactions.Orders;
 
 /// <summary>
-/// Every way in which transactions and plain writes can meet at a few registers, the shortest first. A register is one atomic object, as consensus makes it.
-/// No step belongs to a process: what was learned from an answer may be acted on by anybody, late, again or never, so dead and paused coordinators, several
-/// that recover at once and late copies are all among the runs. Values are lists to which every write appends its own letter.
+/// A breadth-first model checker for transactions and plain writes on a few atomic registers. Steps are not tied to a process: an enabled
+/// step may run late, repeatedly or never. This covers dead and paused coordinators, concurrent recovery and delayed duplicates. Every
+/// write appends its own letter to the value.
 /// </summary>
 /// <param name="rules">The rules of the protocol.</param>
 /// <param name="keys">How many registers there are.</param>
-/// <param name="transactions">What each reads and appends to.</param>
-/// <param name="plainWrites">A register that each plain write appends to.</param>
+/// <param name="transactions">The read and write sets.</param>
+/// <param name="plainWrites">The target register of each plain write.</param>
 internal sealed class TransactionSearch(TransactionRules rules, int keys, IReadOnlyList<TransactionSearch.Plan> transactions, params int[] plainWrites)
 {
     private static readonly RegisterStateMachine Machine = new();
     private static readonly HastyMachine Hasty = new();
 
-    /// <summary>Whether so many plain writes come to the first register, at some moment, that it forgets all operations before them.</summary>
+    /// <summary>Adds a burst of plain writes that evicts the first register's operation history.</summary>
     public bool HasCrowd { get; init; }
 
     /// <summary>How many states were seen.</summary>
     public int States { get; private set; }
 
-    /// <summary>The shortest run whose end no order of the transactions explains, a line a step; null where there is none.</summary>
+    /// <summary>Returns the steps of the shortest non-serializable run, or null if there is none.</summary>
     public IReadOnlyList<string>? Run(CancellationToken cancellation)
     {
         var start = new World(
@@ -57,7 +57,7 @@ internal sealed class TransactionSearch(TransactionRules rules, int keys, IReadO
             var (plan, known) = (transactions[i], world.Known[i]);
             foreach (var key in plan.Keys)
             {
-                // Whoever reads waits for writers to be settled.
+                // Reads block while a register has a write lock.
                 var isAgain = !rules.NewReadsNewName && known.Never != 0 && known.Read[key] is { } read && read != world.Registers[key];
                 if ((known.Read[key] is null || isAgain) && world.Registers[key].Locks?.Writer is null)
                     yield return (world.With(i, known with { Read = Set(known.Read, key, world.Registers[key]) }), $"{Name(i)} reads {Register(key)}");
@@ -79,7 +79,7 @@ internal sealed class TransactionSearch(TransactionRules rules, int keys, IReadO
             yield return (after, $"enough plain writes of {Register(0)} to evict its record of earlier operations");
     }
 
-    /// <summary>All that anybody may ask a register for a transaction, by what is known of it.</summary>
+    /// <summary>Enumerates a transaction's enabled steps at one register, given the replies so far.</summary>
     private IEnumerable<(World Next, string What)> Steps(World world, int i, int key, Plan plan, Known known)
     {
         var all = Participants(plan).Aggregate(0, (set, one) => set | 1 << one);
@@ -139,7 +139,7 @@ internal sealed class TransactionSearch(TransactionRules rules, int keys, IReadO
         return answer.Kind == Evaluation.Applied ? world with { Registers = Set(world.Registers, key, state), Done = world.Done | 1 << number } : null;
     }
 
-    /// <summary>Writes that add nothing, each by another client.</summary>
+    /// <summary>Evicts the operation history with empty appends from distinct clients.</summary>
     private World? Crowd(World world)
     {
         const int Bit = 1 << 30;
@@ -165,7 +165,7 @@ internal sealed class TransactionSearch(TransactionRules rules, int keys, IReadO
 
     private IEnumerable<int> Participants(Plan plan) => rules.ReadsVote ? plan.Keys : plan.Writes;
 
-    /// <summary>Whether some order of those that took effect, each whole, gives what each read and what the registers hold.</summary>
+    /// <summary>Whether some serial order of the applied transactions and writes explains all reads and the final values.</summary>
     private bool IsExplained(World world)
     {
         var final = world.Registers.Select(Text).ToArray();
@@ -209,7 +209,7 @@ internal sealed class TransactionSearch(TransactionRules rules, int keys, IReadO
     /// <summary>A transaction: it reads some registers and appends its letter to some of them.</summary>
     public sealed record Plan(int[] Keys, int[] Writes);
 
-    /// <summary>Broken: says of a write that it only reads, so that it does not wait.</summary>
+    /// <summary>A mutant that classifies writes as reads, so that they bypass locks.</summary>
     private sealed class HastyMachine : IStateMachine
     {
         public string Kind => Machine.Kind;
@@ -219,10 +219,13 @@ internal sealed class TransactionSearch(TransactionRules rules, int keys, IReadO
         public Transition Apply(in Snapshot current, ReadOnlyMemory<byte> body) => Machine.Apply(current, body);
     }
 
-    /// <summary>What is known of a transaction: as it read the registers, who was asked for a vote, who said what, and whether its client may be told that nothing was done.</summary>
+    /// <summary>
+    /// A transaction's progress: its reads, bit sets of lock requests and replies by register, and whether its client may be told that it
+    /// aborted.
+    /// </summary>
     private sealed record Known(RegisterState?[] Read, int Asked, int Voted, int Never, int Settled, bool IsOff);
 
-    /// <summary>A state, and how it came about.</summary>
+    /// <summary>A search state with the step that led to it.</summary>
     private sealed record Moment(World World, Moment? Before, string What)
     {
         public IEnumerable<string> Told()

@@ -101,7 +101,7 @@ internal sealed class CrdtClients(WorkloadPlace place, IReadOnlyList<CrdtDefinit
             level = crdt.IsMostlyLocal && random.Next(4) > 0 ? "local" : level;
             if (random.Next(3) == 0)
             {
-                // Reading a set from other nodes takes 64 messages for each.
+                // Prefer local reads of sets, because a remote read takes 64 messages per node.
                 var isLocal = crdt.Type.IsOperationBased || (crdt.Type.Type.EndsWith("set", StringComparison.Ordinal) && random.Next(4) > 0);
                 return (crdt, new CrdtEvent(node, isLocal ? "local" : level, place.Run.Now), false);
             }

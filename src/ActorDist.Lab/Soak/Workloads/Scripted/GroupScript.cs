@@ -79,7 +79,9 @@ internal sealed class GroupScript(Script script)
             await script.SendAsync(HttpMethod.Put, $"v1/requests/{key}", new { GroupId = $"{script.Name}/{group.Id}", change }, isKeyed: false);
     }
 
-    /// <summary>A request's ID and an equal key of the scale route change the group once between them, while the key is fresh.</summary>
+    /// <summary>
+    /// A request ID and an equal idempotency key on the scale route must deduplicate each other while the key is retained.
+    /// </summary>
     private bool TriesOtherRoute(Reply first, TimeSpan sent) => first.IsDone && script.Now - sent < script.KeyLifetime / 8 && script.Random.Next(3) == 0;
 
     private async Task ExecutePolicyAsync(Group group)

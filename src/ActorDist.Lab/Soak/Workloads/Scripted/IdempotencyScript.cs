@@ -3,7 +3,7 @@ namespace ActorDist.Lab.Soak.Workloads.Scripted;
 /// <summary>Old idempotency keys of one register come back. The same request gets its first answer, and another request gets 422.</summary>
 internal static class IdempotencyScript
 {
-    /// <summary>After so many keyed writes, a register has moved its oldest records to receipts.</summary>
+    /// <summary>Enough keyed writes for a register to move its oldest keys to separate idempotency records.</summary>
     private const int Writes = 16;
 
     public static async Task RunAsync(Script script)

@@ -129,7 +129,9 @@ internal static class RecipeScripts
         }
     }
 
-    /// <summary>The holders are the longest front of the line that fits the limit, so nobody overtakes. A writer takes all permits.</summary>
+    /// <summary>
+    /// The holders are the longest prefix of the queue that fits the limit, so no waiter is overtaken. A writer takes all permits.
+    /// </summary>
     private static async Task PermitsAsync(Script script)
     {
         const int Limit = 4;

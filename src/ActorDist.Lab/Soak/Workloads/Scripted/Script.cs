@@ -45,7 +45,7 @@ internal sealed class Script(
     /// <summary>The number of steps that have begun.</summary>
     public int Step { get; private set; }
 
-    /// <summary>Waits for the next of at most so many steps. Returns false at the end.</summary>
+    /// <summary>Pauses before the next step. Returns false at the step limit or when the run stops.</summary>
     public async Task<bool> NextAsync(int steps, TimeSpan? pause = null)
     {
         await Task.Delay(pause ?? place.Pause(Think), CancellationToken.None);

@@ -7,7 +7,7 @@ using ActorDist.Verification.Workloads.Streams;
 
 namespace ActorDist.Lab.Soak.Workloads.Streams;
 
-/// <summary>Follows the events of the whole cluster, and keeps which it was told and where some are missing.</summary>
+/// <summary>Follows the cluster's event stream and records the events and reported gaps.</summary>
 internal sealed class EventWatcher
 {
     private readonly Lock _lock = new();
@@ -18,19 +18,14 @@ internal sealed class EventWatcher
     private readonly Action _heard;
     private readonly string _name;
 
-    /// <summary>A watcher that has nothing yet.</summary>
-    /// <param name="name">Its name.</param>
-    /// <param name="nodes">The nodes.</param>
-    /// <param name="run">The run's clock.</param>
-    /// <param name="random">Which way it goes.</param>
-    /// <param name="heard">Called at each event.</param>
+    /// <summary>Creates a watcher that calls <paramref name="heard"/> for each event.</summary>
     public EventWatcher(string name, IReadOnlyList<NodeProcess> nodes, RunRecorder run, Random random, Action heard)
     {
         (_name, _run, _heard) = (name, run, heard);
         _watcher = new StreamWatcher(nodes, "events", random, Take);
     }
 
-    /// <summary>What it was told.</summary>
+    /// <summary>The events and gaps received so far.</summary>
     public WatchedStream Stream
     {
         get
@@ -40,10 +35,10 @@ internal sealed class EventWatcher
         }
     }
 
-    /// <summary>Follows them until told to stop.</summary>
+    /// <summary>Follows the stream until stopped.</summary>
     public Task FollowAsync(CancellationToken stop) => _watcher.FollowAsync(stop);
 
-    /// <summary>Whether it has come as far as this.</summary>
+    /// <summary>Whether the watcher has reached all these positions.</summary>
     public bool HasCome(IEnumerable<StreamPlace> places)
     {
         lock (_lock)

@@ -3,7 +3,7 @@ using ActorDist.Verification.Workloads.Streams;
 
 namespace ActorDist.Lab.Soak.Workloads.Streams;
 
-/// <summary>Keeps the states of one thing that a watcher was shown.</summary>
+/// <summary>Records the states of one object that a watcher received.</summary>
 /// <param name="name">The watcher's name.</param>
 /// <param name="run">The run's clock.</param>
 /// <param name="heard">Called at each state.</param>
@@ -14,7 +14,7 @@ internal sealed class StateWatcher(string name, RunRecorder run, Action heard)
     private bool _mayBeOlder;
     private long? _resumesFrom;
 
-    /// <summary>What it was shown.</summary>
+    /// <summary>The states received so far.</summary>
     public WatchedStates States
     {
         get
@@ -24,7 +24,7 @@ internal sealed class StateWatcher(string name, RunRecorder run, Action heard)
         }
     }
 
-    /// <summary>The state that it was shown last; -1 for none.</summary>
+    /// <summary>The latest state, or -1 if there is none.</summary>
     public long Last
     {
         get
@@ -34,7 +34,7 @@ internal sealed class StateWatcher(string name, RunRecorder run, Action heard)
         }
     }
 
-    /// <summary>It was shown a state.</summary>
+    /// <summary>Records a received state.</summary>
     public void Take(long state)
     {
         lock (_lock)
@@ -53,7 +53,7 @@ internal sealed class StateWatcher(string name, RunRecorder run, Action heard)
             _resumesFrom = newestAcknowledged;
     }
 
-    /// <summary>It was told that the next state may be older than what it had.</summary>
+    /// <summary>Records the server's warning that the next state may be older than the last.</summary>
     public void BeWarned()
     {
         lock (_lock)

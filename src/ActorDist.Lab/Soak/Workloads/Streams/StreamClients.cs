@@ -10,8 +10,8 @@ using ActorDist.Verification.Workloads.Streams;
 namespace ActorDist.Lab.Soak.Workloads.Streams;
 
 /// <summary>
-/// Watchers that go on through another node when theirs dies, and now and then without that: of the cluster's events, of a replicated object and of a
-/// recipe, both of which writers change meanwhile. Events are told once and in order, or where some are missing; states go forward to the newest.
+/// Watches cluster events, a CRDT and a recipe while writers change them and the watchers switch nodes. Events must arrive once and in
+/// order, or be reported as a gap. States must advance to the newest.
 /// </summary>
 internal sealed class StreamClients : ISoakWorkload
 {
@@ -26,7 +26,7 @@ internal sealed class StreamClients : ISoakWorkload
     private static readonly TimeSpan LongestPoll = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(300);
 
-    /// <summary>A watcher is answered at most once within it, as its history has it.</summary>
+    /// <summary>The history records at most one update per watcher in this interval, in nanoseconds.</summary>
     private static readonly long Moment = TimeSpan.FromMilliseconds(250).Ticks * 100;
 
     private readonly WorkloadPlace _place;
@@ -43,7 +43,6 @@ internal sealed class StreamClients : ISoakWorkload
     private bool _hasEnded;
     private long _number;
 
-    /// <summary>Watchers of a round.</summary>
     public StreamClients(WorkloadPlace place)
     {
         _place = place;
@@ -108,7 +107,9 @@ internal sealed class StreamClients : ISoakWorkload
         yield return new StateStreamJudge().Judge(_added, [.. _ofRecipe.Select(each => each.States)]) with { Property = "newest-recipe" };
     }
 
-    /// <summary>Numbers have no gaps: what lies below one that somebody was told, or below a node's own count at the end, has happened.</summary>
+    /// <summary>
+    /// Infers which events occurred. Numbers are consecutive, so the received events and each node's final count imply all those between.
+    /// </summary>
     private List<StreamPlace> Happened(IEnumerable<WatchedStream> streams) =>
     [
         .. streams.SelectMany(stream => stream.Told).OfType<ToldEvent>().Select(told => told.Place)
@@ -137,7 +138,7 @@ internal sealed class StreamClients : ISoakWorkload
         .. _ofRecipe.Select((each, index) => PollAsync(each, new Random(unchecked((_place.Seed * 37) + index)), stop)),
     ]);
 
-    /// <summary>Each question goes to another node, with the version that the last one told.</summary>
+    /// <summary>Long-polls random nodes, passing the last version seen.</summary>
     private async Task PollAsync(StateWatcher watcher, Random random, CancellationToken stop)
     {
         while (!stop.IsCancellationRequested)
@@ -198,7 +199,7 @@ internal sealed class StreamClients : ISoakWorkload
         History.End(client, History.Invoke(client, Watch, key: null, input: null), OperationOutcome.Ok, output: null);
     }
 
-    /// <summary>How far each node's events have come.</summary>
+    /// <summary>Reads each node's latest event position.</summary>
     private async Task<IReadOnlyList<StreamPlace>> EndsAsync(CancellationToken cancellation)
     {
         IReadOnlyList<StreamPlace> ends = [];

@@ -5,26 +5,21 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Lab.Soak.Workloads.Streams;
 
 /// <summary>
-/// Follows a route of server-sent events as a browser does: when a connection ends or says nothing, it goes on through another node, with the ID of the
-/// last event that it has. It moves on by itself now and then too.
+/// Follows a server-sent event stream. After a disconnect, and at random intervals, it resumes on a random node from the last event ID.
 /// </summary>
-/// <param name="nodes">The nodes.</param>
-/// <param name="path">The route.</param>
-/// <param name="random">Which node comes next, and for how long.</param>
-/// <param name="take">Takes what is told.</param>
 internal sealed class StreamWatcher(IReadOnlyList<NodeProcess> nodes, string path, Random random, Action<SseItem<string>> take)
 {
     private static readonly TimeSpan ShortestStay = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan LongestStay = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>The ID of the last event that it has; empty for none.</summary>
+    /// <summary>The last received event ID, or empty.</summary>
     public string Seen { get; private set; } = "";
 
     /// <summary>Called before each connection is opened.</summary>
     public Action? Connecting { get; init; }
 
-    /// <summary>Follows it until told to stop.</summary>
+    /// <summary>Follows the stream until stopped.</summary>
     public async Task FollowAsync(CancellationToken stop)
     {
         while (!stop.IsCancellationRequested)
@@ -37,7 +32,7 @@ internal sealed class StreamWatcher(IReadOnlyList<NodeProcess> nodes, string pat
             }
             catch (Exception e) when (e is HttpRequestException or IOException or OperationCanceledException)
             {
-                // Its node has died, is cut off or was left.
+                // The node died or is unreachable, or it is time to switch nodes.
             }
 
             await Task.Delay(Pause, CancellationToken.None);

@@ -8,8 +8,8 @@ using ActorDist.Verification.Workloads.Bank;
 namespace ActorDist.Lab.Soak.Workloads.Transactions;
 
 /// <summary>
-/// Transfers between accounts that may be overdrawn, each under a name and sent to other nodes until it is answered, and reads of all accounts: no money is
-/// made or lost, and each transfer is done once, which a count in the same transaction tells.
+/// Transfers between accounts, with overdrafts allowed, retried with idempotency keys. Reads check that the total is constant. A counter
+/// updated in each transaction checks that every transfer applies once.
 /// </summary>
 internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
 {
@@ -86,7 +86,7 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
                 : Judgement.Held("once", $"{counted} transfers were done, {answered} of {_transfers} answered.", size);
     }
 
-    /// <summary>Now and then a client asks again though it was answered, as one does whose answer came too late.</summary>
+    /// <summary>Sends a random transfer. Some are resent after success, as if the reply had been lost.</summary>
     private Task TransferAsync(int client, ClientChance random)
     {
         var name = $"{place.Prefix} {Interlocked.Increment(ref _transfers)}";

@@ -5,8 +5,8 @@ using ActorDist.Verification.Judgements;
 namespace ActorDist.Lab.Soak.Workloads.Transactions;
 
 /// <summary>
-/// Pairs of people on duty, of whom one may leave while the other stays. Each looks, decides, and writes only about himself, so nothing but a serializable
-/// transaction keeps both from leaving at once: write skew.
+/// Tests for write skew with on-call pairs. Each person leaves only if the other is on call, and writes only their own register. Without
+/// serializability, both can leave.
 /// </summary>
 internal sealed class DutyClients(WorkloadPlace place) : ISoakWorkload
 {

@@ -5,7 +5,7 @@ using ActorDist.Verification.Transactions;
 
 namespace ActorDist.Lab.Soak.Workloads.Transactions;
 
-/// <summary>Registers of one number each, which transactions replace and read; the versions in the replies tell in which order.</summary>
+/// <summary>Read-write transactions on integer registers. The versions in the replies give the write order.</summary>
 internal sealed class RegisterTransactions(WorkloadPlace place) : TransactionClients(place)
 {
     protected override MicroOperation Write(string key, long value) => MicroOperation.Write(key, value);

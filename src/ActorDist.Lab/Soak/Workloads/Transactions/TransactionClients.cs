@@ -8,10 +8,9 @@ using ActorDist.Verification.Transactions;
 namespace ActorDist.Lab.Soak.Workloads.Transactions;
 
 /// <summary>
-/// Transactions of one to four steps through any node, some of one step as plain operations, judged by how they depend on each other (Elle): strict
-/// serializable. Few registers are used at a time, each for a while, and all are read at the end.
+/// Mixes transactions of one to four steps with plain operations, and checks their dependency graph for strict serializability, as Elle
+/// does. Uses a small rotating key set and reads all keys at the end.
 /// </summary>
-/// <param name="place">Where.</param>
 internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
 {
     private const string Judged = "strict-serializable";
@@ -20,10 +19,10 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
     private const int HotSlots = 2;
     private const int MostSteps = 4;
 
-    /// <summary>A register is left alone after so many writes: lists grow with each.</summary>
+    /// <summary>A key is retired after this many writes, to bound list length.</summary>
     private const int MostWrites = 100;
 
-    /// <summary>One transaction of one step in so many is a plain operation.</summary>
+    /// <summary>One in this many single-step transactions is sent as a plain operation.</summary>
     private const int Plain = 2;
 
     private const int ReadAtOnce = 16;
@@ -64,16 +63,16 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
     /// <inheritdoc/>
     public IEnumerable<Judgement> Judge() => [StoreJudging.Judge(Judged, History.Events()) with { Property = Judged }];
 
-    /// <summary>A write of a value that is written once.</summary>
+    /// <summary>Creates the history entry for a write of a unique value.</summary>
     protected abstract MicroOperation Write(string key, long value);
 
-    /// <summary>The same as a step.</summary>
+    /// <summary>Converts a write to a transaction step.</summary>
     protected abstract AskedStep Ask(in MicroOperation write);
 
-    /// <summary>The same as a plain operation.</summary>
+    /// <summary>Converts a write to a plain register command.</summary>
     protected abstract RegisterCommand AskPlain(in MicroOperation write);
 
-    /// <summary>What a step found or made.</summary>
+    /// <summary>Converts a step's response to its history entry.</summary>
     /// <param name="step">The step.</param>
     /// <param name="found">The register after it, with the version after the transaction.</param>
     /// <param name="isWrittenLater">Whether a later step writes it.</param>
@@ -88,7 +87,7 @@ internal abstract class TransactionClients(WorkloadPlace place) : ISoakWorkload
             return;
         }
 
-        // A register is written once at most: its version rises once, and what stood in between has none.
+        // Write each register at most once. Its version rises once per transaction, so an intermediate value would have none.
         var steps = new Transaction([.. Enumerable.Range(0, random.Next(1, MostSteps + 1)).Select(_ => Draw(random)).DistinctBy(step => (step.Key, step.Function))]);
         var node = place.HotKeys ? client / 2 : random.NextNode(_doors.Length);
         await DoAsync(client, steps, () => steps.Count == 1 && random.Next(Plain) == 0 ? PlainAsync(_plain[node], steps[0]) : TransactAsync(_doors[node], steps));
