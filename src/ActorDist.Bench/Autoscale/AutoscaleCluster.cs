@@ -4,7 +4,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Autoscale;
 
-/// <summary>Three durable nodes on fresh data and, where groups are to converge, a simulated cloud whose servers are built at once.</summary>
+/// <summary>Three fresh durable nodes, and optionally a simulated cloud with zero build time.</summary>
 internal sealed class AutoscaleCluster : IAsyncDisposable
 {
     /// <summary>How many nodes.</summary>
@@ -20,7 +20,7 @@ internal sealed class AutoscaleCluster : IAsyncDisposable
     /// <summary>The nodes.</summary>
     public IReadOnlyList<NodeProcess> Nodes => _home.Nodes;
 
-    /// <summary>The cloud's own word.</summary>
+    /// <summary>A client of the simulated cloud.</summary>
     public CloudClient Cloud => _home.Cloud!.Client;
 
     /// <summary>The cloud's process.</summary>
@@ -29,12 +29,7 @@ internal sealed class AutoscaleCluster : IAsyncDisposable
     /// <summary>Starts and ends nodes.</summary>
     public ClusterControl Control { get; }
 
-    /// <summary>Starts one.</summary>
-    /// <param name="profile">The settings of every node.</param>
-    /// <param name="settings">Settings over the profile, path=value.</param>
-    /// <param name="withCloud">Whether groups converge.</param>
-    /// <param name="progress">What it waits for.</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <summary>Starts the cluster. Settings are profile overrides, each path=value. Groups converge only with a cloud.</summary>
     public static async Task<AutoscaleCluster> StartAsync(
         string profile, IReadOnlyList<string> settings, bool withCloud, IProgress<string> progress, CancellationToken cancellation)
     {
@@ -55,15 +50,15 @@ internal sealed class AutoscaleCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>A node's routes of a group.</summary>
+    /// <summary>Returns a node's API client for a group's tenant.</summary>
     public static GroupClient Client(NodeProcess node, GroupHandle group) => new(node.Spec.Http, group.Tenant);
 
     /// <summary>Creates groups without servers.</summary>
-    /// <param name="count">How many.</param>
-    /// <param name="most">The most servers of each.</param>
-    /// <param name="changes">What their policies add or remove.</param>
-    /// <param name="progress">How many there are.</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <param name="count">The number of groups.</param>
+    /// <param name="most">The maximum size of each.</param>
+    /// <param name="changes">The server delta of each policy to create.</param>
+    /// <param name="progress">Receives status text.</param>
+    /// <param name="cancellation">Cancels the creation.</param>
     public async Task<IReadOnlyList<GroupHandle>> CreateAsync(
         int count, int most, IReadOnlyList<int> changes, IProgress<string> progress, CancellationToken cancellation)
     {
@@ -95,8 +90,8 @@ internal sealed class AutoscaleCluster : IAsyncDisposable
                 throw new ClusterException($"{group.Name} by {change} was not acknowledged: {reply?.Error}");
         }, cancellation);
 
-    /// <summary>When the cloud created the group's server of a number.</summary>
-    /// <exception cref="ClusterException">It did not in time.</exception>
+    /// <summary>Waits for the cloud to create a group's nth server, and returns the creation time.</summary>
+    /// <exception cref="ClusterException">The wait timed out.</exception>
     public async Task<DateTimeOffset> CreatedAsync(GroupHandle group, int number, CancellationToken cancellation)
     {
         LedgerEntry? entry = null;
@@ -112,7 +107,7 @@ internal sealed class AutoscaleCluster : IAsyncDisposable
         return entry?.At ?? throw new ClusterException($"The cloud was not asked for server {number} of {group.Name} in time.");
     }
 
-    /// <summary>Does something for many, a few at a time.</summary>
+    /// <summary>Processes items with bounded parallelism.</summary>
     public static Task ForEachAsync<T>(IEnumerable<T> all, Func<T, CancellationToken, ValueTask> work, CancellationToken cancellation) =>
         Parallel.ForEachAsync(all, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellation }, work);
 

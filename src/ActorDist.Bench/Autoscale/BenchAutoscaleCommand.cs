@@ -43,7 +43,7 @@ internal static class BenchAutoscaleCommand
         DefaultValueFactory = _ => "demo"
     }.AcceptOnlyFromAmong([.. ClusterSpec.Profiles]);
 
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create()
     {
         return new Command(

@@ -3,7 +3,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Autoscale;
 
-/// <summary>Groups that are all asked to grow at once, until each has its servers, by the cloud's own word.</summary>
+/// <summary>Grows many groups at once and times their convergence, confirmed by the cloud's totals.</summary>
 internal static class ConvergeRun
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
@@ -57,19 +57,19 @@ internal static class ConvergeRun
             groups, groups * servers, last.TotalSeconds, took.TotalSeconds, after.Calls - callsBefore, before, most, cloudMost);
     }
 
-    /// <summary>Resident memory of the fullest node, in MiB.</summary>
+    /// <summary>The largest resident memory of any node, in MiB.</summary>
     private static double Memory(AutoscaleCluster cluster) => cluster.Nodes.Max(node => node.Identity?.ResidentMebibytes ?? 0);
 }
 
-/// <summary>A convergence of many groups.</summary>
+/// <summary>The result of converging many groups.</summary>
 /// <param name="Groups">How many groups.</param>
-/// <param name="Servers">How many servers together.</param>
+/// <param name="Servers">The total number of servers.</param>
 /// <param name="CreatedSeconds">From the first request until the cloud had created the last server.</param>
-/// <param name="ConvergedSeconds">Until every group said that it has what it should have.</param>
-/// <param name="Calls">Calls that the cloud answered meanwhile, the looks of the measurement among them.</param>
-/// <param name="NodeMebibytesBefore">Resident memory of the fullest node before.</param>
-/// <param name="NodeMebibytesMost">And the most of it.</param>
-/// <param name="CloudMebibytesMost">The most that the cloud had.</param>
+/// <param name="ConvergedSeconds">Until every group reported its desired size.</param>
+/// <param name="Calls">Cloud calls during the run, including the benchmark's own polls.</param>
+/// <param name="NodeMebibytesBefore">The largest node's resident memory before the run.</param>
+/// <param name="NodeMebibytesMost">The peak resident memory of any node.</param>
+/// <param name="CloudMebibytesMost">The cloud's peak resident memory.</param>
 internal sealed record ConvergeRow(
     int Groups,
     int Servers,

@@ -6,17 +6,18 @@ using ActorDist.Testbed.Clients;
 namespace ActorDist.Bench.Autoscale;
 
 /// <summary>
-/// Clients that each execute a policy of some group, under a new key, when their last one was answered. Nobody converges the groups: this
-/// is what deciding costs, each decision on the disks of a majority before its 202.
+/// Closed-loop clients execute policies with fresh idempotency keys. Convergence is off, so this measures only the decision, which a
+/// majority persists before the 202.
 /// </summary>
 internal static class ExecuteRun
 {
     private const int Half = 500;
 
-    /// <summary>One step up and one down keep a group far from its limits, where the answer would be that nothing changes.</summary>
+    /// <summary>
+    /// Groups start at half their maximum and move by one, which keeps them away from the limits at which a policy does nothing.
+    /// </summary>
     private static readonly int[] Changes = [1, -1, Half];
 
-    /// <summary>Measures.</summary>
     public static async Task<ExecuteRow> MeasureAsync(
         AutoscaleCluster cluster, int groups, int clients, TimeSpan warmUp, TimeSpan window, IProgress<string> progress, CancellationToken cancellation)
     {
@@ -49,7 +50,7 @@ internal static class ExecuteRun
     {
         var meter = new LoadMeter(from, to);
         var (node, turn) = (nodes[client % nodes.Length], client);
-        // Two up, two down: the groups come in turns, so that by turns alone every other group would only ever grow.
+        // Two up, two down. Groups are visited in rotation, so strict alternation would make every other group only grow.
         var step = 0;
         for (var began = Stopwatch.GetTimestamp(); began < to; began = Stopwatch.GetTimestamp())
         {
@@ -65,13 +66,13 @@ internal static class ExecuteRun
     }
 }
 
-/// <summary>Executions of policies.</summary>
-/// <param name="Groups">Spread over so many groups.</param>
-/// <param name="Clients">By so many at once.</param>
-/// <param name="ExecutesPerSecond">Answered 202 in the window, a second.</param>
-/// <param name="P50Ms">Half were answered within.</param>
-/// <param name="P99Ms">99 of a hundred were answered within.</param>
-/// <param name="Failed">Answered otherwise, or not.</param>
-/// <param name="FirstError">The first such answer.</param>
+/// <summary>Policy execution throughput and latency.</summary>
+/// <param name="Groups">The number of groups.</param>
+/// <param name="Clients">The number of concurrent clients.</param>
+/// <param name="ExecutesPerSecond">202 replies per second in the window.</param>
+/// <param name="P50Ms">The median latency.</param>
+/// <param name="P99Ms">The 99th percentile latency.</param>
+/// <param name="Failed">Requests with another reply or none.</param>
+/// <param name="FirstError">The first error.</param>
 internal sealed record ExecuteRow(
     int Groups, int Clients, double ExecutesPerSecond, double? P50Ms, double? P99Ms, long Failed, string? FirstError);

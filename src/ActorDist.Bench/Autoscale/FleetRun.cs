@@ -6,19 +6,18 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Bench.Autoscale;
 
 /// <summary>
-/// Many groups that have the one server that they should have: what it costs to keep them so, and how long somebody waits for one more server
-/// among them, also right after a SIGKILL of a node.
+/// Measures the idle cost of many converged one-server groups, and the latency of adding a server, also right after a node is killed.
 /// </summary>
 internal static class FleetRun
 {
-    /// <summary>Groups that are asked after the kill: so many that the dead node owned some.</summary>
+    /// <summary>The number of groups to scale after the kill, enough to include some that the dead node owned.</summary>
     private const int AskedAfterKill = 20;
 
     private const int MostServers = 1000;
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(15);
 
-    /// <summary>Measures; a node stays killed.</summary>
+    /// <summary>Runs the benchmark, leaving one node dead.</summary>
     /// <exception cref="ClusterException">A server was not created in time.</exception>
     public static async Task<FleetRow> MeasureAsync(AutoscaleCluster cluster, int groups, TimeSpan window, IProgress<string> progress, CancellationToken cancellation)
     {
@@ -62,10 +61,10 @@ internal static class FleetRun
 
 /// <summary>A fleet of groups.</summary>
 /// <param name="Groups">How many groups, of one server each.</param>
-/// <param name="Cores">Processor time of all nodes for each second in which nobody asked for anything.</param>
-/// <param name="CallsPerSecond">Calls that the cloud answered meanwhile.</param>
-/// <param name="NodeMebibytes">Resident memory of the fullest node.</param>
+/// <param name="Cores">CPU cores used by all nodes while idle.</param>
+/// <param name="CallsPerSecond">The cloud's call rate while idle.</param>
+/// <param name="NodeMebibytes">The largest resident memory of any node.</param>
 /// <param name="P50Seconds">From a request until the cloud had created the server: the median.</param>
-/// <param name="MaxSeconds">And the longest.</param>
+/// <param name="MaxSeconds">The maximum of that time.</param>
 /// <param name="AfterKillSeconds">From a kill until the cloud had created the servers of all groups that were asked right then.</param>
 internal sealed record FleetRow(int Groups, double Cores, double CallsPerSecond, double NodeMebibytes, double P50Seconds, double MaxSeconds, double AfterKillSeconds);

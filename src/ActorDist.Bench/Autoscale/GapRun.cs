@@ -4,8 +4,8 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Bench.Autoscale;
 
 /// <summary>
-/// How long a group has no owner after its owner was killed: a server is asked for at once, through the survivors, and the cloud's ledger
-/// tells when it was created.
+/// Measures the failover of a group's owner: kills it, immediately requests a server through the survivors, and reads the creation time
+/// from the cloud's ledger.
 /// </summary>
 internal static class GapRun
 {
@@ -15,7 +15,7 @@ internal static class GapRun
     private static readonly TimeSpan Attempt = TimeSpan.FromSeconds(1);
 
     /// <summary>Measures one kill; the node is started again before it returns.</summary>
-    /// <exception cref="ClusterException">The group's owner was not found, or nobody took over in time.</exception>
+    /// <exception cref="ClusterException">The owner was not found, or the failover timed out.</exception>
     public static async Task<GapRow> MeasureAsync(AutoscaleCluster cluster, int kill, IProgress<string> progress, CancellationToken cancellation)
     {
         progress.Report($"kill {kill}");

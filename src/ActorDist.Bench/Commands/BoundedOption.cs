@@ -3,10 +3,10 @@ using System.CommandLine.Parsing;
 
 namespace ActorDist.Bench.Commands;
 
-/// <summary>Options that are whole numbers within bounds; what lies outside is an error that names them.</summary>
+/// <summary>Creates integer options with range validation.</summary>
 internal static class BoundedOption
 {
-    /// <summary>A number that is something where nothing is said.</summary>
+    /// <summary>An option with a default value.</summary>
     public static Option<int> Number(string name, string description, int otherwise, int least, int most)
     {
         var option = new Option<int>(name) { Description = description, DefaultValueFactory = _ => otherwise };

@@ -3,19 +3,19 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Commands;
 
-/// <summary>What all commands do alike: errors in one line, and exit codes that mean something.</summary>
+/// <summary>Shared error handling and exit codes of all commands.</summary>
 internal static class CommandAction
 {
-    /// <summary>The command did what it was asked.</summary>
+    /// <summary>The command succeeded.</summary>
     public const int Done = 0;
 
-    /// <summary>It could not; the error says why.</summary>
+    /// <summary>The command failed and printed an error.</summary>
     public const int Failed = 1;
 
     /// <summary>The command line itself is wrong.</summary>
     public const int BadUsage = 2;
 
-    /// <summary>It measured, and some of what it measured was not done.</summary>
+    /// <summary>The command ran, but some operations failed or the verdict is unknown.</summary>
     public const int NotClean = 3;
 
     /// <summary>Ctrl+C, as shells report it.</summary>
@@ -26,8 +26,8 @@ internal static class CommandAction
     {
         command.SetAction(async (parsed, cancellation) =>
         {
-            // On a signal System.CommandLine waits for the task that an action returned: an action that is still in its first, synchronous
-            // part would be cut off with its processes left behind.
+            // On a signal, System.CommandLine waits only for a task that the action has already returned. Yield first, or a signal during
+            // the synchronous part would leave child processes behind.
             await Task.Yield();
             try
             {

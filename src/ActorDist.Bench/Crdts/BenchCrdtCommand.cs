@@ -14,7 +14,7 @@ internal static class BenchCrdtCommand
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web);
     private static readonly Option<bool> Json = new("--json") { Description = "Print JSON instead of a table." };
 
-    /// <summary>The commands.</summary>
+    /// <summary>Builds the commands.</summary>
     public static IEnumerable<Command> Create()
     {
         var seconds = Number("--seconds", "Seconds to measure each type.", 5, 1, 600);

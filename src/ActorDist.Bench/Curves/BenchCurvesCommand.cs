@@ -10,7 +10,7 @@ namespace ActorDist.Bench.Curves;
 /// <summary><c>lab bench-curves</c>.</summary>
 internal static class BenchCurvesCommand
 {
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create()
     {
         var upTo = BoundedOption.Number("--up-to", "The largest number of registers, objects, groups, locks and elements.", 100_000, 1000, 1_000_000);
@@ -34,7 +34,7 @@ internal static class BenchCurvesCommand
             var run = new CurveRun(load, parsed.GetValue(rounds), timeline);
             List<CurvePoint> points = [];
 
-            // A file that cannot be written is told before the minutes of measuring, and a run that is stopped leaves what it has.
+            // Write the file now to fail early on a bad path, and after each curve to keep partial results.
             Draw(parsed.GetValue(svg), points);
             foreach (var curve in Curve.All.Where(curve => names.Length == 0 || names.Contains(curve.Name, StringComparer.Ordinal)))
             {

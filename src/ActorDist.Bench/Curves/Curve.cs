@@ -4,17 +4,17 @@ using ActorDist.Core.StateMachines;
 
 namespace ActorDist.Bench.Curves;
 
-/// <summary>What an operation costs while one thing grows and all else stays.</summary>
-/// <param name="Name">What grows.</param>
-/// <param name="Operation">What is measured, for people.</param>
-/// <param name="Sizes">Where it is measured, in rising order.</param>
-/// <param name="At">What is there at a size.</param>
+/// <summary>An operation's cost as one parameter grows.</summary>
+/// <param name="Name">The parameter.</param>
+/// <param name="Operation">A description of the measured operation.</param>
+/// <param name="Sizes">The parameter values, ascending.</param>
+/// <param name="At">Describes the cluster's contents for a value.</param>
 internal sealed record Curve(string Name, string Operation, IReadOnlyList<int> Sizes, Func<int, Population> At)
 {
     private const int Few = 1000;
     private static readonly int[] Counts = [Few, 10_000, 100_000, 1_000_000];
 
-    /// <summary>All of them. Sets, counters, tenants and values end where a node refuses larger ones.</summary>
+    /// <summary>All curves. Sets, counters, tenants and values stop at the node's size limits.</summary>
     public static IReadOnlyList<Curve> All { get; } =
     [
         new("registers", "put", Counts, count => new Population(count, ItemOperations.PutRegister(BenchKeys.ValueBytes))),
@@ -31,12 +31,12 @@ internal sealed record Curve(string Name, string Operation, IReadOnlyList<int> S
     ];
 }
 
-/// <summary>What a cluster holds at one point of a curve.</summary>
-/// <param name="Items">How many registers, groups or whatever else.</param>
-/// <param name="Use">What is measured, on any of them with the same probability.</param>
+/// <summary>A cluster's contents at one point of a curve.</summary>
+/// <param name="Items">The number of registers, groups or other items.</param>
+/// <param name="Use">The measured operation, applied to uniformly random items.</param>
 internal sealed record Population(int Items, ItemOperation Use)
 {
-    /// <summary>Makes one; most are made by their first use.</summary>
+    /// <summary>Creates an item. By default, its first use does.</summary>
     public ItemOperation Make { get; init; } = Use;
 
     /// <summary>How many replicas.</summary>

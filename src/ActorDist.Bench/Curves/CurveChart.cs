@@ -4,7 +4,9 @@ using ActorDist.Bench.Registers.Output;
 
 namespace ActorDist.Bench.Curves;
 
-/// <summary>Curves as SVG, a panel each: sizes at equal steps, processor time from zero, so that what is flat looks flat.</summary>
+/// <summary>
+/// Renders one SVG panel per curve. Sizes are evenly spaced, and the CPU axis starts at zero so that noise is not exaggerated.
+/// </summary>
 internal static class CurveChart
 {
     private const int Columns = 3;

@@ -5,10 +5,10 @@ using ActorDist.Bench.Registers.Output;
 
 namespace ActorDist.Bench.Curves;
 
-/// <summary>Measures a curve on a fresh durable cluster that grows from point to point; for another number of nodes there is another cluster.</summary>
-/// <param name="load">How long, and up to how many items.</param>
+/// <summary>Measures a curve on a fresh durable cluster, adding data between points. Each node count gets its own cluster.</summary>
+/// <param name="load">The durations and the item limit.</param>
 /// <param name="rounds">Windows at each point.</param>
-/// <param name="timeline">Where to show what happens.</param>
+/// <param name="timeline">Receives progress.</param>
 internal sealed class CurveRun(LoadOptions load, int rounds, BenchTimeline timeline)
 {
     public async Task<IReadOnlyList<CurvePoint>> RunAsync(Curve curve, CancellationToken cancellation)
@@ -34,7 +34,7 @@ internal sealed class CurveRun(LoadOptions load, int rounds, BenchTimeline timel
             await clients.MakeAsync(population, made, cancellation);
             double? making = made > 0 && more > 0 ? (MemberCpu.Of(system.Members) - before).TotalMicroseconds / more : null;
             progress.Report($"measuring at {size:N0}");
-            // Each node compiles for itself, on the same cores.
+            // Scale the warm-up with the node count, because all nodes JIT-compile on the same cores.
             var warmUp = made == 0 ? load.WarmUp * system.Nodes / NodeSystem.Size : TimeSpan.Zero;
             List<Measurement> windows = [];
             while (windows.Count < rounds)

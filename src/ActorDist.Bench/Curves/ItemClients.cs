@@ -9,7 +9,7 @@ internal sealed class ItemClients(IReadOnlyList<ISystemMember> members) : IDispo
 {
     private readonly NodeConnection[] _nodes = [.. members.Select(member => new NodeConnection(member.Address))];
 
-    /// <summary>Makes the items from one on.</summary>
+    /// <summary>Creates the items from index <paramref name="first"/> onward.</summary>
     public Task MakeAsync(Population population, int first, CancellationToken cancellation) =>
         KeyLoader.LoadAsync(first, population.Items - first, _ => item => population.Make(_nodes[item % _nodes.Length], item, cancellation), cancellation);
 

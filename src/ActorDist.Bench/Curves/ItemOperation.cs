@@ -3,5 +3,5 @@ using ActorDist.Bench.Registers.Nodes;
 
 namespace ActorDist.Bench.Curves;
 
-/// <summary>Does something with one of many numbered things, through one node.</summary>
+/// <summary>Runs an operation on a numbered item through one node.</summary>
 internal delegate Task<DoorReply> ItemOperation(NodeConnection node, int item, CancellationToken cancellation);

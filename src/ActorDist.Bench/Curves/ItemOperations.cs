@@ -6,7 +6,7 @@ using ActorDist.Testbed.Clients;
 
 namespace ActorDist.Bench.Curves;
 
-/// <summary>What the clients of the curves do.</summary>
+/// <summary>The operations that the curves measure.</summary>
 internal static class ItemOperations
 {
     private const int GroupsOfTenant = 10;
@@ -27,14 +27,16 @@ internal static class ItemOperations
 
     public static Task<DoorReply> CreateGroupOfOneTenantAsync(NodeConnection node, int item, CancellationToken cancellation) => CreateAsync(node, GroupsOf(0), item, cancellation);
 
-    /// <summary>Sent as a change: to a read, "not found" would be an answer.</summary>
+    /// <summary>Uses the write path of the connection, so that 404 counts as an error.</summary>
     public static Task<DoorReply> FindGroupOfOneTenantAsync(NodeConnection node, int item, CancellationToken cancellation) =>
         node.ChangeAsync(node.Request(HttpMethod.Get, $"{GroupsOf(0)}/{BenchKeys.Name(item)}/state"), seen: null, cancellation);
 
     public static Task<DoorReply> ScaleGroupAsync(NodeConnection node, int item, CancellationToken cancellation) =>
         PostAsync(node, $"{GroupsOf(item)}/{BenchKeys.Name(item)}/scale", new { Change = 1 }, cancellation);
 
-    /// <summary>Under a session of its own, since one may use few recipes. Its end releases the lock.</summary>
+    /// <summary>
+    /// Acquires a lock and releases it by closing the session. Each call opens a session, because one session may use only a few recipes.
+    /// </summary>
     public static async Task<DoorReply> HoldLockAsync(NodeConnection node, int item, CancellationToken cancellation)
     {
         var opened = await PostAsync(node, "v1/recipes/sessions", new { LeaseMs }, cancellation);

@@ -3,12 +3,12 @@ using ActorDist.Verification.Models.CasRegister;
 
 namespace ActorDist.Bench.Judges;
 
-/// <summary>Makes histories of clients on a register that is atomic; every write writes a new value.</summary>
+/// <summary>Generates linearizable register histories with unique writes.</summary>
 internal static class AtomicRegister
 {
     private const int Clients = 20;
 
-    /// <summary>A history all operations of which have come back; the same seed, the same history.</summary>
+    /// <summary>Generates a deterministic history in which every operation completes.</summary>
     public static IReadOnlyList<Operation<CasRegisterInput, CasRegisterOutput>> History(int seed, int operations)
     {
         var random = new Random(seed);

@@ -34,7 +34,7 @@ internal static class BenchJudgeCommand
     private static readonly Option<int> Runs = Number("--runs", "The number of measured runs, after one warm-up run.", 21, 1, 100);
     private static readonly Option<bool> Json = new("--json") { Description = "Print JSON instead of a table." };
 
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create() => new Command(
         "bench-judge",
         "Measure the checkers. Runs the linearizability search on Porcupine's logs, and the unique-writes checker on a generated "

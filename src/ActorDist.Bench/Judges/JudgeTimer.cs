@@ -3,16 +3,10 @@ using ActorDist.Verification.Judgements;
 
 namespace ActorDist.Bench.Judges;
 
-/// <summary>Judges again and again, after one run that does not count, and says how long it took.</summary>
-/// <param name="runs">Runs that count.</param>
-/// <param name="cancellation">Ends it between two runs.</param>
+/// <summary>Times repeated checker runs, after one warm-up run.</summary>
 internal sealed class JudgeTimer(int runs, CancellationToken cancellation)
 {
-    /// <summary>Measures a judge.</summary>
-    /// <param name="histories">Which histories.</param>
-    /// <param name="name">Who judges.</param>
-    /// <param name="operations">Operations in all of them.</param>
-    /// <param name="judge">Judges them all, one after the other.</param>
+    /// <summary>Times a function that checks a whole set of histories.</summary>
     public JudgeRow Measure(string histories, string name, long operations, Func<IReadOnlyList<Verdict>> judge)
     {
         var judged = judge();

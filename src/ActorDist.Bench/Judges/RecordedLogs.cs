@@ -11,24 +11,24 @@ using ActorDist.Verification.Models.KeyValue;
 namespace ActorDist.Bench.Judges;
 
 /// <summary>Logs of one kind from Porcupine's test data.</summary>
-/// <param name="Name">What they are called.</param>
-/// <param name="Model">What they are judged by.</param>
+/// <param name="Name">The display name.</param>
+/// <param name="Model">The model to check them against.</param>
 /// <param name="Files">One history each.</param>
 internal sealed record RecordedLogs(string Name, string Model, IReadOnlyList<FileInfo> Files)
 {
     private const string Registers = "cas-register";
     private static readonly HistoryReading Reading = new(null, FailedCas.Observation, NilRead.Observation);
 
-    /// <summary>Both kinds.</summary>
+    /// <summary>Finds the etcd and key-value logs.</summary>
     /// <param name="folder">The test data.</param>
-    /// <exception cref="ClusterException">They are not there.</exception>
+    /// <exception cref="ClusterException">The directories cannot be read.</exception>
     public static IReadOnlyList<RecordedLogs> In(DirectoryInfo folder) =>
     [
         new("Porcupine's etcd logs", Registers, Find(folder, "jepsen", "etcd_*.log")),
         new("Porcupine's key-value logs", "key-value", Find(folder, "kv", "c*.txt")),
     ];
 
-    /// <summary>Measures the verdicts alone, from operations that are read already, and then whole judgements: operations out of events, verdict, witness, sentence.</summary>
+    /// <summary>Times the bare search on parsed operations, then the full check including event conversion and counterexamples.</summary>
     public IEnumerable<JudgeRow> Measure(JudgeTimer timer, CancellationToken cancellation)
     {
         var histories = Files.Select(Read).ToArray();

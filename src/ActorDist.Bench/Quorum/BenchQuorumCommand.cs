@@ -56,7 +56,7 @@ internal static class BenchQuorumCommand
 
     private static readonly Option<bool> Json = new("--json") { Description = "Print JSON instead of tables." };
 
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create()
     {
         return new Command(

@@ -16,7 +16,7 @@ internal static class BenchRecipesCommand
     private const string All = "all";
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web);
 
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create()
     {
         var seconds = BoundedOption.Number("--seconds", "Seconds to measure each number of contenders.", 5, 1, 600);

@@ -7,7 +7,7 @@ using LockClient = ActorDist.Bench.Recipes.Protocol.Lock.LockClient;
 
 namespace ActorDist.Bench.Recipes;
 
-/// <summary>A contender at a member of etcd, by its own lock service over gRPC; each has a lease.</summary>
+/// <summary>A lock client with its own lease, using etcd's gRPC lock service.</summary>
 internal sealed class EtcdLockDoor : ILockDoor
 {
     private const long LeaseSeconds = 600;

@@ -7,10 +7,10 @@ internal interface ILockDoor : IDisposable
     Task OpenAsync(CancellationToken cancellation);
 
     /// <summary>Waits until it holds the lock.</summary>
-    /// <returns>Why it does not; null where it does.</returns>
+    /// <returns>The error, or null on success.</returns>
     Task<string?> AcquireAsync(string name, CancellationToken cancellation);
 
-    /// <summary>Gives it back.</summary>
-    /// <returns>Why it could not; null where it did.</returns>
+    /// <summary>Releases the lock.</summary>
+    /// <returns>The error, or null on success.</returns>
     Task<string?> ReleaseAsync(string name, CancellationToken cancellation);
 }

@@ -4,32 +4,31 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Recipes;
 
-/// <summary>Contenders that acquire and release one lock as fast as it comes round, spread over the members.</summary>
+/// <summary>Clients, spread over the members, that acquire and release one lock as fast as possible.</summary>
 /// <param name="system">The system's name.</param>
 /// <param name="members">Where its members listen.</param>
-/// <param name="doorOf">A contender at a member.</param>
+/// <param name="doorOf">Creates a client for a member.</param>
 /// <param name="load">How long they work.</param>
 internal sealed class LockRun(string system, IReadOnlyList<Uri> members, Func<Uri, ILockDoor> doorOf, LoadOptions load) : IWorkloadRun<LockWorkload>
 {
     private int _inside;
     private int _runs;
 
-    /// <inheritdoc/>
-    /// <remarks>A lock that is free takes other ways through the code than one that is waited for: both are warmed up, at every member.</remarks>
+    /// <summary>Warms up the contended and uncontended code paths on every member.</summary>
     public async Task PrepareAsync(CancellationToken cancellation)
     {
         foreach (var workload in members.SelectMany(_ => LockWorkload.All))
             await RunAsync(workload, load.WarmUp / (members.Count * LockWorkload.All.Count), TimeSpan.Zero, cancellation);
     }
 
-    /// <inheritdoc/>
-    /// <exception cref="ClusterException">Two held the lock at a time.</exception>
+    /// <summary>Measures one window.</summary>
+    /// <exception cref="ClusterException">Two clients held the lock at once.</exception>
     public async Task<Measurement> MeasureAsync(LockWorkload workload, TimeSpan warmUp, CancellationToken cancellation) =>
         Measurement.Of(await RunAsync(workload, warmUp, load.Window, cancellation), load.Window);
 
     private async Task<LoadMeter> RunAsync(LockWorkload workload, TimeSpan warmUp, TimeSpan window, CancellationToken cancellation)
     {
-        // The member that proposes is quicker than the others: a lone contender is at the next one each time.
+        // The proposing member is faster than the others, so a lone contender moves to the next member in each run.
         var doors = Enumerable.Range(_runs++, workload.Contenders).Select(i => doorOf(members[i % members.Count])).ToArray();
         try
         {

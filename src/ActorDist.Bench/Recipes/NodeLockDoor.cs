@@ -5,7 +5,7 @@ using ActorDist.Testbed.Clients;
 
 namespace ActorDist.Bench.Recipes;
 
-/// <summary>A contender at one of our nodes, over HTTP/2; all of them keep a session, which the node renews for those who wait.</summary>
+/// <summary>A lock client of one ActorDist node over HTTP/2. The node renews its session while it waits.</summary>
 internal sealed class NodeLockDoor : ILockDoor
 {
     private const int WaitMs = 30_000;

@@ -70,7 +70,7 @@ internal static class BenchRegistersCommand
 
     private static readonly Option<bool> Json = new("--json") { Description = "Print JSON instead of tables." };
 
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create()
     {
         var command = new Command(

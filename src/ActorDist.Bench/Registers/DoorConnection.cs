@@ -2,7 +2,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Registers;
 
-/// <summary>How the driver connects to a member of either system: alike, and with nothing that only costs time.</summary>
+/// <summary>Minimal HTTP connection settings, identical for both systems.</summary>
 internal static class DoorConnection
 {
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(2);

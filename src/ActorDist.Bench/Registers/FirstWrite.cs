@@ -3,14 +3,14 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Bench.Registers;
 
-/// <summary>Waits until a member takes part: it acknowledges a write and reads it back.</summary>
+/// <summary>Waits until a member can acknowledge a write and read it back.</summary>
 internal static class FirstWrite
 {
     private const string Key = "first-write";
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
-    /// <exception cref="ClusterException">It did not within the bound; the message says what it answered last.</exception>
+    /// <exception cref="ClusterException">The wait timed out. The message includes the last error.</exception>
     public static async Task WaitAsync(string member, IRegisterDoor door, string log, CancellationToken cancellation)
     {
         var last = "no answer";

@@ -1,6 +1,6 @@
 namespace ActorDist.Bench.Registers;
 
-/// <summary>One member of a system under test as its clients reach it: operations on registers, each over the system's own protocol.</summary>
+/// <summary>A register client of one member, using that system's native protocol.</summary>
 internal interface IRegisterDoor
 {
     /// <summary>Sets a register to a value.</summary>
@@ -8,8 +8,8 @@ internal interface IRegisterDoor
 
     /// <summary>Reads a register; absent ones have no value.</summary>
     /// <param name="key">The register.</param>
-    /// <param name="stale">False: linearizable. True: what this member knows by itself.</param>
-    /// <param name="cancellation">Ends the wait.</param>
+    /// <param name="stale">True for a local read, false for a linearizable one.</param>
+    /// <param name="cancellation">Cancels the wait.</param>
     Task<DoorReply> GetAsync(string key, bool stale, CancellationToken cancellation);
 
     /// <summary>Adds one to the number in a register, which is 0 while the register is absent; returns once that is done.</summary>

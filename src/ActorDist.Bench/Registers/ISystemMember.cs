@@ -8,7 +8,7 @@ internal interface ISystemMember
     /// <summary>Its name.</summary>
     string Name { get; }
 
-    /// <summary>Its process now.</summary>
+    /// <summary>The current process ID.</summary>
     int Pid { get; }
 
     /// <summary>Where it keeps its data.</summary>
@@ -17,17 +17,17 @@ internal interface ISystemMember
     /// <summary>Where it listens for clients, over HTTP/2.</summary>
     Uri Address { get; }
 
-    /// <summary>How clients reach its registers.</summary>
+    /// <summary>The register client of this member.</summary>
     IRegisterDoor Door { get; }
 
     /// <summary>Returns when it has acknowledged a write.</summary>
-    /// <exception cref="ClusterException">It did not in time.</exception>
+    /// <exception cref="ClusterException">The wait timed out.</exception>
     Task WaitForWriteAsync(CancellationToken cancellation);
 
     /// <summary>SIGKILL: returns when the process is gone.</summary>
     Task KillAsync(CancellationToken cancellation);
 
-    /// <summary>Starts it again on what it kept; returns when it has acknowledged a write.</summary>
+    /// <summary>Restarts the member on its existing data and waits until it acknowledges a write.</summary>
     /// <exception cref="ClusterException">It did not come up.</exception>
     Task RestartAsync(IProgress<string> progress, CancellationToken cancellation);
 }

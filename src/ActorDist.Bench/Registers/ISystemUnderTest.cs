@@ -2,7 +2,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Registers;
 
-/// <summary>Three fresh durable members on this machine; disposing ends them and removes what they kept.</summary>
+/// <summary>Three fresh durable members on this machine. Disposing stops them and deletes their data.</summary>
 internal interface ISystemUnderTest : IAsyncDisposable
 {
     /// <summary>Its name in tables.</summary>
@@ -11,16 +11,16 @@ internal interface ISystemUnderTest : IAsyncDisposable
     /// <summary>Its members, once started.</summary>
     IReadOnlyList<ISystemMember> Members { get; }
 
-    /// <summary>The doors that clients of a closed loop go round.</summary>
+    /// <summary>The connections that closed-loop clients use round-robin.</summary>
     IReadOnlyList<IRegisterDoor> Doors { get; }
 
     /// <summary>Starts the members; returns when each has acknowledged a write.</summary>
     /// <exception cref="ClusterException">A member did not come up; the message names it and its log.</exception>
     Task StartAsync(IProgress<string> progress, CancellationToken cancellation);
 
-    /// <summary>Leaves the cores to another system, where this one would take them though nothing is asked of it.</summary>
+    /// <summary>Pauses the system, if it uses CPU while idle, so that it does not disturb another system's measurement.</summary>
     Task PauseAsync(CancellationToken cancellation) => Task.CompletedTask;
 
-    /// <summary>Goes on after that.</summary>
+    /// <summary>Resumes a paused system.</summary>
     Task ResumeAsync(CancellationToken cancellation) => Task.CompletedTask;
 }

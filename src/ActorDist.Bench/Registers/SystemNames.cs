@@ -12,6 +12,6 @@ internal static class SystemNames
     /// <summary>The nodes of another version.</summary>
     public const string Other = "other version";
 
-    /// <summary>One after the other.</summary>
+    /// <summary>Selects both ActorDist and etcd.</summary>
     public const string Both = "both";
 }

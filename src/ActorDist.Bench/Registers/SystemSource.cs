@@ -5,15 +5,13 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Registers;
 
-/// <summary>Starts the systems that a run is about.</summary>
-/// <param name="options">Which, and how.</param>
-/// <param name="timeline">Where to show what happens.</param>
+/// <summary>Creates and starts the systems under test.</summary>
 internal sealed class SystemSource(BenchOptions options, BenchTimeline timeline)
 {
     private readonly string? _etcd = EtcdInstallation.Find();
 
-    /// <summary>The systems that this machine has; says how to install one that it has not.</summary>
-    /// <exception cref="ClusterException">There is none.</exception>
+    /// <summary>Returns the requested systems that are installed, and prints how to install a missing one.</summary>
+    /// <exception cref="ClusterException">None is installed.</exception>
     public IReadOnlyList<string> Available()
     {
         if (_etcd is not null || !options.Systems.Contains(SystemNames.Etcd, StringComparer.Ordinal))
@@ -24,7 +22,7 @@ internal sealed class SystemSource(BenchOptions options, BenchTimeline timeline)
         return [SystemNames.Ours];
     }
 
-    /// <summary>Starts one, does the work, and takes it down whatever becomes of that.</summary>
+    /// <summary>Starts a system, runs the work, and always stops it afterwards.</summary>
     /// <exception cref="ClusterException">It did not come up.</exception>
     public async Task<T> WithAsync<T>(
         string name, Func<ISystemUnderTest, IProgress<string>, Task<T>> work, CancellationToken cancellation)
@@ -38,7 +36,7 @@ internal sealed class SystemSource(BenchOptions options, BenchTimeline timeline)
         });
     }
 
-    /// <summary>One that is not started yet; nodes of ours get the settings beside those that were asked for.</summary>
+    /// <summary>Creates a system without starting it. The extra settings apply only to ActorDist nodes.</summary>
     public ISystemUnderTest Create(string name, params string[] settings) => options.IsOneDown ? new OneDown(Whole(name, settings)) : Whole(name, settings);
 
     private ISystemUnderTest Whole(string name, string[] settings) => name switch

@@ -11,7 +11,7 @@ internal static class BenchStartCommand
 {
     private const int Keys = 1000;
 
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create()
     {
         var rounds = BoundedOption.Number("--rounds", "The number of clusters to start. Results are medians.", 5, 1, 99);

@@ -5,8 +5,8 @@ using ActorDist.Bench.Registers.Nodes;
 namespace ActorDist.Bench.Starts;
 
 /// <summary>One start of a fresh durable cluster.</summary>
-/// <param name="ReadyCpuMs">A node's processor time until all were ready and had taken a write.</param>
-/// <param name="Young">Puts from then on.</param>
+/// <param name="ReadyCpuMs">The mean CPU time per node until all had acknowledged a write.</param>
+/// <param name="Young">Puts on the cold nodes.</param>
 /// <param name="Warm">Puts after the warm-up.</param>
 internal sealed record StartRun(double ReadyCpuMs, Measurement Young, Measurement Warm)
 {

@@ -35,7 +35,7 @@ internal static class BenchTakeoverCommand
 
     private static readonly Option<bool> Json = new("--json") { Description = "Print JSON instead of a table." };
 
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create()
     {
         var command = new Command(

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace ActorDist.Bench.Takeover;
 
-/// <summary>Processes that do nothing but take processor time, until disposed.</summary>
+/// <summary>Processes that burn CPU until disposed.</summary>
 internal sealed class BusyLoops : IDisposable
 {
     private readonly Process[] _loops;

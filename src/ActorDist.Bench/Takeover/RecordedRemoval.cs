@@ -6,12 +6,9 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Bench.Takeover;
 
 /// <summary>
-/// When the survivors recorded each stage of a removal, in seconds from the kill; of several victims the later one counts. Read from their events
-/// afterwards: asking meanwhile would take the processors that the takeover needs.
+/// The times of each stage of a node's removal, in seconds after the kill. With several victims, the latest counts. They are read from
+/// events afterwards, because polling would compete with the failover for CPU.
 /// </summary>
-/// <param name="survivors">Whose events count.</param>
-/// <param name="victims">Who was killed.</param>
-/// <param name="killedAt">When, by the clock that all of them share.</param>
 internal sealed class RecordedRemoval(IReadOnlyList<NodeProcess> survivors, IReadOnlyList<NodeProcess> victims, DateTimeOffset killedAt)
 {
     private const string Decided = "crash-decided";
@@ -46,7 +43,7 @@ internal sealed class RecordedRemoval(IReadOnlyList<NodeProcess> survivors, IRea
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            // What was not seen in time stays null.
+            // Stages that were not seen in time stay null.
         }
     }
 

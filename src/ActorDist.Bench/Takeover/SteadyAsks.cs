@@ -2,7 +2,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Takeover;
 
-/// <summary>Load: asks owners of requests, through nodes in turn, at a steady rate until stopped. Whether they answer is not its business.</summary>
+/// <summary>Background load: queries request owners round-robin at a steady rate and ignores the replies.</summary>
 internal static class SteadyAsks
 {
     private static readonly TimeSpan AskTimeout = TimeSpan.FromSeconds(1);
@@ -24,7 +24,7 @@ internal static class SteadyAsks
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
-            // Stopped: what is under way is cancelled too.
+            // Normal stop. Requests in flight are cancelled too.
         }
 
         await Task.WhenAll(underWay).ContinueWith(_ => { }, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default);

@@ -2,22 +2,22 @@ using System.Globalization;
 
 namespace ActorDist.Bench.Takeover;
 
-/// <summary>What is killed, and what happens beside it.</summary>
-/// <param name="Name">As the command line and the tables have it.</param>
+/// <summary>A failover scenario.</summary>
+/// <param name="Name">The name on the command line and in tables.</param>
 /// <param name="Victims">How many die at once.</param>
 /// <param name="WithOldest">Whether the oldest member, where the shard coordinator lives, is one of them.</param>
 internal sealed record TakeoverCase(string Name, int Victims, bool WithOldest)
 {
-    /// <summary>How long after its kill the same node is started again, at the same port; null where it is started after the measurement.</summary>
+    /// <summary>The delay before the victim restarts on the same port. If null, it restarts after the measurement.</summary>
     public TimeSpan? RestartAfter { get; init; }
 
-    /// <summary>Somebody else listens at the port of the dead node's remoting.</summary>
+    /// <summary>An unrelated listener takes over the dead node's remoting port.</summary>
     public bool HasStranger { get; init; }
 
-    /// <summary>Another member stands still from one second before the kill until 2.5 seconds after it.</summary>
+    /// <summary>Another member is paused from 1 s before the kill until 2.5 s after it.</summary>
     public bool HasPausedMember { get; init; }
 
-    /// <summary>All cases; the first four run where none is named.</summary>
+    /// <summary>All cases. The first four are the default.</summary>
     public static IReadOnlyList<TakeoverCase> All { get; } =
     [
         new("plain", 1, WithOldest: false),
@@ -30,6 +30,6 @@ internal sealed record TakeoverCase(string Name, int Victims, bool WithOldest)
         new("paused", 1, WithOldest: false) { HasPausedMember = true },
     ];
 
-    /// <summary>How many cases run where none is named.</summary>
+    /// <summary>The number of default cases.</summary>
     public const int Usual = 4;
 }

@@ -1,14 +1,16 @@
 namespace ActorDist.Bench.Takeover;
 
-/// <summary>One kill: seconds from SIGKILL, null where that was not seen in time. Of two victims, the later one counts.</summary>
-/// <param name="System">The way to take over.</param>
-/// <param name="Case">What was killed.</param>
-/// <param name="Evidence">Some survivor told the evidence that it was downed on.</param>
+/// <summary>
+/// The stages of one failover, in seconds after SIGKILL, or null if not seen in time. With two victims, the later counts.
+/// </summary>
+/// <param name="System">The failover configuration.</param>
+/// <param name="Case">The scenario.</param>
+/// <param name="Evidence">A survivor reported decisive crash evidence.</param>
 /// <param name="Downed">The first survivor saw it Down, or no longer as a member.</param>
 /// <param name="RemovedFirst">The first survivor no longer had it as a member.</param>
 /// <param name="RemovedAll">No survivor had it as a member.</param>
 /// <param name="Answered">Every shard answered for a request known before, asked through the survivors in turn.</param>
-/// <param name="FalseDownings">Living members that were downed: by evidence, or no longer a member anywhere.</param>
+/// <param name="FalseDownings">The number of live members that were downed or removed.</param>
 internal sealed record TakeoverKill(
     string System,
     string Case,

@@ -5,15 +5,15 @@ namespace ActorDist.Bench.Takeover;
 
 /// <summary>Everything that a run measured.</summary>
 /// <param name="Machine">The machine.</param>
-/// <param name="Options">What was asked.</param>
-/// <param name="Stages">Each stage over the kills of each case.</param>
+/// <param name="Options">The benchmark's options.</param>
+/// <param name="Stages">Stage statistics per case.</param>
 /// <param name="Kills">Each kill.</param>
 internal sealed record TakeoverReport(
     BenchMachine Machine, TakeoverOptions Options, IReadOnlyList<TakeoverStages> Stages, IReadOnlyList<TakeoverKill> Kills)
 {
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web);
 
-    /// <summary>Every kill was taken over from, and nobody living was downed.</summary>
+    /// <summary>Whether every failover finished and no live member was downed.</summary>
     public bool IsClean => Kills.All(kill => kill is { Answered: not null, RemovedAll: not null, FalseDownings: 0 });
 
     /// <summary>Sums up the kills.</summary>
@@ -45,14 +45,14 @@ internal sealed record TakeoverReport(
     }
 }
 
-/// <summary>Each stage over the kills of one case.</summary>
-/// <param name="System">The way to take over.</param>
-/// <param name="Case">What was killed.</param>
-/// <param name="Kills">How often.</param>
-/// <param name="Evidence">Until evidence was told.</param>
-/// <param name="Downed">Until one saw it Down.</param>
-/// <param name="RemovedFirst">Until one had removed it.</param>
-/// <param name="RemovedAll">Until all had.</param>
+/// <summary>Stage statistics over all kills of one case.</summary>
+/// <param name="System">The failover configuration.</param>
+/// <param name="Case">The scenario.</param>
+/// <param name="Kills">The number of kills.</param>
+/// <param name="Evidence">Until crash evidence was reported.</param>
+/// <param name="Downed">Until a survivor saw the node Down.</param>
+/// <param name="RemovedFirst">Until a survivor had removed it.</param>
+/// <param name="RemovedAll">Until all survivors had removed it.</param>
 /// <param name="Answered">Until every shard answered.</param>
 /// <param name="FalseDownings">Living members that were downed, in all kills together.</param>
 internal sealed record TakeoverStages(
@@ -83,14 +83,14 @@ internal sealed record TakeoverStages(
     }
 }
 
-/// <summary>How times are spread, in seconds.</summary>
-/// <param name="P50">Half are at most this.</param>
-/// <param name="P95">19 of 20 are at most this.</param>
+/// <summary>A distribution of times, in seconds.</summary>
+/// <param name="P50">The median.</param>
+/// <param name="P95">The 95th percentile.</param>
 /// <param name="Max">The longest.</param>
-/// <param name="Missing">Kills in which it was not seen; they are in none of the figures.</param>
+/// <param name="Missing">Kills without a measurement, which are excluded.</param>
 internal sealed record Spread(double P50, double P95, double Max, int Missing)
 {
-    /// <summary>The spread by nearest rank; null where nothing was seen.</summary>
+    /// <summary>Computes nearest-rank percentiles, or null without samples.</summary>
     public static Spread? Of(IEnumerable<double?> times)
     {
         double?[] all = [.. times];

@@ -9,12 +9,10 @@ using Akka.Util;
 
 namespace ActorDist.Bench.Takeover;
 
-/// <summary>Kills nodes of a cluster again and again, a case after the other, and measures each stage of each takeover.</summary>
-/// <param name="options">What was asked.</param>
-/// <param name="timeline">Where to show what was measured.</param>
+/// <summary>Repeatedly kills nodes for each case and times every stage of the failover.</summary>
 internal sealed class TakeoverRun(TakeoverOptions options, BenchTimeline timeline)
 {
-    /// <summary>With 50 shards the chance that one has none of them is below 2 %.</summary>
+    /// <summary>Enough that the probability of any of 50 shards getting no request is below 2 %.</summary>
     private const int Requests = 400;
 
     private const int Shards = 50;
@@ -25,10 +23,9 @@ internal sealed class TakeoverRun(TakeoverOptions options, BenchTimeline timelin
     private static readonly TimeSpan PausedBefore = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan PausedAfter = TimeSpan.FromSeconds(2.5);
 
-    /// <summary>A question lost with the dead node is asked again after this, so that the figures are the cluster's and not the question's.</summary>
+    /// <summary>Short, so that a probe lost with the dead node does not inflate the measured failover time.</summary>
     private static readonly TimeSpan AskTimeout = TimeSpan.FromMilliseconds(300);
 
-    /// <summary>Runs everything.</summary>
     public async Task<IReadOnlyList<TakeoverKill>> RunAsync(CancellationToken cancellation)
     {
         using var busy = new BusyLoops(options.Busy);
@@ -76,7 +73,9 @@ internal sealed class TakeoverRun(TakeoverOptions options, BenchTimeline timelin
         }
     }
 
-    /// <summary>Starts what has ended, and waits until all are Up and all have shards: a kill of one without moves nothing.</summary>
+    /// <summary>
+    /// Restarts dead nodes and waits until all are Up and host shards. Killing a node without shards would measure nothing.
+    /// </summary>
     private static async Task RestoreAsync(
         ClusterHome home, ClusterControl control, IProgress<string> progress, CancellationToken cancellation)
     {
@@ -173,7 +172,7 @@ internal sealed class TakeoverRun(TakeoverOptions options, BenchTimeline timelin
         }
     }
 
-    /// <summary>Living members that are members no more, or that some evidence has downed.</summary>
+    /// <summary>Counts the live members that were removed, or downed on crash evidence.</summary>
     private static async Task<int> FalseDowningsAsync(
         IReadOnlyList<NodeProcess> living, MembersView before, NodeProcess witness, CancellationToken cancellation)
     {
@@ -186,7 +185,7 @@ internal sealed class TakeoverRun(TakeoverOptions options, BenchTimeline timelin
         });
     }
 
-    /// <summary>As Cluster.Sharding's HashCodeMessageExtractor has it.</summary>
+    /// <summary>Matches Cluster.Sharding's HashCodeMessageExtractor.</summary>
     private static int ShardOf(string requestId) => Math.Abs(MurmurHash.StringHash(requestId)) % Shards;
 
     private static string Seconds(double? value) => value?.ToString("0.00") ?? Cells.Nothing;

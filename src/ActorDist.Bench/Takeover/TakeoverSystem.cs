@@ -1,14 +1,17 @@
 namespace ActorDist.Bench.Takeover;
 
-/// <summary>A way to take over that is measured beside others: settings over one profile.</summary>
-/// <param name="Name">As the command line and the tables have it.</param>
-/// <param name="Settings">Settings over the profile, path=value.</param>
+/// <summary>A named failover configuration to compare.</summary>
+/// <param name="Name">The name on the command line and in tables.</param>
+/// <param name="Settings">Overrides of the profile, path=value.</param>
 internal sealed record TakeoverSystem(string Name, IReadOnlyList<string> Settings)
 {
     private const string Unhurried = "actordist.takeover.hurry=off";
     private static readonly string[] WithoutEvidence = ["actordist.takeover.evidence=off", "actordist.takeover.early-minority.enabled=off", Unhurried];
 
-    /// <summary>All of them: ours; ours at the pace of Akka's rounds; the resolver alone, tuned as far as a margin on both sides allows; the resolver as Akka ships it.</summary>
+    /// <summary>
+    /// The configurations: crash evidence, crash evidence at the pace of Akka's periodic rounds, a tuned split brain resolver alone, and
+    /// Akka's defaults.
+    /// </summary>
     public static IReadOnlyList<TakeoverSystem> All { get; } =
     [
         new("evidence", []),

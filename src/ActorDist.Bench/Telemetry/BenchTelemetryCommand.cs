@@ -14,7 +14,7 @@ internal static class BenchTelemetryCommand
     private const string Off = "actordist.telemetry.enabled=off";
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web);
 
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create()
     {
         var rounds = BoundedOption.Number("--rounds", "Alternating measurements per cluster.", 12, 1, 1000);
@@ -63,7 +63,7 @@ internal static class BenchTelemetryCommand
             for (var round = 0; round < rounds; round++)
             {
                 progress.Report($"round {round + 1} of {rounds}");
-                // Who begins takes turns, so that neither has the better half of every round.
+                // Alternate the order, so that neither cluster always runs first.
                 (RequestWindow Window, List<RequestSample> Samples)[] turns = [(measuredOn, on), (measuredOff, off)];
                 foreach (var (one, samples) in round % 2 == 0 ? turns : turns.Reverse())
                     samples.Add(await one.MeasureAsync(window, cancellation));

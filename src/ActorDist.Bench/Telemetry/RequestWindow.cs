@@ -6,14 +6,12 @@ using ActorDist.Bench.Registers.Nodes;
 
 namespace ActorDist.Bench.Telemetry;
 
-/// <summary>Clients that submit scaling requests to one cluster for a while, each the next one when its last was answered.</summary>
-/// <param name="members">The nodes; clients are spread over them.</param>
-/// <param name="clients">How many.</param>
+/// <summary>Closed-loop clients, spread over the nodes, that submit scaling requests.</summary>
 internal sealed class RequestWindow(IReadOnlyList<ISystemMember> members, int clients) : IDisposable
 {
     private readonly NodeConnection[] _nodes = [.. members.Select(member => new NodeConnection(member.Address))];
 
-    /// <summary>Measures for a while.</summary>
+    /// <summary>Measures one window.</summary>
     public async Task<RequestSample> MeasureAsync(TimeSpan time, CancellationToken cancellation)
     {
         var before = MemberCpu.Of(members);
@@ -49,9 +47,9 @@ internal sealed class RequestWindow(IReadOnlyList<ISystemMember> members, int cl
     }
 }
 
-/// <summary>What one cluster did in one window.</summary>
-/// <param name="PerSecond">Requests answered a second.</param>
-/// <param name="ProcessorMicroseconds">Processor time of all nodes a request.</param>
-/// <param name="Failed">Requests that were answered otherwise, or not.</param>
-/// <param name="FirstError">The first such answer.</param>
+/// <summary>One cluster's results in one window.</summary>
+/// <param name="PerSecond">Successful requests per second.</param>
+/// <param name="ProcessorMicroseconds">Total node CPU time per request.</param>
+/// <param name="Failed">Requests that failed or had an unknown outcome.</param>
+/// <param name="FirstError">The first error.</param>
 internal sealed record RequestSample(double PerSecond, double ProcessorMicroseconds, long Failed, string? FirstError);

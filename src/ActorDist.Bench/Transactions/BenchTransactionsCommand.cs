@@ -12,7 +12,7 @@ internal static class BenchTransactionsCommand
 {
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web);
 
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create()
     {
         var seconds = BoundedOption.Number("--seconds", "Seconds to measure each workload.", 5, 1, 600);

@@ -24,7 +24,7 @@ internal sealed class EtcdTransactionDoor : ITransactionDoor
 
     public Task<DoorReply> ReadAsync(IReadOnlyList<string> keys, CancellationToken cancellation) => AnswerAsync(Of(keys.Select(Range)), cancellation);
 
-    /// <summary>The loop that etcd's own transactions make: read, write if nobody wrote since, and where somebody did, the same round trip reads again.</summary>
+    /// <summary>Increments with etcd's usual optimistic loop. A failed comparison rereads in the same round trip.</summary>
     public async Task<DoorReply> AddAsync(IReadOnlyList<string> keys, CancellationToken cancellation)
     {
         try

@@ -8,7 +8,7 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Bench.Transactions;
 
 /// <summary>The transactions of a node.</summary>
-/// <param name="node">The base of its routes over HTTP/2.</param>
+/// <param name="node">The node's HTTP/2 base URL.</param>
 internal sealed class NodeTransactionDoor(Uri node) : ITransactionDoor
 {
     private readonly NodeConnection _node = new(node);
@@ -33,7 +33,7 @@ internal sealed class NodeTransactionDoor(Uri node) : ITransactionDoor
 
     private sealed record DoneBody(IReadOnlyList<Found> Responses);
 
-    /// <summary>A value that is no text is told as base64.</summary>
+    /// <summary>Binary values arrive as Base64.</summary>
     private sealed record Found(string? Value = null, string? Base64 = null)
     {
         public ReadOnlyMemory<byte>? Bytes => Value is not null ? Encoding.UTF8.GetBytes(Value) : Base64 is not null ? Convert.FromBase64String(Base64) : default(ReadOnlyMemory<byte>?);

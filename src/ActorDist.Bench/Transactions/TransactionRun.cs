@@ -6,9 +6,7 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Bench.Transactions;
 
-/// <summary>All workloads on one system, once, a client at each of its members in turn.</summary>
-/// <param name="system">The system, started.</param>
-/// <param name="options">How long and with how many keys.</param>
+/// <summary>Runs the transaction workloads on one system, calling its members round-robin.</summary>
 internal sealed class TransactionRun(ISystemUnderTest system, LoadOptions options) : IWorkloadRun<TransactionWorkload>, IDisposable
 {
     private static readonly string Value = new('v', BenchKeys.ValueBytes);
@@ -26,7 +24,7 @@ internal sealed class TransactionRun(ISystemUnderTest system, LoadOptions option
     }
 
     /// <summary>Measures one workload.</summary>
-    /// <exception cref="ClusterException">Something was added that was not acknowledged, or the other way round.</exception>
+    /// <exception cref="ClusterException">An increment was lost or applied twice.</exception>
     public async Task<Measurement> MeasureAsync(TransactionWorkload workload, TimeSpan warmUp, CancellationToken cancellation)
     {
         var hot = Hot(workload.Keys);

@@ -2,10 +2,7 @@ using ActorDist.Bench.Registers.Loads;
 
 namespace ActorDist.Bench.Transactions;
 
-/// <summary>One row of the table: so many clients, each with one transaction under way at a time.</summary>
-/// <param name="Kind">What a transaction does.</param>
-/// <param name="Keys">With how many keys.</param>
-/// <param name="Clients">How many clients there are.</param>
+/// <summary>One row of the results: a transaction kind, its key count and a number of closed-loop clients.</summary>
 internal sealed record TransactionWorkload(TransactionKind Kind, int Keys, int Clients) : IWorkload
 {
     /// <summary>All of them, in the order in which they run.</summary>
@@ -24,7 +21,7 @@ internal sealed record TransactionWorkload(TransactionKind Kind, int Keys, int C
         new(TransactionKind.Read, 5, BenchWorkload.MostClients),
     ];
 
-    /// <summary>In words.</summary>
+    /// <summary>The label in tables.</summary>
     public string Title => $"{Kind switch
     {
         TransactionKind.Write => "write",
@@ -36,12 +33,12 @@ internal sealed record TransactionWorkload(TransactionKind Kind, int Keys, int C
 /// <summary>What a transaction does.</summary>
 internal enum TransactionKind
 {
-    /// <summary>Sets keys, any with the same probability.</summary>
+    /// <summary>Writes uniformly random keys.</summary>
     Write,
 
-    /// <summary>Adds one to each of the keys that all clients add to (etcd: reads, compares, again until it succeeds).</summary>
+    /// <summary>Increments keys that all clients share (etcd: a compare-and-retry loop).</summary>
     Add,
 
-    /// <summary>Reads keys, any with the same probability.</summary>
+    /// <summary>Reads uniformly random keys.</summary>
     Read,
 }

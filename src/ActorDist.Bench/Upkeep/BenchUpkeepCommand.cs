@@ -9,7 +9,7 @@ namespace ActorDist.Bench.Upkeep;
 /// <summary><c>lab bench-upkeep</c>.</summary>
 internal static class BenchUpkeepCommand
 {
-    /// <summary>The command.</summary>
+    /// <summary>Builds the command.</summary>
     public static Command Create()
     {
         var items = BoundedOption.Number("--items", "The number of registers, and of quorum store objects.", 3000, 1, 1_000_000);

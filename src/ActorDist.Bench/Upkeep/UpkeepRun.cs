@@ -12,18 +12,20 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Upkeep;
 
-/// <summary>Fills three nodes, and measures what goes through all that they hold. Objects have two primaries, so that the third node keeps hints.</summary>
+/// <summary>
+/// Fills three nodes and times the maintenance tasks that scan all data. Objects have two primaries, so that the third node keeps hints.
+/// </summary>
 /// <param name="items">How many registers, and how many objects.</param>
-/// <param name="bytes">Of each value.</param>
-/// <param name="rest">How long the nodes are left alone.</param>
-/// <param name="timeline">Where to show what happens.</param>
+/// <param name="bytes">The size of each value.</param>
+/// <param name="rest">The duration of the idle measurement.</param>
+/// <param name="timeline">Receives progress.</param>
 internal sealed class UpkeepRun(int items, int bytes, TimeSpan rest, BenchTimeline timeline)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
-    /// <param name="program">The node's program; null for that of this build.</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <param name="program">The node executable, or null for this build's.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     /// <exception cref="ClusterException">A step failed, or did not end in time.</exception>
     public async Task<IReadOnlyList<UpkeepStep>> RunAsync(string? program, CancellationToken cancellation)
     {

@@ -3,8 +3,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Crdts.Spread;
 
-/// <summary>Looks again and again how long ago each node heard of the others that run.</summary>
-/// <param name="nodes">The nodes.</param>
+/// <summary>Polls each node for the time since its peers' last heartbeats.</summary>
 internal sealed class HeartbeatWatch(IReadOnlyList<NodeProcess> nodes)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
@@ -13,10 +12,10 @@ internal sealed class HeartbeatWatch(IReadOnlyList<NodeProcess> nodes)
     private double _longestMs;
     private int _unreachable;
 
-    /// <summary>Looks until told to stop.</summary>
+    /// <summary>Polls until stopped.</summary>
     public Task RunAsync(CancellationToken stop) => Task.WhenAll(nodes.Select(node => LookAsync(node, stop)));
 
-    /// <summary>From now on a node is meant to be away, or is back.</summary>
+    /// <summary>Excludes a deliberately stopped node from the statistics, or includes it again.</summary>
     public void Expect(NodeProcess node, bool isAway)
     {
         lock (_gate)
@@ -28,7 +27,7 @@ internal sealed class HeartbeatWatch(IReadOnlyList<NodeProcess> nodes)
         }
     }
 
-    /// <summary>What was seen since the last time.</summary>
+    /// <summary>Returns and resets the statistics.</summary>
     public (double LongestMs, int Unreachable) Take()
     {
         lock (_gate)

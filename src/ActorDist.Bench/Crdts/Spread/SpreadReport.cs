@@ -1,16 +1,16 @@
 namespace ActorDist.Bench.Crdts.Spread;
 
-/// <summary>How objects came to be everywhere.</summary>
+/// <summary>The result of the CRDT replication benchmark.</summary>
 /// <param name="Keys">Objects with one element each.</param>
 /// <param name="Elements">Elements of the large set.</param>
-/// <param name="Phases">What was done, in its order.</param>
-/// <param name="Violation">What did not arrive, or was too large or too late; null where nothing.</param>
+/// <param name="Phases">The phases in order.</param>
+/// <param name="Violation">Describes missing data, an oversized frame or an unreachable node. Null on success.</param>
 internal sealed record SpreadReport(int Keys, int Elements, IReadOnlyList<SpreadPhase> Phases, string? Violation);
 
-/// <summary>One part of it.</summary>
-/// <param name="Name">What was done.</param>
+/// <summary>One phase of the replication benchmark.</summary>
+/// <param name="Name">The phase's description.</param>
 /// <param name="Seconds">How long it took.</param>
-/// <param name="LongestHeartbeatMs">The longest that a node waited for the answer to a heartbeat of a member that ran, in milliseconds.</param>
-/// <param name="Unreachable">How often a member that ran was seen unreachable.</param>
-/// <param name="FramesTooLarge">Messages that a node did not send since they are larger than a frame.</param>
+/// <param name="LongestHeartbeatMs">The longest heartbeat gap of a running member.</param>
+/// <param name="Unreachable">How often a running member was seen as unreachable.</param>
+/// <param name="FramesTooLarge">Messages dropped for exceeding the frame size.</param>
 internal sealed record SpreadPhase(string Name, double Seconds, double LongestHeartbeatMs, int Unreachable, int FramesTooLarge);

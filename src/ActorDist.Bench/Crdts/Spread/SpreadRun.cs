@@ -8,12 +8,10 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Bench.Crdts.Spread;
 
-/// <summary>
-/// Many objects and one large set at three durable nodes: written, seen at each of them, and seen again at one whose disk was wiped.
-/// </summary>
+/// <summary>Times the replication of many CRDTs and one large set to three durable nodes, and again to a wiped node.</summary>
 /// <param name="keys">How many objects with one element each.</param>
 /// <param name="elements">How many elements the large set has.</param>
-/// <param name="timeline">Where to show what happens.</param>
+/// <param name="timeline">Receives progress.</param>
 internal sealed class SpreadRun(int keys, int elements, BenchTimeline timeline)
 {
     private const int Nodes = 3;
@@ -26,7 +24,6 @@ internal sealed class SpreadRun(int keys, int elements, BenchTimeline timeline)
     private static readonly TimeSpan LongestAnswer = TimeSpan.FromSeconds(30);
     private readonly List<SpreadPhase> _phases = [];
 
-    /// <summary>Runs.</summary>
     public async Task<SpreadReport> RunAsync(CancellationToken cancellation)
     {
         var home = new ClusterHome(Directory.CreateTempSubdirectory("actordist-bench-").FullName);
@@ -103,7 +100,7 @@ internal sealed class SpreadRun(int keys, int elements, BenchTimeline timeline)
         }
     }
 
-    /// <summary>Messages that the nodes' remoting did not send.</summary>
+    /// <summary>Counts the oversized messages in the nodes' logs.</summary>
     private static int FramesTooLarge(IEnumerable<NodeProcess> nodes) => nodes.Sum(node => !File.Exists(node.ConsoleLog) ? 0
         : File.ReadLines(node.ConsoleLog).Count(line => line.Contains(FrameTooLarge, StringComparison.OrdinalIgnoreCase)));
 
@@ -132,23 +129,23 @@ internal sealed class SpreadRun(int keys, int elements, BenchTimeline timeline)
             });
     }
 
-    /// <summary>Adds an element. Where a busy node does not know whether it is there, it is added again, which changes nothing.</summary>
+    /// <summary>Adds an element. This is safe to retry after an unknown outcome.</summary>
     /// <returns>Whether it is on the node's disk.</returns>
     /// <exception cref="HttpRequestException">The node refuses it.</exception>
     private static async Task<bool> AddAsync(NodeProcess node, string name, string element, CancellationToken cancellation) =>
         await new CrdtHttpClient(node.Spec.Http).ChangeAsync(Type, name, new CrdtAct("add", element), "local", cancellation) == OperationOutcome.Ok;
 
     /// <summary>
-    /// Waits until a node has every object and every element. An object was made by adding its only element, so who lists it has that.
+    /// Waits until a node has every CRDT and element. Listing the small CRDTs suffices, because each was created with its only element.
     /// </summary>
-    /// <exception cref="ClusterException">It never did.</exception>
+    /// <exception cref="ClusterException">The wait timed out.</exception>
     private async Task UntilWholeAsync(NodeProcess node, IProgress<string> progress, CancellationToken cancellation)
     {
         var (listed, shown) = (0, 0);
         var isWhole = await Polling.UntilAsync(
             async token =>
             {
-                // The large set is an object too.
+                // Subtract one, because the listing includes the large set.
                 listed = listed == keys ? listed : await CountAsync(new Uri(node.Spec.Http, "v1/crdts"), "crdts", token) - 1;
                 shown = shown == elements ? shown : await CountAsync(At(node, Large, "r=local"), "value", token);
                 progress.Report($"{node.Name} has {listed:N0} of {keys:N0} objects and {shown:N0} of {elements:N0} elements");
@@ -161,7 +158,7 @@ internal sealed class SpreadRun(int keys, int elements, BenchTimeline timeline)
             throw new ClusterException($"{node.Name} has {listed:N0} of {keys:N0} objects and {shown:N0} of {elements:N0} elements after {Patience.TotalMinutes:0} minutes");
     }
 
-    /// <summary>How many items a node answers with; none while it is starting.</summary>
+    /// <summary>Counts the items in a reply, or returns 0 while the node is starting.</summary>
     private static async Task<int> CountAsync(Uri at, string items, CancellationToken cancellation) =>
         (await NodeHttp.SendAsync(HttpMethod.Get, at, body: null, LongestAnswer, cancellation)).Json[items] is JsonArray array ? array.Count : 0;
 }

@@ -5,18 +5,18 @@ using ActorDist.Bench.Registers.Output;
 namespace ActorDist.Bench.Crdts.Updates;
 
 /// <summary>
-/// Updates of our counters and sets beside those of Akka.DistributedData, at the same door of the same three nodes, with the same level: in
-/// each round three fresh nodes, all types in turns.
+/// Compares our counters and sets with Akka.DistributedData's, on the same nodes, API and consistency level. Each round starts three fresh
+/// nodes and measures the types in turn.
 /// </summary>
-/// <param name="warmUp">All workloads together, once a start.</param>
+/// <param name="warmUp">The total warm-up after each start.</param>
 /// <param name="window">How long each is measured.</param>
-/// <param name="rounds">How often.</param>
-/// <param name="timeline">Where to show what was measured.</param>
+/// <param name="rounds">The number of rounds.</param>
+/// <param name="timeline">Receives progress.</param>
 internal sealed class UpdateComparison(TimeSpan warmUp, TimeSpan window, int rounds, BenchTimeline timeline)
 {
     private static readonly TimeSpan EachWarmUp = TimeSpan.FromSeconds(1);
 
-    /// <summary>Measures; rows in the order of the workloads.</summary>
+    /// <summary>Runs the benchmark and returns one row per workload.</summary>
     public async Task<IReadOnlyList<UpdateRow>> RunAsync(CancellationToken cancellation)
     {
         var measured = UpdateWorkload.All.ToDictionary(workload => workload, _ => new List<Measurement>());

@@ -8,14 +8,13 @@ using ActorDist.Bench.Registers.Nodes;
 
 namespace ActorDist.Bench.Crdts.Updates;
 
-/// <summary>Clients that each begin an update when their last one has ended, at one node after the other, of a few objects that all of them change.</summary>
-/// <param name="members">The nodes.</param>
+/// <summary>Closed-loop clients that update a few shared CRDTs, calling the nodes round-robin.</summary>
 internal sealed class UpdateLoad(IReadOnlyList<ISystemMember> members) : IDisposable
 {
-    /// <summary>Clients at once.</summary>
+    /// <summary>The number of concurrent clients.</summary>
     public const int Clients = 64;
 
-    /// <summary>Objects of a type.</summary>
+    /// <summary>The number of CRDTs per type.</summary>
     public const int Objects = 16;
 
     /// <summary>Different elements that are added to and removed from each set.</summary>

@@ -1,10 +1,10 @@
 namespace ActorDist.Bench.Crdts.Updates;
 
-/// <summary>Updates of objects of one type.</summary>
+/// <summary>Updates of one CRDT type.</summary>
 /// <param name="Name">counter or set.</param>
-/// <param name="Type">The type, as the doors name it.</param>
-/// <param name="By">Who made it, and how it travels.</param>
-/// <param name="Level">Who has an update on disk before the answer: local or majority.</param>
+/// <param name="Type">The type name in the API.</param>
+/// <param name="By">The implementation and its replication style.</param>
+/// <param name="Level">The write level: local or majority.</param>
 internal sealed record UpdateWorkload(string Name, string Type, string By, string Level)
 {
     private const string Counter = "counter";
@@ -23,7 +23,7 @@ internal sealed record UpdateWorkload(string Name, string Type, string By, strin
         (Set, "op-set", Operations),
     ];
 
-    /// <summary>All that are measured, those that are compared one after the other.</summary>
+    /// <summary>All workloads, with comparable ones adjacent.</summary>
     public static IReadOnlyList<UpdateWorkload> All { get; } =
     [
         .. from level in (string[])["local", "majority"]
@@ -31,6 +31,6 @@ internal sealed record UpdateWorkload(string Name, string Type, string By, strin
            select new UpdateWorkload(each.Name, each.Type, each.By, level),
     ];
 
-    /// <summary>Whether an update adds to a count; else it adds or removes an element.</summary>
+    /// <summary>True for counter increments, false for set additions and removals.</summary>
     public bool IsCounter => string.Equals(Name, Counter, StringComparison.Ordinal);
 }

@@ -6,8 +6,8 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Bench.Judges.Porcupine;
 
 /// <summary>
-/// Porcupine, the judge in Go that the logs come from, built from a checkout of it with a small program of ours that reads the files and
-/// measures as we do. It is given typed events; reading them is not in its times.
+/// Builds and runs Porcupine, the Go linearizability checker, with a small driver that times it like our own checker. Parsing is excluded
+/// from the times.
 /// </summary>
 internal sealed class PorcupineJudge : IDisposable
 {
@@ -22,10 +22,10 @@ internal sealed class PorcupineJudge : IDisposable
 
     private string Executable => Path.Combine(_folder, "judge");
 
-    /// <summary>Builds it.</summary>
+    /// <summary>Builds the driver.</summary>
     /// <param name="checkout">A checkout of github.com/anishathalye/porcupine.</param>
     /// <param name="go">The go command.</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <param name="cancellation">Cancels the operation.</param>
     /// <exception cref="ClusterException">It could not be built.</exception>
     public static async Task<PorcupineJudge> BuildAsync(DirectoryInfo checkout, string go, CancellationToken cancellation)
     {
@@ -44,11 +44,8 @@ internal sealed class PorcupineJudge : IDisposable
         }
     }
 
-    /// <summary>Judges files, again and again.</summary>
-    /// <param name="logs">The histories.</param>
-    /// <param name="runs">Runs, after one that does not count.</param>
-    /// <param name="cancellation">Ends it.</param>
-    /// <exception cref="ClusterException">It failed.</exception>
+    /// <summary>Times repeated checks of the logs, after one warm-up run.</summary>
+    /// <exception cref="ClusterException">Porcupine failed.</exception>
     public async Task<JudgeRow> MeasureAsync(RecordedLogs logs, int runs, CancellationToken cancellation)
     {
         var printed = await RunAsync(Executable, [$"{runs}", logs.Model, .. logs.Files.Select(file => file.FullName)], cancellation);

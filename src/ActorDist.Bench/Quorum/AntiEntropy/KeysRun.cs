@@ -10,13 +10,9 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Bench.Quorum.AntiEntropy;
 
 /// <summary>
-/// Loads keys and watches what the nodes keep in memory; then a round of anti-entropy where nothing differs, and one after a node was
-/// away while one key of a hundred was written anew. No rounds of their own run meanwhile.
+/// Measures memory while loading keys. Then times anti-entropy with no differences, and after a node missed writes to 1 % of the keys.
+/// Periodic anti-entropy is suspended.
 /// </summary>
-/// <param name="keys">How many keys.</param>
-/// <param name="profile">The settings of every node.</param>
-/// <param name="settings">Settings over the profile.</param>
-/// <param name="timeline">Where to show what happens.</param>
 internal sealed class KeysRun(int keys, string profile, IReadOnlyList<string> settings, BenchTimeline timeline)
 {
     private const string Bucket = "bench";
@@ -26,7 +22,6 @@ internal sealed class KeysRun(int keys, string profile, IReadOnlyList<string> se
     private static readonly TimeSpan BuildTimeout = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Runs.</summary>
     public async Task<KeysReport> RunAsync(CancellationToken cancellation)
     {
         await using var system = new NodeSystem(profile, [.. settings, NoRoundsOfTheirOwn]);
@@ -60,7 +55,7 @@ internal sealed class KeysRun(int keys, string profile, IReadOnlyList<string> se
         return rows;
     }
 
-    /// <summary>Kills a node, writes some of the keys anew, starts it and has the difference repaired.</summary>
+    /// <summary>Kills a node, overwrites some keys, restarts it and times the repair.</summary>
     private async Task<RoundRow> ChangeAsync(
         NodeSystem system, StoreReports reports, IProgress<string> progress, CancellationToken cancellation)
     {

@@ -4,7 +4,7 @@ using ActorDist.Bench.Registers.Nodes;
 namespace ActorDist.Bench.Quorum.Doors;
 
 /// <summary>Akka.DistributedData of a node: last-writer-wins registers, WriteMajority and ReadMajority.</summary>
-/// <param name="node">The base of the node's routes over HTTP/2.</param>
+/// <param name="node">The node's HTTP/2 base URL.</param>
 internal sealed class DistributedDataDoor(Uri node) : IObjectDoor
 {
     private readonly NodeConnection _node = new(node);

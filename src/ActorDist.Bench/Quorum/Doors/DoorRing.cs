@@ -4,7 +4,7 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Bench.Quorum.Doors;
 
-/// <summary>One kind of door at each of some nodes.</summary>
+/// <summary>One store client per node, for round-robin use.</summary>
 internal sealed class DoorRing : IDisposable
 {
     private const string FirstKey = "bench-first";
@@ -12,16 +12,14 @@ internal sealed class DoorRing : IDisposable
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
     private readonly IObjectDoor[] _doors;
 
-    /// <param name="members">The nodes.</param>
-    /// <param name="open">Opens the door of one.</param>
     public DoorRing(IEnumerable<ISystemMember> members, Func<Uri, IObjectDoor> open) =>
         _doors = [.. members.Select(member => open(member.Address))];
 
-    /// <summary>The door that comes at a place, round and round.</summary>
+    /// <summary>The client at an index, modulo the node count.</summary>
     public IObjectDoor this[int place] => _doors[(int)((uint)place % (uint)_doors.Length)];
 
-    /// <summary>Waits until each door has acknowledged a write.</summary>
-    /// <exception cref="ClusterException">One did not; the message says what it answered last.</exception>
+    /// <summary>Waits until each node has acknowledged a write.</summary>
+    /// <exception cref="ClusterException">The wait timed out.</exception>
     public async Task WaitAsync(CancellationToken cancellation)
     {
         for (var i = 0; i < _doors.Length; i++)

@@ -2,13 +2,13 @@ using System.Collections.Concurrent;
 
 namespace ActorDist.Bench.Quorum.Doors;
 
-/// <summary>The last context that the clients saw of each object, without which a put replaces nothing. An object has one client.</summary>
+/// <summary>Caches each object's latest context, which a put needs to replace the old value. Each object has one writer.</summary>
 internal sealed class KnownContexts
 {
     private const string Header = "Quorum-Context";
     private readonly ConcurrentDictionary<string, string> _contexts = new(StringComparer.Ordinal);
 
-    /// <summary>Gives a put the context of what it replaces; an object that was never seen has none.</summary>
+    /// <summary>Adds the cached context, if any, to a put.</summary>
     public void AddTo(HttpRequestMessage request, string key)
     {
         if (_contexts.TryGetValue(key, out var context))

@@ -4,9 +4,9 @@ using ActorDist.Bench.Registers.Nodes;
 namespace ActorDist.Bench.Quorum.Doors;
 
 /// <summary>The quorum store of a node: puts with w=2, gets with r=2.</summary>
-/// <param name="node">The base of the node's routes over HTTP/2.</param>
+/// <param name="node">The node's HTTP/2 base URL.</param>
 /// <param name="bucket">The bucket of all keys.</param>
-/// <param name="contexts">Contexts of what puts replace, which are then asked for with each put; null: puts go without one.</param>
+/// <param name="contexts">The context cache that each put uses and refreshes, or null for blind puts.</param>
 internal sealed class QuorumDoor(Uri node, string bucket, KnownContexts? contexts = null) : IObjectDoor
 {
     private readonly NodeConnection _node = new(node);

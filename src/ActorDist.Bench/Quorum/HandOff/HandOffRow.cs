@@ -2,14 +2,14 @@ using ActorDist.Bench.Registers.Memory;
 
 namespace ActorDist.Bench.Quorum.HandOff;
 
-/// <summary>Hints given to a node that came back.</summary>
+/// <summary>The result of hinted handoff to a restarted node.</summary>
 /// <param name="Hints">Hints that the other two kept when it was started.</param>
-/// <param name="UntilFirstSeconds">From the start of its process until the first was given to it.</param>
+/// <param name="UntilFirstSeconds">From the process start to the first delivered hint.</param>
 /// <param name="Seconds">From then until none was left.</param>
-/// <param name="HandedOff">Hints given; one that grew on its way is given twice.</param>
-/// <param name="BytesSent">For that, by all three.</param>
-/// <param name="Before">The other two's memory before.</param>
-/// <param name="Most">The most memory that the three were seen with meanwhile, by node.</param>
+/// <param name="HandedOff">Hints delivered. One that changed in transit counts twice.</param>
+/// <param name="BytesSent">Handoff traffic of all nodes.</param>
+/// <param name="Before">The two other nodes' memory before the restart.</param>
+/// <param name="Most">Each node's peak memory during the handoff.</param>
 internal sealed record HandOffRow(
     long Hints,
     double UntilFirstSeconds,

@@ -11,13 +11,9 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Bench.Quorum.HandOff;
 
 /// <summary>
-/// Kills a node, writes until the other two keep so many hints for it, and starts it again. Keys have two primaries of the three nodes
-/// (n=2), so that each has one fallback; two of three keys have the dead one among their primaries.
+/// Kills a node, writes until the others hold the requested number of hints, and restarts it. With n=2 on three nodes, each key has one
+/// fallback, and two thirds of the keys have the dead node as a primary.
 /// </summary>
-/// <param name="hints">How many hints, at least.</param>
-/// <param name="profile">The settings of every node.</param>
-/// <param name="settings">Settings over the profile.</param>
-/// <param name="timeline">Where to show what happens.</param>
 internal sealed class HandOffRun(int hints, string profile, IReadOnlyList<string> settings, BenchTimeline timeline)
 {
     private const string Bucket = "hinted";
@@ -25,8 +21,8 @@ internal sealed class HandOffRun(int hints, string profile, IReadOnlyList<string
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Runs.</summary>
-    /// <exception cref="ClusterException">Hints were left.</exception>
+    /// <summary>Runs the benchmark.</summary>
+    /// <exception cref="ClusterException">The handoff timed out.</exception>
     public async Task<HandOffRow> RunAsync(CancellationToken cancellation)
     {
         await using var system = new NodeSystem(profile, [.. settings, $"actordist.quorum.buckets.{Bucket}.n=2"]);

@@ -11,7 +11,6 @@ internal static class ClockFigures
     private const int Batch = 200_000;
     private const int Batches = 60;
 
-    /// <summary>Measures.</summary>
     public static IReadOnlyList<ClockRow> Measure()
     {
         var clock = Clock(7, 3, 9, 4, 5);
@@ -27,7 +26,7 @@ internal static class ClockFigures
         ];
     }
 
-    /// <summary>The best batch is the one that nothing else on the machine disturbed.</summary>
+    /// <summary>Reports the fastest batch, which had the least interference.</summary>
     private static ClockRow Measure(string operation, Action batch)
     {
         var best = double.MaxValue;

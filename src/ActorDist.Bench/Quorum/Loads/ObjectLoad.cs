@@ -7,17 +7,14 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Bench.Quorum.Loads;
 
-/// <summary>Clients that each begin an operation when their last one has ended. Every key belongs to one client, which alone writes it.</summary>
-/// <param name="doors">Where; each client goes round them.</param>
+/// <summary>Closed-loop clients that call the nodes round-robin. Each key has one writer.</summary>
 internal sealed class ObjectLoad(DoorRing doors)
 {
     private const int Attempts = 20;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>Writes keys one after the other, each once.</summary>
-    /// <param name="keys">The keys' numbers; no client has two at a time.</param>
-    /// <param name="cancellation">Ends it.</param>
-    /// <returns>Attempts that were not acknowledged and were made again.</returns>
+    /// <summary>Writes each numbered key once, with concurrent clients.</summary>
+    /// <returns>The number of retries.</returns>
     /// <exception cref="ClusterException">A key was not acknowledged at any attempt.</exception>
     public async Task<long> WriteAsync(IReadOnlyList<int> keys, CancellationToken cancellation)
     {
@@ -37,8 +34,8 @@ internal sealed class ObjectLoad(DoorRing doors)
         return repeated;
     }
 
-    /// <summary>Reads keys, each once, for the contexts that puts of them need.</summary>
-    /// <exception cref="ClusterException">One was not read.</exception>
+    /// <summary>Reads each key once, to fetch the contexts for later puts.</summary>
+    /// <exception cref="ClusterException">A read failed.</exception>
     public Task ReadAsync(IReadOnlyList<int> keys, CancellationToken cancellation) => Parallel.ForEachAsync(
         keys,
         new ParallelOptions { MaxDegreeOfParallelism = BenchWorkload.MostClients, CancellationToken = cancellation },
@@ -81,7 +78,7 @@ internal sealed class ObjectLoad(DoorRing doors)
         }
         catch
         {
-            // A wrong answer ends the run: nothing is left to wait for.
+            // A wrong answer aborts the run, so stop the other clients.
             await bound.CancelAsync();
             throw;
         }

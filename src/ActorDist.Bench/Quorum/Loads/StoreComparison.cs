@@ -6,26 +6,19 @@ using ActorDist.Bench.Registers.Output;
 
 namespace ActorDist.Bench.Quorum.Loads;
 
-/// <summary>
-/// The quorum store beside Akka.DistributedData: each has three fresh nodes of the same program, and they take <see cref="Turns"/>.
-/// </summary>
-/// <param name="load">How long and with how many keys.</param>
-/// <param name="rounds">How often.</param>
-/// <param name="profile">The settings of every node.</param>
-/// <param name="settings">Settings over the profile.</param>
-/// <param name="timeline">Where to show what was measured.</param>
+/// <summary>Compares the quorum store with Akka.DistributedData, each on three fresh nodes, alternating via <see cref="Turns"/>.</summary>
 internal sealed class StoreComparison(LoadOptions load, int rounds, string profile, IReadOnlyList<string> settings, BenchTimeline timeline)
 {
     private const string Other = "akka-ddata";
 
-    /// <summary>DistributedData's keys are on disk, by the node's own storage, and its registers have a door.</summary>
+    /// <summary>Enables the benchmark endpoint for DistributedData, and makes its keys durable in the node's own storage.</summary>
     private static readonly string[] DistributedDataSettings =
         ["actordist.benchmark.distributed-data=on", """akka.cluster.distributed-data.durable.keys=["bench-*"]"""];
 
     /// <summary>Another build's node program. If set, its quorum store is the baseline instead of DistributedData.</summary>
     public string? Beside { get; init; }
 
-    /// <summary>Measures; rows in the order of the workloads.</summary>
+    /// <summary>Runs the benchmark and returns one row per store and workload.</summary>
     public async Task<IReadOnlyList<StoreRow>> RunAsync(CancellationToken cancellation)
     {
         var measured = await new Turns([SystemNames.Ours, Beside is null ? Other : SystemNames.Other], Create, load, rounds, timeline).MeasureAsync(StoreWorkload.All, Connect, cancellation);

@@ -6,10 +6,10 @@ internal static class StoreNames
     /// <summary>A bucket in which the last write wins, which is what DistributedData's register does.</summary>
     public const string LastWriteWins = "quorum store, last write wins";
 
-    /// <summary>A bucket that keeps siblings; each put carries the context of the last and asks for the next.</summary>
+    /// <summary>A bucket that keeps siblings. Each put sends the context that the previous one returned.</summary>
     public const string Siblings = "quorum store, siblings, with context";
 
-    /// <summary>What it is compared with.</summary>
+    /// <summary>The baseline.</summary>
     public const string DistributedData = "Akka.DistributedData, LWWRegister";
 
     /// <summary>Follows the name of a store in the build of <c>--beside</c>.</summary>

@@ -4,12 +4,12 @@ using ActorDist.Bench.Registers.Loads;
 
 namespace ActorDist.Bench.Quorum.Loads;
 
-/// <summary>The clients of one store on a cluster that runs.</summary>
+/// <summary>Runs the workloads of one store on a started cluster.</summary>
 /// <param name="members">Its nodes.</param>
-/// <param name="lastWrite">Where the last write wins.</param>
-/// <param name="siblings">Where concurrent writes are kept; null where the store does not.</param>
-/// <param name="load">How long and with how many keys.</param>
-/// <param name="progress">What is done now.</param>
+/// <param name="lastWrite">The last-write-wins clients.</param>
+/// <param name="siblings">The clients that keep siblings, or null if the store does not support them.</param>
+/// <param name="load">The key count and durations.</param>
+/// <param name="progress">Receives status text.</param>
 internal sealed class StoreRun(IReadOnlyList<ISystemMember> members, DoorRing lastWrite, DoorRing? siblings, LoadOptions load, IProgress<string> progress)
     : IWorkloadRun<StoreWorkload>, IDisposable
 {

@@ -2,9 +2,9 @@ using ActorDist.Bench.Registers.Loads;
 
 namespace ActorDist.Bench.Quorum.Loads;
 
-/// <summary>What 64 clients do with a store.</summary>
-/// <param name="IsPut">Whether they put; else they get.</param>
-/// <param name="HasSiblings">Whether concurrent writes are kept; else the last one wins.</param>
+/// <summary>A store workload of 64 clients.</summary>
+/// <param name="IsPut">True for puts, false for gets.</param>
+/// <param name="HasSiblings">True to keep siblings, false for last-write-wins.</param>
 internal sealed record StoreWorkload(bool IsPut, bool HasSiblings) : IWorkload
 {
     /// <summary>In the order in which they run.</summary>

@@ -11,8 +11,8 @@ namespace ActorDist.Bench.Quorum.Output;
 
 /// <summary>Everything that a run measured; parts that did not run are null.</summary>
 /// <param name="Machine">The machine.</param>
-/// <param name="Setting">What both stores did for each request.</param>
-/// <param name="Stores">The quorum store beside DistributedData.</param>
+/// <param name="Setting">A description of the benchmark's setup.</param>
+/// <param name="Stores">The comparison with DistributedData.</param>
 /// <param name="Clocks">Vector clocks of five entries.</param>
 /// <param name="Resolution">Siblings resolved.</param>
 /// <param name="HandOff">Hints handed off.</param>
@@ -32,7 +32,7 @@ internal sealed record QuorumBenchReport(
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     };
 
-    /// <summary>Whether everything was done, at the first attempt where clients were measured.</summary>
+    /// <summary>Whether no measured operation failed, all siblings were resolved and all repairs finished.</summary>
     public bool IsClean =>
         (Stores ?? []).All(row => row.Median.IsClean)
         && (Resolution?.Left ?? 0) == 0

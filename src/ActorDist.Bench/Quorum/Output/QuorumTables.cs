@@ -8,7 +8,7 @@ using ActorDist.Bench.Registers.Output;
 
 namespace ActorDist.Bench.Quorum.Output;
 
-/// <summary>Prints what was measured, as the README has it.</summary>
+/// <summary>Prints the results as Markdown tables.</summary>
 internal static class QuorumTables
 {
     /// <summary>Prints all parts that ran.</summary>

@@ -2,11 +2,11 @@ using System.Text.Json.Serialization;
 
 namespace ActorDist.Bench.Quorum.Reports;
 
-/// <summary>What a node's exchanges of anti-entropy came to.</summary>
+/// <summary>The result of one node's anti-entropy exchanges.</summary>
 /// <param name="Node">The node.</param>
-/// <param name="Exchanged">With whom they came to their end.</param>
-/// <param name="Failed">With whom they did not.</param>
-/// <param name="Received">Objects that were news to it.</param>
+/// <param name="Exchanged">The peers whose exchange finished.</param>
+/// <param name="Failed">The peers whose exchange failed.</param>
+/// <param name="Received">The number of objects repaired on this node.</param>
 /// <param name="Bytes">Bytes that it sent for them.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 internal sealed record RepairReport(

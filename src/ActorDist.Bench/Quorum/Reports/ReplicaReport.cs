@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace ActorDist.Bench.Quorum.Reports;
 
-/// <summary>A node's report of its quorum replica, as far as it is measured by; counts are since its start.</summary>
+/// <summary>The fields of a quorum replica's report that the benchmarks use. Counts are since the node's start.</summary>
 /// <param name="Node">The node.</param>
 /// <param name="HandedOff">Hints given to their primaries.</param>
 /// <param name="IsTreeBuilt">Whether its hash trees count every object.</param>

@@ -5,20 +5,20 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Quorum.Reports;
 
-/// <summary>What the nodes say of their quorum replicas, asked of one of them.</summary>
+/// <summary>Reads all quorum replicas' reports through one node.</summary>
 /// <param name="node">The base of its HTTP routes.</param>
 internal sealed class StoreReports(Uri node) : IDisposable
 {
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web);
 
-    /// <summary>A round of exchanges takes as long as it takes; the node leaves out who is not through after two minutes.</summary>
+    /// <summary>The timeout exceeds the two minutes that a node waits for a repair round.</summary>
     private readonly HttpClient _http = LabCredentials.Client(node, TimeSpan.FromMinutes(5));
 
     /// <summary>The report of every node that answers.</summary>
     public async Task<IReadOnlyList<ReplicaReport>> AllAsync(CancellationToken cancellation) =>
         (await _http.GetFromJsonAsync<Reports>("v1/quorum", Format, cancellation))!.Nodes;
 
-    /// <summary>Has every replica exchange with every other now.</summary>
+    /// <summary>Triggers anti-entropy between all pairs of replicas.</summary>
     public async Task<IReadOnlyList<RepairReport>> RepairAsync(CancellationToken cancellation)
     {
         using var answer = await _http.PostAsync(new Uri("v1/quorum/repair", UriKind.Relative), content: null, cancellation);

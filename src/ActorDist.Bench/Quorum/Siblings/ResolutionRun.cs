@@ -12,19 +12,19 @@ namespace ActorDist.Bench.Quorum.Siblings;
 
 /// <summary>Makes siblings by puts without context, then resolves them as a client would.</summary>
 /// <param name="profile">The settings of every node.</param>
-/// <param name="settings">Settings over the profile.</param>
-/// <param name="timeline">Where to show what happens.</param>
+/// <param name="settings">Overrides of the profile.</param>
+/// <param name="timeline">Receives progress.</param>
 internal sealed class ResolutionRun(string profile, IReadOnlyList<string> settings, BenchTimeline timeline)
 {
     private const string Bucket = "conflicts";
     private const int Objects = 1000;
     private const int SiblingCount = 10;
 
-    /// <summary>Code that ran only a few times is still being compiled.</summary>
+    /// <summary>Unmeasured objects that warm up the JIT.</summary>
     private const int WarmUpObjects = 1000;
 
-    /// <summary>Runs.</summary>
-    /// <exception cref="ClusterException">A put or get was not done.</exception>
+    /// <summary>Runs the benchmark.</summary>
+    /// <exception cref="ClusterException">A put or get failed.</exception>
     public async Task<ResolutionRow> RunAsync(CancellationToken cancellation)
     {
         await using var system = new NodeSystem(profile, settings);

@@ -4,8 +4,7 @@ using ActorDist.Testbed.Processes;
 namespace ActorDist.Bench.Recipes.ZooKeeper;
 
 /// <summary>
-/// A contender by Kazoo's lock recipe, in a Python process of its own, as its users have it. The pipe to it costs tens of microseconds of a
-/// cycle that takes milliseconds.
+/// A lock client that runs Kazoo's recipe in its own Python process. The pipe adds tens of microseconds to a cycle of milliseconds.
 /// </summary>
 /// <param name="server">The server it connects to.</param>
 internal sealed class KazooLockDoor(Uri server) : ILockDoor

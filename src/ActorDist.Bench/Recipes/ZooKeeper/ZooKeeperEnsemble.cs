@@ -3,7 +3,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Recipes.ZooKeeper;
 
-/// <summary>Three servers of ZooKeeper on fresh data, on free ports, with its own defaults: each write is synced before it counts.</summary>
+/// <summary>Three fresh ZooKeeper servers on free ports. By default, ZooKeeper fsyncs each write before acknowledging it.</summary>
 internal sealed class ZooKeeperEnsemble : IAsyncDisposable
 {
     private const int Size = 3;
@@ -18,7 +18,7 @@ internal sealed class ZooKeeperEnsemble : IAsyncDisposable
     /// <summary>Where clients reach each server.</summary>
     public IReadOnlyList<Uri> Members { get; private set; } = [];
 
-    /// <summary>Starts the servers; whoever connects waits until they have elected a leader.</summary>
+    /// <summary>Starts the servers without waiting. Clients block until a leader is elected.</summary>
     public void Start()
     {
         (int Client, int Peer, int Election)[] ports = [.. Enumerable.Range(0, Size).Select(_ => (FreePorts.Next(), FreePorts.Next(), FreePorts.Next()))];

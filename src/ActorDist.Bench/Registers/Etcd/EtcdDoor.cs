@@ -12,8 +12,6 @@ internal sealed class EtcdDoor : IRegisterDoor, IDisposable
     private readonly GrpcChannel _channel;
     private readonly KV.KVClient _registers;
 
-    /// <summary>The door of a member.</summary>
-    /// <param name="member">Where it listens for clients.</param>
     public EtcdDoor(Uri member)
     {
         _channel = GrpcChannel.ForAddress(member, new GrpcChannelOptions
@@ -55,10 +53,8 @@ internal sealed class EtcdDoor : IRegisterDoor, IDisposable
     }
 
     /// <summary>
-    /// The loop that etcd's own transactions make (clientv3/concurrency): read, write if nobody wrote since, and where somebody did, the
-    /// same round trip reads again.
+    /// Increments with the optimistic loop of etcd's clientv3/concurrency. A failed comparison rereads in the same round trip.
     /// </summary>
-    /// <inheritdoc/>
     public async Task<DoorReply> IncrementAsync(string key, CancellationToken cancellation)
     {
         var read = new RangeRequest { Key = ByteString.CopyFromUtf8(key) };

@@ -1,14 +1,14 @@
 namespace ActorDist.Bench.Registers.Etcd;
 
-/// <summary>The etcd of this machine.</summary>
+/// <summary>Locates etcd.</summary>
 internal static class EtcdInstallation
 {
-    /// <summary>What to do where there is none.</summary>
+    /// <summary>The message shown if etcd is missing.</summary>
     public const string HowToInstall =
         "There is no etcd on the PATH. To compare with it: apt-get install etcd-server (Debian 12; 3.4). "
         + "If the package starts an etcd service, stop it: systemctl disable --now etcd";
 
-    /// <summary>The program; null where there is none on the PATH.</summary>
+    /// <summary>Returns the etcd executable on PATH, or null.</summary>
     public static string? Find() =>
         (Environment.GetEnvironmentVariable("PATH") ?? "")
         .Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries)

@@ -3,7 +3,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Registers.Etcd;
 
-/// <summary>Three members of etcd on fresh data, on free ports, with etcd's own defaults: each write is synced before it counts.</summary>
+/// <summary>Three fresh etcd members on free ports. By default, etcd fsyncs each write before acknowledging it.</summary>
 internal sealed class EtcdSystem : ISystemUnderTest
 {
     private const int Size = 3;

@@ -4,10 +4,10 @@ using ActorDist.Bench.Registers.Output;
 namespace ActorDist.Bench.Registers.Kills;
 
 /// <summary>Kills each member in turn while writers at the two others write at a steady rate, and starts it again.</summary>
-/// <param name="options">What was asked.</param>
-/// <param name="perSecond">Writes a second.</param>
+/// <param name="options">The benchmark's options.</param>
+/// <param name="perSecond">Writes per second.</param>
 /// <param name="systems">Starts the systems.</param>
-/// <param name="timeline">Where to show what was measured.</param>
+/// <param name="timeline">Receives progress.</param>
 internal sealed class KillRun(BenchOptions options, int perSecond, SystemSource systems, BenchTimeline timeline)
 {
     private static readonly TimeSpan Calm = TimeSpan.FromSeconds(4);

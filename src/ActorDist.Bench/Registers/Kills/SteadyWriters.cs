@@ -5,13 +5,10 @@ using ActorDist.Verification.Histories;
 
 namespace ActorDist.Bench.Registers.Kills;
 
-/// <summary>
-/// Writes at a steady rate, spread over keys and doors: each begins on schedule, whether earlier ones were answered or not, so that no
-/// pause hides how many would have met it.
-/// </summary>
-/// <param name="doors">The doors.</param>
+/// <summary>Open-loop writers. Each write starts on schedule regardless of earlier replies, which avoids coordinated omission.</summary>
+/// <param name="doors">The members' clients.</param>
 /// <param name="keys">How many keys there are.</param>
-/// <param name="perSecond">Writes a second, all doors together.</param>
+/// <param name="perSecond">The total write rate.</param>
 internal sealed class SteadyWriters(IReadOnlyList<IRegisterDoor> doors, int keys, int perSecond)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
@@ -23,7 +20,7 @@ internal sealed class SteadyWriters(IReadOnlyList<IRegisterDoor> doors, int keys
     /// <summary>Time since they started.</summary>
     public TimeSpan Now => _clock.Elapsed;
 
-    /// <summary>Writes until told to stop, then waits for what is under way.</summary>
+    /// <summary>Writes until stopped, then waits for writes in flight.</summary>
     public async Task<IReadOnlyList<SteadyWrite>> RunAsync(CancellationToken stop)
     {
         var interval = TimeSpan.FromSeconds(1.0 / perSecond);

@@ -1,19 +1,16 @@
 namespace ActorDist.Bench.Registers.Kills;
 
-/// <summary>What writers at the surviving members saw of a kill.</summary>
-/// <param name="Gap">The longest time in which no write was acknowledged at any of them.</param>
-/// <param name="DoorGap">The longest time in which none was acknowledged at one of them.</param>
+/// <summary>The write interruption that a kill caused on the surviving members.</summary>
+/// <param name="Gap">The longest period without an acknowledged write on any survivor.</param>
+/// <param name="DoorGap">The longest such period on a single survivor.</param>
 /// <param name="LongestWrite">The longest time that a single write took until it was answered, whatever the answer.</param>
 /// <param name="Writes">Writes that ended after the kill.</param>
 /// <param name="NotAcknowledged">Those of them that were not acknowledged.</param>
-/// <param name="FirstError">Why the first of those was not.</param>
+/// <param name="FirstError">The first error.</param>
 internal sealed record WriteGap(
     TimeSpan Gap, TimeSpan DoorGap, TimeSpan LongestWrite, int Writes, int NotAcknowledged, string? FirstError)
 {
-    /// <summary>Judges what was written around a kill.</summary>
-    /// <param name="writes">All writes.</param>
-    /// <param name="killed">When the member was killed.</param>
-    /// <param name="end">Until when writers wrote.</param>
+    /// <summary>Computes the gaps between a kill and the end of the load.</summary>
     public static WriteGap Of(IReadOnlyList<SteadyWrite> writes, TimeSpan killed, TimeSpan end)
     {
         SteadyWrite[] after = [.. writes.Where(write => write.Ended >= killed)];
@@ -27,7 +24,7 @@ internal sealed record WriteGap(
             undone.OrderBy(write => write.Ended).Select(write => write.Error).FirstOrDefault());
     }
 
-    /// <summary>A silence that began before the kill counts from the kill on.</summary>
+    /// <summary>The longest gap between acknowledgements, counted from the kill at the earliest.</summary>
     private static TimeSpan LongestSilence(IEnumerable<SteadyWrite> writes, TimeSpan killed, TimeSpan end)
     {
         var (last, longest) = (killed, TimeSpan.Zero);

@@ -2,9 +2,9 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Registers.Loads;
 
-/// <summary>One client: goes round the doors, one operation at a time.</summary>
-/// <param name="number">Its number, which decides where it begins.</param>
-/// <param name="doors">The doors.</param>
+/// <summary>A sequential client that calls the members round-robin.</summary>
+/// <param name="number">The client's index, which selects its first member.</param>
+/// <param name="doors">The members' connections.</param>
 /// <param name="keys">How many keys there are.</param>
 /// <param name="hotKey">The key that is incremented.</param>
 internal sealed class BenchClient(int number, IReadOnlyList<IRegisterDoor> doors, int keys, string hotKey)
@@ -16,11 +16,11 @@ internal sealed class BenchClient(int number, IReadOnlyList<IRegisterDoor> doors
     /// <summary>Its number.</summary>
     public int Number { get; } = number;
 
-    /// <summary>A number below <paramref name="most"/>, by chance.</summary>
+    /// <summary>A random number below <paramref name="most"/>.</summary>
     public int Choose(int most) => _random.Next(most);
 
-    /// <summary>Does one operation at the next door.</summary>
-    /// <exception cref="ClusterException">The answer is wrong, which no benchmark may pass over.</exception>
+    /// <summary>Runs one operation on the next member.</summary>
+    /// <exception cref="ClusterException">The reply was incorrect.</exception>
     public Task<DoorReply> DoAsync(OperationKind kind, CancellationToken cancellation) => kind switch
     {
         OperationKind.Put => PutAsync(_random.Next(keys), cancellation),
@@ -30,7 +30,7 @@ internal sealed class BenchClient(int number, IReadOnlyList<IRegisterDoor> doors
         _ => NextDoor().IncrementAsync(hotKey, cancellation),
     };
 
-    /// <summary>Sets a key to a fresh value at the next door.</summary>
+    /// <summary>Writes a random value through the next member.</summary>
     public Task<DoorReply> PutAsync(int key, CancellationToken cancellation)
     {
         _random.NextBytes(_value);
@@ -41,7 +41,7 @@ internal sealed class BenchClient(int number, IReadOnlyList<IRegisterDoor> doors
     {
         var key = BenchKeys.Name(which);
         var reply = await NextDoor().GetAsync(key, stale, cancellation);
-        // What a member knows by itself may be older than the key.
+        // A stale read may predate the key's creation.
         return reply.Error is not null || reply.Value is { Length: BenchKeys.ValueBytes } || (stale && reply.Value is null)
             ? reply
             : throw new ClusterException($"A wrong answer: {key} was written with {BenchKeys.ValueBytes} bytes and "

@@ -1,9 +1,6 @@
 namespace ActorDist.Bench.Registers.Loads;
 
-/// <summary>One row of the table: so many clients, each with one operation under way at a time.</summary>
-/// <param name="Name">Its name in tables.</param>
-/// <param name="Kind">What the clients do.</param>
-/// <param name="Clients">How many there are.</param>
+/// <summary>One row of the results: an operation kind and a number of closed-loop clients.</summary>
 internal sealed record BenchWorkload(string Name, OperationKind Kind, int Clients) : IWorkload
 {
     /// <summary>The most clients of any workload.</summary>

@@ -2,19 +2,19 @@ using System.Diagnostics;
 
 namespace ActorDist.Bench.Registers.Loads;
 
-/// <summary>Clients that each begin an operation when their last one has ended, and what they saw in a window after a warm-up.</summary>
+/// <summary>Measures closed-loop clients, which each start an operation when their previous one ends.</summary>
 /// <param name="system">The system, started.</param>
 /// <param name="keys">How many keys there are.</param>
 internal sealed class ClosedLoop(ISystemUnderTest system, int keys)
 {
     /// <summary>Lets clients work for a warm-up and a window.</summary>
-    /// <param name="clients">How many.</param>
+    /// <param name="clients">The number of clients.</param>
     /// <param name="hotKey">The key that they increment.</param>
-    /// <param name="choose">What a client does next.</param>
+    /// <param name="choose">Picks a client's next operation.</param>
     /// <param name="warmUp">How long they work before anything counts.</param>
     /// <param name="window">How long they are measured.</param>
-    /// <param name="cancellation">Ends everything.</param>
-    /// <returns>What they saw together.</returns>
+    /// <param name="cancellation">Cancels the run.</param>
+    /// <returns>The combined measurements.</returns>
     public Task<LoadMeter> RunAsync(
         int clients,
         string hotKey,
@@ -45,7 +45,7 @@ internal sealed class ClosedLoop(ISystemUnderTest system, int keys)
         }
         catch
         {
-            // A wrong answer ends the run: nothing is left to wait for.
+            // A wrong answer aborts the run, so stop the other clients.
             await bound.CancelAsync();
             throw;
         }

@@ -3,9 +3,9 @@ using ActorDist.Bench.Registers.Output;
 namespace ActorDist.Bench.Registers.Loads;
 
 /// <summary>All workloads on each system in turn, as many rounds as asked.</summary>
-/// <param name="options">What was asked.</param>
+/// <param name="options">The benchmark's options.</param>
 /// <param name="systems">Starts the systems.</param>
-/// <param name="timeline">Where to show what was measured.</param>
+/// <param name="timeline">Receives progress.</param>
 internal sealed class ComparisonRun(BenchOptions options, SystemSource systems, BenchTimeline timeline)
 {
     public async Task<IReadOnlyList<ComparisonRow>> RunAsync(CancellationToken cancellation)

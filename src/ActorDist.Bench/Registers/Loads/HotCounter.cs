@@ -3,17 +3,15 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Registers.Loads;
 
-/// <summary>
-/// Judges the key that all clients incremented: it holds what was acknowledged, and at most what may have been done besides.
-/// </summary>
+/// <summary>Checks that a contended counter equals the acknowledged increments, plus at most those with unknown outcomes.</summary>
 internal static class HotCounter
 {
     /// <summary>Reads the key through every member and compares.</summary>
     /// <param name="system">The system.</param>
     /// <param name="key">The key.</param>
     /// <param name="acknowledged">Increments that were acknowledged.</param>
-    /// <param name="unknown">Increments of which nobody knows.</param>
-    /// <param name="cancellation">Ends the wait.</param>
+    /// <param name="unknown">Increments with an unknown outcome.</param>
+    /// <param name="cancellation">Cancels the wait.</param>
     /// <exception cref="ClusterException">Increments were lost or done twice, or the key cannot be read.</exception>
     public static async Task VerifyAsync(
         ISystemUnderTest system, string key, long acknowledged, long unknown, CancellationToken cancellation)
@@ -28,7 +26,7 @@ internal static class HotCounter
         }
     }
 
-    /// <summary>What is wrong with a counter; null where nothing is.</summary>
+    /// <summary>Describes the discrepancy, or returns null if the value is valid.</summary>
     public static string? Fault(long value, long acknowledged, long unknown) =>
         value < acknowledged ? $"{acknowledged} increments were acknowledged and it is {value}: {acknowledged - value} were lost"
         : value > acknowledged + unknown

@@ -3,6 +3,6 @@ namespace ActorDist.Bench.Registers.Loads;
 /// <summary>One row of a comparison.</summary>
 internal interface IWorkload
 {
-    /// <summary>What is done, and by how many clients.</summary>
+    /// <summary>Describes the operation and the client count.</summary>
     string Title { get; }
 }

@@ -23,7 +23,7 @@ internal static class KeyLoader
         },
         cancellation);
 
-    /// <summary>The same of anything else that has numbers; <paramref name="clientOf"/> tells how each client writes one.</summary>
+    /// <summary>Loads any numbered items. <paramref name="clientOf"/> creates each client's write function.</summary>
     public static async Task<long> LoadAsync(int first, int count, Func<int, Func<int, Task<DoorReply>>> clientOf, CancellationToken cancellation)
     {
         var next = first - 1;

@@ -4,8 +4,8 @@ using HdrHistogram;
 
 namespace ActorDist.Bench.Registers.Loads;
 
-/// <summary>What one client saw; meters of several clients are added up.</summary>
-/// <param name="from">Begin of the window, a <see cref="Stopwatch"/> timestamp.</param>
+/// <summary>One client's counts and latencies. Meters of several clients can be added.</summary>
+/// <param name="from">The window's start, as a <see cref="Stopwatch"/> timestamp.</param>
 /// <param name="to">End of the window.</param>
 internal sealed class LoadMeter(long from, long to)
 {
@@ -14,31 +14,31 @@ internal sealed class LoadMeter(long from, long to)
 
     private readonly LongHistogram _latency = new(MostMicroseconds, SignificantDigits);
 
-    /// <summary>Operations that were done and ended within the window.</summary>
+    /// <summary>Successful operations that ended within the window.</summary>
     public long InWindow { get; private set; }
 
-    /// <summary>Operations done, also before and after the window.</summary>
+    /// <summary>All successful operations, including those outside the window.</summary>
     public long Done { get; private set; }
 
-    /// <summary>Operations that were certainly not done.</summary>
+    /// <summary>Operations that definitely failed.</summary>
     public long Failed { get; private set; }
 
-    /// <summary>Operations of which nobody knows.</summary>
+    /// <summary>Operations with an unknown outcome.</summary>
     public long Unknown { get; private set; }
 
-    /// <summary>Why the first of them was not done.</summary>
+    /// <summary>The first error, if any.</summary>
     public string? FirstError { get; private set; }
 
-    /// <summary>Processor time of all members together in the window.</summary>
+    /// <summary>The total CPU time of all members in the window.</summary>
     public TimeSpan ServerCpu => MemberCpu.Aggregate(TimeSpan.Zero, (sum, each) => sum + each);
 
-    /// <summary>That of each member.</summary>
+    /// <summary>Each member's CPU time in the window.</summary>
     public IReadOnlyList<TimeSpan> MemberCpu { get; init; } = [];
 
-    /// <summary>That of this process, which shares the machine with them.</summary>
+    /// <summary>The CPU time of this process, which shares the machine with the members.</summary>
     public TimeSpan DriverCpu { get; set; }
 
-    /// <summary>Counts an operation. Latency is of those that began in the window, however late they ended.</summary>
+    /// <summary>Counts an operation. Its latency is recorded if it began in the window, even if it ended later.</summary>
     public void Record(long began, long ended, in DoorReply reply)
     {
         switch (reply.Outcome)
@@ -61,7 +61,7 @@ internal sealed class LoadMeter(long from, long to)
         FirstError ??= reply.Error;
     }
 
-    /// <summary>Adds what another meter of the same window saw.</summary>
+    /// <summary>Merges another meter of the same window.</summary>
     public void Add(LoadMeter other)
     {
         _latency.Add(other._latency);
@@ -72,7 +72,7 @@ internal sealed class LoadMeter(long from, long to)
         FirstError ??= other.FirstError;
     }
 
-    /// <summary>The latency that this share of the operations did not pass, in milliseconds; 0 where there were none.</summary>
+    /// <summary>A latency percentile in milliseconds, or 0 without samples.</summary>
     /// <param name="percent">0 to 100.</param>
     public double LatencyMilliseconds(double percent) =>
         _latency.TotalCount == 0 ? 0 : _latency.GetValueAtPercentile(percent) / 1000.0;

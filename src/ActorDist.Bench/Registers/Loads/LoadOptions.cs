@@ -1,8 +1,8 @@
 namespace ActorDist.Bench.Registers.Loads;
 
-/// <summary>How long and with how many keys the workloads run.</summary>
+/// <summary>The key count and durations of a benchmark.</summary>
 /// <param name="Keys">Keys that are loaded first.</param>
-/// <param name="WarmUp">All workloads mixed, once a start: code that ran only seconds is still being compiled, and says nothing.</param>
+/// <param name="WarmUp">The duration of the mixed load after each start, which lets the JIT finish.</param>
 /// <param name="Window">How long a workload is measured.</param>
 internal sealed record LoadOptions(int Keys, TimeSpan WarmUp, TimeSpan Window)
 {

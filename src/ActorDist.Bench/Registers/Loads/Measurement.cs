@@ -1,14 +1,14 @@
 namespace ActorDist.Bench.Registers.Loads;
 
 /// <summary>One workload on one system, measured once or as the medians of several rounds.</summary>
-/// <param name="OpsPerSecond">Operations done a second; for increments, those that succeeded.</param>
+/// <param name="OpsPerSecond">Successful operations per second.</param>
 /// <param name="P50Ms">Median latency in milliseconds.</param>
 /// <param name="P99Ms">99th percentile of the latency in milliseconds.</param>
 /// <param name="ServerCpuMicrosPerOp">CPU time of all members together for one operation, in microseconds.</param>
-/// <param name="DriverCpuMicrosPerOp">That of the process with the clients.</param>
-/// <param name="Failed">Operations that were certainly not done, warm-up included.</param>
-/// <param name="Unknown">Operations of which nobody knows, warm-up included.</param>
-/// <param name="FirstError">Why the first of them was not done.</param>
+/// <param name="DriverCpuMicrosPerOp">The same for the client process.</param>
+/// <param name="Failed">Definite failures, including the warm-up.</param>
+/// <param name="Unknown">Unknown outcomes, including the warm-up.</param>
+/// <param name="FirstError">The first error, if any.</param>
 internal sealed record Measurement(
     double OpsPerSecond,
     double P50Ms,
@@ -22,7 +22,7 @@ internal sealed record Measurement(
     /// <summary>Whether every operation was done.</summary>
     public bool IsClean => Failed + Unknown == 0;
 
-    /// <summary>What clients saw in a window.</summary>
+    /// <summary>Summarizes one window.</summary>
     public static Measurement Of(LoadMeter meter, TimeSpan window) => new(
         meter.InWindow / window.TotalSeconds,
         meter.LatencyMilliseconds(50),
@@ -33,7 +33,7 @@ internal sealed record Measurement(
         meter.Unknown,
         meter.FirstError);
 
-    /// <summary>Medians of the figures; errors are added up.</summary>
+    /// <summary>Takes the median of each metric and sums the errors.</summary>
     /// <param name="rounds">At least one.</param>
     public static Measurement MedianOf(IReadOnlyCollection<Measurement> rounds) => new(
         Median(rounds.Select(round => round.OpsPerSecond)),

@@ -6,7 +6,7 @@ namespace ActorDist.Bench.Registers.Loads;
 /// <summary>CPU time of the members' processes.</summary>
 internal static class MemberCpu
 {
-    /// <summary>That of all together since their starts.</summary>
+    /// <summary>The members' total CPU time since they started.</summary>
     /// <exception cref="ClusterException">A process has ended.</exception>
     public static TimeSpan Of(IEnumerable<ISystemMember> members) =>
         members.Aggregate(TimeSpan.Zero, (sum, member) => sum + Of(member.Name, member.Pid));
@@ -18,7 +18,7 @@ internal static class MemberCpu
         return () => [.. members.Zip(before, (member, then) => Of(member.Name, member.Pid) - then)];
     }
 
-    /// <summary>That of one since its start.</summary>
+    /// <summary>One process's CPU time since it started.</summary>
     /// <exception cref="ClusterException">It has ended.</exception>
     public static TimeSpan Of(string name, int pid)
     {

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace ActorDist.Bench.Registers.Loads;
 
-/// <summary>Clients that work for a warm-up and a window, and what they and the members' processes spent in the window.</summary>
+/// <summary>Runs clients for a warm-up and a window, and measures client and member CPU time in the window.</summary>
 /// <param name="members">The members whose CPU time is measured.</param>
 /// <param name="clients">How many clients work at once.</param>
 internal sealed class MeteredClients(IReadOnlyList<ISystemMember> members, int clients)
@@ -10,19 +10,14 @@ internal sealed class MeteredClients(IReadOnlyList<ISystemMember> members, int c
     /// <summary>How long after the end of the window an answer is waited for.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
 
-    /// <summary>What a client does until a time, a <see cref="Stopwatch"/> timestamp, or until it is cancelled; it may cancel all.</summary>
+    /// <summary>One client's loop.</summary>
     /// <param name="number">Which client, from 0.</param>
-    /// <param name="meter">Records what it saw.</param>
-    /// <param name="to">When it begins nothing more.</param>
-    /// <param name="bound">Ends all clients.</param>
+    /// <param name="meter">Records its operations.</param>
+    /// <param name="to">The <see cref="Stopwatch"/> timestamp after which it starts no operation.</param>
+    /// <param name="bound">Cancels all clients. Any client may trigger it.</param>
     public delegate Task<LoadMeter> Work(int number, LoadMeter meter, long to, CancellationTokenSource bound);
 
-    /// <summary>Lets them work.</summary>
-    /// <param name="warmUp">How long they work before anything counts.</param>
-    /// <param name="window">How long they are measured.</param>
-    /// <param name="work">What each does.</param>
-    /// <param name="cancellation">Ends everything.</param>
-    /// <returns>What they saw together.</returns>
+    /// <summary>Runs the clients and returns their combined measurements.</summary>
     public async Task<LoadMeter> RunAsync(TimeSpan warmUp, TimeSpan window, Work work, CancellationToken cancellation)
     {
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
@@ -42,8 +37,8 @@ internal sealed class MeteredClients(IReadOnlyList<ISystemMember> members, int c
         return sum;
     }
 
-    /// <summary>The work of clients that begin an operation as soon as their last one has ended.</summary>
-    /// <param name="operation">One of a client, by the client's number and by how many it has done.</param>
+    /// <summary>Creates a closed client loop.</summary>
+    /// <param name="operation">Runs one operation, given the client's index and its operation count.</param>
     public static Work OneAfterAnother(Func<int, int, CancellationToken, Task<DoorReply>> operation) => async (number, meter, to, bound) =>
     {
         for (var (began, done) = (Stopwatch.GetTimestamp(), 0); began < to && !bound.IsCancellationRequested; began = Stopwatch.GetTimestamp())

@@ -1,18 +1,18 @@
 namespace ActorDist.Bench.Registers.Loads;
 
-/// <summary>What clients do.</summary>
+/// <summary>The benchmarked register operations.</summary>
 internal enum OperationKind
 {
-    /// <summary>Sets a key, any with the same probability, to a fresh value.</summary>
+    /// <summary>Writes a new value to a uniformly random key.</summary>
     Put,
 
-    /// <summary>Reads a key, any with the same probability, linearizably.</summary>
+    /// <summary>Reads a uniformly random key linearizably.</summary>
     Get,
 
-    /// <summary>Reads a key, any with the same probability, as the member itself knows it (etcd: serializable).</summary>
+    /// <summary>Reads a uniformly random key from the member's local copy (etcd: serializable).</summary>
     StaleGet,
 
-    /// <summary>Adds one to the one key that all clients increment (etcd: a transaction, again until it succeeds).</summary>
+    /// <summary>Increments one shared key (etcd: a transaction retry loop).</summary>
     Increment,
 
     /// <summary>Sets the first key or reads it linearizably, either with the same probability.</summary>

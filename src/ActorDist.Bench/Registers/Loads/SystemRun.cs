@@ -2,13 +2,10 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Registers.Loads;
 
-/// <summary>All workloads on one system, once: keys loaded, all workloads mixed until the processes are warm, then one after the other.</summary>
-/// <param name="system">The system, started.</param>
-/// <param name="options">How long and with how many keys.</param>
-/// <param name="progress">What is done now.</param>
+/// <summary>Runs the register workloads on one system, after loading keys and warming up with a mixed load.</summary>
 internal sealed class SystemRun(ISystemUnderTest system, LoadOptions options, IProgress<string> progress) : IWorkloadRun<BenchWorkload>
 {
-    /// <summary>Increments of one key hold up each other: a small part of the mix.</summary>
+    /// <summary>Increments contend on one key, so only a few clients send them in the warm-up.</summary>
     private const int IncrementingClients = 8;
 
     private const string WarmUpCounter = "warm-up-counter";

@@ -4,29 +4,29 @@ using ActorDist.Bench.Registers.Output;
 namespace ActorDist.Bench.Registers.Loads;
 
 /// <summary>
-/// Measures systems in turns, window by window. A shared machine is twice as fast in one minute as in the next, so only windows that lie seconds apart
-/// compare: all systems are there from the first window to the last, and pause when it is not their turn.
+/// Alternates short measurement windows between systems. A shared machine's speed can double within a minute, so only adjacent windows are
+/// comparable. All systems stay up and are paused between their turns.
 /// </summary>
 /// <param name="names">The systems.</param>
-/// <param name="create">Makes one by its name; nodes of ours get the settings too.</param>
+/// <param name="create">Creates a system from its name and extra ActorDist settings.</param>
 /// <param name="load">How long workloads run.</param>
-/// <param name="rounds">How many windows each has of each workload.</param>
-/// <param name="timeline">Where to show what was measured.</param>
+/// <param name="rounds">The number of windows per system and workload.</param>
+/// <param name="timeline">Receives progress.</param>
 internal sealed class Turns(IReadOnlyList<string> names, Func<string, string[], ISystemUnderTest> create, LoadOptions load, int rounds, BenchTimeline timeline)
 {
-    /// <summary>Until all clients are at work, and the system has caught up on its timers.</summary>
+    /// <summary>The warm-up after a switch, in which clients ramp up and overdue timers fire.</summary>
     private static readonly TimeSpan Change = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>Of those systems of a source that this machine has.</summary>
+    /// <summary>Measures the source's systems that are installed.</summary>
     public Turns(SystemSource systems, LoadOptions load, int rounds, BenchTimeline timeline)
         : this(systems.Available(), systems.Create, load, rounds, timeline)
     {
     }
 
-    /// <summary>Starts the systems, measures, and takes them down whatever becomes of that.</summary>
+    /// <summary>Starts the systems, measures them, and always stops them afterwards.</summary>
     /// <param name="workloads">In the order in which they run.</param>
     /// <param name="connect">Makes the clients of a system.</param>
-    /// <param name="cancellation">Ends everything.</param>
+    /// <param name="cancellation">Cancels the run.</param>
     public Task<ILookup<(string System, TWorkload Workload), Measurement>> MeasureAsync<TWorkload>(
         IReadOnlyList<TWorkload> workloads, Func<ISystemUnderTest, IProgress<string>, IWorkloadRun<TWorkload>> connect, CancellationToken cancellation)
         where TWorkload : IWorkload

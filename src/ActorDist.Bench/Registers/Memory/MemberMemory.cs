@@ -3,16 +3,16 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Registers.Memory;
 
-/// <summary>What a member's process has in memory and on disk.</summary>
+/// <summary>A member's memory and disk use.</summary>
 /// <param name="Member">The member.</param>
 /// <param name="ResidentBytes">VmRSS: pages in RAM, those of files included.</param>
-/// <param name="AnonymousBytes">RssAnon: those that no file backs, which is what a process itself keeps.</param>
+/// <param name="AnonymousBytes">RssAnon: resident pages that are not file-backed.</param>
 /// <param name="DiskBytes">Files below its data folder.</param>
 internal sealed record MemberMemory(string Member, long ResidentBytes, long AnonymousBytes, long DiskBytes)
 {
     private const int Kibibyte = 1024;
 
-    /// <summary>Reads it from /proc and the folder.</summary>
+    /// <summary>Samples a member's memory from /proc and measures its data directory.</summary>
     /// <exception cref="ClusterException">The process ended.</exception>
     public static MemberMemory Of(ISystemMember member)
     {
@@ -27,7 +27,7 @@ internal sealed record MemberMemory(string Member, long ResidentBytes, long Anon
         }
     }
 
-    /// <summary>A field of /proc/PID/status in bytes; 0 where a process that ends has none.</summary>
+    /// <summary>A field of /proc/PID/status in bytes, or 0 if it is missing because the process is exiting.</summary>
     public static long Field(IEnumerable<string> status, string name) =>
         status.FirstOrDefault(line => line.StartsWith(name, StringComparison.Ordinal)) is { } found
             ? long.Parse(found.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries)[1], CultureInfo.InvariantCulture) * Kibibyte

@@ -4,10 +4,7 @@ using ActorDist.Bench.Registers.Output;
 
 namespace ActorDist.Bench.Registers.Memory;
 
-/// <summary>Loads many keys and watches what the members' processes keep in memory and on disk.</summary>
-/// <param name="keys">How many.</param>
-/// <param name="systems">Starts the systems.</param>
-/// <param name="timeline">Where to show what was measured.</param>
+/// <summary>Loads many keys and samples the members' memory and disk use.</summary>
 internal sealed class MemoryRun(int keys, SystemSource systems, BenchTimeline timeline)
 {
     private const int Step = 100_000;

@@ -1,7 +1,7 @@
 namespace ActorDist.Bench.Registers.Nodes;
 
 /// <summary>The registers of a node.</summary>
-/// <param name="node">The base of its routes over HTTP/2.</param>
+/// <param name="node">The node's HTTP/2 base URL.</param>
 internal sealed class HttpDoor(Uri node) : IRegisterDoor, IDisposable
 {
     private const string Route = "v1/registers/";

@@ -5,8 +5,8 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Registers.Nodes;
 
-/// <summary>A node over HTTP/2 with prior knowledge, all requests on one connection: the same for everything that is measured.</summary>
-/// <param name="node">The base of its routes over HTTP/2.</param>
+/// <summary>A single prior-knowledge HTTP/2 connection to a node, used by all benchmarks.</summary>
+/// <param name="node">The node's HTTP/2 base URL.</param>
 internal sealed class NodeConnection(Uri node) : IDisposable
 {
     private readonly HttpMessageInvoker _http = new(DoorConnection.Handler());
@@ -21,15 +21,15 @@ internal sealed class NodeConnection(Uri node) : IDisposable
 
     /// <summary>Sends a change.</summary>
     /// <param name="request">The request; disposed of here.</param>
-    /// <param name="seen">Looks at the answer of one that was done.</param>
-    /// <param name="cancellation">Ends the wait.</param>
+    /// <param name="seen">Inspects a successful response.</param>
+    /// <param name="cancellation">Cancels the wait.</param>
     public Task<DoorReply> ChangeAsync(HttpRequestMessage request, Action<HttpResponseMessage>? seen, CancellationToken cancellation) =>
         SendAsync(request, seen, isRead: false, cancellation);
 
     /// <summary>Sends a read.</summary>
     /// <param name="request">The request; disposed of here.</param>
-    /// <param name="seen">Looks at an answer with a value, or with several.</param>
-    /// <param name="cancellation">Ends the wait.</param>
+    /// <param name="seen">Inspects a response that has one or more values.</param>
+    /// <param name="cancellation">Cancels the wait.</param>
     public Task<DoorReply> ReadAsync(HttpRequestMessage request, Action<HttpResponseMessage>? seen, CancellationToken cancellation) =>
         SendAsync(request, seen, isRead: true, cancellation);
 

@@ -3,7 +3,7 @@ using ActorDist.Testbed.Processes;
 
 namespace ActorDist.Bench.Registers.Nodes;
 
-/// <summary>Node processes of ours on fresh data, on free ports.</summary>
+/// <summary>A fresh ActorDist cluster on free ports.</summary>
 internal sealed class NodeSystem : ISystemUnderTest
 {
     private const string ProxyHost = "127.0.0.2";
@@ -18,8 +18,8 @@ internal sealed class NodeSystem : ISystemUnderTest
 
     /// <summary>A cluster that is not started yet.</summary>
     /// <param name="profile">The settings of every node.</param>
-    /// <param name="settings">Settings over the profile, path=value.</param>
-    /// <param name="program">The node's program; null for that of this build.</param>
+    /// <param name="settings">Overrides of the profile, path=value.</param>
+    /// <param name="program">The node executable, or null for this build's.</param>
     public NodeSystem(string profile, IReadOnlyList<string> settings, string? program = null)
     {
         _program = program;
@@ -29,10 +29,10 @@ internal sealed class NodeSystem : ISystemUnderTest
         _control = new ClusterControl(_home);
     }
 
-    /// <summary>How many nodes there are where nothing else is said.</summary>
+    /// <summary>The default node count.</summary>
     public const int Size = 3;
 
-    /// <summary>The setting with which nodes do not take each other for dead after a pause.</summary>
+    /// <summary>The setting that keeps paused nodes from suspecting each other.</summary>
     public const string BearsPauses = "akka.cluster.failure-detector.acceptable-heartbeat-pause=1h";
 
     /// <summary>The number of replicas.</summary>
@@ -59,7 +59,7 @@ internal sealed class NodeSystem : ISystemUnderTest
     /// <inheritdoc/>
     public IReadOnlyList<IRegisterDoor> Doors => [.. _members.Select(member => member.Door)];
 
-    /// <summary>The base of a member's HTTP routes, for asking what the driver does not measure.</summary>
+    /// <summary>A member's base URL for requests that are not measured.</summary>
     public Uri HttpOf(ISystemMember member) => _home.Node(member.Name).Spec.Http;
 
     /// <inheritdoc/>
@@ -75,7 +75,9 @@ internal sealed class NodeSystem : ISystemUnderTest
         }
     }
 
-    /// <summary>Idle nodes gossip, sweep and compile, so they are stopped by a signal. Wants <see cref="BearsPauses"/>.</summary>
+    /// <summary>
+    /// Pauses the nodes with SIGSTOP, because idle nodes still gossip, sweep and JIT-compile. Requires <see cref="BearsPauses"/>.
+    /// </summary>
     public Task PauseAsync(CancellationToken cancellation) => Task.WhenAll(_home.Alive.Select(node => node.PauseAsync(cancellation)));
 
     /// <inheritdoc/>

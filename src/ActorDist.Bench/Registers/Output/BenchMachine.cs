@@ -3,13 +3,13 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Bench.Registers.Output;
 
-/// <summary>The machine that the figures are of.</summary>
+/// <summary>The machine that ran the benchmark.</summary>
 /// <param name="Cores">Cores; driver and members share them.</param>
 /// <param name="Cpu">The processor's name.</param>
 /// <param name="MemoryGiB">Memory.</param>
 /// <param name="Kernel">The kernel.</param>
-/// <param name="LoadBefore">Processes that wanted a core in the minute before: figures taken beside other work say little.</param>
-/// <param name="FileSystem">What the members' data lie on; tmpfs would make every sync free.</param>
+/// <param name="LoadBefore">The one-minute load average at the start. Results from a busy machine are unreliable.</param>
+/// <param name="FileSystem">The data directory's file system. On tmpfs, fsync costs nothing.</param>
 internal sealed record BenchMachine(int Cores, string Cpu, double MemoryGiB, string Kernel, double LoadBefore, string FileSystem)
 {
     /// <summary>This machine.</summary>
@@ -21,7 +21,6 @@ internal sealed record BenchMachine(int Cores, string Cpu, double MemoryGiB, str
         Load(),
         new DriveInfo(Path.GetTempPath()).DriveFormat);
 
-    /// <summary>In one line.</summary>
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture, $"{Cores} cores ({Cpu}), {MemoryGiB:0} GiB, {Kernel}, data on {FileSystem}, load before {LoadBefore:0.0}");
 

@@ -8,10 +8,10 @@ namespace ActorDist.Bench.Registers.Output;
 
 /// <summary>Everything that a run measured; parts that did not run are null.</summary>
 /// <param name="Machine">The machine.</param>
-/// <param name="Options">What was asked.</param>
+/// <param name="Options">The benchmark's options.</param>
 /// <param name="Comparison">The workloads.</param>
 /// <param name="Kills">The kills.</param>
-/// <param name="Memory">Memory and disk with the keys.</param>
+/// <param name="Memory">Memory and disk use by key count.</param>
 internal sealed record BenchReport(
     BenchMachine Machine,
     BenchOptions Options,

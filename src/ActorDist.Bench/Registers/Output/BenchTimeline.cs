@@ -3,13 +3,13 @@ using Spectre.Console;
 
 namespace ActorDist.Bench.Registers.Output;
 
-/// <summary>Shows on standard error what a run does and what it measured so far; standard output is the result's alone.</summary>
+/// <summary>Prints progress on standard error, leaving standard output for the results.</summary>
 internal sealed class BenchTimeline
 {
     private readonly IAnsiConsole _console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(Console.Error) });
     private readonly Stopwatch _clock = Stopwatch.StartNew();
 
-    /// <summary>Shows a line that stays.</summary>
+    /// <summary>Prints a permanent line.</summary>
     public void Say(string line)
     {
         if (_console.Profile.Out.IsTerminal)
@@ -18,7 +18,7 @@ internal sealed class BenchTimeline
             Console.Error.WriteLine($"{_clock.Elapsed.TotalSeconds,7:0.0} s  {line}");
     }
 
-    /// <summary>Does the work; on a terminal, what it reports is shown beside a spinner.</summary>
+    /// <summary>Runs a task and, on a terminal, shows its progress beside a spinner.</summary>
     public Task<T> ShowAsync<T>(string title, Func<IProgress<string>, Task<T>> work) => _console.Profile.Out.IsTerminal
         ? _console.Status().StartAsync(title, status => work(new Lines(line => status.Status = $"{title}: {line.EscapeMarkup()}")))
         : work(new Lines(_ => { }));

@@ -2,12 +2,12 @@ using System.Globalization;
 
 namespace ActorDist.Bench.Registers.Output;
 
-/// <summary>How figures are written in tables.</summary>
+/// <summary>Formats numbers for tables.</summary>
 internal static class Cells
 {
     private const double OneDigitFrom = 10;
 
-    /// <summary>What stands where nothing was measured.</summary>
+    /// <summary>The placeholder for a missing value.</summary>
     public const string Nothing = "-";
 
     /// <summary>A whole number with separators.</summary>
@@ -17,10 +17,10 @@ internal static class Cells
     public static string Milliseconds(double? value) =>
         value?.ToString(value < OneDigitFrom ? "0.00" : "0.0", CultureInfo.InvariantCulture) ?? Nothing;
 
-    /// <summary>How many times.</summary>
+    /// <summary>Formats a ratio, such as 1.25x.</summary>
     public static string Ratio(double? value) =>
         value is { } ratio ? ratio.ToString(ratio < OneDigitFrom ? "0.00" : "0.0", CultureInfo.InvariantCulture) + "x" : Nothing;
 
-    /// <summary>MiB of bytes.</summary>
+    /// <summary>Formats a byte count in MiB.</summary>
     public static string Mebibytes(double bytes) => (bytes / (1024 * 1024)).ToString("N0", CultureInfo.InvariantCulture);
 }

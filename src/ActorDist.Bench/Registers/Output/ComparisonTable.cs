@@ -5,7 +5,7 @@ namespace ActorDist.Bench.Registers.Output;
 /// <summary>Prints the comparison.</summary>
 internal static class ComparisonTable
 {
-    /// <summary>Stands behind a figure of a workload in which operations were left undone.</summary>
+    /// <summary>Marks a result in which some operations did not succeed.</summary>
     private const string NotClean = " (!)";
 
     public static void Print(IReadOnlyList<ComparisonRow> rows)

@@ -2,7 +2,7 @@ using ActorDist.Bench.Registers.Kills;
 
 namespace ActorDist.Bench.Registers.Output;
 
-/// <summary>Prints what the kills did.</summary>
+/// <summary>Prints the write gaps after each kill.</summary>
 internal static class KillTable
 {
     public static void Print(IReadOnlyList<KillRow> rows)

@@ -2,14 +2,13 @@ using Spectre.Console;
 
 namespace ActorDist.Bench.Registers.Output;
 
-/// <summary>A table as the README has them; figures are flush right.</summary>
-/// <param name="columns">The headings; all but the first are of figures.</param>
+/// <summary>A Markdown table in which all columns but the first are right-aligned.</summary>
 internal sealed class MarkdownTable(params string[] columns)
 {
     private const int Width = 200;
     private readonly List<string[]> _rows = [];
 
-    /// <summary>One more row.</summary>
+    /// <summary>Adds a row.</summary>
     public void Add(params string[] cells) => _rows.Add(cells);
 
     /// <summary>Prints it on standard output.</summary>
@@ -30,7 +29,7 @@ internal sealed class MarkdownTable(params string[] columns)
         }
 
         console.Write(table);
-        // Above and below it the border has lines of blanks.
+        // The Markdown border adds blank lines above and below the table.
         Console.WriteLine(text.ToString().Trim());
     }
 }

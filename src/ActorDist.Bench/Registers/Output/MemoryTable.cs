@@ -2,7 +2,7 @@ using ActorDist.Bench.Registers.Memory;
 
 namespace ActorDist.Bench.Registers.Output;
 
-/// <summary>Prints how memory and disk went with the keys.</summary>
+/// <summary>Prints memory and disk use by key count.</summary>
 internal static class MemoryTable
 {
     public static void Print(IReadOnlyList<MemoryRow> rows)
