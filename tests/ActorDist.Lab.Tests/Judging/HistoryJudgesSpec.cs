@@ -49,6 +49,25 @@ public sealed class HistoryJudgesSpec
     public void Should_not_hold_if_an_echo_was_not_answered() => Assert.Equal(Verdict.Unknown, HistoryJudges.Run(
         "echo", HistoryFile.Read([.. "0 :invoke :echo 1\n0 :ok :echo 1\n0 :invoke :echo 2"u8]), Reading, TestContext.Current.CancellationToken).Verdict);
 
+    [Fact]
+    public void Should_not_hold_if_one_key_was_last_seen_unconverged()
+    {
+        var events = new List<HistoryEvent>();
+        Add("a", "add", 5);
+        Add("a", "read", 5);
+        Add("b", "add", 5);
+        Add("b", "read", 0);
+        Add("b", "read", 0, EventType.Fail);
+
+        Assert.Equal(Verdict.Unknown, HistoryJudges.Run("eventual-counter", events, Reading, TestContext.Current.CancellationToken).Verdict);
+
+        void Add(string key, string function, long value, EventType end = EventType.Ok)
+        {
+            foreach (var type in new[] { EventType.Invoke, end })
+                events.Add(new HistoryEvent(events.Count, events.Count, 0, type, function, key, value, Error: null));
+        }
+    }
+
     /// <summary>A few operations of three processes; more than usual fail, get no reply, or are still open at the end.</summary>
     private static List<HistoryEvent> Of(string name, Random random)
     {

@@ -109,12 +109,15 @@ public sealed class WorkloadJudgeTests
     [Theory]
     [InlineData("a:1 2", "b:1 2", null)]
     [InlineData("a:1 2", "c:1 2", "diverged")]
+    [InlineData("a:1 2", "c:1 2 3", "diverged")]
+    [InlineData("a:1 2 3", "b:1 2 3", null)]
     [InlineData("a:1 2", "b:1", "lost")]
     [InlineData("a:1 2 9", "b:1 2", "unexpected")]
     public void Replicas_converge(string first, string second, string? anomaly)
     {
         HashSet<string> updates = new(["1", "2"], StringComparer.Ordinal);
-        var found = new ConvergenceJudge().Judge(updates, updates, [View("n1", first), View("n2", second)]);
+        HashSet<string> attempted = new([.. updates, "3"], StringComparer.Ordinal);
+        var found = new ConvergenceJudge().Judge(updates, attempted, [View("n1", first), View("n2", second)]);
         Expect(anomaly, found);
 
         static ReplicaView View(string replica, string text) => new(

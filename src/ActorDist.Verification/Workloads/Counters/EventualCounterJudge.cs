@@ -31,7 +31,7 @@ public sealed class EventualCounterJudge
             if (read.Output is not { } sum || sums.Contains(sum))
                 continue;
             if (!isLastAttempt)
-                return Judgement.Undecided(Property, UnknownReason.NothingTested, FinalReads.Unconfirmed(read.Process), size);
+                return Judgement.Undecided(Property, UnknownReason.NotJudgeable, FinalReads.Unconfirmed(read.Process), size);
             return Judgement.Violated(
                 Property,
                 "impossible-sum",

@@ -4,7 +4,7 @@ namespace ActorDist.Verification.Workloads.Replicas;
 
 /// <summary>
 /// Checks strong eventual consistency (Shapiro, Preguiça, Baquero and Zawirski, 2011). Replicas with the same updates must have equal
-/// states. Each replica must end with all acknowledged updates and none that was never sent.
+/// states. All replicas must end in the same state, with all acknowledged updates and none that was never sent.
 /// </summary>
 public sealed class ConvergenceJudge
 {
@@ -46,6 +46,9 @@ public sealed class ConvergenceJudge
             if (acknowledged.FirstOrDefault(update => !end.Updates.Contains(update)) is { } lost)
                 return Violated("lost", $"Replica {end.Replica} ended without update {lost}, which was acknowledged", [end], size);
         }
+
+        if (ends.Find(end => !string.Equals(end.State, ends[0].State, StringComparison.Ordinal)) is { } odd)
+            return Violated("diverged", $"Replicas {ends[0].Replica} and {odd.Replica} ended in different states", [ends[0], odd], size);
 
         return ends.Count < 2 || acknowledged.Count == 0
             ? Judgement.Undecided(

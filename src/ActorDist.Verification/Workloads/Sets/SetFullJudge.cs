@@ -79,7 +79,7 @@ public sealed class SetFullJudge(bool mustBeImmediate)
             }
 
             if (finalMisses is [var stale, ..])
-                unconfirmed ??= Judgement.Undecided(Property, UnknownReason.NothingTested, FinalReads.Unconfirmed(stale.Process), size);
+                unconfirmed ??= Judgement.Undecided(Property, UnknownReason.NotJudgeable, FinalReads.Unconfirmed(stale.Process), size);
             if (!isLost)
                 delays.Add(lastMiss.Call - known.Value);
             result = isLost
