@@ -207,6 +207,23 @@ public sealed class ReconfigurationTests
             Assert.Null(cluster.Value(3, Numbered(i)));
     }
 
+    [Fact]
+    public void Acknowledgements_OfTheJointSet_DoNotCountForTheFinalOne()
+    {
+        var cluster = Filled(members: 3, spares: 1, hasOtherStores: true);
+        var driver = cluster[1];
+        Begin(cluster, driver: 1, 1, 2, 4);
+        cluster.RunUntil(() => driver.Replica.ReconfigurationStatus.Phase == ReconfigurationPhase.HandingOver);
+        cluster.DeliverAll();
+
+        // The driver learns the final set from another driver, and no other replica has it yet.
+        cluster.Drop = Isolated(1);
+        cluster.Step(driver, outbox => driver.Replica.Install(cluster.Now, Configuration.Stable(3, [Member(1), Member(2), Member(4)]), outbox));
+        cluster.RunUntil(() => driver.Replica.ReconfigurationStatus.Phase != ReconfigurationPhase.HandingOver);
+
+        Assert.Equal(ReconfigurationPhase.InstallingStable, driver.Replica.ReconfigurationStatus.Phase);
+    }
+
     internal static void Collect(TestCluster cluster, int driver, IEnumerable<RegisterKey> keys)
     {
         var node = cluster[driver];

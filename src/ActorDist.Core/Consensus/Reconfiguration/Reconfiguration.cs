@@ -12,7 +12,7 @@ namespace ActorDist.Core.Consensus;
 /// </summary>
 internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options) : IInternalClient
 {
-    private readonly HashSet<ReplicaId> _installed = [];
+    private readonly HashSet<(ReplicaId Replica, long Epoch)> _installed = [];
     private ImmutableArray<Member> _target = [];
     private ImmutableDictionary<ReplicaId, CopyProgress> _copies = ImmutableDictionary<ReplicaId, CopyProgress>.Empty;
     private ReconfigurationPhase _phase;
@@ -44,7 +44,7 @@ internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options)
 
     public void OnInstalled(ReplicaId from, long epoch)
     {
-        if (IsOver || epoch != port.Configuration.Epoch || !_installed.Add(from))
+        if (IsOver || epoch != port.Configuration.Epoch || !_installed.Add((from, epoch)))
             return;
         if (_phase is ReconfigurationPhase.InstallingJoint or ReconfigurationPhase.InstallingStable)
             Continue();
@@ -82,7 +82,6 @@ internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options)
             return;
         }
 
-        _installed.Clear();
         port.Learn(decided);
         Continue();
     }
@@ -203,9 +202,9 @@ internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options)
     private uint Votes(Configuration configuration)
     {
         var votes = 0u;
-        foreach (var replica in _installed)
+        foreach (var (replica, epoch) in _installed)
         {
-            if (configuration.IndexOf(replica) is >= 0 and var index)
+            if (epoch == configuration.Epoch && configuration.IndexOf(replica) is >= 0 and var index)
                 votes |= 1u << index;
         }
 
