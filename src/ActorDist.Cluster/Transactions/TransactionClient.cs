@@ -38,6 +38,9 @@ internal sealed class TransactionClient(
     /// <inheritdoc/>
     public async Task<TransactionAnswer> ExecuteAsync(TransactionRequest request)
     {
+        // Only an atomic commit can keep a read unchanged.
+        if (request is { Isolation: Isolation.None, Name: null } && request.Reads.Any(read => read.IsHeld))
+            request = request with { Isolation = Isolation.ReadCommitted };
         var keys = TransactionKeys.Of(request);
         if (request.Success.Concat(request.Failure).FirstOrDefault(step => step.Value.Length > RegisterState.MaxContentBytes) is { } large)
         {

@@ -51,9 +51,7 @@ public sealed record CommitTimestamp(TimeSpan ClockBound, bool Waits = true)
 /// <param name="Version">Its version; 0 if it did not exist.</param>
 public sealed record TransactionRead(string Key, long Version)
 {
-    /// <summary>
-    /// Whether the register must be unchanged at commit, even if the isolation level would not check it. Ignored with isolation none.
-    /// </summary>
+    /// <summary>Whether the register must be unchanged at commit, even if the isolation level would not check it.</summary>
     public bool IsHeld { get; init; }
 }
 

@@ -79,10 +79,12 @@ public sealed class TransactSpec(TransactSpec.Nodes nodes) : IClassFixture<Trans
     [Theory]
     [InlineData(false, true)]
     [InlineData(true, false)]
-    public async Task A_snapshot_lets_two_leave_at_once_unless_each_ensures_that_the_other_stays(bool ensures, bool isSkewed)
+    [InlineData(true, false, Isolation.None)]
+    public async Task A_snapshot_lets_two_leave_at_once_unless_each_ensures_that_the_other_stays(
+        bool ensures, bool isSkewed, Isolation isolation = Isolation.Snapshot)
     {
         var (a, b) = (One.Ref($"{_name}-a", true), One.Ref($"{_name}-b", true));
-        var (options, first) = (new TransactOptions { Isolation = Isolation.Snapshot }, true);
+        var (options, first) = (new TransactOptions { Isolation = isolation }, true);
         await One.TransactAsync(
             async tx =>
             {
@@ -161,6 +163,30 @@ public sealed class TransactSpec(TransactSpec.Nodes nodes) : IClassFixture<Trans
 
     /// <summary>The example of docs/transactions.md.</summary>
     [Fact]
+    public async Task A_tuple_is_stored_and_replayed_whole()
+    {
+        var (pair, options) = (One.Ref(_name, (Count: 0, Owner: "")), new TransactOptions { Name = _name });
+        foreach (var node in new[] { One, Two })
+            Assert.Equal((1, "a"), await node.TransactAsync(tx => tx.AlterAsync(pair, old => (old.Count + 1, "a")), options, Cancel));
+
+        Assert.Equal((1, "a"), await Two.TransactAsync(tx => tx.GetAsync(pair), cancellation: Cancel));
+    }
+
+    [Fact]
+    public Task A_null_string_is_not_stored_as_text() => Assert.ThrowsAsync<ArgumentNullException>(
+        () => One.TransactAsync(tx => tx.AlterAsync(One.Ref<string?>(_name), _ => null), cancellation: Cancel));
+
+    [Fact]
+    public async Task A_cancellation_after_an_unconfirmed_commit_is_unknown()
+    {
+        using var cancellation = new CancellationTokenSource();
+        var error = await Assert.ThrowsAsync<TransactException>(() => new LostCommitReply(One, cancellation).TransactAsync(
+            tx => tx.AlterAsync(One.Ref<long>(_name), count => count + 1), new TransactOptions { Name = _name }, cancellation.Token));
+
+        Assert.Equal((OutcomeKind.Unknown, "1"), (error.Outcome, await TextAsync(_name)));
+    }
+
+    [Fact]
     public async Task The_example_of_the_manual_does_what_it_says()
     {
         Assert.True(await TransferExample.TransferAsync(nodes.All["n1"].Transactions, $"{_name}-checking", $"{_name}-savings", 30, $"order {_name}", Cancel));
@@ -185,5 +211,19 @@ public sealed class TransactSpec(TransactSpec.Nodes nodes) : IClassFixture<Trans
         public async ValueTask InitializeAsync() => All = await RegisterNodes.StartAsync(2, CancellationToken.None);
 
         public ValueTask DisposeAsync() => All.DisposeAsync();
+    }
+
+    private sealed class LostCommitReply(ITransactions inner, CancellationTokenSource caller) : ITransactions
+    {
+        public Task<TransactionAnswer?> FindAsync(string name) => inner.FindAsync(name);
+
+        public async Task<TransactionAnswer> ExecuteAsync(TransactionRequest request)
+        {
+            var answer = await inner.ExecuteAsync(request);
+            if (request.Name is null)
+                return answer;
+            await caller.CancelAsync();
+            return TransactionClient.Unknown;
+        }
     }
 }

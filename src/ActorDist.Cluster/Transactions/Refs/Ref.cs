@@ -11,9 +11,9 @@ namespace ActorDist.Cluster.Transactions.Refs;
 public sealed class Ref<T>
 {
     private readonly T _initial;
-    private readonly JsonSerializerOptions? _format;
+    private readonly JsonSerializerOptions _format;
 
-    internal Ref(string name, T initial, JsonSerializerOptions? format) => (Name, _initial, _format) = (name, initial, format);
+    internal Ref(string name, T initial, JsonSerializerOptions format) => (Name, _initial, _format) = (name, initial, format);
 
     /// <summary>The register's name.</summary>
     public string Name { get; }
@@ -41,6 +41,8 @@ public sealed class Ref<T>
 
     internal ReadOnlyMemory<byte> Write(T value) => value switch
     {
+        null when typeof(T) == typeof(string) || typeof(T) == typeof(byte[]) =>
+            throw new ArgumentNullException(nameof(value), $"Register '{Name}' cannot store a null {typeof(T).Name}. Use an empty one."),
         string text => Encoding.UTF8.GetBytes(text),
         byte[] bytes => bytes.ToArray(),
         _ => JsonSerializer.SerializeToUtf8Bytes(value, _format),

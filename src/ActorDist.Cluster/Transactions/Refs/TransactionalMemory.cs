@@ -17,16 +17,19 @@ public static class TransactionalMemory
 
     private static readonly ConditionalWeakTable<ITransactions, KeyTurns> Turns = [];
 
+    /// <summary>By default, System.Text.Json drops fields, and so writes every tuple as <c>{}</c>.</summary>
+    private static readonly JsonSerializerOptions WithFields = new() { IncludeFields = true };
+
     /// <summary>Creates a typed reference to a register, without contacting the cluster.</summary>
     /// <param name="transactions">The transaction client.</param>
     /// <param name="name">The register's name.</param>
     /// <param name="initial">The value to use while the register does not exist.</param>
-    /// <param name="format">The JSON options for types other than strings and byte arrays.</param>
+    /// <param name="format">The JSON options for types other than strings and byte arrays. The default includes public fields.</param>
     public static Ref<T> Ref<T>(this ITransactions transactions, string name, T initial = default!, JsonSerializerOptions? format = null)
     {
         ArgumentNullException.ThrowIfNull(transactions);
         ArgumentException.ThrowIfNullOrEmpty(name);
-        return new Ref<T>(name, initial, format);
+        return new Ref<T>(name, initial, format ?? WithFields);
     }
 
     /// <summary>
@@ -50,38 +53,46 @@ public static class TransactionalMemory
         using var contender = new Contender((transactions as TransactionClient)?.Way ?? new RightOfWay(), [], options.Timeout);
         IReadOnlyCollection<string> contended = [];
         var isInDoubt = false;
-        for (var pause = 1; ; pause = Math.Min(2 * pause, LongestPause))
+        try
         {
-            cancellation.ThrowIfCancellationRequested();
+            for (var pause = 1; ; pause = Math.Min(2 * pause, LongestPause))
+            {
+                cancellation.ThrowIfCancellationRequested();
 
-            // After a conflict, serialize this process's retries on the same registers to reduce further conflicts.
-            using var turn = Turns.GetOrCreateValue(transactions).Of(contended);
-            await turn.TryTakeAsync(LongestTurn);
-            var before = options.Name is { } name ? await transactions.FindAsync(name) : null;
-            if (before?.Outcome == OutcomeKind.Done)
-                return Result<T>(before, options.Name!);
-            using var run = new RefTransaction(transactions, options.Isolation, contender);
-            if (before is null && await RunAsync(run, body, options.Name, cancellation) is (true, var result))
-                return result;
-            isInDoubt |= run.IsInDoubt;
-            if (run.IsWaiting)
-            {
-                turn.Dispose();
-                await contender.StandAsideAsync(transactions.ChangedAsync(run.Reads, cancellation));
-                contended = [];
+                // After a conflict, serialize this process's retries on the same registers to reduce further conflicts.
+                using var turn = Turns.GetOrCreateValue(transactions).Of(contended);
+                await turn.TryTakeAsync(LongestTurn);
+                var before = options.Name is { } name ? await transactions.FindAsync(name) : null;
+                if (before?.Outcome == OutcomeKind.Done)
+                    return Result<T>(before, options.Name!);
+                using var run = new RefTransaction(transactions, options.Isolation, contender);
+                if (before is null && await RunAsync(run, body, options.Name, cancellation) is (true, var result))
+                    return result;
+                isInDoubt |= run.IsInDoubt;
+                if (run.IsWaiting)
+                {
+                    turn.Dispose();
+                    await contender.StandAsideAsync(transactions.ChangedAsync(run.Reads, cancellation));
+                    contended = [];
+                }
+                else if (contender.IsLate)
+                {
+                    var (outcome, what) =
+                        isInDoubt || before is not null ? (OutcomeKind.Unknown, "confirmed") : (OutcomeKind.Failed, "done");
+                    throw new TransactException(
+                        outcome, options.Name, $"not {what} within {options.Timeout.TotalSeconds:0.#} s: {before?.Error ?? run.Off}");
+                }
+                else
+                {
+                    contended = run.Names;
+                    turn.Dispose();
+                    await Task.Delay(Random.Shared.Next(pause, 2 * pause + 1), cancellation);
+                }
             }
-            else if (contender.IsLate)
-            {
-                var (outcome, what) = isInDoubt || before is not null ? (OutcomeKind.Unknown, "confirmed") : (OutcomeKind.Failed, "done");
-                throw new TransactException(
-                    outcome, options.Name, $"not {what} within {options.Timeout.TotalSeconds:0.#} s: {before?.Error ?? run.Off}");
-            }
-            else
-            {
-                contended = run.Names;
-                turn.Dispose();
-                await Task.Delay(Random.Shared.Next(pause, 2 * pause + 1), cancellation);
-            }
+        }
+        catch (OperationCanceledException) when (isInDoubt)
+        {
+            throw new TransactException(OutcomeKind.Unknown, options.Name, "cancelled after an unconfirmed commit; it may have been done");
         }
     }
 
@@ -115,12 +126,13 @@ public static class TransactionalMemory
         }
 
         cancellation.ThrowIfCancellationRequested();
-        var answer = await run.CommitAsync(name, name is null ? default(ReadOnlyMemory<byte>?) : JsonSerializer.SerializeToUtf8Bytes(result));
+        var memo = name is null ? default(ReadOnlyMemory<byte>?) : JsonSerializer.SerializeToUtf8Bytes(result, WithFields);
+        var answer = await run.CommitAsync(name, memo);
         return answer is null ? default : (true, answer.IsRepeated ? Result<T>(answer, name!) : result);
     }
 
     private static T Result<T>(TransactionAnswer answer, string name) => answer.Memo is { } memo
-        ? JsonSerializer.Deserialize<T>(memo.Span)!
+        ? JsonSerializer.Deserialize<T>(memo.Span, WithFields)!
         : throw new TransactException(OutcomeKind.Failed, name,
             $"the idempotency key '{name}' was used for another transaction; nothing was done");
 }
