@@ -30,12 +30,17 @@ internal sealed class AdmissionQueue(int places, TimeSpan maxWait)
     private long _started;
     private long _newestFinished;
 
+    /// <summary>Since the queue was last empty. A few prove nothing, but many mean that it is longer than the clients' timeouts.</summary>
+    private int _abandonedWaiters;
+
     /// <summary>While true, <see cref="Tick"/> must be called every few milliseconds.</summary>
     public bool HasWaiters => _waiting.Count > 0;
 
     /// <summary>Queues an operation, and starts it at once if a place is free.</summary>
     public Operation Arrive(TimeSpan now)
     {
+        if (!HasWaiters)
+            _abandonedWaiters = 0;
         var operation = new Operation { Arrived = now, Until = now + (now < _overloadedUntil ? _overloadWait : maxWait) };
         operation.InQueue = _waiting.AddLast(operation);
         StartWaiters(now);
@@ -79,10 +84,12 @@ internal sealed class AdmissionQueue(int places, TimeSpan maxWait)
     /// </summary>
     public void Abandon(Operation operation, TimeSpan now)
     {
-        if (operation.InQueue?.List is not null)
+        if (operation.InQueue?.List is null)
+            operation.Until = operation.Started + _usualDuration;
+        else if (++_abandonedWaiters > places)
             Reject(operation, now);
         else
-            operation.Until = operation.Started + _usualDuration;
+            Drop(operation);
     }
 
     /// <summary>
@@ -112,8 +119,13 @@ internal sealed class AdmissionQueue(int places, TimeSpan maxWait)
 
     private void Reject(Operation operation, TimeSpan now)
     {
-        _waiting.Remove(operation.InQueue!);
         _overloadedUntil = now + OverloadLasts;
+        Drop(operation);
+    }
+
+    private void Drop(Operation operation)
+    {
+        _waiting.Remove(operation.InQueue!);
         operation.Admitted.SetResult(false);
     }
 

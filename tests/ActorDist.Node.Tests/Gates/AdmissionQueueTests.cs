@@ -52,6 +52,21 @@ public sealed class AdmissionQueueTests
         Assert.All(healthy, call => Assert.InRange(call.Latency ?? int.MaxValue, 0, 200));
     }
 
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(100, true)]
+    public void Only_many_clients_that_hang_up_are_a_sign_of_overload(int hangUps, bool isRejected)
+    {
+        var queue = new AdmissionQueue(64, TimeSpan.FromSeconds(5));
+        foreach (var operation in Enumerable.Range(0, 200).Select(_ => queue.Arrive(TimeSpan.Zero)).ToList().TakeLast(hangUps))
+            queue.Abandon(operation, TimeSpan.Zero);
+
+        var next = queue.Arrive(TimeSpan.Zero);
+        queue.Tick(TimeSpan.FromMilliseconds(500), hasUnreachableMember: false);
+
+        Assert.Equal(isRejected, next.Admitted.Task.IsCompleted);
+    }
+
     private static List<Call> Steady(int rate, int seconds, bool isBlocked = false) =>
         [.. Enumerable.Range(0, rate * seconds).Select(i => new Call(i * 1000 / rate, isBlocked))];
 
