@@ -20,9 +20,12 @@ internal sealed class SharedSettingsCheck : ReceiveActor, IWithTimers
         var cluster = Akka.Cluster.Cluster.Get(Context.System);
         Receive<Check>(_ =>
         {
-            var address = cluster.State.Members.Where(member => member.Status is MemberStatus.Up)
-                .Order(Member.AgeOrdering).FirstOrDefault()?.Address.ToString();
-            if (directory.Nodes.FirstOrDefault(node => string.Equals(node.Address, address, StringComparison.Ordinal)) is not { } oldest)
+            // Older releases report no settings. A member that has not described itself yet is waited for.
+            var oldest = cluster.State.Members.Where(member => member.Status is MemberStatus.Up && cluster.IsParticipant(member, directory))
+                .Order(Member.AgeOrdering).Select(member => member.Address.ToString())
+                .Select(address => directory.Nodes.FirstOrDefault(node => string.Equals(node.Address, address, StringComparison.Ordinal)))
+                .FirstOrDefault(node => node is not { SharedSettings: "" });
+            if (oldest is null)
                 return;
             Context.Stop(Self);
             if (Differences(own, oldest).ToList() is [_, ..] differences)
