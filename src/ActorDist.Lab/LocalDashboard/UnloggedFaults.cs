@@ -25,8 +25,9 @@ internal static class UnloggedFaults
             yield break;
         if (before.Links.Count == 0 && after.Links.Count > 0)
         {
-            var rules = Names.Of(after.Links.Values.Distinct(StringComparer.Ordinal));
-            yield return new TimelineStep(at, "link fault", Node: "", By: null, $"links are {rules}", []);
+            var rules = after.Links.GroupBy(link => link.Value, link => link.Key.Replace(">", " to ", StringComparison.Ordinal), StringComparer.Ordinal)
+                .Select(rule => $"{rule.Key}: {Names.Of(rule.Order(StringComparer.Ordinal))}");
+            yield return new TimelineStep(at, "link fault", Node: "", By: null, string.Join("; ", rules), []);
         }
         else if (before.Links.Count > 0 && after.Links.Count == 0)
         {

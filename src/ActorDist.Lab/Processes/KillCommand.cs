@@ -75,9 +75,11 @@ internal static class KillCommand
     {
         var route = new Uri(witness.Spec.Http, $"v1/requests/{Uri.EscapeDataString(requestId)}");
         var reply = await NodeHttp.SendAsync(HttpMethod.Get, route, body: null, OwnerTimeout, cancellation);
+        if (reply.Status == 404)
+            throw new ClusterException($"Nothing was killed. Request '{requestId}' has not been submitted. Check the ID.");
         var owner = reply.Text("owner") ?? throw new ClusterException(
             $"Nothing was killed. The owner of '{requestId}' was not found: {(reply.IsDone ? "it is no request ID" : reply.Error)}");
-        Console.WriteLine($"{owner} owns {requestId}{(reply.Status == 404 ? ", which has not been submitted" : "")}.");
+        Console.WriteLine($"{owner} owns {requestId}.");
         return owner;
     }
 }

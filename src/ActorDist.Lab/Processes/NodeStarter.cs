@@ -30,7 +30,7 @@ internal sealed class NodeStarter(ClusterHome home, IProgress<string> progress)
     public async Task<bool> StartAsync(IEnumerable<string> names, bool withReplicas, CancellationToken cancellation)
     {
         var wanted = new SortedSet<string>(names, StringComparer.Ordinal);
-        var (blocked, waiting) = (new Stopwatch(), (IReadOnlyList<string>)[]);
+        var (waited, blocked, waiting) = (Stopwatch.StartNew(), new Stopwatch(), (IReadOnlyList<string>)[]);
         var isOver = await Polling.UntilAsync(
             async _ =>
             {
@@ -44,7 +44,8 @@ internal sealed class NodeStarter(ClusterHome home, IProgress<string> progress)
                     return false;
 
                 waiting = await ClusterControl.NotUpAsync([.. wanted.Select(home.Node)], cancellation);
-                progress.Report(waiting.Count == 0 ? "ready" : $"waiting for {Names.Of(waiting)}");
+                progress.Report(waiting.Count == 0 ? "ready"
+                    : await ClusterControl.DescribeWaitAsync([.. waiting.Select(home.Node)], waited.Elapsed, cancellation));
                 var expected = home.Running.Select(node => node.Name).Concat(wanted).ToHashSet(StringComparer.Ordinal);
                 if (health.HasCutLinks || seen.Exists(node => node.State is "unreachable" && !expected.Contains(node.Name)))
                     blocked.Start();

@@ -3,10 +3,11 @@ namespace ActorDist.Lab.Timelines;
 /// <summary>Tracks one node through its membership, and names the mechanism behind each change.</summary>
 internal sealed class MemberStory(string name, bool isMember)
 {
+    /// <summary>The nodes whose phi for this one is high.</summary>
+    private readonly List<string> _suspecting = [];
     private Phase _phase = isMember ? Phase.Up : Phase.Removed;
     private DateTimeOffset? _unreachableAt;
     private bool _isNoticed;
-    private bool _hasPhiRisen;
     private bool _isRestarted;
 
     private enum Phase
@@ -31,7 +32,8 @@ internal sealed class MemberStory(string name, bool isMember)
         {
             case "member-up" when _phase == Phase.Removed || _isRestarted:
                 (_phase, RemovedAt, _unreachableAt) = (Phase.Up, null, null);
-                _isNoticed = _hasPhiRisen = _isRestarted = false;
+                _isNoticed = _isRestarted = false;
+                _suspecting.Clear();
                 return Step("joined", $"{name} is Up, first seen by {line.Node}");
             case "member-leaving" or "member-exiting" when _phase == Phase.Up:
                 _phase = Phase.Leaving;
@@ -41,15 +43,21 @@ internal sealed class MemberStory(string name, bool isMember)
                 _isNoticed = true;
                 return Step("noticed", $"{line.Node} suspects {name}: {line.Detail}");
             case "phi-rose":
-                _hasPhiRisen = true;
+                _suspecting.Add(line.Node);
                 return null;
-            case "member-unreachable" when _phase == Phase.Up && _unreachableAt is null && !Follows("crash-decided"):
+            case "phi-fell":
+                _suspecting.RemoveAll(line.Node.Equals);
+                return null;
+            case "member-unreachable" when _phase == Phase.Up && _unreachableAt is null && !Soon("crash-decided").Any():
                 _unreachableAt = line.Time;
-                var cause = _hasPhiRisen || Follows("phi-rose") ? ": its heartbeats stopped and phi passed the threshold" : "";
-                return Step("unreachable", $"{line.Node} marked {name} unreachable{cause}");
+                return Observer() is { } by
+                    ? Step("unreachable", $"{by} marked {name} unreachable: its heartbeats stopped and phi passed the threshold") with { By = by }
+                    : Step("unreachable", $"{name} is unreachable, first seen by {line.Node}");
             case "member-reachable" when _phase == Phase.Up && _unreachableAt is not null:
-                (_unreachableAt, _isNoticed, _hasPhiRisen) = (null, false, false);
-                return Step("reachable", $"{name} answers heartbeats again, first seen by {line.Node}");
+                // This need not mean that heartbeats arrive: Akka also drops the observations of a removed member.
+                (_unreachableAt, _isNoticed) = (null, false);
+                _suspecting.Clear();
+                return Step("reachable", $"{line.Node} sees {name} as reachable again");
             case "crash-decided" when _phase < Phase.Down:
                 return Crashed(line);
             case "member-down" when _phase < Phase.Down:
@@ -72,7 +80,12 @@ internal sealed class MemberStory(string name, bool isMember)
             return Step("downed", text) with { By = decided.From ?? decided.Node };
         }
 
-        bool Follows(string kind) => Next(kind)?.Time - line.Time < TimeSpan.FromSeconds(1);
+        // The node that reports the change may only have heard of it by gossip.
+        string? Observer() =>
+            _suspecting.Concat(Soon("phi-rose").Select(other => other.Node)).OrderByDescending(line.Node.Equals).FirstOrDefault();
+
+        IEnumerable<EventLine> Soon(string kind) =>
+            later.Where(other => (other.Kind, other.Subject) == (kind, name) && other.Time - line.Time < TimeSpan.FromSeconds(1));
 
         EventLine? Next(string kind) => later.Where(other => (other.Kind, other.Subject) == (kind, name)).MinBy(other => other.Time);
     }

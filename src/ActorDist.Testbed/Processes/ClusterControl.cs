@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorDist.Testbed.Clients;
 
 namespace ActorDist.Testbed.Processes;
@@ -184,6 +185,15 @@ internal sealed class ClusterControl(ClusterHome home)
         return [.. nodes.Zip(up).Where(pair => !pair.Second).Select(pair => pair.First.Name)];
     }
 
+    /// <summary>Names the nodes that are not up. Once a start takes unusually long, it adds the first node's own explanation.</summary>
+    public static async Task<string> DescribeWaitAsync(IReadOnlyList<NodeProcess> waiting, TimeSpan waited, CancellationToken cancellation)
+    {
+        var text = $"waiting for {Names.Of(waiting.Select(node => node.Name))}";
+        return waited > TimeSpan.FromSeconds(20) && await waiting[0].Client.ReasonsAsync(cancellation) is [_, ..] reasons
+            ? $"{text}. {waiting[0].Name} says: {string.Join("; ", reasons)}"
+            : text;
+    }
+
     private static async Task<bool> SeesAllUpAsync(
         NodeProcess node, IReadOnlyList<NodeProcess> all, CancellationToken cancellation)
     {
@@ -212,6 +222,7 @@ internal sealed class ClusterControl(ClusterHome home)
         CancellationToken cancellation)
     {
         IReadOnlyList<string> waitingFor = [];
+        var waited = Stopwatch.StartNew();
         var up = await Polling.UntilAsync(
             async _ =>
             {
@@ -221,8 +232,9 @@ internal sealed class ClusterControl(ClusterHome home)
                 }
 
                 waitingFor = await missing();
+                var late = nodes.Where(node => waitingFor.Contains(node.Name, StringComparer.Ordinal)).ToList();
                 progress.Report($"{nodes.Count - waitingFor.Count} of {nodes.Count} up"
-                    + (waitingFor.Count > 0 ? $"; waiting for {Names.Of(waitingFor)}" : ""));
+                    + (late.Count > 0 ? $"; {await DescribeWaitAsync(late, waited.Elapsed, cancellation)}" : ""));
                 return waitingFor.Count == 0;
             },
             StartTimeout,

@@ -57,6 +57,26 @@ public sealed class TimelineSpec
         Assert.Equal("coordinator moved killed moved", string.Join(' ', _timeline.Steps.Select(step => step.Kind)));
     }
 
+    [Fact]
+    public void The_observer_is_the_node_that_missed_the_heartbeats()
+    {
+        _timeline.Add(new EventLine(At(0), "n1", "phi-rose", "n3"));
+        _timeline.Add(new EventLine(At(1), "n1", "phi-fell", "n3"));
+        _timeline.Add(new EventLine(At(10), "n1", "member-unreachable", "n3"));
+        _timeline.Add(new EventLine(At(20), "n2", "phi-rose", "n3"));
+
+        AssertSteps("10 unreachable: n2 marked n3 unreachable: its heartbeats stopped and phi passed the threshold");
+    }
+
+    [Fact]
+    public void A_fault_counts_the_shards_from_before_it()
+    {
+        _timeline.Add(new FaultRecord(At(0), "stop", ["n1"]));
+        _timeline.Know([], "n1", [new("0", "n3")]);
+
+        AssertSteps("0 stopping: n1 is asked to leave (SIGTERM), with 2 shards and the shard coordinator");
+    }
+
     private static DateTimeOffset At(int ms) => DateTimeOffset.FromUnixTimeMilliseconds(ms);
 
     private void AssertSteps(string expected)

@@ -15,6 +15,11 @@ public sealed class ShardCountsSpec() : ClusterTest(
     {
         await Home.Dashboard!.StartAsync(Cancellation);
         await AgreeAsync(16, 17, 17);
+        var mistyped = await Script.RunAsync("scripts/cluster.sh", Home.Folder, "kill", "--owner", "order-1", "--no-wait");
+        Assert.NotEqual(0, mistyped.ExitCode);
+        Assert.Empty(Home.Nodes.Except(Home.Running));
+
+        await Home.Nodes[0].Client.SubmitAsync(new("order-1", "web", 1), RealCluster.Deadline, Cancellation);
         var owner = await Home.Nodes[0].Client.OwnerAsync("order-1", RealCluster.Deadline, Cancellation);
 
         await Script.RunAsync("scripts/cluster.sh", Home.Folder, "kill", "--owner", "order-1", "--no-wait");
