@@ -18,6 +18,7 @@ public sealed partial class FolderCycleSpec
     private static partial Regex Declaration { get; }
 
     [Theory]
+    [InlineData("ActorDist.Autoscale", "ActorDist.Autoscale")]
     [InlineData("ActorDist.Cluster", "ActorDist.Cluster")]
     [InlineData("ActorDist.Dashboard", "ActorDist.Dashboard")]
     [InlineData("ActorDist.Management", "ActorDist.Management")]

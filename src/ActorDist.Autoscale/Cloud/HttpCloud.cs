@@ -102,7 +102,7 @@ public sealed class HttpCloud : ICloud, IDisposable
             for (var page = 0; page < MostPages; page++)
             {
                 _traffic.Count();
-                using var bound = CloudTrouble.Bound(_timeout, cancellation);
+                using var bound = CloudErrors.Bound(_timeout, cancellation);
                 using var reply = await _http.GetAsync(
                     $"v1/servers?limit={Page}&group={Uri.EscapeDataString(group)}{(marker is null ? "" : $"&marker={Uri.EscapeDataString(marker)}")}",
                     bound.Token);
@@ -122,9 +122,9 @@ public sealed class HttpCloud : ICloud, IDisposable
 
             return new CloudListing([], $"The cloud lists more than {MostPages * Page} servers of group {group}, which is the limit.");
         }
-        catch (Exception e) when (CloudTrouble.Is(e, cancellation))
+        catch (Exception e) when (CloudErrors.Is(e, cancellation))
         {
-            return new CloudListing([], $"Cannot list the servers of group {group}: {CloudTrouble.Reason(e)}");
+            return new CloudListing([], $"Cannot list the servers of group {group}: {CloudErrors.Reason(e)}");
         }
     }
 
@@ -174,7 +174,7 @@ public sealed class HttpCloud : ICloud, IDisposable
         _traffic.Count();
         try
         {
-            using var bound = CloudTrouble.Bound(_timeout, cancellation);
+            using var bound = CloudErrors.Bound(_timeout, cancellation);
             using var reply = await _http.GetAsync(
                 $"v1/servers/{Uri.EscapeDataString(id)}?group={Uri.EscapeDataString(group)}", bound.Token);
             if (reply.StatusCode == HttpStatusCode.NotFound)
@@ -184,9 +184,9 @@ public sealed class HttpCloud : ICloud, IDisposable
             var server = ServerOf((await reply.Content.ReadFromJsonAsync<ServerBody>(Format, bound.Token))!);
             return new CloudListing(server is { Status: ServerStatus.Deleted, Nodes.Count: 0 } ? [] : [server]);
         }
-        catch (Exception e) when (CloudTrouble.Is(e, cancellation))
+        catch (Exception e) when (CloudErrors.Is(e, cancellation))
         {
-            return new CloudListing([], $"Cannot look up server {id}: {CloudTrouble.Reason(e)}");
+            return new CloudListing([], $"Cannot look up server {id}: {CloudErrors.Reason(e)}");
         }
     }
 
@@ -202,7 +202,7 @@ public sealed class HttpCloud : ICloud, IDisposable
         _traffic.Count();
         try
         {
-            using var bound = CloudTrouble.Bound(_timeout, cancellation);
+            using var bound = CloudErrors.Bound(_timeout, cancellation);
             using var message = request();
             using var reply = await _http.SendAsync(message, bound.Token);
             if (reply.IsSuccessStatusCode)
@@ -235,9 +235,9 @@ public sealed class HttpCloud : ICloud, IDisposable
                 RetryAfter = RetryAfter.Of(reply),
             };
         }
-        catch (Exception e) when (CloudTrouble.Is(e, cancellation))
+        catch (Exception e) when (CloudErrors.Is(e, cancellation))
         {
-            return CloudTrouble.Answer(e);
+            return CloudErrors.Answer(e);
         }
     }
 }

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-using ActorDist.Autoscale.Doors;
 using ActorDist.Cluster.Events;
 using Akka.Actor;
 using Akka.Cluster.Sharding;
@@ -16,11 +14,8 @@ public sealed class ScalingRequestActor : UntypedActor
 {
     private readonly ScalingRequestMachine<IActorRef> _machine;
     private readonly IEffectStore _store;
-    private readonly NodeEventLog _events;
+    private readonly EntityTelemetry _telemetry;
     private readonly string _requestId;
-    private Activity? _span;
-    private EventStamp _acceptance;
-    private bool _isKnown;
     private bool _isPassivating;
     private bool _stopsWhenIdle;
 
@@ -31,7 +26,7 @@ public sealed class ScalingRequestActor : UntypedActor
         _requestId = requestId;
         _machine = new ScalingRequestMachine<IActorRef>(requestId, owner, settings.MaxWaiting) { WritesFirst = store.DetectsRepeats };
         _store = store;
-        _events = events;
+        _telemetry = new EntityTelemetry(requestId, events);
     }
 
     /// <summary>Counts this node's entities. Null if their number is not limited.</summary>
@@ -55,7 +50,7 @@ public sealed class ScalingRequestActor : UntypedActor
                 Sender.Tell(settled);
                 break;
             case Submit submit:
-                Begin(submit);
+                _telemetry.Received(submit, Sender, shard: Context.Parent, knowsAnswer: _machine.Settled is not null);
                 Do(_machine.Submit(submit.Request, Sender));
                 break;
             case Show:
@@ -100,55 +95,18 @@ public sealed class ScalingRequestActor : UntypedActor
     protected override void PostStop()
     {
         Entities?.Count(-1);
-        _span?.Dispose();
-    }
-
-    /// <summary>What is recorded of the submission, when its acceptance was: the start of this entity, and later how it ended.</summary>
-    private void Begin(Submit submit)
-    {
-        if (_events.Traces is { IsOn: true } traces)
-        {
-            traces.Received(Sender.Path.Address.ToString(), RequestTrace.Describe(submit));
-            var known = _machine.Settled is null ? "" : RequestTrace.KnowsAnswer;
-            traces.Note(RequestTrace.SubjectOf(_requestId), $"owns shard {Context.Parent.Path.Name}{known}");
-        }
-
-        _span ??= RequestTelemetry.StartOwned(submit);
-        if (submit.CausedBy.IsNone)
-        {
-            return;
-        }
-
-        _acceptance = _isKnown ? submit.CausedBy : _events.Record(EventKind.EntityStarted, _requestId, cause: submit.CausedBy);
-        _isKnown = true;
-    }
-
-    /// <summary>Whoever waited is answered: the span ends, and how it ended is recorded once.</summary>
-    private EventStamp End(Reply reply, bool wrote)
-    {
-        _span?.SetTag(RequestTelemetry.OutcomeTag, RequestTelemetry.NameOf(reply.Outcome));
-        _span?.Dispose();
-        _span = null;
-        var acceptance = _acceptance;
-        _acceptance = default;
-        return acceptance.IsNone || reply.Outcome != Outcome.Executed
-            ? default
-            : _events.Record(wrote ? EventKind.RequestExecuted : EventKind.RequestReplayed, _requestId, cause: acceptance);
+        _telemetry.Dispose();
     }
 
     private void Do(IReadOnlyList<ScalingRequestMachine<IActorRef>.Output> outputs, bool wrote = false)
     {
-        EventStamp ended = default;
+        EventStamp cause = default;
         foreach (var output in outputs)
         {
             switch (output)
             {
                 case ScalingRequestMachine<IActorRef>.Output.Answer answer:
-                    var now = End(answer.Reply, wrote);
-                    ended = now.IsNone ? ended : now;
-                    if (_events.Traces.IsOn)
-                        _events.Traces.Sent(answer.Waiter.Path.Address.ToString(), RequestTrace.Describe(answer.Reply));
-                    answer.Waiter.Tell(ended.IsNone ? answer.Reply : answer.Reply with { CausedBy = ended });
+                    answer.Waiter.Tell(_telemetry.Answering(answer.Waiter, answer.Reply, wrote, ref cause));
                     break;
                 case ScalingRequestMachine<IActorRef>.Output.Read:
                     _ = _store.ReadAsync(_requestId).PipeTo(Self, failure: e => new EffectRead(null, e.Message));

@@ -40,10 +40,7 @@ public static class ScalingRequestRegistration
                 new RecordedAllocation(TypeName, events),
                 PoisonPill.Instance));
             system.KeepShardsAllocated(TypeName, settings.Shards);
-            if (services.GetService<GroupEffectStore>() is not { } groups)
-                return;
-            groups.Answers.Entities = services.GetService<IScalingRequests>;
-            if (services.GetService<NodeDirectory>() is { } directory)
+            if (services.GetService<GroupEffectStore>() is { } groups && services.GetService<NodeDirectory>() is { } directory)
                 system.ActorOf(Props.Create<RollbackSweep>(groups.Claimed, directory), "rollback-sweep");
         });
 }

@@ -115,7 +115,7 @@ public sealed class WakingSpec : IAsyncLifetime, IConsensus
         string[] groups = [.. (await Task.WhenAll(Enumerable.Range(0, Fleet).Select(_ => CreateAsync("a", servers: 1)))).Order(StringComparer.Ordinal)];
 
         var began = Stopwatch.GetTimestamp();
-        System.ActorOf(HealWalk.Props(_parts with { Settings = _parts.Settings with { HealRate = Rate, HealInterval = interval } }, _region));
+        System.ActorOf(ReconciliationWalk.Props(_parts with { Settings = _parts.Settings with { HealRate = Rate, HealInterval = interval } }, _region));
         await Eventually.HoldsAsync(() => _wakes.Count >= 2 * Fleet);
 
         var wakes = _wakes.ToArray();
@@ -137,7 +137,7 @@ public sealed class WakingSpec : IAsyncLifetime, IConsensus
         }
 
         await _cloud.DeleteAsync(damaged, 1, (await _cloud.ListAsync(damaged, cancel)).Servers[0].Id, cancel);
-        System.ActorOf(HealWalk.Props(_parts, _region));
+        System.ActorOf(ReconciliationWalk.Props(_parts, _region));
 
         await Eventually.HoldsAsync(() => Woken(damaged) > 0);
         Assert.Equal(0, Woken(idle));

@@ -46,6 +46,6 @@ public sealed class InterruptedKeyedRequestSpec
         Assert.Equal([new EffectRead(new ScalingEffect("applied", group, 1)), EffectRead.Absent, EffectRead.Absent, EffectRead.Absent], reads);
         Assert.Equal(1 + laterRequests, (await groups.ReadAsync(group))!.Desired);
 
-        Task ScaleAsync(string id) => groups.ScaleByKeyAsync(group, id, 1, expectedName: null);
+        Task ScaleAsync(string id) => groups.Store.Writes.DecideAsync(group, id, stamp => new GroupCommand.Scale(stamp, 1));
     }
 }

@@ -1,5 +1,6 @@
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Autoscale.Tenants;
@@ -17,7 +18,7 @@ namespace ActorDist.Autoscale.Tests.Requests;
 /// </summary>
 internal sealed class ModelCluster(int seed) : SynchronizationContext
 {
-    private static readonly RegisterSettings Settings = new(1, TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(0.1), 1, 1, 1, TimeSpan.Zero);
+    public static readonly RegisterSettings Settings = new(1, TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(0.1), 1, 1, 1, TimeSpan.Zero);
     private static readonly StateMachineSet Machines = new(
         new ScalingGroupStateMachine(), new TenantStateMachine(), new EffectStateMachine(), new RequestTargetStateMachine(),
         new ReceiptStateMachine(), new ReceiptLedgerStateMachine());
@@ -147,28 +148,24 @@ internal sealed class ModelCluster(int seed) : SynchronizationContext
     public sealed class Node : TimeProvider, IConsensus, IConvergence
     {
         private readonly ModelCluster _cluster;
+        private readonly GroupStore _groups;
 
         public Node(ModelCluster cluster)
         {
             _cluster = cluster;
-            Groups = new ScalingGroups(this, this, this);
-            Store = new GroupEffectStore(new RegisterEffectStore(this), Groups, this, Settings, this);
-            Store.Compatibility.MayClaim = () => Batches;
-            Groups.MayCheckNames = () => true;
-            Store.Compatibility.Lifetime.CountsUptime = true;
+            _groups = new GroupStore(this, this, this, effects: null, waivesCooldowns: () => false);
+            var guard = new RequestIdGuard(_groups, this, this, async effect => (await Store.WriteAsync(effect)).Error);
+            Groups = new ScalingGroups(_groups, guard.CheckAsync);
         }
 
         public ScalingGroups Groups { get; }
 
-        public GroupEffectStore Store { get; }
+        public GroupEffectStore Store => field ??= new(
+            new RegisterEffectStore(this), _groups, this, Settings, this, new(() => Batches, () => true, SingleRecord, CountsUptime: true));
 
         public bool Batches { get; init; } = true;
 
-        public bool SingleRecord
-        {
-            get => Store.Compatibility.SingleRecord;
-            init => Store.Compatibility.SingleRecord = value;
-        }
+        public bool SingleRecord { get; init; }
 
         /// <summary>Selects the commands that find no quorum.</summary>
         public Func<ReadOnlyMemory<byte>, bool> Fails { get; init; } = _ => false;

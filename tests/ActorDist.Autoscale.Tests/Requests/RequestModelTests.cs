@@ -284,7 +284,8 @@ public sealed class RequestModelTests
             target = RequestTarget.DecodeFormat1(effect.RequestId, settled.Reply.Span);
             if (target.Effect != effect)
                 return null;
-            var answer = await node.Groups.ScaleByKeyAsync(target.Group, effect.RequestId, effect.Change, expectedName: null);
+            var answer = await node.Groups.Store.Writes.DecideAsync(
+                target.Group, effect.RequestId, stamp => new GroupCommand.Scale(stamp, effect.Change));
             var write = answer.Reply?.Outcome == GroupOutcome.Done ? await new RegisterEffectStore(node).WriteAsync(effect) : null;
             return write == EffectWrite.Written ? write : null;
         }

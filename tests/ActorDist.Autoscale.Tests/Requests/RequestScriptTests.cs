@@ -1,3 +1,4 @@
+using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
 using Xunit;
@@ -174,7 +175,7 @@ public sealed class RequestScriptTests
         Assert.Equal((GroupOutcome.Done, GroupOutcome.Done, 1), (ScaleByName("before"), ScaleByKey(_web, "before"), Size(_web)));
 
         GroupOutcome ScaleByName(string key) =>
-            _cluster.Run(() => _node.Groups.DecideAsync(_web, key, stamp => _node.Groups.ScaleCommand(stamp, 1, "web"))).Reply!.Outcome;
+            _cluster.Run(() => _node.Groups.DecideAsync(_web, key, AddOneToWeb)).Reply!.Outcome;
     }
 
     [Fact]
@@ -228,6 +229,16 @@ public sealed class RequestScriptTests
         Assert.Equal(("0 -> 1 True", 2), (Report("decided", 1, _node), Size(_web)));
     }
 
+    [Fact]
+    public void The_public_constructors_share_request_IDs_and_keys_too()
+    {
+        var groups = new ScalingGroups(_node, _node, _node);
+        _ = new GroupEffectStore(new RegisterEffectStore(_node), groups, _node, ModelCluster.Settings, _node);
+        Submit("order", _node);
+        Assert.True(_cluster.Run(() => groups.DecideAsync(_web, "order", AddOneToWeb)).Reply!.IsReplay);
+        Assert.Equal(1, Size(_web));
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
@@ -236,7 +247,7 @@ public sealed class RequestScriptTests
         Submit("order", new ModelNode(_cluster) { Batches = batches });
         var successor = Replace(deletes: false);
 
-        var retry = _cluster.Run(() => _node.Groups.DecideAsync(successor, "order", stamp => _node.Groups.ScaleCommand(stamp, 1, "web")));
+        var retry = _cluster.Run(() => _node.Groups.DecideAsync(successor, "order", AddOneToWeb));
         Assert.Equal((GroupOutcome.Done, 1, 0), (retry.Reply!.Outcome, Size(_web), Size(successor)));
     }
 
@@ -266,4 +277,6 @@ public sealed class RequestScriptTests
     private int Size(string group) => _cluster.Run(() => _node.Groups.ReadAsync(group))!.Desired;
 
     private string Create(string name) => RequestModelTests.Create(_cluster, "acme", name);
+
+    private static GroupCommand.Scale AddOneToWeb(CommandStamp stamp) => new(stamp, 1) { ExpectedName = "web" };
 }

@@ -44,9 +44,9 @@ internal sealed class KeystoneSession(OpenStackSettings settings, HttpClient htt
                 _access = await AskAsync(cancellation);
             return _access;
         }
-        catch (Exception e) when (e is not KeystoneException && CloudTrouble.Is(e, CancellationToken.None))
+        catch (Exception e) when (e is not KeystoneException && CloudErrors.Is(e, CancellationToken.None))
         {
-            throw new KeystoneException($"Keystone did not answer: {CloudTrouble.Reason(e)}", e);
+            throw new KeystoneException($"Keystone did not answer: {CloudErrors.Reason(e)}", e);
         }
         finally
         {

@@ -17,7 +17,7 @@ public sealed class OpenStackCloud : ICloud, IDisposable
 
     private readonly ComputeService _compute;
     private readonly ServerList _list;
-    private readonly DoubtfulCreations _doubtful;
+    private readonly UnconfirmedCreations _doubtful;
     private readonly TimeSpan _timeout;
     private readonly ConcurrentDictionary<string, long> _fences = new(StringComparer.Ordinal);
 
@@ -32,7 +32,7 @@ public sealed class OpenStackCloud : ICloud, IDisposable
         _timeout = cloud.Timeout;
         _compute = new ComputeService(cloud, settings, traffic, time);
         _list = new ServerList(_compute, _timeout, time);
-        _doubtful = new DoubtfulCreations(2 * _timeout > LeastPatience ? 2 * _timeout : LeastPatience, time);
+        _doubtful = new UnconfirmedCreations(2 * _timeout > LeastPatience ? 2 * _timeout : LeastPatience, time);
     }
 
     /// <inheritdoc/>
@@ -114,7 +114,7 @@ public sealed class OpenStackCloud : ICloud, IDisposable
     {
         try
         {
-            using var bound = CloudTrouble.Bound(_timeout, cancellation);
+            using var bound = CloudErrors.Bound(_timeout, cancellation);
             using var reply = await _compute.SendAsync(HttpMethod.Get, $"servers/{Uri.EscapeDataString(id)}", null, bound.Token);
             if (reply.StatusCode == HttpStatusCode.NotFound)
                 return new CloudListing([]);
@@ -125,9 +125,9 @@ public sealed class OpenStackCloud : ICloud, IDisposable
                 : ServerMetadata.IsOutOfReach(server) ? ServerInventory.Unknown(id, "its Nova cell is down.")
                 : new CloudListing(ServerMetadata.HasLeft(server, group) ? [] : [ServerMetadata.Read(server)]);
         }
-        catch (Exception e) when (CloudTrouble.Is(e, cancellation))
+        catch (Exception e) when (CloudErrors.Is(e, cancellation))
         {
-            var error = $"Cannot look up server {id}: {CloudTrouble.Reason(e)}";
+            var error = $"Cannot look up server {id}: {CloudErrors.Reason(e)}";
             return new CloudListing([], error) { RetryAfter = (e as KeystoneException)?.RetryAfter };
         }
     }
@@ -139,7 +139,7 @@ public sealed class OpenStackCloud : ICloud, IDisposable
             return Stale(group, epoch);
         try
         {
-            using var bound = CloudTrouble.Bound(_timeout, cancellation);
+            using var bound = CloudErrors.Bound(_timeout, cancellation);
             using var reply = await _compute.SendAsync(method, route, body, bound.Token);
             if (reply.IsSuccessStatusCode && method == HttpMethod.Post)
             {
@@ -155,9 +155,9 @@ public sealed class OpenStackCloud : ICloud, IDisposable
         {
             return new CloudAnswer(CloudOutcome.Busy, e.Message) { RetryAfter = e.RetryAfter };
         }
-        catch (Exception e) when (CloudTrouble.Is(e, cancellation))
+        catch (Exception e) when (CloudErrors.Is(e, cancellation))
         {
-            return CloudTrouble.Answer(e);
+            return CloudErrors.Answer(e);
         }
         finally
         {

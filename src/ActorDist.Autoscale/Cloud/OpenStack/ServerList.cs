@@ -70,9 +70,9 @@ internal sealed class ServerList(ComputeService compute, TimeSpan pageTimeout, T
 
             return Failed($"Cannot list the project's servers: Nova rejected the page marker {MaxRestarts} times.");
         }
-        catch (Exception e) when (CloudTrouble.Is(e, CancellationToken.None))
+        catch (Exception e) when (CloudErrors.Is(e, CancellationToken.None))
         {
-            return Failed($"Cannot list the project's servers: {CloudTrouble.Reason(e)}", (e as KeystoneException)?.RetryAfter);
+            return Failed($"Cannot list the project's servers: {CloudErrors.Reason(e)}", (e as KeystoneException)?.RetryAfter);
         }
         finally
         {
@@ -90,7 +90,7 @@ internal sealed class ServerList(ComputeService compute, TimeSpan pageTimeout, T
         string? marker = null;
         for (var page = 0; page <= MaxPages; page++)
         {
-            using var bound = CloudTrouble.Bound(pageTimeout, CancellationToken.None);
+            using var bound = CloudErrors.Bound(pageTimeout, CancellationToken.None);
             using var reply = await compute.SendAsync(
                 HttpMethod.Get, marker is null ? Route : $"{Route}?marker={Uri.EscapeDataString(marker)}", null, bound.Token);
             if (reply.StatusCode == HttpStatusCode.BadRequest && marker is not null)

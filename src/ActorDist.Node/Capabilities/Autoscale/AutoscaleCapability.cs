@@ -9,14 +9,12 @@ using ActorDist.Autoscale.Tenants;
 using ActorDist.Autoscale.Webhooks;
 using ActorDist.Cluster.Commands;
 using ActorDist.Cluster.Events;
-using ActorDist.Cluster.Membership.Hurry;
 using ActorDist.Cluster.Names;
 using ActorDist.Cluster.Overview;
 using ActorDist.Core.StateMachines;
 using ActorDist.Node.Gates;
 using ActorDist.Node.Http;
 using ActorDist.Node.Http.Autoscale;
-using Akka.Actor;
 using Akka.Configuration;
 using Akka.Hosting;
 
@@ -38,20 +36,8 @@ internal sealed class AutoscaleCapability(Config config) : Capability
     /// <inheritdoc/>
     public override void AddServices(IServiceCollection services, NodeFoundation node) => services
         .AddConvergence(_cloud, _convergence)
-        .AddSingleton<RequestTelemetry>()
-        .AddSingleton(provider => SourcesOf(provider.GetRequiredService<RequestTelemetry>()))
-        .AddSingleton(_requests)
-        .AddSingleton<RegisterEffectStore>()
-        .AddSingleton<GroupEffectStore>()
-        .AddSingleton<IEffectStore>(provider => _requests.WriteToMajority
-            ? provider.GetRequiredService<GroupEffectStore>()
-            : new AsynchronousEffectStore(
-                provider.GetRequiredService<GroupEffectStore>(), AsynchronousEffectStore.UsualLag, provider.GetRequiredService<TimeProvider>()))
-        .AddSingleton<IScalingRequests>(provider => new ScalingRequestClient(
-            provider.GetRequiredService<IRequiredActor<ScalingRequestActor>>().ActorRef, _requests, provider.GetRequiredService<RequestTelemetry>())
-        {
-            Removals = Removals.Get(provider.GetRequiredService<ActorSystem>()),
-        });
+        .AddScalingRequests(_requests)
+        .AddSingleton(provider => SourcesOf(provider.GetRequiredService<RequestTelemetry>()));
 
     /// <inheritdoc/>
     public override void AddActors(AkkaConfigurationBuilder akka, IServiceProvider services)

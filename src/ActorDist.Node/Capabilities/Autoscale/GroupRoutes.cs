@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using ActorDist.Autoscale.Convergence.Running;
 using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
+using ActorDist.Cluster.Membership;
 using static ActorDist.Node.Http.Autoscale.AutoscaleRoutes;
 
 namespace ActorDist.Node.Http.Autoscale;
@@ -39,7 +40,9 @@ internal static class GroupRoutes
         routes.Map("POST", Group + "/scale", async (http, groups) =>
         {
             var change = DefinitionReader.Scale(await DefinitionReader.BodyAsync(http.Request));
-            await DecideAsync(http, groups, stamp => groups.ScaleCommand(stamp, change, (string?)http.Items[ServedRoutes.GroupName]));
+            var checksName = http.RequestServices.GetService<NodeDirectory>()?.AllSpeak(NodeDescription.WireOfGroupNames) == true;
+            var name = checksName ? (string?)http.Items[ServedRoutes.GroupName] : null;
+            await DecideAsync(http, groups, stamp => new GroupCommand.Scale(stamp, change) { ExpectedName = name });
             await OtterAnswer.WriteAsync(http, StatusCodes.Status202Accepted, new JsonObject());
         });
         routes.Map("GET", Group + "/history", async (http, groups) =>

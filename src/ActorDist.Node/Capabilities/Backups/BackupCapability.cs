@@ -1,13 +1,11 @@
 using ActorDist.Autoscale.Cloud;
 using ActorDist.Autoscale.Convergence.Running;
-using ActorDist.Autoscale.Doors;
 using ActorDist.Autoscale.Groups;
 using ActorDist.Autoscale.Requests;
 using ActorDist.Cluster.Backups;
 using ActorDist.Cluster.Backups.Palettes;
 using ActorDist.Cluster.Backups.Parts;
 using ActorDist.Cluster.Commands;
-using ActorDist.Cluster.Registers;
 using ActorDist.Node.Http;
 using Akka.Hosting;
 
@@ -23,7 +21,6 @@ internal sealed class BackupCapability : Capability
             .AddSingleton<ISurplusServers, SurplusServers>()
             .AddSingleton(new RecordKind(EffectStateMachine.KindName, ScalingGroupStateMachine.KindName))
             .AddSingleton(new RecordKind(RequestTargetStateMachine.KindName, ScalingGroupStateMachine.KindName))
-            .AddSingleton(GroupsWithWaiver)
             .AddSingleton(provider => new RestoredGroups(
                 ActivatorUtilities.CreateInstance<RegisterGroupRecords>(provider),
                 provider.GetRequiredService<RestoreNotes>(),
@@ -39,11 +36,4 @@ internal sealed class BackupCapability : Capability
 
     /// <inheritdoc/>
     public override void MapRoutes(IEndpointRouteBuilder routes) => routes.MapBackupRoutes();
-
-    private static ScalingGroups GroupsWithWaiver(IServiceProvider provider)
-    {
-        var (groups, clients) = (ActivatorUtilities.CreateInstance<ScalingGroups>(provider), provider.GetRequiredService<ConsensusClient>());
-        groups.WaivesCooldowns = () => clients.AwaitsResends;
-        return groups;
-    }
 }

@@ -1,0 +1,52 @@
+using ActorDist.Autoscale.Convergence.Running;
+using ActorDist.Autoscale.Doors;
+using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Receipts;
+
+namespace ActorDist.Autoscale.GroupAccess;
+
+/// <summary>A node's access to the registers of groups. Scaling requests and <see cref="ScalingGroups"/> share it.</summary>
+internal sealed class GroupStore
+{
+    private readonly TimeProvider _time;
+    private readonly NamedEffects? _effects;
+
+    public GroupStore(IConsensus consensus, IConvergence convergence, TimeProvider time, NamedEffects? effects, Func<bool> waivesCooldowns)
+    {
+        (_time, _effects, Convergence) = (time, effects, convergence);
+        Reads = new GroupReads(consensus);
+        Writes = new GroupWrites(consensus, convergence, Reads, time, waivesCooldowns);
+        Creator = new GroupCreator(consensus, Reads, Writes, time);
+        Webhooks = new GroupWebhooks(consensus, Reads, Writes);
+        Finder = new GroupFinder(Reads, time);
+        Addressees = new AddresseeFinder(Finder, Reads, effects);
+        Names = new GroupNames(Finder, Creator, time);
+    }
+
+    public IConvergence Convergence { get; }
+
+    public GroupReads Reads { get; }
+
+    public GroupWrites Writes { get; }
+
+    public GroupCreator Creator { get; }
+
+    public GroupWebhooks Webhooks { get; }
+
+    public GroupFinder Finder { get; }
+
+    public AddresseeFinder Addressees { get; }
+
+    public GroupNames Names { get; }
+
+    /// <inheritdoc cref="ScalingGroups.ComesBeforeAsync"/>
+    public async Task<bool> ComesBeforeAsync(string tenant, DateTimeOffset moment, string? key)
+    {
+        var isBefore = _time.GetUtcNow() < moment;
+        if (key is null || _effects is null)
+            return isBefore;
+        var choice = await _effects.ChooseAsync(
+            $"arrival at {tenant} before {moment:O}", key, request: default, () => Task.FromResult<byte[]>(isBefore ? [1] : []));
+        return choice.Standing == ClaimStanding.Answered ? !choice.Answer.IsEmpty : throw new QuorumUnavailableException(choice.Reason);
+    }
+}

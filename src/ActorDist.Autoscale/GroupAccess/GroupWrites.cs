@@ -1,0 +1,103 @@
+using System.Collections.Concurrent;
+using ActorDist.Autoscale.Convergence.Running;
+using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.Groups;
+using ActorDist.Autoscale.Tenants;
+using ActorDist.Cluster.Registers;
+using ActorDist.Core.Consensus;
+
+namespace ActorDist.Autoscale.GroupAccess;
+
+/// <summary>Sends commands to a group's register, and wakes the group's owner afterwards.</summary>
+internal sealed class GroupWrites(
+    IConsensus consensus, IConvergence convergence, GroupReads reads, TimeProvider time, Func<bool> waivesCooldowns)
+{
+    private readonly ConcurrentDictionary<(string Scope, string Key), byte> _deciding = new();
+
+    /// <summary>Stamps a command and executes it under an optional idempotency key.</summary>
+    public Task<GroupAnswer> DecideAsync(string group, string? key, Func<CommandStamp, GroupCommand> command)
+    {
+        var asked = Fingerprint(command(default));
+        return ExecuteAsync(group, command(Stamp(key, asked)), Keyed(key, asked));
+    }
+
+    /// <summary>Refuses a request while another with its key is being decided at this node; that one's answer is asked for again later.</summary>
+    public async Task<GroupAnswer> OnceAsync(string scope, string? key, Func<Task<GroupAnswer>> decide)
+    {
+        if (key is not null && !_deciding.TryAdd((scope, key), 0))
+            return new GroupAnswer(scope, OutcomeKind.Unknown, null, "a request with the same key is running") { IsInProgress = true };
+        try
+        {
+            return await decide();
+        }
+        finally
+        {
+            if (key is not null)
+                _deciding.TryRemove((scope, key), out _);
+        }
+    }
+
+    /// <summary>Removes a group from its tenant's list, and returns whether that succeeded.</summary>
+    public async Task<bool> ForgetAsync(string tenant, Guid groupId) => (await consensus.ExecuteAsync(
+        TenantStateMachine.KeyOf(tenant), new TenantCommand.Remove(groupId).Encode(), default)).Outcome.Kind is OutcomeKind.Done;
+
+    public CommandStamp Stamp(string? key, ReadOnlySpan<byte> body)
+    {
+        var (now, request) = (time.GetUtcNow().ToUnixTimeMilliseconds(), Guid.CreateVersion7());
+        var stamp = key is null ? CommandStamp.Of(now, request) : CommandStamp.Of(now, request, key, body);
+        return waivesCooldowns() ? stamp.WithoutCooldowns() : stamp;
+    }
+
+    /// <summary>The group's name is left out, because a retry may address the group by its ID.</summary>
+    private static byte[] Fingerprint(GroupCommand command) =>
+        GroupCommandEncoding.Encode(command is GroupCommand.Scale scale ? scale with { ExpectedName = null } : command);
+
+    /// <summary>A retry comes at another time and is another request, and asks for the same.</summary>
+    public static OperationOptions Keyed(string? key, byte[] asked) => new(IdempotencyKey: key) { Request = asked };
+
+    public async Task<GroupAnswer> ExecuteAsync(string group, GroupCommand command, OperationOptions options)
+    {
+        var outcome = (await consensus.ExecuteAsync(
+            new RegisterKey(ScalingGroupStateMachine.KindName, group), GroupCommandEncoding.Encode(command), options)).Outcome;
+        if (outcome.Name == NameVerdict.Reused)
+            return new GroupAnswer(group, OutcomeKind.Done, new GroupReply(GroupOutcome.KeyReused, 0, 0, command.Stamp.RequestId), "");
+        if (outcome.Kind is not OutcomeKind.Done)
+        {
+            if (outcome.Kind is OutcomeKind.Unknown)
+                convergence.Wake(group);
+            return new GroupAnswer(group, outcome.Kind, null, outcome.Reason ?? "");
+        }
+
+        var reply = GroupReply.Decode(outcome.Reply.Span);
+        if (reply.RequestId != command.Stamp.RequestId)
+            reply = reply with { IsReplay = true };
+        if (reply.IsGone && group.IndexOf('/', StringComparison.Ordinal) is var slash and > 0)
+            await ForgetAsync(group[..slash], Guid.Parse(group.AsSpan(slash + 1)));
+        else
+            convergence.Wake(group);
+
+        // The name may have changed. If this write fails, the other nodes notice at the next rebuild of their index.
+        if (command is GroupCommand.Configure && reply.Outcome == GroupOutcome.Done)
+            await consensus.ExecuteAsync(TenantStateMachine.KeyOf(group.Split('/')[0]), new TenantCommand.Touch().Encode(), default);
+        return new GroupAnswer(group, OutcomeKind.Done, reply, "")
+        {
+            RetryAfter = reply.Outcome == GroupOutcome.CooldownNotMet ? await CooldownLeftAsync(group, command) : null,
+        };
+    }
+
+    /// <summary>How long a cooldown still forbids what a command asks for; null where it does not any more.</summary>
+    private async Task<TimeSpan?> CooldownLeftAsync(string name, GroupCommand command)
+    {
+        if (await reads.ReadAsync(name) is not { } group)
+            return null;
+        var now = time.GetUtcNow().ToUnixTimeMilliseconds();
+        var policy = command switch
+        {
+            GroupCommand.Execute execute => group.Policy(execute.PolicyId),
+            GroupCommand.ExecuteWebhook execute => group.Policy(execute.PolicyId),
+            _ => null,
+        };
+        var left = policy is null ? DesiredCapacity.CooldownLeftMs(group, now) : DesiredCapacity.CooldownLeftMs(group, policy, now);
+        return left > 0 ? TimeSpan.FromMilliseconds(left) : null;
+    }
+}

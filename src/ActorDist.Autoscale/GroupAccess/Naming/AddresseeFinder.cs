@@ -1,0 +1,67 @@
+using System.Text;
+using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.Groups;
+using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Receipts;
+
+namespace ActorDist.Autoscale.GroupAccess;
+
+/// <summary>
+/// Finds whom names mean. A key is remembered by the group that did the change, and a name may stand for another group or policy when the request comes again, or for
+/// none: so under a key they mean what they meant the first time.
+/// </summary>
+internal sealed class AddresseeFinder(GroupFinder groups, GroupReads reads, NamedEffects? effects)
+{
+    /// <inheritdoc cref="ScalingGroups.AddresseeAsync"/>
+    public async Task<Addressee> FindAsync(string group, string? policy, string? webhook, string? key)
+    {
+        if (key is null || effects is null)
+            return await LookAsync(group, policy, webhook);
+        Addressee? found = null;
+        var choice = await effects.ChooseAsync(ScopeOf(group, policy, webhook), key, request: default, async () =>
+        {
+            found = await LookAsync(group, policy, webhook);
+            return found.Outcome == GroupOutcome.Done ? Encoding.UTF8.GetBytes($"{found.Group} {found.Policy} {found.Webhook}") : [];
+        });
+        if (choice.Standing != ClaimStanding.Answered)
+            throw new QuorumUnavailableException(choice.Reason);
+        return Encoding.UTF8.GetString(choice.Answer.Span).Split(' ') is [var name, var policyId, var webhookId]
+            ? new Addressee(GroupOutcome.Done, name, Guid.Parse(policyId), Guid.Parse(webhookId))
+            : found!;
+    }
+
+    /// <summary>The group that a name meant when a tenant's route was called with this key. Null if there was no such call.</summary>
+    public async Task<string?> RecallAsync(string tenant, string group, string key)
+    {
+        if (effects is null)
+            return null;
+        var isBare = !group.Contains('/', StringComparison.Ordinal);
+        var scope = ScopeOf(isBare ? $"{tenant}/{group}" : group, policy: null, webhook: null);
+        var choice = await effects.ChooseAsync(scope, key, request: default, () => Task.FromResult<byte[]>([]));
+        if (choice.Standing != ClaimStanding.Answered)
+            throw new QuorumUnavailableException(choice.Reason);
+
+        // A bare name may mean another tenant's group.
+        return choice.Answer.IsEmpty
+            || (isBare && (await groups.FindAsync(group))?.StartsWith($"{tenant}/", StringComparison.Ordinal) == false)
+            ? null
+            : Encoding.UTF8.GetString(choice.Answer.Span).Split(' ')[0];
+    }
+
+    private static string ScopeOf(string group, string? policy, string? webhook) => $"addressee of {group}\n{policy}\n{webhook}";
+
+    private async Task<Addressee> LookAsync(string group, string? policy, string? webhook)
+    {
+        if (await groups.FindAsync(group) is not { } name)
+            return new Addressee(GroupOutcome.NoSuchGroup);
+        if (policy is null)
+            return new Addressee(GroupOutcome.Done, name);
+        if (await reads.ReadAsync(name) is not { } state)
+            return new Addressee(GroupOutcome.NoSuchGroup);
+        if (Called.Find(state.Policies, policy, one => one.Id, one => one.Draft.Name, "policies") is not { } meant)
+            return new Addressee(GroupOutcome.NoSuchPolicy, name);
+        return webhook is null ? new Addressee(GroupOutcome.Done, name, meant.Id)
+            : Called.Find(meant.Webhooks, webhook, one => one.Id, one => one.Name, "webhooks") is { } hook ? new Addressee(GroupOutcome.Done, name, meant.Id, hook.Id)
+            : new Addressee(GroupOutcome.NoSuchWebhook, name, meant.Id);
+    }
+}

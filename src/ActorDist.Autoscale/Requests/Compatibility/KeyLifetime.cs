@@ -1,0 +1,44 @@
+using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Core.StateMachines;
+using ActorDist.Core.StateMachines.Receipts;
+
+namespace ActorDist.Autoscale.Requests;
+
+/// <summary>
+/// Tells whether the idempotency record of a keyed request can have expired. Records expire by periods of cluster uptime, but a
+/// <see cref="RequestTarget"/> has only a wall-clock time. So the cluster notes the period in which each hour of that clock was first used.
+/// </summary>
+internal sealed class KeyLifetime(RequestRegisters registers, ReceiptSettings settings, bool countsUptime)
+{
+    /// <summary>An arbitrary constant that separates the notes from idempotency records, whose identities are hashes.</summary>
+    public const ulong Notes = 0x6b65_7965_642d_6174;
+
+    private long _noted = -1;
+
+    /// <summary>Call before a request is first sent to its group.</summary>
+    public async Task BeginAsync(RequestTarget target)
+    {
+        if (Volatile.Read(ref _noted) == SlotOf(target))
+            return;
+        await UptimeSinceAsync(target);
+        Volatile.Write(ref _noted, SlotOf(target));
+    }
+
+    /// <summary>Older nodes make no notes, so the wall clock must agree.</summary>
+    public async Task<bool> MayResendAsync(RequestTarget target, long nowMs) =>
+        Math.Abs(nowMs - target.AtMs) < settings.Remember.TotalMilliseconds / 2 && await UptimeSinceAsync(target) < settings.Remember / 2;
+
+    private long SlotOf(RequestTarget target) => target.AtMs - (target.AtMs % (long)settings.Period.TotalMilliseconds);
+
+    private async Task<TimeSpan> UptimeSinceAsync(RequestTarget target)
+    {
+        if (!countsUptime)
+            return TimeSpan.Zero;
+        var period = await registers.ReadPeriodAsync();
+        var note = await registers.ExecuteAsync(
+            ReceiptStateMachine.KeyOf(new OpId(Notes, (ulong)SlotOf(target))),
+            ReceiptStateMachine.Claim(new Receipt(Request: 0, period, Reply: default, Period: long.MaxValue)),
+            read: null);
+        return (period - Receipt.Decode(note).Version) * settings.Period;
+    }
+}

@@ -1,0 +1,101 @@
+using ActorDist.Autoscale.GroupAccess;
+using ActorDist.Autoscale.Groups;
+using ActorDist.Cluster.Registers;
+using ActorDist.Core.Consensus;
+
+namespace ActorDist.Autoscale.Requests;
+
+/// <summary>
+/// Everything that older nodes and their records need. They change a group with the request ID as its idempotency key, and store the
+/// effect in a second register. A request also runs that way if its group may already know the ID as a key.
+/// </summary>
+internal sealed class RequestCompatibility(
+    RegisterEffectStore effects,
+    GroupStore groups,
+    IConsensus consensus,
+    RegisterSettings settings,
+    TimeProvider time,
+    RequestFeatures features)
+{
+    /// <summary>Before a restore writes anything, it makes new registers start above this version.</summary>
+    private const long FirstRestoredVersion = 1L << 40;
+
+    private readonly RequestRegisters _registers = new(consensus);
+    private readonly KeyLifetime _lifetime = new(new RequestRegisters(consensus), settings.Idempotency, features.CountsUptime);
+    private Task<IReadOnlyList<RegisterKey>>? _firstEffect;
+
+    private long NowMs => time.GetUtcNow().ToUnixTimeMilliseconds();
+
+    /// <summary>
+    /// Stores a claim unless the ID is bound. A new claim does not prove that a request is new, because 0.1.323 stored effects without
+    /// targets. So <c>request/ID</c> is read too, unless the cluster had no such register and has restored no other cluster's backup.
+    /// </summary>
+    public async Task<RequestRecord> ClaimAsync(RequestClaim claim)
+    {
+        var effect = !features.SingleRecord ? _registers.PrepareEffectAsync(claim.Id)
+            : await HadEffectsAsync() ? _registers.ReadEffectAsync(claim.Id)
+            : null;
+        var (stored, version) = await _registers.ClaimAsync(claim);
+        var record = RequestRecord.Of(claim.Id, effect: null, stored.Span);
+        return effect is null && record.Claim == claim && version < FirstRestoredVersion
+            ? record
+            : RequestRecord.Of(claim.Id, await (effect ?? _registers.ReadEffectAsync(claim.Id)), stored.Span);
+    }
+
+    /// <summary>Stores the effect of an applied request in <c>request/ID</c>.</summary>
+    public async Task<EffectWrite> RecordEffectAsync(ScalingEffect effect)
+    {
+        var write = await effects.WriteAsync(effect);
+        return write.Status is EffectWriteStatus.Failed or EffectWriteStatus.Unknown ? throw new QuorumUnavailableException(write.Error!) : write;
+    }
+
+    /// <summary>Makes an ID <see cref="RequestState.Keyed"/> and executes it. If the ID was bound before, returns its record instead.</summary>
+    public async Task<(EffectWrite? Result, RequestRecord? Earlier)> StartAsync(ScalingEffect effect, string group)
+    {
+        var target = new RequestTarget(effect, group, NowMs);
+        var record = await _registers.SettleAsync(target);
+        return record.State == RequestState.Keyed && record.Target == target ? (await ExecuteAsync(target), null) : (null, record);
+    }
+
+    /// <summary>Executes a request that this attempt has made keyed.</summary>
+    public async Task<EffectWrite> ExecuteAsync(RequestTarget target)
+    {
+        await _lifetime.BeginAsync(target);
+        return await SendAsync(target);
+    }
+
+    /// <summary>Continues a keyed request. Sending it again is safe only while the group's idempotency record cannot have expired.</summary>
+    public async Task<EffectWrite> ResumeAsync(RequestTarget target) => await _lifetime.MayResendAsync(target, NowMs) ? await SendAsync(target)
+        : await FindReplyAsync(target) is { } reply ? await RecordAsync(target, reply)
+        : new EffectWrite(EffectWriteStatus.Unknown, $"it is too old to resume, so check the history of group {target.Group}");
+
+    /// <summary>Records the effect if the group has applied a keyed request. It never applies the request.</summary>
+    public async Task<EffectRead> ReadAsync(RequestTarget target) =>
+        await FindReplyAsync(target) is { Outcome: GroupOutcome.Done or GroupOutcome.NoChange }
+            ? new EffectRead((await RecordEffectAsync(target.Effect)).Standing ?? target.Effect)
+            : EffectRead.Absent;
+
+    /// <summary>Asks once. No request waits for the answer.</summary>
+    private async ValueTask<bool> HadEffectsAsync()
+    {
+        var listing = _firstEffect is { IsFaulted: false } asked ? asked : _firstEffect = consensus.ListAsync(EffectStateMachine.KindName, "", 1);
+        return !listing.IsCompletedSuccessfully || (await listing).Count > 0;
+    }
+
+    private async Task<EffectWrite> SendAsync(RequestTarget target)
+    {
+        var (group, key) = (target.Group, target.Effect.RequestId);
+        var answer = await groups.Writes.OnceAsync(
+            group, key, () => groups.Writes.DecideAsync(group, key, stamp => features.ScaleCommand(stamp, target)));
+        return answer.Reply is { } reply
+            ? await RecordAsync(target, reply)
+            : new EffectWrite(answer.Kind == OutcomeKind.Failed ? EffectWriteStatus.Failed : EffectWriteStatus.Unknown, answer.Error);
+    }
+
+    private async Task<EffectWrite> RecordAsync(RequestTarget target, GroupReply reply) => reply.Outcome is GroupOutcome.Done or GroupOutcome.NoChange
+        ? await RecordEffectAsync(target.Effect)
+        : EffectWrite.RejectedBy(target.Group, reply.Outcome);
+
+    private Task<GroupReply?> FindReplyAsync(RequestTarget target) =>
+        groups.Reads.FindReplyAsync(target.Group, target.Effect.RequestId, target.Effect.Change);
+}

@@ -1,0 +1,63 @@
+using System.Text;
+using ActorDist.Autoscale.GroupAccess;
+using ActorDist.Core.StateMachines.Encoding;
+
+namespace ActorDist.Autoscale.Requests;
+
+/// <summary>
+/// Which group a request scales, settled before anything is done: a name may stand for another group by the time that the request comes again.
+/// </summary>
+/// <param name="Effect">What was asked for.</param>
+/// <param name="Group">The group, <c>TENANT/GROUP</c>.</param>
+/// <param name="AtMs">When it was settled, Unix time in milliseconds.</param>
+public sealed record RequestTarget(ScalingEffect Effect, string Group, long AtMs)
+{
+    private const byte Format = 1;
+
+    /// <summary>Longest name of a group, in bytes of UTF-8.</summary>
+    private const int MaxGroupBytes = 512;
+
+    private const string MarkerGroup = "idempotency-key";
+
+    /// <summary>Whether this only marks the ID as <see cref="RequestState.UsedAsKey"/>.</summary>
+    internal bool IsKeyMarker => Group is MarkerGroup;
+
+    internal string Tenant => (IsKeyMarker ? Effect.GroupId : Group).Split('/')[0];
+
+    /// <summary>The name that the group must have, or null if the request gave the group's ID.</summary>
+    internal string? Name => GroupFinder.NameIn(Effect.GroupId, Group);
+
+    /// <summary>An older node takes a marker for a request with another body, so it does not apply the ID either.</summary>
+    internal static RequestTarget KeyMarker(ScalingEffect effect, long nowMs) =>
+        new(effect with { GroupId = $"{effect.GroupId} (by Idempotency-Key)" }, MarkerGroup, nowMs);
+
+    /// <summary>Reads the binary form.</summary>
+    /// <param name="requestId">The request.</param>
+    /// <param name="encoded">The bytes.</param>
+    /// <exception cref="FormatException">The bytes are not a target of a known format.</exception>
+    public static RequestTarget Decode(string requestId, ReadOnlySpan<byte> encoded) =>
+        RequestClaim.Decode(requestId, encoded)?.Target ?? DecodeFormat1(requestId, encoded);
+
+    internal static RequestTarget DecodeFormat1(string requestId, ReadOnlySpan<byte> encoded)
+    {
+        var reader = new SpanReader(encoded);
+        var format = reader.Byte("target format");
+        if (format != Format)
+            throw new FormatException($"target format {format} is not known; upgrade this node");
+        var at = reader.NonNegative("time");
+        var group = Encoding.UTF8.GetString(encoded[reader.Bytes("group", MaxGroupBytes)]);
+        return new RequestTarget(EffectEncoding.Decode(requestId, encoded[reader.Position..]), group, at);
+    }
+
+    /// <summary>The binary form.</summary>
+    public byte[] Encode()
+    {
+        var group = Encoding.UTF8.GetBytes(Group);
+        var head = new byte[1 + SpanWriter.SizeOf((ulong)AtMs) + SpanWriter.SizeOfBytes(group.Length)];
+        var writer = new SpanWriter(head);
+        writer.Byte(Format);
+        writer.Unsigned((ulong)AtMs);
+        writer.Bytes(group);
+        return [.. head, .. EffectEncoding.Encode(Effect)];
+    }
+}

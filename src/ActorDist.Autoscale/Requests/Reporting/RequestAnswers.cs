@@ -1,0 +1,106 @@
+using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
+using ActorDist.Autoscale.Groups;
+using ActorDist.Cluster.Registers;
+using ActorDist.Core.Consensus;
+
+namespace ActorDist.Autoscale.Requests;
+
+/// <summary>Serves the routes that answer a scaling request with its group's reply.</summary>
+internal sealed class RequestAnswers(GroupStore groups, IConsensus consensus, TimeProvider time)
+{
+    private readonly RequestRegisters _registers = new(consensus);
+
+    /// <summary>Submits a request. The registers tell whether it is a repeat, because a new owner does not remember it.</summary>
+    public async Task<(T Result, RequestReport Report)> SubmitAsync<T>(ScalingEffect effect, Func<Task<T>> submit, Func<T, bool> isFinal)
+    {
+        var earlier = await LookUpAsync(effect);
+        var result = await submit();
+        if (!isFinal(result))
+            return (result, new RequestReport());
+        var report = earlier.Answer is null ? await TryAsync(() => FindAsync(effect, earlier.IsRepeat)) : earlier;
+        return (result, report with { IsRepeat = earlier.IsRepeat });
+    }
+
+    /// <summary>Reports on earlier attempts. It never applies the request.</summary>
+    public Task<RequestReport> LookUpAsync(ScalingEffect effect) => TryAsync(async () =>
+    {
+        var record = await _registers.ReadAsync(effect.RequestId);
+        return await FindAsync(effect, record, isRepeat: true)
+            ?? new RequestReport { IsRepeat = record.State == RequestState.Claimed && await IsAppliedAsync(record.Claim!) };
+    });
+
+    /// <summary>The group that had the request's name when its ID was used as a key with that name, or null.</summary>
+    public async Task<string?> FirstMeantAsync(ScalingEffect effect, RequestRecord record) =>
+        record.Target is { IsKeyMarker: true } marker
+            ? await groups.Addressees.RecallAsync(marker.Tenant, effect.GroupId, effect.RequestId)
+            : null;
+
+    public static Guid ResponseId(string requestId) => CommandStamp.Of(0, Guid.Empty, requestId, []).Key;
+
+    private static async Task<RequestReport> TryAsync(Func<Task<RequestReport?>> find)
+    {
+        try
+        {
+            return await find() ?? new RequestReport();
+        }
+        catch (Exception e) when (e is QuorumUnavailableException or AmbiguousNameException or FormatException)
+        {
+            // The caller reports the request's own outcome instead.
+            return new RequestReport();
+        }
+    }
+
+    /// <summary>An owner may have died between the decision and its record. A ledger entry is dropped only after that record.</summary>
+    private async Task<bool> IsAppliedAsync(RequestClaim claim) =>
+        RequestLedger.Decode((await groups.Reads.ReadAsync(claim.Target.Group))?.Keys.Ledger ?? default)
+            .DecisionOf(claim.Token) is { } decision
+            ? decision.Outcome is GroupOutcome.Done or GroupOutcome.NoChange
+            : (await _registers.ReadAsync(claim.Id)).State == RequestState.Executed;
+
+    public async Task<RequestReport?> FindAsync(ScalingEffect effect, bool? isRepeat) =>
+        await FindAsync(effect, await _registers.ReadAsync(effect.RequestId), isRepeat);
+
+    private async Task<RequestReport?> FindAsync(ScalingEffect effect, RequestRecord record, bool? isRepeat)
+    {
+        var target = record.Target is { IsKeyMarker: false } bound ? bound : null;
+        if (record.State is RequestState.New or RequestState.Claimed || (record.Effect ?? target?.Effect ?? effect) != effect)
+            return null;
+        var group = target?.Group ?? await FirstMeantAsync(effect, record) ?? await groups.Finder.FindAsync(effect.GroupId);
+        var reply = group is not null && record.Claim is null
+            ? await groups.Reads.FindReplyAsync(group, effect.RequestId, effect.Change)
+            : null;
+        if (reply is null && record.State is RequestState.Keyed or RequestState.UsedAsKey)
+            return null;
+        var state = group is null ? null : await groups.Reads.ReadAsync(group);
+        var after = reply?.Desired;
+        if (reply is null)
+        {
+            // If the original size was not kept, the current one stands in.
+            var decision = record.Claim is { } claim ? await DecisionAsync(claim, state) : null;
+            after = decision?.Desired;
+            var outcome = record.Claim?.Rejection ?? decision?.Outcome ?? GroupOutcome.Done;
+            reply = new GroupReply(outcome, after ?? state?.Desired ?? 0, state?.DirtyVersion ?? 0, ResponseId(effect.RequestId));
+        }
+
+        var waitMs = state is not null && reply.Outcome == GroupOutcome.CooldownNotMet
+            ? DesiredCapacity.CooldownLeftMs(state, time.GetUtcNow().ToUnixTimeMilliseconds())
+            : 0;
+        var answer = new GroupAnswer(group ?? "", OutcomeKind.Done, reply with { IsReplay = isRepeat == true }, "")
+        {
+            RetryAfter = waitMs > 0 ? TimeSpan.FromMilliseconds(waitMs) : null,
+        };
+        var before = after is null ? null
+            : RequestReport.SizeBefore(state, reply, effect.Change, record.Claim?.Target.AtMs, isRepeat == false);
+        return new RequestReport(answer, before, after) { IsRepeat = isRepeat };
+    }
+
+    /// <summary>Without <c>single-record</c>, the decision is only in the ledger. It is copied to the claim for later retries.</summary>
+    private async Task<ScaleResult?> DecisionAsync(RequestClaim claim, GroupState? group)
+    {
+        if (claim.Decision is not null || RequestLedger.Decode(group?.Keys.Ledger ?? default).DecisionOf(claim.Token) is not { } decision)
+            return claim.Decision;
+        await _registers.UpdateAsync(claim with { Decision = decision, IsShared = true });
+        return decision;
+    }
+}

@@ -1,0 +1,46 @@
+using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.Groups;
+using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Tracing;
+using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
+
+namespace ActorDist.Autoscale.Requests;
+
+/// <summary>A scaling request's messages and registers as traces show them.</summary>
+internal static class RequestTrace
+{
+    public const string KnowsAnswer = ", knows the answer";
+
+    public static string SubjectOf(string id) => $"{EffectStateMachine.KindName}/{id}";
+
+    public static TracedMessage Describe(IToScalingRequest message) => new(
+        SubjectOf(message.RequestId), SubjectOf(message.RequestId), $"{(message is Submit ? "submit" : "show")} {message.RequestId}", ExpectsReply: true);
+
+    public static TracedMessage Describe(Reply reply) => new("", SubjectOf(reply.RequestId), RequestTelemetry.NameOf(reply.Outcome));
+
+    public static void AddDescribers(TraceRecorder traces)
+    {
+        traces.Describers[EffectStateMachine.KindName] = static (_, _) => "request executed";
+        traces.Describers[ScalingGroupStateMachine.KindName] = static (_, content) =>
+            $"group size {GroupStateEncoding.Decode((ReadOnlyMemory<byte>)content).Desired}";
+        traces.Describers[RequestTargetStateMachine.KindName] = static (key, content) =>
+            $"request {RequestRecord.Of(key.Split('/', 2)[1], effect: null, ((ReadOnlyMemory<byte>)content).Span).State.ToString().ToLowerInvariant()}";
+    }
+
+    /// <summary>The request's registers and its group's. If the group is not known yet, all groups are followed.</summary>
+    public static async Task<string[]> SubjectsAsync(ScalingGroups groups, string id, string group)
+    {
+        string? found;
+        try
+        {
+            found = await groups.FindAsync(group);
+        }
+        catch (Exception e) when (e is QuorumUnavailableException or AmbiguousNameException or FormatException)
+        {
+            // The request reports this itself.
+            found = null;
+        }
+
+        return [SubjectOf(id), $"{RequestTargetStateMachine.KindName}/{id}", $"{(found is null ? "*" : "")}{ScalingGroupStateMachine.KindName}/{found}"];
+    }
+}

@@ -1,0 +1,63 @@
+using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
+using ActorDist.Autoscale.Groups;
+using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Receipts;
+using ActorDist.Core.Consensus;
+
+namespace ActorDist.Autoscale.Requests;
+
+/// <summary>Applies a change once if a client sends it both as a scaling request and under the same ID as an idempotency key.</summary>
+/// <param name="groups">The groups.</param>
+/// <param name="consensus">The replicated state machines.</param>
+/// <param name="time">The clock.</param>
+/// <param name="finish">Finishes an interrupted request, and returns the error if there is one.</param>
+internal sealed class RequestIdGuard(GroupStore groups, IConsensus consensus, TimeProvider time, Func<ScalingEffect, Task<string?>> finish)
+{
+    private readonly RequestRegisters _registers = new(consensus);
+    private readonly RequestAnswers _answers = new(groups, consensus, time);
+
+    /// <summary>
+    /// Runs before a group is scaled under an idempotency key. The ID's register decides the race with a request of that ID: either
+    /// its claim is first and answers this call, or the marker is first and the request will use the same key.
+    /// </summary>
+    /// <returns>Null if the caller may send its command to the group.</returns>
+    public async Task<GroupAnswer?> CheckAsync(string group, string key, GroupCommand.Scale command)
+    {
+        var (change, name) = (command.Change, command.ExpectedName);
+
+        // A generated key serves a single call, so it gets no marker. A request with such an ID is always keyed instead.
+        if (GeneratedKey.Is(key) || new ScalingRequest(key, group, change).Validate() is not null)
+            return null;
+        try
+        {
+            var asked = new ScalingEffect(key, group, change);
+            var record = await _registers.SettleAsync(RequestTarget.KeyMarker(asked, time.GetUtcNow().ToUnixTimeMilliseconds()));
+            if (record.Target is not { IsKeyMarker: false } claimed)
+                return null;
+
+            // A keyed request shares the key within its group. A name that has passed to another group still means the first one.
+            var isRetry = string.Equals(claimed.Group, group, StringComparison.Ordinal)
+                ? record.Claim is not null
+                : name is not null && (claimed.Tenant, claimed.Name) == (group.Split('/')[0], name);
+            if (!isRetry)
+                return null;
+
+            // An older node may have used the key in spite of the claim. That call keeps its own answer.
+            if (await groups.Reads.FindReplyAsync(group, key, change) is not null)
+                return null;
+            if (claimed.Effect.Change != change)
+                return new GroupAnswer(group, OutcomeKind.Done, new(GroupOutcome.KeyReused, 0, 0, RequestAnswers.ResponseId(key)), "");
+            var error = record.State is RequestState.Claimed or RequestState.Keyed ? await finish(claimed.Effect) : null;
+            return await _registers.ReadEffectAsync(key) is { } standing && standing != claimed.Effect ? null
+                : await _answers.FindAsync(claimed.Effect, isRepeat: true) is { Answer: { } answer }
+                    && string.Equals(answer.Group, claimed.Group, StringComparison.Ordinal)
+                    ? answer
+                    : new GroupAnswer(group, OutcomeKind.Unknown, null, error is [_, ..] ? error : $"request {key} moved to another group");
+        }
+        catch (QuorumUnavailableException e)
+        {
+            return new GroupAnswer(group, OutcomeKind.Unknown, null, e.Message);
+        }
+    }
+}

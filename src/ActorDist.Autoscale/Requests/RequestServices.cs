@@ -1,0 +1,68 @@
+using ActorDist.Autoscale.Convergence.Running;
+using ActorDist.Autoscale.Doors;
+using ActorDist.Autoscale.GroupAccess;
+using ActorDist.Autoscale.Groups;
+using ActorDist.Cluster.Membership;
+using ActorDist.Cluster.Membership.Hurry;
+using ActorDist.Cluster.Registers;
+using ActorDist.Cluster.Registers.Receipts;
+using Akka.Actor;
+using Akka.Hosting;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace ActorDist.Autoscale.Requests;
+
+/// <summary>
+/// Builds the path of a scaling request. Each part calls only later ones:
+/// <list type="number">
+/// <item><see cref="ScalingRequestClient"/> takes the request from a route or from pbm, and sends it to the shard region.</item>
+/// <item><see cref="ScalingRequestActor"/>, the entity of its ID, runs one attempt at a time.</item>
+/// <item><see cref="GroupEffectStore"/> finds out how far earlier attempts got.</item>
+/// <item><see cref="ClaimedRequests"/> makes the three writes: claim, decide and record.</item>
+/// <item><see cref="GroupBatcher"/> carries the second write to the group, whose <see cref="RequestLedger"/> applies it once.</item>
+/// </list>
+/// </summary>
+internal static class RequestServices
+{
+    /// <summary>Call this after <c>AddConvergence</c>, because it replaces the <see cref="ScalingGroups"/> registered there.</summary>
+    public static IServiceCollection AddScalingRequests(this IServiceCollection services, ScalingRequestSettings settings) => services
+        .AddSingleton(settings)
+        .AddSingleton<RequestTelemetry>()
+        .AddSingleton<IScalingRequests>(node => new ScalingRequestClient(
+            node.Get<IRequiredActor<ScalingRequestActor>>().ActorRef, settings, node.Get<RequestTelemetry>())
+        {
+            Removals = Removals.Get(node.Get<ActorSystem>()),
+        })
+        .AddSingleton<IEffectStore>(node => settings.WriteToMajority
+            ? node.Get<GroupEffectStore>()
+            : new AsynchronousEffectStore(node.Get<GroupEffectStore>(), AsynchronousEffectStore.UsualLag, node.Get<TimeProvider>()))
+        .AddSingleton(CreateEffectStore)
+        .AddSingleton<RegisterEffectStore>()
+        .AddSingleton(CreateGroups);
+
+    private static GroupEffectStore CreateEffectStore(IServiceProvider node)
+    {
+        // An application may have registered a ScalingGroups of its own. The public constructor adds the guard to it.
+        if (node.Get<ScalingGroups>() is not { HasGuard: true, Store: var groups })
+            return ActivatorUtilities.CreateInstance<GroupEffectStore>(node);
+        var features = RequestFeatures.Of(
+            node.Get<ActorSystem>(), node.Get<NodeDirectory>(), node.Get<IReplicas>(), node.Get<ScalingRequestSettings>());
+        var (consensus, time) = (node.Get<IConsensus>(), node.Get<TimeProvider>());
+        return new GroupEffectStore(node.Get<RegisterEffectStore>(), groups, consensus, node.Get<RegisterSettings>(), time, features);
+    }
+
+    private static ScalingGroups CreateGroups(IServiceProvider node)
+    {
+        var (consensus, time, client) = (node.Get<IConsensus>(), node.Get<TimeProvider>(), node.Get<ConsensusClient>());
+        var groups = new GroupStore(
+            consensus, node.Get<IConvergence>(), time, node.Get<NamedEffects>(), waivesCooldowns: () => client.AwaitsResends);
+        return new ScalingGroups(groups, new RequestIdGuard(groups, consensus, time, SubmitAsync).CheckAsync);
+
+        // The shard region starts later, so its client is resolved on use.
+        async Task<string?> SubmitAsync(ScalingEffect effect) => (await node.Get<IScalingRequests>()
+            .SubmitAsync(new ScalingRequest(effect.RequestId, effect.GroupId, effect.Change), CancellationToken.None)).Error;
+    }
+
+    private static T Get<T>(this IServiceProvider node)
+        where T : notnull => node.GetRequiredService<T>();
+}
