@@ -1,4 +1,3 @@
-using System.Reflection;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Scheduling;
 using Akka.Actor;
@@ -10,16 +9,13 @@ namespace ActorDist.Testbed;
 internal static class ActorSystems
 {
     private static readonly Dictionary<ActorSystem, SimulatedProcess> Owners = [];
-    private static readonly FieldInfo Cell =
-        Array.Find(typeof(Mailbox).GetFields(BindingFlags.Instance | BindingFlags.NonPublic), field => field.FieldType == typeof(ActorCell))
-        ?? throw new NotSupportedException($"The simulator does not support Akka.NET {typeof(Mailbox).Assembly.GetName().Version}.");
 
     /// <summary>Sees each actor system before its first actor runs.</summary>
     public static Action<ActorSystem>? Created { get; set; }
 
     public static SimulatedProcess? OwnerOf(object work)
     {
-        if (work is not Mailbox || Cell.GetValue(work) is not ActorCell cell)
+        if (work is not Mailbox mailbox || AkkaFields.CellOf(mailbox) is not { } cell)
             return null;
         // A system schedules its guardians while it is being created.
         if (Owners.TryAdd(cell.System, Scheduler.Current))

@@ -11,6 +11,7 @@ internal sealed class TestbedSimulator : ISimulator
 
     public static void Install()
     {
+        AkkaFields.CheckAkka();
         (TestedCluster.Simulator, ScenarioRun.OwnerOf) = (new TestbedSimulator(), ActorSystems.OwnerOf);
         // The disk model sees the framework's sync, but not an embedded replica's direct call to libc.
         AppContext.SetSwitch("ActorDist.Storage.PortableSync", isEnabled: true);

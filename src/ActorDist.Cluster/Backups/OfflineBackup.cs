@@ -111,7 +111,7 @@ public static class OfflineBackup
             {
                 // Akka does not expose the type of its tombstone.
                 if (key.StartsWith(CrdtName.Prefix, StringComparison.Ordinal)
-                    && states.Deserialize(stored).Data is var data && data.GetType().Name is not "DeletedData")
+                    && states.Deserialize(stored).Data is var data && !DurableKeyChanged.IsTombstone(data))
                 {
                     file.Add(ReplicatedPart.EntryOf(system, key, data));
                 }

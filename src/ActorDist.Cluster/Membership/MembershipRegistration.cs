@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using ActorDist.Cluster.Compatibility;
+using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Membership.Evidence;
 using ActorDist.Cluster.Membership.Hurry;
 using ActorDist.Core.Membership;
@@ -18,7 +18,12 @@ public static class MembershipRegistration
         this AkkaConfigurationBuilder builder, NodeDirectory directory) => builder
         .WithCustomSerializer(
             "membership", [typeof(NodeDirectory.IMessage), typeof(EvidenceMessages.IMessage)], system => new MembershipSerializer(system))
-        .WithActors((system, _) => system.ActorOf(NodeDirectory.Keeper.Props(directory), NodeDirectory.Keeper.Name));
+        .WithActors((system, _) =>
+        {
+            if (Akka.Cluster.Cluster.Get(system).Settings.DowningProviderType == typeof(MonotonicDowningProvider))
+                MonotonicDowningProvider.CheckAkka();
+            system.ActorOf(NodeDirectory.Keeper.Props(directory), NodeDirectory.Keeper.Name);
+        });
 
     /// <summary>Starts the failover optimizations: crash detection, early minority shutdown and early retries after a removal.</summary>
     /// <param name="builder">The actor system's builder, with the node directory already added.</param>
@@ -29,8 +34,6 @@ public static class MembershipRegistration
         this AkkaConfigurationBuilder builder, NodeDirectory directory, TakeoverSettings settings, Func<string, bool> isConnectable) => builder
         .WithActors((system, _) =>
         {
-            if (Akka.Cluster.Cluster.Get(system).Settings.DowningProviderType == typeof(MonotonicDowningProvider))
-                MonotonicDowningProvider.CheckAkka();
             var board = EvidenceBoard.Get(system);
             var self = EvidenceActor.KeyOf(Akka.Cluster.Cluster.Get(system).SelfUniqueAddress);
             board.Uid = self.Uid;

@@ -1,8 +1,6 @@
-using System.Reflection;
 using System.Runtime.CompilerServices;
-using ActorDist.Cluster.Compatibility;
+using ActorDist.Cluster.AkkaBindings;
 using Akka.Actor;
-using Akka.Actor.Internal;
 using Akka.Cluster;
 using Akka.Cluster.SBR;
 using Akka.Remote;
@@ -28,7 +26,15 @@ internal class MonotonicDowningProvider(ActorSystem system, Akka.Cluster.Cluster
     public TimeSpan DownRemovalMargin => _akka.DownRemovalMargin;
 
     /// <inheritdoc />
-    public Props DowningActorProps => Props.CreateBy(new Producer(_akka.DowningActorProps, Time, _cluster));
+    public Props DowningActorProps
+    {
+        get
+        {
+            // An application may select this provider without calling any of our registrations.
+            CheckAkka();
+            return Props.CreateBy(new Producer(_akka.DowningActorProps, Time, _cluster));
+        }
+    }
 
     /// <summary>The source of monotonic timestamps.</summary>
     protected virtual TimeProvider Time => TimeProvider.System;
@@ -36,41 +42,35 @@ internal class MonotonicDowningProvider(ActorSystem system, Akka.Cluster.Cluster
     /// <summary>Without this check, the resolver would fail inside Akka's cluster daemon.</summary>
     public static void CheckAkka() => AkkaInternals.Require(nameof(MonotonicDowningProvider), static () =>
     {
-        RuntimeHelpers.RunClassConstructor(typeof(Producer).TypeHandle);
+        RuntimeHelpers.RunClassConstructor(typeof(AkkaResolver).TypeHandle);
         RuntimeHelpers.RunClassConstructor(typeof(GossipReachability).TypeHandle);
     });
 
     private sealed class Producer(Props props, TimeProvider time, Akka.Cluster.Cluster cluster) : IIndirectActorProducer
     {
-        private static readonly Type Resolver = Type.GetType("Akka.Cluster.SBR.SplitBrainResolverBase, Akka.Cluster", throwOnError: true)!;
-        private static readonly FieldInfo StableDeadline = AkkaInternals.Member<FieldInfo>(Resolver, "_stableDeadline");
-        private static readonly MethodInfo OnReceive = AkkaInternals.Member<MethodInfo>(Resolver, "Receive");
-        private static readonly PropertyInfo StableAfter = AkkaInternals.Member<PropertyInfo>(Resolver, "StableAfter");
-        private static readonly Type Tick = Resolver.Assembly.GetType($"{Resolver.FullName}+Tick", throwOnError: true)!;
-
         public Type ActorType => props.Type;
 
         public ActorBase Produce()
         {
-            var resolver = (ActorBase)Activator.CreateInstance(props.Type, props.Arguments)!;
-            var receive = OnReceive.CreateDelegate<Receive>(resolver);
-            var stableAfter = (TimeSpan)StableAfter.GetValue(resolver)!;
+            var actor = (ActorBase)Activator.CreateInstance(props.Type, props.Arguments)!;
+            var resolver = new AkkaResolver(actor);
+            var stableAfter = new SplitBrainResolverSettings(cluster.System.Settings.Config).DowningStableAfter;
             var stableSince = time.GetTimestamp();
             var own = ReplicaMembership.HasDefaultStrategy(cluster.System) ? new PartitionResolver(cluster, stableAfter, time) : null;
-            InternalCurrentActorCellKeeper.Current!.Become(new Receive(message =>
+            resolver.Intercept((message, receive) =>
             {
-                if (message.GetType() == Tick)
+                if (AkkaResolver.IsTick(message))
                     own?.Tick();
                 var deadline = own is null && time.GetElapsedTime(stableSince) >= stableAfter ? Passed : NotPassed;
-                StableDeadline.SetValue(resolver, deadline);
+                resolver.StableDeadline = deadline;
                 var isHandled = receive(message);
 
                 // The resolver replaces its deadline when membership or reachability changes.
-                if (!ReferenceEquals(StableDeadline.GetValue(resolver), deadline))
+                if (!ReferenceEquals(resolver.StableDeadline, deadline))
                     stableSince = time.GetTimestamp();
                 return isHandled;
-            }));
-            return resolver;
+            });
+            return actor;
         }
 
         public void Release(ActorBase actor)

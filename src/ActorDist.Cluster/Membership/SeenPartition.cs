@@ -1,3 +1,4 @@
+using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Core.Consensus;
 using ActorDist.Core.Membership;
 using Akka.Cluster;

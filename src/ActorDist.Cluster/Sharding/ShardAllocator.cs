@@ -1,5 +1,4 @@
-using System.Reflection;
-using ActorDist.Cluster.Compatibility;
+using ActorDist.Cluster.AkkaBindings;
 using Akka.Actor;
 using Akka.Cluster;
 
@@ -22,12 +21,6 @@ internal sealed class ShardAllocator(string typeName, string[] shards) : Untyped
     /// <summary>Gives the regions of new members time to register, so that the first node does not get all shards.</summary>
     private static readonly TimeSpan JoinDelay = TimeSpan.FromSeconds(2);
 
-    // Akka keeps these messages internal.
-    private static readonly Type GetShardHome = CoordinatorMessage("GetShardHome");
-    private static readonly Type ShardHome = CoordinatorMessage("ShardHome");
-    private static readonly FieldInfo HomeShard = AkkaInternals.Member<FieldInfo>(ShardHome, "Shard");
-    private static readonly FieldInfo HomeRegion = AkkaInternals.Member<FieldInfo>(ShardHome, "Ref");
-
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly HashSet<string> _pending = new(StringComparer.Ordinal);
 
@@ -39,7 +32,7 @@ internal sealed class ShardAllocator(string typeName, string[] shards) : Untyped
 
     public static Props Props(string typeName, string[] shards)
     {
-        AkkaInternals.Require(nameof(EagerShards.KeepShardsAllocated), static () => Activator.CreateInstance(GetShardHome, "0"));
+        AkkaInternals.Require(nameof(EagerShards.KeepShardsAllocated), static () => ShardHomes.Request("0"));
         return Akka.Actor.Props.Create(() => new ShardAllocator(typeName, shards)).WithDeploy(Deploy.Local);
     }
 
@@ -66,20 +59,17 @@ internal sealed class ShardAllocator(string typeName, string[] shards) : Untyped
             case Attempt attempt:
                 AskForHomes(attempt.Number);
                 break;
-            case var home when ShardHome.IsInstanceOfType(home):
+            case not null when ShardHomes.ReplyIn(message) is { } home:
                 // The coordinator may not know of the removal yet, and still name the dead node.
-                var address = ((IActorRef)HomeRegion.GetValue(home)!).Path.Address;
+                var address = home.Region.Path.Address;
                 if (address.HasLocalScope || _up.Any(member => member.Address.Equals(address)))
-                    _pending.Remove((string)HomeShard.GetValue(home)!);
+                    _pending.Remove(home.Shard);
                 break;
             default:
                 Unhandled(message);
                 break;
         }
     }
-
-    private static Type CoordinatorMessage(string name) =>
-        Type.GetType($"Akka.Cluster.Sharding.ShardCoordinator+{name}, Akka.Cluster.Sharding", throwOnError: true)!;
 
     /// <summary>Joins use a timer of their own, so that they do not delay the recovery from a removal.</summary>
     private void CheckAll(string timer, TimeSpan delay) => Timers.StartSingleTimer(timer, new Attempt(0), delay);
@@ -91,9 +81,9 @@ internal sealed class ShardAllocator(string typeName, string[] shards) : Untyped
         var self = _up.FirstOrDefault(member => member.UniqueAddress.Equals(_cluster.SelfUniqueAddress));
         if (_pending.Count == 0 || self is null || _up.Any(member => member.IsOlderThan(self)))
             return;
-        var coordinator = Context.ActorSelection($"/system/sharding/{Uri.EscapeDataString(typeName)}Coordinator/singleton/coordinator");
+        var coordinator = Context.ActorSelection(AkkaPaths.Coordinator(typeName));
         foreach (var shard in _pending)
-            coordinator.Tell(Activator.CreateInstance(GetShardHome, shard)!, Self);
+            coordinator.Tell(ShardHomes.Request(shard), Self);
         Timers.StartSingleTimer(nameof(Attempt), new Attempt(attempt + 1), attempt < FastAttempts ? FastRetry : SlowRetry);
     }
 

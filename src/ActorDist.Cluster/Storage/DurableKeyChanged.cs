@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Akka.DistributedData;
+using Akka.DistributedData.Internal;
 
 namespace ActorDist.Cluster.Storage;
 
@@ -9,6 +10,9 @@ namespace ActorDist.Cluster.Storage;
 /// <param name="IsLoaded">True if it was loaded at start-up, false if it is being stored.</param>
 internal sealed record DurableKeyChanged(string Key, IReplicatedData Data, bool IsLoaded) : INoSerializationVerificationNeeded
 {
-    /// <summary>Whether the state is a tombstone. It is matched by name, because Akka's type is internal.</summary>
-    public bool IsDeleted => Data.GetType().Name is "DeletedData";
+    private static readonly IReplicatedData Tombstone = DataEnvelope.DeletedEnvelope.Data;
+
+    public bool IsDeleted => IsTombstone(Data);
+
+    public static bool IsTombstone(IReplicatedData data) => data.GetType() == Tombstone.GetType();
 }

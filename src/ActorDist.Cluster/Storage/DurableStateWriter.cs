@@ -1,3 +1,4 @@
+using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Core;
 using Akka.DistributedData.Durable;
 

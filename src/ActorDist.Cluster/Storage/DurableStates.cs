@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Text;
+using ActorDist.Cluster.AkkaBindings;
 using Akka.Actor;
 using Akka.DistributedData;
 using Akka.DistributedData.Durable;

@@ -1,3 +1,4 @@
+using ActorDist.Cluster.AkkaBindings;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Hosting;

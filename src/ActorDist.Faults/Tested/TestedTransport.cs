@@ -1,4 +1,5 @@
 using ActorDist.Cluster.Faults.Transport;
+using ActorDist.Faults.AkkaBindings;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Remote.Transport;
@@ -24,7 +25,7 @@ public sealed class TestedTransport : Transport
             ? setup.Value
             : TestedIdentity.At(config.GetInt("port"));
         _inner = _identity is null
-            ? FaultTransport.CreateTcp(system, config)
+            ? AkkaTcp.Create(system, config)
             : new FaultTransport(system, config, new FaultSetup(_identity.Faults));
         (System, Config, SchemeIdentifier, MaximumPayloadBytes) = (system, config, _inner.SchemeIdentifier, _inner.MaximumPayloadBytes);
     }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using ActorDist.Cluster.Faults.Table;
+using ActorDist.Faults.AkkaBindings;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Hosting;
@@ -14,9 +15,6 @@ namespace ActorDist.Cluster.Faults.Transport;
 /// </summary>
 public sealed class FaultTransport : AkkaTransport
 {
-    // The type is internal to Akka.Remote, which also loads it by this name.
-    private const string TcpTransport = "Akka.Remote.Transport.DotNetty.TcpTransport, Akka.Remote";
-
     private readonly ConcurrentDictionary<FaultHandle, byte> _handles = new(ReferenceEqualityComparer.Instance);
     private readonly AkkaTransport _tcp;
     private readonly NodeFaults _faults;
@@ -33,7 +31,7 @@ public sealed class FaultTransport : AkkaTransport
     internal FaultTransport(ActorSystem system, Config config, FaultSetup setup)
     {
         _faults = setup.Faults;
-        _tcp = setup.Below?.Invoke(system, config) ?? CreateTcp(system, config);
+        _tcp = setup.Below?.Invoke(system, config) ?? AkkaTcp.Create(system, config);
         _connectionTimeout = config.GetTimeSpan("connection-timeout");
         (System, Config, SchemeIdentifier, MaximumPayloadBytes) = (system, config, _tcp.SchemeIdentifier, _tcp.MaximumPayloadBytes);
         _faults.Changed += OnChanged;
@@ -91,9 +89,6 @@ public sealed class FaultTransport : AkkaTransport
 
     /// <inheritdoc/>
     public override Task<bool> ManagementCommand(object message) => _tcp.ManagementCommand(message);
-
-    internal static AkkaTransport CreateTcp(ActorSystem system, Config config) =>
-        (AkkaTransport)Activator.CreateInstance(Type.GetType(TcpTransport, throwOnError: true)!, system, config)!;
 
     private FaultHandle Watch(FaultHandle handle)
     {

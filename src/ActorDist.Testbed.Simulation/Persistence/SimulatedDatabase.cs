@@ -1,4 +1,3 @@
-using System.Reflection;
 using ActorDist.Simulation;
 using ActorDist.Simulation.Running;
 using ActorDist.Simulation.Scheduling;
@@ -98,10 +97,7 @@ public sealed class SimulatedDatabase
         var config = system.Settings.Config;
         var classes = ConfigurationFactory.ParseString(
             Replace<SimulatedJournal>("akka.persistence.journal", "inmem") + Replace<SimulatedSnapshotStore>("akka.persistence.snapshot-store", "local"));
-        // Akka's public API can add only fallbacks.
-        var user = typeof(Settings).GetField("_userConfig", BindingFlags.Instance | BindingFlags.NonPublic)
-            ?? throw Simulator.Reject($"SimulatedDatabase does not support Akka.NET {typeof(Settings).Assembly.GetName().Version}.");
-        user.SetValue(system.Settings, classes.WithFallback((Config)user.GetValue(system.Settings)!));
+        AkkaFields.Override(system.Settings, classes);
         system.Settings.InjectTopLevelFallback("actordist.simulated-database = on");
 
         string Replace<TPlugin>(string section, string standard)

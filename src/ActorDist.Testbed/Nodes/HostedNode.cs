@@ -55,6 +55,7 @@ public class HostedNode : TestedNode
 
     internal override async Task StartAsync(CancellationToken cancellation)
     {
+        KilledActor.CheckAkka();
         var identity = new TestedIdentity(Name, _names, (address, _) => Address = address) { IsInTest = true };
         identity.Faults.Apply(Cluster.LinksOf(Name));
         (TestedIdentity.Current, _identity) = (identity, identity);

@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Runtime.Loader;
 using System.Text;
+using ActorDist.Cluster.Crdts;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Sharding;
 using ActorDist.Cluster.Storage;
@@ -19,6 +20,10 @@ public sealed class AkkaInternalsSpec
     public void Should_bind_everything_in_the_referenced_Akka() => Assert.True(RunStartupChecks());
 
     [Theory]
+    [InlineData("DeletedData")]
+    public void Should_not_depend_on(string member) => Assert.True(new RenamedAkka(member).Run());
+
+    [Theory]
     [InlineData("LeaderActionsTick")]
     [InlineData("SeenBy")]
     public void Should_turn_the_hurry_off(string member) => Assert.False(new RenamedAkka(member).Run());
@@ -28,7 +33,11 @@ public sealed class AkkaInternalsSpec
     [InlineData("ReadView")]
     [InlineData("GetShardHome")]
     [InlineData("get_DataEnvelope")]
-    [InlineData("DeletedData")]
+    [InlineData("Reachable")]
+    [InlineData("GossipTick")]
+    [InlineData("DeltaPropagationTick")]
+    [InlineData("WriteAck")]
+    [InlineData("ElementsMap")]
     public void Should_name_a_missing_member_that_has_no_fallback(string member)
     {
         var error = Assert.Throws<ConfigurationException>(() => new RenamedAkka(member).Run());
@@ -41,7 +50,7 @@ public sealed class AkkaInternalsSpec
     {
         MonotonicDowningProvider.CheckAkka();
         ShardAllocator.Props("type", ["0"]);
-        new AkkaConfigurationBuilder(new ServiceCollection(), "system").AddNodeStorage(storage: null!);
+        new AkkaConfigurationBuilder(new ServiceCollection(), "system").AddNodeStorage(storage: null!).AddCrdts();
         return MembershipRegistration.CanHurry(NoLogger.Instance);
     }
 

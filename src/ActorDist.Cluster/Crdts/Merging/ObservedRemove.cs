@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using ActorDist.Cluster.AkkaBindings;
 using Akka.Cluster;
 using Akka.DistributedData;
 using CounterMap = Akka.DistributedData.PNCounterDictionary<string>;

@@ -1,3 +1,4 @@
+using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Crdts.Merging;
 using ActorDist.Cluster.Crdts.Types;
 using Akka.Actor;

@@ -1,3 +1,4 @@
+using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Membership;
 using ActorDist.Cluster.Tracing;
 using Akka.Actor;

@@ -1,3 +1,4 @@
+using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Storage;
 using Akka.Actor;
 using Akka.Configuration;
@@ -17,12 +18,12 @@ internal sealed class PacedGossipMailbox(Settings settings, Config config) : Mai
     public override IMessageQueue Create(IActorRef owner, ActorSystem system) =>
         new PacedQueue(GossipPace.Get(system), DurableKeys.Get(system), new ReplicatorTrace(owner, system));
 
-    /// <summary>Matches by name, because Akka's message types are internal. Scheduled messages must be unwrapped first.</summary>
-    internal static Walk? WalkOf(object message) => WrappedMessage.Unwrap(message).GetType().Name switch
+    /// <summary>Scheduled messages must be unwrapped first.</summary>
+    internal static Walk? WalkOf(object message) => ReplicatorWire.KindOf(WrappedMessage.Unwrap(message)) switch
     {
-        "GossipTick" => Walk.Gossip,
-        "DeltaPropagationTick" => Walk.Deltas,
-        "Status" => Walk.Status,
+        ReplicatorWire.Kind.GossipTick => Walk.Gossip,
+        ReplicatorWire.Kind.DeltaPropagationTick => Walk.Deltas,
+        ReplicatorWire.Kind.Status => Walk.Status,
         _ => null,
     };
 

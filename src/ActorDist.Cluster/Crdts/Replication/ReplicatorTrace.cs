@@ -1,3 +1,4 @@
+using ActorDist.Cluster.AkkaBindings;
 using ActorDist.Cluster.Crdts.Types;
 using ActorDist.Cluster.Tracing;
 using Akka.Actor;
@@ -25,7 +26,12 @@ internal sealed class ReplicatorTrace(IActorRef? owner, ActorSystem system)
             return;
         }
 
-        var text = envelope.Message.GetType().Name switch { "Write" => "write", "Gossip" => "gossip", _ => "delta" };
+        var text = ReplicatorWire.KindOf(envelope.Message) switch
+        {
+            ReplicatorWire.Kind.Write => "write",
+            ReplicatorWire.Kind.Gossip => "gossip",
+            _ => "delta",
+        };
         foreach (var (key, _) in ReplicatorWire.StatesIn(envelope.Message))
             traces.Received(from.ToString(), new TracedMessage(SystemTraces.CrdtSubject(key), text is "write" ? key : "", text));
     }

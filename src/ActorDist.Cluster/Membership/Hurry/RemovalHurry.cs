@@ -1,3 +1,4 @@
+using ActorDist.Cluster.AkkaBindings;
 using Akka.Actor;
 using Akka.Cluster;
 
@@ -14,7 +15,7 @@ internal sealed class RemovalHurry(UniqueAddress crashed) : UntypedActor, IWithT
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(5);
 
     private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
-    private readonly ActorSelection _core = Context.ActorSelection("/system/cluster/core/daemon");
+    private readonly ActorSelection _core = Context.ActorSelection(AkkaPaths.ClusterDaemon);
     private IReadOnlySet<Address> _seenBy = new HashSet<Address>();
 
     /// <inheritdoc />

@@ -1,3 +1,4 @@
+using ActorDist.Cluster.AkkaBindings;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;
@@ -51,9 +52,9 @@ internal sealed class ShardHurry : UntypedActor, IWithTimers
 
     private static void TellSharding(object forRegions)
     {
-        Context.ActorSelection("/system/sharding/*Coordinator/singleton/coordinator").Tell(AkkaTicks.CoordinatorReady);
+        Context.ActorSelection(AkkaPaths.AllCoordinators).Tell(AkkaTicks.CoordinatorReady);
         foreach (var type in ClusterSharding.Get(Context.System).ShardTypeNames)
-            Context.ActorSelection($"/system/sharding/{Uri.EscapeDataString(type)}").Tell(forRegions);
+            Context.ActorSelection(AkkaPaths.Region(type)).Tell(forRegions);
     }
 
     private void Schedule(int number) => Timers.StartSingleTimer(nameof(Nudge), new Nudge(number), FirstPause * Math.Pow(Growth, number));

@@ -2,7 +2,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using Akka.Actor;
 
-namespace ActorDist.Cluster.Membership.Hurry;
+namespace ActorDist.Cluster.AkkaBindings;
 
 /// <summary>
 /// The timer messages of Akka.NET 1.5.74. Sending one early has the effect of a shorter interval without its idle cost. The types are

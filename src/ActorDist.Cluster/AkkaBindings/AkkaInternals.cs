@@ -2,7 +2,7 @@ using System.Reflection;
 using Akka.Actor;
 using Akka.Configuration;
 
-namespace ActorDist.Cluster.Compatibility;
+namespace ActorDist.Cluster.AkkaBindings;
 
 /// <summary>Checks at start-up that the loaded Akka.NET has the internal members that a feature binds by name.</summary>
 internal static class AkkaInternals
@@ -32,6 +32,18 @@ internal static class AkkaInternals
         if (Check(feature, probe) is { } error)
             throw new ConfigurationException(error);
     }
+
+    /// <summary>Finds a property whose values have the given type.</summary>
+    public static PropertyInfo Property<TValue>(Type type, string name) =>
+        Member<PropertyInfo>(type, name) is var property && property.PropertyType.IsAssignableTo(typeof(TValue))
+            ? property
+            : throw new MissingMemberException(type.FullName, name);
+
+    /// <summary>Finds a field of the given type.</summary>
+    public static FieldInfo Field<TValue>(Type type, string name) =>
+        Member<FieldInfo>(type, name) is var field && field.FieldType == typeof(TValue)
+            ? field
+            : throw new MissingMemberException(type.FullName, name);
 
     /// <summary>Finds an instance member of any visibility, or throws an exception that names it.</summary>
     public static T Member<T>(Type type, string name)

@@ -1,13 +1,11 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
-using ActorDist.Cluster.Compatibility;
-using ActorDist.Cluster.Crdts.Merging;
 using Akka.Cluster;
 using Akka.DistributedData;
 using Akka.DistributedData.Durable;
 using Akka.DistributedData.Internal;
 
-namespace ActorDist.Cluster.Crdts.Replication;
+namespace ActorDist.Cluster.AkkaBindings;
 
 /// <summary>The messages that replicators exchange. They are internal to Akka and bound by name.</summary>
 internal static class ReplicatorWire
@@ -19,13 +17,30 @@ internal static class ReplicatorWire
     private const string GossipType = Prefix + "Gossip" + Suffix;
     private const string ResultType = Prefix + "ReadResult" + Suffix;
 
+    private static readonly Dictionary<Type, Kind> Kinds =
+        Enum.GetValues<Kind>().ToDictionary(kind => Type.GetType($"{Prefix}{kind}{Suffix}", throwOnError: true)!);
+
+    /// <summary>Each value has the name of one of Akka's message types.</summary>
+    public enum Kind
+    {
+        Write,
+        WriteAck,
+        ReadRepair,
+        Gossip,
+        Status,
+        GossipTick,
+        DeltaPropagationTick,
+    }
+
+    public static Kind? KindOf(object message) => Kinds.TryGetValue(message.GetType(), out var kind) ? kind : null;
+
     /// <summary>Fails at start-up if Akka lacks a bound member.</summary>
     public static void CheckAkka() => AkkaInternals.Require("CRDT replication", static () =>
     {
-        var envelope = WithData(EnvelopeOf(new DurableDataEnvelope(Flag.False)), Flag.True);
+        var envelope = WithData(DurableEnvelopes.EnvelopeOf(new DurableDataEnvelope(Flag.False)), Flag.True);
         Replace(envelope, Flag.False);
         _ = (StatesIn(Write("", envelope, from: null)), StatesIn(ReadRepair("", envelope)), Read("", from: null));
-        _ = (UpdatedData(Blank(GossipType)), ResultOf(Blank(ResultType)), Blank(Prefix + "WriteAck" + Suffix));
+        _ = (UpdatedData(Blank(GossipType)), ResultOf(Blank(ResultType)));
         AkkaCollections.Probe();
 
         static object Blank(string type) => RuntimeHelpers.GetUninitializedObject(Type.GetType(type, throwOnError: true)!);
@@ -34,13 +49,13 @@ internal static class ReplicatorWire
     /// <summary>The states and deltas that a message brings to the replicator, by key.</summary>
     public static IEnumerable<(string Key, DataEnvelope Envelope)> StatesIn(object message) => message switch
     {
-        LoadData load => load.Data.Select(entry => (entry.Key, EnvelopeOf(entry.Value))),
+        LoadData load => load.Data.Select(entry => (entry.Key, DurableEnvelopes.EnvelopeOf(entry.Value))),
         DeltaPropagation deltas => deltas.Deltas.Select(entry => (entry.Key, entry.Value.DataEnvelope)),
-        _ => message.GetType().FullName switch
+        _ => KindOf(message) switch
         {
-            Prefix + "Write" => [(WriteKey(message), WriteEnvelope(message))],
-            Prefix + "ReadRepair" => [(RepairKey(message), RepairEnvelope(message))],
-            Prefix + "Gossip" => UpdatedData(message).Select(entry => (entry.Key, entry.Value)),
+            Kind.Write => [(WriteKey(message), WriteEnvelope(message))],
+            Kind.ReadRepair => [(RepairKey(message), RepairEnvelope(message))],
+            Kind.Gossip => UpdatedData(message).Select(entry => (entry.Key, entry.Value)),
             _ => [],
         },
     };
@@ -49,7 +64,7 @@ internal static class ReplicatorWire
     public static void Replace(DataEnvelope envelope, IReplicatedData data) =>
         (Data(envelope), DeltaVersions(envelope)) = (data, VersionVector.Empty);
 
-    public static bool IsWriteAck(object reply) => reply.GetType().FullName is Prefix + "WriteAck";
+    public static bool IsWriteAck(object reply) => KindOf(reply) is Kind.WriteAck;
 
     /// <summary>Merges a state or delta. It is acknowledged once it is on disk.</summary>
     [UnsafeAccessor(UnsafeAccessorKind.Constructor)]
@@ -71,9 +86,6 @@ internal static class ReplicatorWire
 
     [UnsafeAccessor(UnsafeAccessorKind.Method)]
     public static extern DataEnvelope WithData(DataEnvelope envelope, IReplicatedData data);
-
-    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "get_DataEnvelope")]
-    private static extern DataEnvelope EnvelopeOf(DurableDataEnvelope data);
 
     [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "<Data>k__BackingField")]
     private static extern ref IReplicatedData Data(DataEnvelope envelope);

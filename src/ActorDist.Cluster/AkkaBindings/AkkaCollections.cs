@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Akka.DistributedData;
 
-namespace ActorDist.Cluster.Crdts.Merging;
+namespace ActorDist.Cluster.AkkaBindings;
 
 /// <summary>The internal parts of Akka's observed-remove set and maps, bound by name.</summary>
 internal static class AkkaCollections

@@ -15,6 +15,12 @@ internal sealed class KilledActor : ActorBase
 
     private ActorBase? _original;
 
+    public static void CheckAkka()
+    {
+        if (Instance is null)
+            throw new NotSupportedException("Nodes cannot be killed in process with this version of Akka. Use StartProcessesAsync.");
+    }
+
     /// <summary>Replaces the application's actors, and those of Akka that would start new ones.</summary>
     public static void ReplaceAll(ExtendedActorSystem system)
     {
@@ -45,20 +51,19 @@ internal sealed class KilledActor : ActorBase
 
     private static int ReplaceChildren(IActorRef parent, bool includeAkka)
     {
-        var field = Instance ?? throw new NotSupportedException("Nodes cannot be killed in process with this version of Akka. Use StartProcessesAsync.");
         var replaced = 0;
         foreach (var child in ((ActorRefWithCell)parent).Children.OfType<ActorRefWithCell>())
         {
             if (child.Underlying is not ActorCell cell)
                 continue;
-            var actor = (ActorBase?)field.GetValue(cell);
+            var actor = (ActorBase?)Instance!.GetValue(cell);
             var isIncluded = includeAkka || actor?.GetType().Namespace is "Akka.Cluster.Sharding" or "Akka.Cluster.Tools.Singleton";
             if (actor is not (null or KilledActor) && (isIncluded || !IsAkkas(actor)))
             {
                 // The constructor of an actor only runs inside ActorOf.
                 var killed = (KilledActor)RuntimeHelpers.GetUninitializedObject(typeof(KilledActor));
                 killed._original = actor;
-                field.SetValue(cell, killed);
+                Instance.SetValue(cell, killed);
                 replaced++;
             }
 
