@@ -26,7 +26,7 @@ internal sealed class GroupCreator(IConsensus consensus, GroupReads reads, Group
 
         // A rejection is recorded too, so the second attempt has its own key. A retry finds nothing to forget, but must replay it.
         if (added.Outcome == TenantOutcome.TooManyGroups && (await ForgetAbandonedAsync(tenant) || added.StepKeyPrefix is not null))
-            added = await AddAsync(tenant, stamp, groupId, GroupWrites.Keyed(added.StepKeyPrefix is { } prefix ? $"{prefix}2" : null, asked));
+            added = await AddAsync(tenant, stamp, groupId, GroupWrites.Keyed(added.StepKeyPrefix is { } step ? $"{step}2" : null, asked));
         return added switch
         {
             { Error: { } error } => new GroupAnswer($"{tenant}/{groupId}", added.Kind, null, error),
@@ -45,7 +45,8 @@ internal sealed class GroupCreator(IConsensus consensus, GroupReads reads, Group
 
     private async Task<Added> AddAsync(string tenant, CommandStamp stamp, Guid groupId, OperationOptions options)
     {
-        var answer = await consensus.ExecuteAsync(TenantStateMachine.KeyOf(tenant), new TenantCommand.Add(stamp, groupId).Encode(), options);
+        var answer = await consensus.ExecuteAsync(
+            TenantStateMachine.KeyOf(tenant), new TenantCommand.Add(stamp, groupId).Encode(), options);
         var outcome = answer.Outcome;
         if (outcome.Name == NameVerdict.Reused)
             return new Added(outcome.Kind, TenantOutcome.KeyReused, groupId, null);

@@ -115,7 +115,8 @@ public sealed class WakingSpec : IAsyncLifetime, IConsensus
         string[] groups = [.. (await Task.WhenAll(Enumerable.Range(0, Fleet).Select(_ => CreateAsync("a", servers: 1)))).Order(StringComparer.Ordinal)];
 
         var began = Stopwatch.GetTimestamp();
-        System.ActorOf(ReconciliationWalk.Props(_parts with { Settings = _parts.Settings with { HealRate = Rate, HealInterval = interval } }, _region));
+        System.ActorOf(ReconciliationWalk.Props(
+            _parts with { Settings = _parts.Settings with { HealRate = Rate, HealInterval = interval } }, _region));
         await Eventually.HoldsAsync(() => _wakes.Count >= 2 * Fleet);
 
         var wakes = _wakes.ToArray();

@@ -40,7 +40,8 @@ internal sealed class ReconciliationWalk : ReceiveActor, IWithTimers
     public ITimerScheduler Timers { get; set; } = null!;
 
     /// <summary>The actor's props.</summary>
-    public static Props Props(ConvergenceParts parts, IActorRef region) => Akka.Actor.Props.Create(() => new ReconciliationWalk(parts, region));
+    public static Props Props(ConvergenceParts parts, IActorRef region) =>
+        Akka.Actor.Props.Create(() => new ReconciliationWalk(parts, region));
 
     /// <inheritdoc />
     protected override void PreStart() => Timers.StartSingleTimer(nameof(Step), new Step(), _parts.Settings.SweepInterval);
