@@ -12,16 +12,13 @@ using static ActorDist.Autoscale.Convergence.Running.ConvergenceProtocol;
 
 namespace ActorDist.Autoscale.Convergence.Running;
 
-/// <summary>Adds convergence to a node that has registers.</summary>
+/// <summary>Registers the convergence services and actors. They require the register subsystem.</summary>
 public static class ConvergenceRegistration
 {
     /// <summary>The entity type's name in Cluster.Sharding.</summary>
     public const string TypeName = "converger";
 
-    /// <summary>Adds the cloud's client and the convergers' typed client; where no cloud is configured, nobody converges.</summary>
-    /// <param name="services">The node's services.</param>
-    /// <param name="cloud">Where the cloud is.</param>
-    /// <param name="settings">Bounds and delays.</param>
+    /// <summary>Registers the cloud client and the convergence services. Convergence is disabled if no cloud is configured.</summary>
     public static IServiceCollection AddConvergence(this IServiceCollection services, CloudSettings cloud, ConvergenceSettings settings)
     {
         services.AddSingleton(settings);
@@ -54,11 +51,9 @@ public static class ConvergenceRegistration
                 provider.GetRequiredService<TimeProvider>()));
     }
 
-    /// <summary>Starts the shard region of the groups' owners, the sweep and the heal walk, where a cloud is configured.</summary>
-    /// <param name="builder">The actor system's builder.</param>
-    /// <param name="cloud">Where the cloud is.</param>
-    /// <param name="settings">Bounds and delays.</param>
-    /// <param name="events">This node's events.</param>
+    /// <summary>
+    /// Starts the shard region of group owners, the sweep and periodic reconciliation. Does nothing if no cloud is configured.
+    /// </summary>
     public static AkkaConfigurationBuilder AddConvergence(
         this AkkaConfigurationBuilder builder, CloudSettings cloud, ConvergenceSettings settings, NodeEventLog events)
     {

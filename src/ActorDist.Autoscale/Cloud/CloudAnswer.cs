@@ -2,19 +2,19 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Autoscale.Cloud;
 
-/// <summary>How a call to the cloud ended.</summary>
-/// <param name="Outcome">What is known of it.</param>
-/// <param name="Error">Why it was not done, or is not known to be; empty where it was.</param>
+/// <summary>The result of a cloud call.</summary>
+/// <param name="Outcome">Whether the call took effect.</param>
+/// <param name="Error">Why the call failed or its outcome is unknown. Empty on success.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct CloudAnswer(CloudOutcome Outcome, string Error = "")
 {
-    /// <summary>Done.</summary>
+    /// <summary>A successful result.</summary>
     public static CloudAnswer Done => new(CloudOutcome.Done);
 
-    /// <summary>A creation whose token was used up: its server exists no more, and this call created none.</summary>
+    /// <summary>True if a create call reused the token of a server that has since been deleted. No new server was created.</summary>
     public bool IsSpent { get; init; }
 
-    /// <summary>How long the cloud wants to be left alone; null where it does not say.</summary>
+    /// <summary>The retry delay that the cloud requested, if any.</summary>
     public TimeSpan? RetryAfter { get; init; }
 
     /// <summary>The ID of the created server, if the cloud returned one. The group records it before any listing shows it.</summary>
@@ -28,17 +28,17 @@ public readonly record struct CloudAnswer(CloudOutcome Outcome, string Error = "
     public override int GetHashCode() => HashCode.Combine(Outcome, Error, IsSpent, RetryAfter);
 }
 
-/// <summary>A group's servers, or why they could not be listed.</summary>
-/// <param name="Servers">The servers, in order of their creation.</param>
-/// <param name="Error">Null where they were listed.</param>
+/// <summary>The result of listing a group's servers.</summary>
+/// <param name="Servers">The servers, oldest first.</param>
+/// <param name="Error">Why the listing failed, or null on success.</param>
 public sealed record CloudListing(IReadOnlyList<CloudServer> Servers, string? Error = null)
 {
     /// <summary>
-    /// When the cloud listed them, by the clock that says when they were created, Unix time in milliseconds; null where it does not say. How long
-    /// a server has been building is known by no other clock: this node's may be wrong.
+    /// The cloud's time of the listing in Unix milliseconds, if reported. Build durations are measured against it, because this node's
+    /// clock may differ from the cloud's.
     /// </summary>
     public long? AtMs { get; init; }
 
-    /// <summary>How long the cloud wants to be left alone; null where it does not say.</summary>
+    /// <summary>The retry delay that the cloud requested, if any.</summary>
     public TimeSpan? RetryAfter { get; init; }
 }

@@ -4,38 +4,41 @@ using System.Text.Json.Nodes;
 
 namespace ActorDist.Autoscale.Cloud;
 
-/// <summary>What a person asks of the simulated cloud: what it holds, what it wrote down, and what it shall do wrong.</summary>
-/// <param name="settings">Where it is.</param>
+/// <summary>An admin client for the simulated cloud. It reads the servers and the ledger, and injects faults.</summary>
 public sealed class CloudConsole(CloudSettings settings) : IDisposable
 {
     private const int MostReplyBytes = 8 * 1024 * 1024;
     private readonly HttpClient _http = new() { BaseAddress = settings.Url, Timeout = settings.Timeout, MaxResponseContentBufferSize = MostReplyBytes };
 
-    /// <summary>Its sums over all groups: <c>servers, created, groups, refused</c>.</summary>
-    /// <exception cref="CloudConsoleException">It did not answer, or refused.</exception>
+    /// <summary>Gets the totals over all groups: <c>servers, created, groups, refused</c>.</summary>
+    /// <exception cref="CloudConsoleException">The cloud did not respond, or rejected the request.</exception>
     public Task<JsonObject> TotalsAsync() => SendAsync(HttpMethod.Get, "v1/totals");
 
     /// <summary>A group's servers, up to 1000 of them: <c>servers[{id, name, status, token, epoch, created, label}]</c>.</summary>
     /// <inheritdoc cref="TotalsAsync"/>
     public Task<JsonObject> ServersAsync(string group) => SendAsync(HttpMethod.Get, $"v1/servers?group={Uri.EscapeDataString(group)}");
 
-    /// <summary>What it did and refused: <c>entries[{seq, at, action, server, group, token, epoch, detail}]</c>.</summary>
-    /// <param name="group">Only of this group; null: of all.</param>
-    /// <param name="after">Only entries after this one.</param>
-    /// <param name="limit">At most so many.</param>
+    /// <summary>
+    /// Gets the log of applied and rejected calls: <c>entries[{seq, at, action, server, group, token, epoch, detail}]</c>.
+    /// </summary>
+    /// <param name="group">The group to filter by, or null for all groups.</param>
+    /// <param name="after">The sequence number to start after.</param>
+    /// <param name="limit">The maximum number of entries.</param>
     /// <inheritdoc cref="TotalsAsync"/>
     public Task<JsonObject> LedgerAsync(string? group, int after, int limit) => SendAsync(
         HttpMethod.Get, $"v1/ledger?after={after}&limit={limit}{(group is null ? "" : $"&group={Uri.EscapeDataString(group)}")}");
 
-    /// <summary>Its faults: <c>faults[{fault{kind, operation, group, times, delay, status, limit}, left, met}]</c>.</summary>
+    /// <summary>
+    /// Lists the injected faults: <c>faults[{fault{kind, operation, group, times, delay, status, limit}, left, met}]</c>.
+    /// </summary>
     /// <inheritdoc cref="TotalsAsync"/>
     public Task<JsonObject> FaultsAsync() => SendAsync(HttpMethod.Get, "v1/faults");
 
-    /// <summary>Switches a fault on: <c>{kind, operation?, group?, times?, delay?, status?, limit?}</c>.</summary>
+    /// <summary>Injects a fault: <c>{kind, operation?, group?, times?, delay?, status?, limit?}</c>.</summary>
     /// <inheritdoc cref="TotalsAsync"/>
     public Task<JsonObject> AddFaultAsync(JsonObject fault) => SendAsync(HttpMethod.Post, "v1/faults", fault);
 
-    /// <summary>Switches all faults off.</summary>
+    /// <summary>Removes all injected faults.</summary>
     /// <inheritdoc cref="TotalsAsync"/>
     public Task<JsonObject> HealAsync() => SendAsync(HttpMethod.Delete, "v1/faults");
 
@@ -68,16 +71,16 @@ public sealed class CloudConsole(CloudSettings settings) : IDisposable
     }
 }
 
-/// <summary>The cloud did not answer a person, or refused; the message says what to do.</summary>
+/// <summary>Thrown if the simulated cloud is unavailable or rejects an admin request.</summary>
 public sealed class CloudConsoleException : Exception
 {
-    /// <summary>A refusal.</summary>
+    /// <summary>Creates an exception for a rejected request.</summary>
     public CloudConsoleException(string message)
         : base(message)
     {
     }
 
-    /// <summary>No answer.</summary>
+    /// <summary>Creates an exception for a request that got no valid response.</summary>
     public CloudConsoleException(string message, Exception inner)
         : base(message, inner)
     {

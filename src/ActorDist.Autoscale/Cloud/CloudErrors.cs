@@ -4,14 +4,16 @@ using System.Text.Json;
 
 namespace ActorDist.Autoscale.Cloud;
 
-/// <summary>What can go wrong on the way to a cloud and back, and what it says of a call.</summary>
+/// <summary>Classifies the transport errors of cloud calls.</summary>
 internal static class CloudErrors
 {
-    /// <summary>Whether an exception is one of the way, not of this program. A connection that is closed in the moment in which it was made gives a bare SocketException.</summary>
+    /// <summary>
+    /// Whether an exception is a transport error rather than a bug. A connection that closes right after it opens throws an unwrapped
+    /// SocketException.
+    /// </summary>
     public static bool Is(Exception e, CancellationToken cancellation) =>
         e is HttpRequestException or SocketException or JsonException or IOException || (e is OperationCanceledException && !cancellation.IsCancellationRequested);
 
-    /// <summary>It in words.</summary>
     public static string Reason(Exception e) => e switch
     {
         OperationCanceledException => "no answer in time",
@@ -19,14 +21,14 @@ internal static class CloudErrors
         _ => e.Message,
     };
 
-    /// <summary>The call had no effect if nobody listens there: it never left this process. Any other may have been done.</summary>
+    /// <summary>A failure to connect means that the request was never sent. After any other error, the outcome is unknown.</summary>
     public static CloudAnswer Answer(Exception e) => new(
         e is HttpRequestException { HttpRequestError: HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError, InnerException: SocketException }
             ? CloudOutcome.Busy
             : CloudOutcome.Unknown,
         $"The cloud did not answer: {Reason(e)}");
 
-    /// <summary>A cancellation that also comes after a time.</summary>
+    /// <summary>Creates a linked token source with a timeout.</summary>
     public static CancellationTokenSource Bound(TimeSpan timeout, CancellationToken cancellation)
     {
         var bound = CancellationTokenSource.CreateLinkedTokenSource(cancellation);

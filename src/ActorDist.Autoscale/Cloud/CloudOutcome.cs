@@ -1,20 +1,22 @@
 namespace ActorDist.Autoscale.Cloud;
 
-/// <summary>What is known of a call to the cloud.</summary>
+/// <summary>The outcome of a cloud call.</summary>
 public enum CloudOutcome
 {
-    /// <summary>Done, now or by the same call before.</summary>
+    /// <summary>The call succeeded, in this attempt or an earlier one.</summary>
     Done,
 
-    /// <summary>Certainly not done, and the same call will be refused again: a bad launch configuration, a quota.</summary>
+    /// <summary>
+    /// The call was rejected and a retry will not help, for example because of an invalid launch configuration or a quota.
+    /// </summary>
     Refused,
 
-    /// <summary>Certainly not done: the epoch is over, the group has another owner.</summary>
+    /// <summary>The call was rejected because the group has a new owner with a higher epoch.</summary>
     Stale,
 
-    /// <summary>Certainly not done; the same call may succeed later.</summary>
+    /// <summary>The call had no effect. A retry may succeed.</summary>
     Busy,
 
-    /// <summary>Done, not done, or done later: no answer came, or one that does not say.</summary>
+    /// <summary>The response was missing or inconclusive. The call may have taken effect, or may still do so.</summary>
     Unknown,
 }

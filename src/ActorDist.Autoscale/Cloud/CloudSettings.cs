@@ -4,22 +4,22 @@ using Akka.Configuration;
 
 namespace ActorDist.Autoscale.Cloud;
 
-/// <summary>The section <c>actordist.autoscale.cloud</c>, which says what each value means.</summary>
-/// <param name="Url">Where the cloud listens; null where there is none.</param>
-/// <param name="Timeout">How long one call may take before its outcome is unknown.</param>
-/// <param name="MaxConnections">Calls of this node at once.</param>
+/// <summary>The settings under <c>actordist.autoscale.cloud</c>.</summary>
+/// <param name="Url">The simulated cloud's address, or null if it is not used.</param>
+/// <param name="Timeout">The timeout of one call. A call that times out has an unknown outcome.</param>
+/// <param name="MaxConnections">The maximum number of concurrent calls from this node.</param>
 public sealed record CloudSettings(Uri? Url, TimeSpan Timeout, int MaxConnections)
 {
     private const string Section = "actordist.autoscale.cloud";
 
-    /// <summary>The OpenStack that servers live in; null where it is another cloud.</summary>
+    /// <summary>The OpenStack settings, or null if OpenStack is not used.</summary>
     public OpenStackSettings? OpenStack { get; init; }
 
-    /// <summary>Whether there is a cloud.</summary>
+    /// <summary>Whether a cloud is configured.</summary>
     public bool IsConfigured => Url is not null || OpenStack is not null;
 
     /// <summary>Reads the settings.</summary>
-    /// <exception cref="ConfigurationException">A value is not what its setting takes; the message names both.</exception>
+    /// <exception cref="ConfigurationException">A setting is invalid.</exception>
     public static CloudSettings From(Config root)
     {
         var cloud = root.GetConfig(Section);

@@ -6,8 +6,8 @@ using System.Text.Json;
 namespace ActorDist.Autoscale.Cloud;
 
 /// <summary>
-/// The cloud over HTTP. Few calls at once and each within a bound; a call whose answer does not come is unknown, never failed: the cloud
-/// may have done it.
+/// The HTTP client of the simulated cloud, with a concurrency limit and a timeout per call. A call that gets no response is reported as
+/// unknown rather than failed, because the cloud may have applied it.
 /// </summary>
 public sealed class HttpCloud : ICloud, IDisposable
 {
@@ -21,9 +21,7 @@ public sealed class HttpCloud : ICloud, IDisposable
     private readonly TimeSpan _timeout;
     private readonly CloudTraffic _traffic;
 
-    /// <summary>A client of one cloud.</summary>
-    /// <param name="settings">Where it is, and the bounds.</param>
-    /// <param name="traffic">Counts the calls.</param>
+    /// <summary>Creates a client for the configured cloud.</summary>
     public HttpCloud(CloudSettings settings, CloudTraffic traffic)
     {
         _timeout = settings.Timeout;

@@ -1,16 +1,17 @@
 namespace ActorDist.Autoscale.Cloud;
 
-/// <summary>
-/// The cloud that servers live in. Every change names an epoch, and the cloud refuses one that is lower than the highest it was told of
-/// for the group (fencing: Kleppmann, "How to do distributed locking", 2016), so an owner that was replaced changes nothing however late
-/// its calls arrive. Nothing here throws for what a cloud or a network may do; the answers say it.
-/// </summary>
+/// <summary>A cloud provider that hosts the servers of scaling groups.</summary>
+/// <remarks>
+/// Every change carries an epoch as a fencing token (Kleppmann, "How to do distributed locking", 2016). The cloud rejects an epoch below
+/// the highest that it has seen for the group, so late calls from a former owner have no effect. Cloud and network failures are returned as
+/// results, not thrown.
+/// </remarks>
 public interface ICloud
 {
-    /// <summary>Tells the group's new epoch. Once done, no call of an earlier epoch that is still under way has an effect any more.</summary>
+    /// <summary>Sets the group's epoch. Once this succeeds, in-flight calls with an earlier epoch have no effect.</summary>
     Task<CloudAnswer> FenceAsync(string group, long epoch, CancellationToken cancellation);
 
-    /// <summary>All servers of a group that exist.</summary>
+    /// <summary>Lists a group's servers.</summary>
     Task<CloudListing> ListAsync(string group, CancellationToken cancellation);
 
     /// <summary>
@@ -24,21 +25,21 @@ public interface ICloud
         return listing with { Servers = [.. listing.Servers.IntersectBy(servers, server => server.Id, StringComparer.Ordinal)] };
     }
 
-    /// <summary>Creates a server. The same client token again creates nothing more.</summary>
+    /// <summary>Creates a server. Repeating a client token does not create another.</summary>
     Task<CloudAnswer> CreateAsync(string group, long epoch, ServerOrder order, CancellationToken cancellation);
 
-    /// <summary>Deletes a server; one that is gone already counts as deleted.</summary>
+    /// <summary>Deletes a server. Also succeeds if the server no longer exists.</summary>
     Task<CloudAnswer> DeleteAsync(string group, long epoch, string server, CancellationToken cancellation);
 
-    /// <summary>Takes a server out of its group; it runs on. One that is gone counts as taken out.</summary>
+    /// <summary>Removes a server from its group and leaves it running. Also succeeds if the server no longer exists.</summary>
     Task<CloudAnswer> DisownAsync(string group, long epoch, string server, CancellationToken cancellation);
 
-    /// <summary>Has a load balancer send connections to a server.</summary>
+    /// <summary>Adds a server to a load balancer.</summary>
     Task<CloudAnswer> AttachAsync(string group, long epoch, string server, LoadBalancer balancer, CancellationToken cancellation);
 
-    /// <summary>Has a load balancer send no new connections to a server; those that there are may end.</summary>
+    /// <summary>Stops a load balancer from sending new connections to a server. Existing connections stay open.</summary>
     Task<CloudAnswer> DrainAsync(string group, long epoch, string server, LoadBalancer balancer, CancellationToken cancellation);
 
-    /// <summary>Takes a server's node from a load balancer; one that has none counts as done.</summary>
+    /// <summary>Removes a server from a load balancer. Also succeeds if the server is not attached.</summary>
     Task<CloudAnswer> DetachAsync(string group, long epoch, string server, string balancer, CancellationToken cancellation);
 }

@@ -1,39 +1,39 @@
 namespace ActorDist.Autoscale.Cloud;
 
-/// <summary>What a server's launch configuration says of load balancers; the server keeps it for life.</summary>
-/// <param name="Balancers">Those that it is to serve.</param>
-/// <param name="DrainingSeconds">How long its connections may take to end before it goes; 0: it goes at once.</param>
+/// <summary>A server's load balancer settings, fixed by the launch configuration when the server is created.</summary>
+/// <param name="Balancers">The load balancers to attach the server to.</param>
+/// <param name="DrainingSeconds">How long to wait for connections to close before removing the server. 0 disables draining.</param>
 public sealed record LoadBalancing(IReadOnlyList<LoadBalancer> Balancers, int DrainingSeconds)
 {
-    /// <summary>The most load balancers of a launch configuration.</summary>
+    /// <summary>The maximum number of load balancers in a launch configuration.</summary>
     public const int MaxBalancers = 5;
 
-    /// <summary>The longest name of one, in letters, digits, dots, hyphens and underscores.</summary>
+    /// <summary>The maximum length of a load balancer ID. IDs consist of letters, digits, dots, hyphens and underscores.</summary>
     public const int MaxId = 36;
 
-    /// <summary>The shortest draining, in seconds; 0 for none.</summary>
+    /// <summary>The minimum draining timeout in seconds, if draining is enabled.</summary>
     public const int MinDrainingSeconds = 30;
 
-    /// <summary>The longest draining, in seconds.</summary>
+    /// <summary>The maximum draining timeout in seconds.</summary>
     public const int MaxDrainingSeconds = 3600;
 
     /// <summary>No load balancers.</summary>
     public static LoadBalancing None { get; } = new([], 0);
 
-    /// <summary>Whether a name is one of a load balancer.</summary>
+    /// <summary>Whether the string is a valid load balancer ID.</summary>
     public static bool IsId(string id) =>
         id.Length is > 0 and <= MaxId && id.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '.' or '-' or '_');
 }
 
-/// <summary>A load balancer that a server is to serve.</summary>
-/// <param name="Id">The cloud's name for it.</param>
-/// <param name="Port">Where the server listens, 1 to 65535.</param>
+/// <summary>A load balancer to attach a server to.</summary>
+/// <param name="Id">The load balancer's ID in the cloud.</param>
+/// <param name="Port">The server's port, 1 to 65535.</param>
 public sealed record LoadBalancer(string Id, int Port);
 
-/// <summary>A server's node at a load balancer, as the cloud lists it.</summary>
-/// <param name="Balancer">The load balancer's name.</param>
-/// <param name="Port">Where it sends connections.</param>
-/// <param name="IsDraining">It gets no new connections; those that it has may end.</param>
-/// <param name="ChangedMs">Since when, Unix time in milliseconds by the cloud's clock.</param>
-/// <param name="Connections">How many it has.</param>
+/// <summary>A server's entry in a load balancer.</summary>
+/// <param name="Balancer">The load balancer's ID.</param>
+/// <param name="Port">The server port that receives the connections.</param>
+/// <param name="IsDraining">Whether the node keeps its connections but gets no new ones.</param>
+/// <param name="ChangedMs">The time of the last state change on the cloud's clock, in Unix milliseconds.</param>
+/// <param name="Connections">The number of open connections.</param>
 public sealed record BalancerNode(string Balancer, int Port, bool IsDraining, long ChangedMs, int Connections);

@@ -3,7 +3,7 @@ namespace ActorDist.Autoscale.Cloud;
 /// <summary>The header <c>Retry-After</c> (RFC 9110, section 10.2.3): seconds, or a date by the cloud's own clock.</summary>
 internal static class RetryAfter
 {
-    /// <summary>How long a reply asks to be left alone; null where it does not say.</summary>
+    /// <summary>The retry delay that the response requests, if any.</summary>
     public static TimeSpan? Of(HttpResponseMessage reply)
     {
         var wanted = reply.Headers.RetryAfter;

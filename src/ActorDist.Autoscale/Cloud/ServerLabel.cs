@@ -3,14 +3,14 @@ using System.Globalization;
 namespace ActorDist.Autoscale.Cloud;
 
 /// <summary>
-/// What the cloud lists with every server, so that whoever owns its group next knows it: <c>VERSION</c> of the launch configuration, and
-/// where that names load balancers <c>VERSION DRAINING-SECONDS ID:PORT ...</c>.
+/// A label stored with each server in the cloud, so that a later owner of the group can recover the server's settings. The format is
+/// <c>VERSION</c>, or <c>VERSION DRAINING-SECONDS ID:PORT ...</c> with load balancers.
 /// </summary>
-/// <param name="LaunchVersion">The launch configuration's version; 0 where the label says none.</param>
-/// <param name="Balancing">What it says of load balancers.</param>
+/// <param name="LaunchVersion">The version of the launch configuration, or 0 if the label has none.</param>
+/// <param name="Balancing">The load balancer settings.</param>
 public sealed record ServerLabel(long LaunchVersion, LoadBalancing Balancing)
 {
-    /// <summary>Reads a label; what somebody else wrote there says nothing.</summary>
+    /// <summary>Parses a label. Malformed parts fall back to their defaults.</summary>
     public static ServerLabel Parse(string text)
     {
         var words = text.Split(' ');

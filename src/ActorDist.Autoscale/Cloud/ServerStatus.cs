@@ -1,73 +1,73 @@
 namespace ActorDist.Autoscale.Cloud;
 
-/// <summary>The states of a server: all that OpenStack Nova's API reference lists, by its names.</summary>
+/// <summary>The server statuses in OpenStack Nova's API reference.</summary>
 public enum ServerStatus
 {
-    /// <summary>A state that this program does not know.</summary>
+    /// <summary>The status is unknown or not recognized.</summary>
     Unknown,
 
-    /// <summary>Runs.</summary>
+    /// <summary>The server is running.</summary>
     Active,
 
-    /// <summary>Is being built.</summary>
+    /// <summary>The server is being built.</summary>
     Build,
 
-    /// <summary>Restarts.</summary>
+    /// <summary>The server is being power-cycled.</summary>
     HardReboot,
 
-    /// <summary>Moves to another host.</summary>
+    /// <summary>The server is moving to another host.</summary>
     Migrating,
 
-    /// <summary>Its password is being changed.</summary>
+    /// <summary>The server's password is being reset.</summary>
     Password,
 
-    /// <summary>Is being built anew.</summary>
+    /// <summary>The server is being rebuilt from an image.</summary>
     Rebuild,
 
-    /// <summary>Is being resized.</summary>
+    /// <summary>The server is being resized.</summary>
     Resize,
 
-    /// <summary>Goes back to its old size.</summary>
+    /// <summary>A resize is being rolled back.</summary>
     RevertResize,
 
-    /// <summary>Somebody repairs it.</summary>
+    /// <summary>The server is in rescue mode.</summary>
     Rescue,
 
-    /// <summary>Waits for somebody to confirm its new size.</summary>
+    /// <summary>A resize is waiting for confirmation.</summary>
     VerifyResize,
 
-    /// <summary>Somebody put it to sleep.</summary>
+    /// <summary>The server is suspended.</summary>
     Suspended,
 
-    /// <summary>Switched off.</summary>
+    /// <summary>The server is powered off.</summary>
     Shutoff,
 
-    /// <summary>Broken.</summary>
+    /// <summary>The server has failed.</summary>
     Error,
 
-    /// <summary>Deleted.</summary>
+    /// <summary>The server is permanently deleted.</summary>
     Deleted,
 
-    /// <summary>Its operating system restarts it.</summary>
+    /// <summary>The server's operating system is rebooting.</summary>
     Reboot,
 
-    /// <summary>Somebody froze it; it keeps its memory.</summary>
+    /// <summary>The server is paused, with its state kept in memory.</summary>
     Paused,
 
-    /// <summary>Somebody put it away; its disk is kept.</summary>
+    /// <summary>The server is shelved: stopped, with its disk preserved.</summary>
     Shelved,
 
-    /// <summary>The same, and its host has given its place to others.</summary>
+    /// <summary>The server is shelved and has been removed from its host.</summary>
     ShelvedOffloaded,
 
-    /// <summary>Deleted, and can be restored for some time.</summary>
+    /// <summary>The server is deleted, but can be restored for a limited time.</summary>
     SoftDeleted,
 }
 
-/// <summary>States by name.</summary>
+/// <summary>Parses server statuses.</summary>
 public static class ServerStatuses
 {
-    /// <summary>The state that Nova calls so; <see cref="ServerStatus.Unknown"/> for any other text.</summary>
+    /// <summary>Parses a Nova status name. Returns <see cref="ServerStatus.Unknown"/> for any other text.</summary>
     public static ServerStatus Parse(string name)
     {
         ArgumentNullException.ThrowIfNull(name);

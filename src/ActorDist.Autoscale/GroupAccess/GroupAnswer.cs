@@ -4,19 +4,19 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Autoscale.Doors;
 
-/// <summary>What became of a decision.</summary>
-/// <param name="Group">The group.</param>
-/// <param name="Kind">Done: the reply says how it was decided. Else nothing was done, or it is not known.</param>
-/// <param name="Reply">How it was decided.</param>
-/// <param name="Error">Why not, or why it is not known.</param>
+/// <summary>The result of sending a command to a group.</summary>
+/// <param name="Group">The group, as <c>TENANT/ID</c>.</param>
+/// <param name="Kind">Whether the group processed the command. A processed command may still have been rejected.</param>
+/// <param name="Reply">The group's reply, if it processed the command.</param>
+/// <param name="Error">The reason for a failed or unknown outcome.</param>
 public sealed record GroupAnswer(string Group, OutcomeKind Kind, GroupReply? Reply, string Error)
 {
-    /// <summary>Whether a request with the same idempotency key is being decided at this node; nothing was done for this one.</summary>
+    /// <summary>True if the request was not run because another with the same idempotency key is in progress on this node.</summary>
     public bool IsInProgress { get; init; }
 
-    /// <summary>Refused for a cooldown: when it has passed; null where it has.</summary>
+    /// <summary>The remaining cooldown after a cooldown rejection, or null if none remains.</summary>
     public TimeSpan? RetryAfter { get; init; }
 
-    /// <summary>Why a tenant's list did not take a new group; null where it did, or was not asked.</summary>
+    /// <summary>The reason that a new group could not be added to its tenant, if any.</summary>
     public TenantOutcome? Listed { get; init; }
 }

@@ -24,7 +24,8 @@ internal sealed class GroupCreator(IConsensus consensus, GroupReads reads, Group
         var (stamp, options) = (writes.Stamp(key, asked), GroupWrites.Keyed(key, asked));
         var added = await AddAsync(tenant, stamp, groupId, options with { HasSteps = true });
 
-        // A rejection is recorded too, so the second attempt has its own key. A retry finds nothing to forget, but must replay it.
+        // The rejection is stored under the idempotency key, so the attempt after the cleanup needs its own key. A client's retry must
+        // replay that second attempt even though nothing is left to clean up.
         if (added.Outcome == TenantOutcome.TooManyGroups && (await ForgetAbandonedAsync(tenant) || added.StepKeyPrefix is not null))
             added = await AddAsync(tenant, stamp, groupId, GroupWrites.Keyed(added.StepKeyPrefix is { } step ? $"{step}2" : null, asked));
         return added switch
@@ -56,7 +57,9 @@ internal sealed class GroupCreator(IConsensus consensus, GroupReads reads, Group
         return new Added(outcome.Kind, reply.Outcome, reply.GroupId, null, answer.StepKeyPrefix);
     }
 
-    /// <summary>Takes groups out of a tenant's list that were never created, or are gone; whether there were any.</summary>
+    /// <summary>
+    /// Removes the tenant's entries for groups that were deleted or never fully created. Returns whether any were removed.
+    /// </summary>
     private async Task<bool> ForgetAbandonedAsync(string tenant)
     {
         var before = time.GetUtcNow().ToUnixTimeMilliseconds() - TenantStateMachine.AbandonedMs;
@@ -70,6 +73,6 @@ internal sealed class GroupCreator(IConsensus consensus, GroupReads reads, Group
         return forgotten;
     }
 
-    /// <summary>What a tenant's list answered to a group that was to be added.</summary>
+    /// <summary>The result of adding a group to its tenant's list.</summary>
     private sealed record Added(OutcomeKind Kind, TenantOutcome Outcome, Guid GroupId, string? Error, string? StepKeyPrefix = null);
 }

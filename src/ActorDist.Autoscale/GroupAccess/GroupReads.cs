@@ -5,13 +5,13 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Autoscale.GroupAccess;
 
-/// <summary>Reads the registers of groups, <c>TENANT/ID</c>, and of tenants.</summary>
+/// <summary>Reads group and tenant registers. Groups are identified as <c>TENANT/ID</c>.</summary>
 internal sealed class GroupReads(IConsensus consensus)
 {
     private const int Page = 1000;
     private static readonly byte[] Get = GroupCommandEncoding.Encode(new GroupCommand.Get());
 
-    /// <summary>A group as a quorum knows it; null where there is none.</summary>
+    /// <summary>Reads a group from a quorum. Returns null if it does not exist.</summary>
     public async Task<GroupState?> ReadAsync(string group)
     {
         var outcome = await AskAsync(group, ReadMode.Linearizable);
@@ -20,11 +20,13 @@ internal sealed class GroupReads(IConsensus consensus)
             : outcome.Reply.IsEmpty ? null : GroupStateEncoding.Decode(outcome.Reply);
     }
 
-    /// <summary>A group as this node knows it. One that it has not heard of may have been created just now, so a quorum is asked then.</summary>
+    /// <summary>
+    /// Reads a group from the local replica. Falls back to a quorum read if it is missing, since it may have just been created.
+    /// </summary>
     public async Task<GroupState?> PeekAsync(string group) =>
         await AskAsync(group, ReadMode.Stale) is { Kind: OutcomeKind.Done, Reply: { IsEmpty: false } known } ? GroupStateEncoding.Decode(known) : await ReadAsync(group);
 
-    /// <summary><c>TENANT/NAME</c> from this node's own copy, which needs no quorum. The ID if it has no copy.</summary>
+    /// <summary>Looks up <c>TENANT/NAME</c> on the local replica, without a quorum. Falls back to the group's ID.</summary>
     public async Task<string> NameOfAsync(string group) => group.Split('/') is [var tenant, var id]
         && TenantStateMachine.IsValid(tenant) && Guid.TryParse(id, out _)
         && await AskAsync(group, ReadMode.Stale) is { Kind: OutcomeKind.Done, Reply: { IsEmpty: false } known }
@@ -39,7 +41,7 @@ internal sealed class GroupReads(IConsensus consensus)
         return reply is null ? null : GroupReply.Decode(reply);
     }
 
-    /// <summary>The version and binary form of a <see cref="TenantState"/> as a quorum knows it.</summary>
+    /// <summary>Reads the version and the encoded <see cref="TenantState"/> from a quorum.</summary>
     public async Task<(long Version, ReadOnlyMemory<byte> Listing)> ReadTenantAsync(string tenant)
     {
         var outcome = (await consensus.ExecuteAsync(

@@ -6,7 +6,7 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Autoscale.GroupAccess;
 
-/// <summary>Maintains the registers that lead from a webhook's capability to its group and policy.</summary>
+/// <summary>Maintains the index from a webhook's capability to its group and policy.</summary>
 internal sealed class GroupWebhooks(IConsensus consensus, GroupReads reads, GroupWrites writes)
 {
     /// <summary>Looks up the hash of a capability. Returns null if there is no such webhook.</summary>
@@ -33,7 +33,7 @@ internal sealed class GroupWebhooks(IConsensus consensus, GroupReads reads, Grou
         if (await reads.ReadAsync(name) is not { } group)
             return new GroupAnswer(name, OutcomeKind.Done, new GroupReply(GroupOutcome.NoSuchGroup, 0, 0, stamp.RequestId), "");
 
-        // The place of a webhook that is never made leads nowhere; a webhook without a place would never be found.
+        // Write the index entries first. An entry without a webhook is harmless, but a webhook without an entry is unreachable.
         (Guid Id, RegisterKey Place)[] places = [.. Enumerable.Range(0, webhooks.Count).Select(i => DerivedId.Of(stamp.RequestId, i))
             .Select(id => (id, WebhookStateMachine.KeyOf(WebhookCapability.HashOf(WebhookCapability.Of(group.Secret.Span, id)))))];
         foreach (var (id, place) in places)

@@ -21,7 +21,9 @@ internal sealed class GroupWrites(
         return ExecuteAsync(group, command(Stamp(key, asked)), Keyed(key, asked));
     }
 
-    /// <summary>Refuses a request while another with its key is being decided at this node; that one's answer is asked for again later.</summary>
+    /// <summary>
+    /// Runs a request unless another with the same key is in progress on this node. In that case, the client must retry later.
+    /// </summary>
     public async Task<GroupAnswer> OnceAsync(string scope, string? key, Func<Task<GroupAnswer>> decide)
     {
         if (key is not null && !_deciding.TryAdd((scope, key), 0))
@@ -52,7 +54,7 @@ internal sealed class GroupWrites(
     private static byte[] Fingerprint(GroupCommand command) =>
         GroupCommandEncoding.Encode(command is GroupCommand.Scale scale ? scale with { ExpectedName = null } : command);
 
-    /// <summary>A retry comes at another time and is another request, and asks for the same.</summary>
+    /// <summary>Matches retries on the command without its stamp, because each retry has a new timestamp and request ID.</summary>
     public static OperationOptions Keyed(string? key, byte[] asked) => new(IdempotencyKey: key) { Request = asked };
 
     public async Task<GroupAnswer> ExecuteAsync(string group, GroupCommand command, OperationOptions options)
@@ -85,7 +87,7 @@ internal sealed class GroupWrites(
         };
     }
 
-    /// <summary>How long a cooldown still forbids what a command asks for; null where it does not any more.</summary>
+    /// <summary>The remaining cooldown that blocks a command, or null if it has expired.</summary>
     private async Task<TimeSpan?> CooldownLeftAsync(string name, GroupCommand command)
     {
         if (await reads.ReadAsync(name) is not { } group)

@@ -7,8 +7,8 @@ using ActorDist.Cluster.Registers.Receipts;
 namespace ActorDist.Autoscale.Doors;
 
 /// <summary>
-/// The typed client of the scaling groups, for actors and hosted services of this process. A decision is on the disks of a majority before it
-/// is answered; the group's owner is woken then.
+/// The in-process client for scaling groups. A change is durable on a majority of replicas before it is acknowledged. The client then wakes
+/// the group's owner.
 /// </summary>
 public sealed class ScalingGroups
 {
@@ -42,32 +42,27 @@ public sealed class ScalingGroups
 
     internal bool HasGuard => _guard is not null;
 
-    /// <summary>Creates a group with as many servers desired as its minimum. The same key again names the group that was created with it.</summary>
-    /// <param name="tenant">Whose group.</param>
-    /// <param name="key">The idempotency key; null for none.</param>
-    /// <param name="configuration">How many servers it may have.</param>
-    /// <param name="launch">How its servers are made, JSON.</param>
-    /// <param name="policies">Its policies.</param>
-    /// <exception cref="FormatException">The tenant's name is not allowed.</exception>
+    /// <summary>Creates a group at its minimum size. A retry with the same key returns the original group.</summary>
+    /// <param name="tenant">The tenant that owns the group.</param>
+    /// <param name="key">The optional idempotency key.</param>
+    /// <param name="configuration">The group's name, size limits and cooldown.</param>
+    /// <param name="launch">The launch configuration as JSON.</param>
+    /// <param name="policies">The initial policies.</param>
+    /// <exception cref="FormatException">The tenant name is invalid.</exception>
     public Task<GroupAnswer> CreateAsync(
         string tenant, string? key, GroupConfiguration configuration, ReadOnlyMemory<byte> launch, IReadOnlyList<PolicyDraft> policies) =>
         Store.Creator.CreateAsync(tenant, key, configuration, launch, policies);
 
-    /// <summary>Adds webhooks to a policy, each reachable by its capability from the first moment.</summary>
-    /// <param name="tenant">Whose group.</param>
-    /// <param name="groupId">The group.</param>
-    /// <param name="policyId">The policy.</param>
-    /// <param name="key">The idempotency key; null for none.</param>
-    /// <param name="webhooks">The webhooks.</param>
-    /// <exception cref="QuorumUnavailableException">No quorum answered.</exception>
+    /// <summary>Adds webhooks to a policy, under an optional idempotency key. Their URLs work immediately.</summary>
+    /// <exception cref="QuorumUnavailableException">No quorum responded.</exception>
     public Task<GroupAnswer> AddWebhooksAsync(string tenant, Guid groupId, Guid policyId, string? key, IReadOnlyList<WebhookDraft> webhooks) =>
         Store.Webhooks.AddAsync(tenant, groupId, policyId, key, webhooks);
 
-    /// <summary>Executes the policy of a webhook for somebody who has its capability; null where there is no such webhook.</summary>
-    /// <param name="capability">The capability.</param>
-    /// <param name="key">The idempotency key; null for none.</param>
-    /// <param name="metric">The value of the policy's metric; not a number where none was given.</param>
-    /// <exception cref="QuorumUnavailableException">No quorum answered.</exception>
+    /// <summary>Executes a webhook's policy. Returns null if the capability is unknown.</summary>
+    /// <param name="capability">The secret from the webhook's URL.</param>
+    /// <param name="key">The optional idempotency key.</param>
+    /// <param name="metric">The metric value, or NaN if none was given.</param>
+    /// <exception cref="QuorumUnavailableException">No quorum responded.</exception>
     public async Task<GroupAnswer?> ExecuteWebhookAsync(ReadOnlyMemory<byte> capability, string? key, double metric)
     {
         var hash = WebhookCapability.HashOf(capability.Span);
@@ -79,11 +74,11 @@ public sealed class ScalingGroups
             stamp => new GroupCommand.ExecuteWebhook(stamp, place.PolicyId, place.WebhookId, hash, metric));
     }
 
-    /// <summary>Has something decided about a group, and wakes its owner where something may have changed.</summary>
-    /// <param name="group">The group, <c>TENANT/GROUP</c>.</param>
-    /// <param name="key">The idempotency key; null for none.</param>
-    /// <param name="command">What to decide, with a stamp.</param>
-    /// <exception cref="FormatException">The name is not one of a group.</exception>
+    /// <summary>Executes a command on a group, and wakes the owner if the group may have changed.</summary>
+    /// <param name="group">The group, as <c>TENANT/ID</c>.</param>
+    /// <param name="key">The optional idempotency key.</param>
+    /// <param name="command">Builds the command from a stamp. It is called more than once.</param>
+    /// <exception cref="FormatException">The group identifier is malformed.</exception>
     public Task<GroupAnswer> DecideAsync(string group, string? key, Func<CommandStamp, GroupCommand> command) =>
         Store.Writes.OnceAsync(group, key, async () =>
             key is not null && _guard is not null && command(default) is GroupCommand.Scale scale
@@ -91,15 +86,15 @@ public sealed class ScalingGroups
                 ? answerOfRequest
                 : await Store.Writes.DecideAsync(group, key, command));
 
-    /// <summary>Reads a group; null where there is none.</summary>
-    /// <param name="group">The group, <c>TENANT/GROUP</c>.</param>
-    /// <exception cref="FormatException">The name is not one of a group.</exception>
-    /// <exception cref="QuorumUnavailableException">No quorum answered.</exception>
+    /// <summary>Reads a group. Returns null if it does not exist.</summary>
+    /// <param name="group">The group, as <c>TENANT/ID</c>.</param>
+    /// <exception cref="FormatException">The group identifier is malformed.</exception>
+    /// <exception cref="QuorumUnavailableException">No quorum responded.</exception>
     public Task<GroupState?> ReadAsync(string group) => Store.Reads.ReadAsync(group);
 
-    /// <summary>A tenant's groups, <c>TENANT/GROUP</c>, in the order of their creation.</summary>
-    /// <exception cref="FormatException">The tenant's name is not allowed.</exception>
-    /// <exception cref="QuorumUnavailableException">No quorum answered.</exception>
+    /// <summary>Lists a tenant's groups as <c>TENANT/ID</c>, oldest first.</summary>
+    /// <exception cref="FormatException">The tenant name is invalid.</exception>
+    /// <exception cref="QuorumUnavailableException">No quorum responded.</exception>
     public async Task<IReadOnlyList<string>> ListAsync(string tenant) =>
         [.. (await Store.Reads.ListTenantAsync(tenant)).Select(group => $"{tenant}/{group.Id}")];
 
@@ -109,36 +104,36 @@ public sealed class ScalingGroups
     /// <inheritdoc cref="GroupReads.NameOfAsync"/>
     internal Task<string> NameOfAsync(string group) => Store.Reads.NameOfAsync(group);
 
-    /// <summary>The group that is meant, <c>TENANT/ID</c>; null where there is none.</summary>
-    /// <param name="group">
-    /// <c>TENANT/ID</c>, <c>TENANT/NAME</c>, a name of the tenant <see cref="GroupNames.UsualTenant"/>, or an ID or a name that only one group of all tenants has.
-    /// </param>
-    /// <exception cref="AmbiguousNameException">Several groups are called so.</exception>
-    /// <exception cref="FormatException">The tenant's name is not allowed.</exception>
-    /// <exception cref="QuorumUnavailableException">No quorum answered.</exception>
+    /// <summary>Resolves a group reference to <c>TENANT/ID</c>. Returns null if no group matches.</summary>
+    /// <param name="group"><c>TENANT/ID</c>, <c>TENANT/NAME</c>, a name in <see cref="GroupNames.UsualTenant"/>, or an ID or name that is
+    /// unique across tenants.</param>
+    /// <exception cref="AmbiguousNameException">Several groups have the name.</exception>
+    /// <exception cref="FormatException">The tenant name is invalid.</exception>
+    /// <exception cref="QuorumUnavailableException">No quorum responded.</exception>
     public Task<string?> FindAsync(string group) => Store.Finder.FindAsync(group);
 
-    /// <summary>Whom a change is for. With a key that has come with these names before, those whom they meant then, whatever has become of them.</summary>
-    /// <param name="group">A group, as <see cref="FindAsync"/> takes it.</param>
-    /// <param name="policy">The ID or the name of a policy of it; null for none.</param>
-    /// <param name="webhook">The ID or the name of a webhook of that; null for none.</param>
-    /// <param name="key">The idempotency key of the change; null for none.</param>
-    /// <exception cref="AmbiguousNameException">Several are called so.</exception>
-    /// <exception cref="FormatException">The tenant's name is not allowed.</exception>
-    /// <exception cref="QuorumUnavailableException">No quorum answered, or there is no room for a new key.</exception>
+    /// <summary>
+    /// Resolves the target of a change to IDs. A retry with the same key and names gets the original IDs, even after a rename or deletion.
+    /// </summary>
+    /// <param name="group">A group reference, as for <see cref="FindAsync"/>.</param>
+    /// <param name="policy">The optional ID or name of one of the group's policies.</param>
+    /// <param name="webhook">The optional ID or name of one of the policy's webhooks.</param>
+    /// <param name="key">The optional idempotency key.</param>
+    /// <exception cref="AmbiguousNameException">A name matches several items.</exception>
+    /// <exception cref="FormatException">The tenant name is invalid.</exception>
+    /// <exception cref="QuorumUnavailableException">No quorum responded, or the idempotency store is full.</exception>
     public Task<Addressee> AddresseeAsync(string group, string? policy, string? webhook, string? key) =>
         Store.Addressees.FindAsync(group, policy, webhook, key);
 
-    /// <summary>Whether a request comes before a moment that it names. With a key, whether it did when it first came.</summary>
-    /// <param name="tenant">Whose request.</param>
-    /// <param name="moment">The moment.</param>
-    /// <param name="key">The idempotency key; null for none.</param>
-    /// <exception cref="QuorumUnavailableException">No quorum answered, or there is no room for a new key.</exception>
+    /// <summary>
+    /// Checks whether a request arrived before the given time. A retry with the same idempotency key gets the original result.
+    /// </summary>
+    /// <exception cref="QuorumUnavailableException">No quorum responded, or the idempotency store is full.</exception>
     public Task<bool> ComesBeforeAsync(string tenant, DateTimeOffset moment, string? key) => Store.ComesBeforeAsync(tenant, moment, key);
 
-    /// <summary>Groups of all tenants by name, as this node knows them: some may have changed since.</summary>
-    /// <param name="limit">At most so many.</param>
-    /// <exception cref="QuorumUnavailableException">No quorum answered.</exception>
+    /// <summary>Lists the groups of all tenants in key order. Their states come from the local replica and may be stale.</summary>
+    /// <param name="limit">The maximum number of groups.</param>
+    /// <exception cref="QuorumUnavailableException">No quorum responded.</exception>
     public async Task<IReadOnlyList<KeyValuePair<string, GroupState>>> SurveyAsync(int limit)
     {
         var groups = new List<KeyValuePair<string, GroupState>>();
@@ -154,6 +149,8 @@ public sealed class ScalingGroups
         return groups;
     }
 
-    /// <summary>Only for the public constructors of <see cref="GroupEffectStore"/>, which promise to guard an existing client.</summary>
+    /// <summary>
+    /// Installs the guard on an existing client. Only the public constructors of <see cref="GroupEffectStore"/> need this.
+    /// </summary>
     internal void AddGuard(ScaleKeyGuard guard) => _guard = guard;
 }

@@ -2,15 +2,16 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Autoscale.Groups;
 
-/// <summary>One entry of a group's history.</summary>
-/// <param name="AtMs">When, Unix time in milliseconds.</param>
-/// <param name="Kind">What happened.</param>
-/// <param name="Outcome">Whether it was done, or why not.</param>
-/// <param name="RequestId">The request that it came of.</param>
-/// <param name="From">Servers desired before.</param>
-/// <param name="To">Servers desired after.</param>
-/// <param name="Subject">The policy or webhook, or the <see cref="CommandStamp.Key"/> of a request that hit a limit. Otherwise empty.</param>
-/// <param name="Detail">The server, the number of servers, the error: what the kind calls for.</param>
+/// <summary>An entry in a group's history.</summary>
+/// <param name="AtMs">The time in Unix milliseconds.</param>
+/// <param name="Kind">The type of event.</param>
+/// <param name="Outcome">Success, or the reason for a rejection.</param>
+/// <param name="RequestId">The request that caused the event.</param>
+/// <param name="From">The desired size before the event.</param>
+/// <param name="To">The desired size after the event.</param>
+/// <param name="Subject">The policy or webhook, or the <see cref="CommandStamp.Key"/> of a request that hit a limit. Otherwise
+/// empty.</param>
+/// <param name="Detail">Text that depends on the kind, such as a server ID, a count or an error.</param>
 public sealed record Activity(
     long AtMs, ActivityKind Kind, GroupOutcome Outcome, Guid RequestId, int From, int To, Guid Subject, string Detail)
 {
@@ -43,54 +44,54 @@ public sealed record Activity(
     }
 }
 
-/// <summary>What happened to a group.</summary>
+/// <summary>The type of an event in a group's history.</summary>
 public enum ActivityKind : byte
 {
-    /// <summary>It was created.</summary>
+    /// <summary>The group was created.</summary>
     Created,
 
-    /// <summary>Its configuration was replaced.</summary>
+    /// <summary>The configuration was replaced.</summary>
     Configured,
 
-    /// <summary>Its launch configuration was replaced.</summary>
+    /// <summary>The launch configuration was replaced.</summary>
     LaunchChanged,
 
-    /// <summary>A policy was executed for somebody who asked.</summary>
+    /// <summary>A client executed a policy directly.</summary>
     PolicyExecuted,
 
     /// <summary>A policy was executed through one of its webhooks.</summary>
     WebhookExecuted,
 
-    /// <summary>A policy was executed at its time.</summary>
+    /// <summary>A policy's schedule fired.</summary>
     ScheduleFired,
 
-    /// <summary>Servers were asked to be made as many as desired.</summary>
+    /// <summary>Convergence was requested.</summary>
     ConvergeAsked,
 
-    /// <summary>It was paused.</summary>
+    /// <summary>The group was paused.</summary>
     Paused,
 
-    /// <summary>It was resumed.</summary>
+    /// <summary>The group was resumed.</summary>
     Resumed,
 
-    /// <summary>A server was taken out by name.</summary>
+    /// <summary>A client removed a specific server.</summary>
     ServerRemoved,
 
     /// <summary>Servers were chosen to be deleted.</summary>
     VictimsChosen,
 
-    /// <summary>As many servers as desired are in service.</summary>
+    /// <summary>The group reached its desired state.</summary>
     Converged,
 
-    /// <summary>It went into error.</summary>
+    /// <summary>The group entered the error state.</summary>
     Failed,
 
-    /// <summary>It came out of error.</summary>
+    /// <summary>The group left the error state.</summary>
     Recovered,
 
-    /// <summary>It was asked to be deleted.</summary>
+    /// <summary>Deletion of the group was requested.</summary>
     DeletionAsked,
 
-    /// <summary>A number of servers more or fewer was asked for, without a policy.</summary>
+    /// <summary>A size change was requested directly, without a policy.</summary>
     ScaleAsked,
 }

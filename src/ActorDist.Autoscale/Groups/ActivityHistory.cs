@@ -9,13 +9,13 @@ public sealed class ActivityHistory
 
     private ActivityHistory(BoundedLog log) => _log = log;
 
-    /// <summary>Nothing happened.</summary>
+    /// <summary>An empty history.</summary>
     public static ActivityHistory Empty { get; } = new(BoundedLog.Empty);
 
     /// <summary>The activities, oldest first.</summary>
     public IEnumerable<Activity> Activities => _log.Entries().Select(entry => Activity.Decode(entry.Span));
 
-    /// <summary>Adds what happened now.</summary>
+    /// <summary>Returns a copy with the activity appended.</summary>
     public ActivityHistory Add(Activity activity) => new(_log.Add(activity.Encode(), GroupLimits.MaxActivities, out _));
 
     internal void WriteTo(ref SpanWriter writer) => _log.WriteTo(ref writer);

@@ -1,30 +1,30 @@
 namespace ActorDist.Autoscale.Groups;
 
-/// <summary>What a policy does to the desired number of servers.</summary>
+/// <summary>The way a policy changes the desired number of servers.</summary>
 public abstract record Adjustment
 {
     private Adjustment()
     {
     }
 
-    /// <summary>Whether it needs to be told the value of a metric.</summary>
+    /// <summary>Whether the adjustment requires a metric value.</summary>
     public virtual bool NeedsMetric => false;
 
-    /// <summary>The number wanted, before the group's bounds apply.</summary>
-    /// <param name="current">The number desired now.</param>
-    /// <param name="metric">The metric's value, for those that need one.</param>
+    /// <summary>Computes the new desired size, before the group's minimum and maximum are applied.</summary>
+    /// <param name="current">The current desired size.</param>
+    /// <param name="metric">The metric value, if the adjustment requires one.</param>
     public abstract decimal Wanted(int current, double metric);
 
-    /// <summary>So many servers more, or fewer.</summary>
-    /// <param name="Servers">Not 0.</param>
+    /// <summary>Adds or removes a fixed number of servers.</summary>
+    /// <param name="Servers">The signed change. Must not be 0.</param>
     public sealed record Change(int Servers) : Adjustment
     {
         /// <inheritdoc />
         public override decimal Wanted(int current, double metric) => (decimal)current + Servers;
     }
 
-    /// <summary>So many per cent more, or fewer, rounded away from zero so that any change is at least one server.</summary>
-    /// <param name="Value">Not 0.</param>
+    /// <summary>Changes the size by a percentage. The change is rounded away from zero to whole servers.</summary>
+    /// <param name="Value">The signed percentage. Must not be 0.</param>
     public sealed record Percent(decimal Value) : Adjustment
     {
         /// <inheritdoc />
@@ -32,15 +32,15 @@ public abstract record Adjustment
             current * Value / 100, Value < 0 ? MidpointRounding.ToNegativeInfinity : MidpointRounding.ToPositiveInfinity);
     }
 
-    /// <summary>Exactly so many servers.</summary>
-    /// <param name="Capacity">From 0.</param>
+    /// <summary>Sets the desired size to a fixed value.</summary>
+    /// <param name="Capacity">The number of servers, 0 or more.</param>
     public sealed record Exact(int Capacity) : Adjustment
     {
         /// <inheritdoc />
         public override decimal Wanted(int current, double metric) => Capacity;
     }
 
-    /// <summary>The change of the step that the metric lies in; none where it lies in no step.</summary>
+    /// <summary>Applies the step whose range contains the metric. If no step matches, the size is unchanged.</summary>
     /// <param name="Bounds">The steps, in order and without overlap.</param>
     public sealed record Steps(IReadOnlyList<Step> Bounds) : Adjustment
     {
@@ -53,8 +53,8 @@ public abstract record Adjustment
     }
 
     /// <summary>
-    /// So many servers that the metric, which falls as servers are added, meets its target: <c>ceil(serving * metric / target)</c>, and no
-    /// change within the tolerance (the formula of Kubernetes' horizontal pod autoscaler).
+    /// Scales to keep a metric at its target, using the formula of the Kubernetes Horizontal Pod Autoscaler: <c>ceil(serving * metric /
+    /// target)</c>. The metric must fall as servers are added.
     /// </summary>
     /// <param name="Target">The value to hold, above 0.</param>
     /// <param name="Tolerance">No change while <c>|metric / target - 1|</c> is at most this.</param>
@@ -67,7 +67,9 @@ public abstract record Adjustment
         /// <inheritdoc />
         public override decimal Wanted(int current, double metric) => Wanted(current, serving: current, metric);
 
-        /// <summary>The metric describes only the servers that serve. Those that are being built are already part of the answer.</summary>
+        /// <summary>
+        /// Scales from the number of active servers, because the metric does not yet reflect those that are still building.
+        /// </summary>
         internal int Wanted(int desired, int serving, double metric)
         {
             // Rounding keeps 25 * 56 / 50 from becoming 28.000000000000004, and so 29.
@@ -82,9 +84,9 @@ public abstract record Adjustment
         }
     }
 
-    /// <summary>A range of a metric and what it asks for.</summary>
-    /// <param name="Lower">From here; negative infinity for no bound.</param>
-    /// <param name="Upper">Up to here, exclusive; positive infinity for no bound.</param>
+    /// <summary>A metric range and its adjustment.</summary>
+    /// <param name="Lower">The inclusive lower bound, or negative infinity.</param>
+    /// <param name="Upper">The exclusive upper bound, or positive infinity.</param>
     /// <param name="By">A <see cref="Change"/>, <see cref="Percent"/> or <see cref="Exact"/>.</param>
     public sealed record Step(double Lower, double Upper, Adjustment By);
 }

@@ -3,8 +3,8 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Autoscale.Groups;
 
 /// <summary>
-/// Entries in their binary form, oldest first, of which the oldest is dropped when there are too many. Immutable. Adding copies bytes and
-/// decodes nothing: a group keeps more than a hundred of them, and every command adds some.
+/// An immutable log of encoded entries that evicts the oldest when it is full. Most commands append to a log, so appending copies the bytes
+/// without decoding them.
 /// </summary>
 internal sealed class BoundedLog
 {
@@ -20,10 +20,10 @@ internal sealed class BoundedLog
 
     public int Count { get; }
 
-    /// <summary>Adds an entry.</summary>
-    /// <param name="entry">Its binary form.</param>
-    /// <param name="limit">The most entries.</param>
-    /// <param name="dropped">The entry that had to go; empty where none had.</param>
+    /// <summary>Returns a copy with the entry appended.</summary>
+    /// <param name="entry">The encoded entry.</param>
+    /// <param name="limit">The maximum number of entries.</param>
+    /// <param name="dropped">The evicted entry, or an empty span.</param>
     public BoundedLog Add(ReadOnlySpan<byte> entry, int limit, out ReadOnlySpan<byte> dropped)
     {
         var kept = _entries.Span;

@@ -5,33 +5,31 @@ using System.Text;
 
 namespace ActorDist.Autoscale.Groups;
 
-/// <summary>Who asks, when, and by what name a retry is known. Made outside, so that the state machine has neither clock nor chance.</summary>
-/// <param name="NowMs">Unix time in milliseconds.</param>
-/// <param name="RequestId">The request; names what it creates (<see cref="DerivedId"/>).</param>
-/// <param name="Key">The idempotency key's ID, or the request's own.</param>
-/// <param name="BodyHash">Tells requests with one key apart that are not the same.</param>
-/// <param name="KeyMadeMs">When the key was made, for one that says so (UUID version 7); 0 for others.</param>
+/// <summary>The time and identity of a command. The caller supplies them, so that the state machine stays deterministic.</summary>
+/// <param name="NowMs">The time in Unix milliseconds.</param>
+/// <param name="RequestId">The request ID, from which the IDs of created items are derived (<see cref="DerivedId"/>).</param>
+/// <param name="Key">The hash of the idempotency key, or the request ID if there is no key.</param>
+/// <param name="BodyHash">The hash of the request body, to detect a key that is reused for a different request.</param>
+/// <param name="KeyMadeMs">The key's timestamp if it is a version 7 UUID, otherwise 0.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct CommandStamp(long NowMs, Guid RequestId, Guid Key, ulong BodyHash, long KeyMadeMs)
 {
     private const int GuidBytes = 16;
 
-    /// <summary>No key has this time, which needs more than 48 bits. Older nodes ignore it.</summary>
+    /// <summary>A sentinel for <c>KeyMadeMs</c>, outside the 48-bit range of UUID timestamps. Older nodes ignore it.</summary>
     private const long Waiver = 1L << 48;
 
-    /// <summary>Set while clients resend their requests after a restore, which they do faster than the first time.</summary>
+    /// <summary>
+    /// Whether to ignore cooldowns. After a restore, clients resend their requests faster than they originally sent them.
+    /// </summary>
     internal bool WaivesCooldowns => KeyMadeMs == Waiver;
 
     internal CommandStamp WithoutCooldowns() => this with { KeyMadeMs = Waiver };
 
-    /// <summary>A stamp of a request without an idempotency key: its own ID is one.</summary>
+    /// <summary>Creates a stamp for a request without an idempotency key. The request ID serves as the key.</summary>
     public static CommandStamp Of(long nowMs, Guid requestId) => new(nowMs, requestId, requestId, 0, 0);
 
-    /// <summary>A stamp of a request with an idempotency key.</summary>
-    /// <param name="nowMs">Unix time in milliseconds.</param>
-    /// <param name="requestId">The request.</param>
-    /// <param name="key">What its client calls it.</param>
-    /// <param name="body">What it asks for.</param>
+    /// <summary>Creates a stamp for a request with an idempotency key. The time is in Unix milliseconds.</summary>
     public static CommandStamp Of(long nowMs, Guid requestId, string key, ReadOnlySpan<byte> body) => new(
         nowMs,
         requestId,

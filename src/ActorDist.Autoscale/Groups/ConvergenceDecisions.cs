@@ -1,8 +1,8 @@
 namespace ActorDist.Autoscale.Groups;
 
 /// <summary>
-/// The rules of what converges a group. Whoever converges presents a fencing token; a lower one than a group has seen is refused, so a
-/// converger that was paused past its lease cannot undo what its successor did.
+/// Applies a converger's commands to a group. A command with an outdated fencing token is rejected, so a stalled former owner cannot undo
+/// its successor's work.
 /// </summary>
 internal static class ConvergenceDecisions
 {
@@ -72,8 +72,8 @@ internal static class ConvergenceDecisions
     }
 
     /// <summary>
-    /// Whether all of them are servers that may be chosen, and as many as desired are left. What is broken, or on its way out, counts for
-    /// nothing and may always go.
+    /// Checks that the selected servers exist and are unprotected, and that the desired number would remain. Servers that have failed or
+    /// are already being removed do not count, and can always be selected.
     /// </summary>
     private static bool MayGo(GroupState group, HashSet<string> chosen)
     {

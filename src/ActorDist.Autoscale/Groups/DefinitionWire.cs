@@ -3,7 +3,7 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Autoscale.Groups;
 
-/// <summary>The binary forms of what a tenant writes: configurations, policies, webhooks.</summary>
+/// <summary>Encodes and decodes configurations, policies and webhooks.</summary>
 internal static class DefinitionWire
 {
     private enum AdjustmentTag : byte

@@ -1,6 +1,6 @@
 namespace ActorDist.Autoscale.Groups;
 
-/// <summary>Which of the servers in service go first when a group shrinks. Servers that are still being built always go before them.</summary>
+/// <summary>The order in which scale-in removes active servers. Servers that are still building are always removed first.</summary>
 public enum DeletionOrder : byte
 {
     /// <summary>The oldest first, as in Otter.</summary>
@@ -9,6 +9,6 @@ public enum DeletionOrder : byte
     /// <summary>The newest first.</summary>
     NewestFirst,
 
-    /// <summary>Those of the oldest launch configuration first, of these the oldest.</summary>
+    /// <summary>Servers with the oldest launch configuration first, then by age.</summary>
     OldestLaunchFirst,
 }

@@ -3,17 +3,12 @@ using System.Security.Cryptography;
 
 namespace ActorDist.Autoscale.Groups;
 
-/// <summary>
-/// IDs of what a request creates, derived from the request's own: whoever remembers a request can name what it created without having
-/// remembered that too.
-/// </summary>
+/// <summary>Derives the IDs of created items from the request ID. A replay can then return the same IDs without storing them.</summary>
 public static class DerivedId
 {
     private const int GuidBytes = 16;
 
-    /// <summary>The ID of the so-manieth thing that a request created.</summary>
-    /// <param name="requestId">The request.</param>
-    /// <param name="ordinal">From 0.</param>
+    /// <summary>Returns the ID of the item at a zero-based position among those that a request created.</summary>
     public static Guid Of(Guid requestId, int ordinal)
     {
         Span<byte> named = stackalloc byte[GuidBytes + sizeof(int)];
@@ -21,7 +16,7 @@ public static class DerivedId
         BinaryPrimitives.WriteInt32BigEndian(named[GuidBytes..], ordinal);
         Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
         SHA256.HashData(named, hash);
-        // RFC 9562, section 5.8: version 8 is for IDs made in a way of one's own.
+        // RFC 9562, section 5.8: version 8 is for custom UUIDs.
         hash[6] = (byte)(0x80 | hash[6] & 0x0F);
         hash[8] = (byte)(0x80 | hash[8] & 0x3F);
         return new Guid(hash[..GuidBytes], bigEndian: true);

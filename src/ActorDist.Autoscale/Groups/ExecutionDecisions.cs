@@ -1,8 +1,8 @@
 namespace ActorDist.Autoscale.Groups;
 
 /// <summary>
-/// The rules of executing a policy. One that is refused for a cooldown or because it would change nothing still marks the group dirty, so
-/// that a group is healed by whoever touches it (otter: <c>test_error_skips_cannotexecutepolicy</c>).
+/// Executes policies and scaling requests. A cooldown rejection or a no-op still marks the group dirty, so it triggers reconciliation (as
+/// in Otter's <c>test_error_skips_cannotexecutepolicy</c>).
 /// </summary>
 internal static class ExecutionDecisions
 {
@@ -35,7 +35,7 @@ internal static class ExecutionDecisions
         return Logged(group, scale.Stamp, ActivityKind.ScaleAsked, from, outcome, scale.Stamp.Key, detail);
     }
 
-    /// <summary>An occurrence counts as fired even where the policy is refused: it is over.</summary>
+    /// <summary>Fires a scheduled run. The run is consumed even if the policy is rejected.</summary>
     public static GroupDecision Fire(GroupState group, GroupCommand.FireSchedule fire)
     {
         if (group.Policy(fire.PolicyId) is not { Draft.Type: PolicyType.Schedule } policy || policy.Version != fire.Version)
@@ -52,7 +52,7 @@ internal static class ExecutionDecisions
         return Execute(group.With(policy), policy, fire.Stamp, double.NaN, ActivityKind.ScheduleFired, policy.Id, atMs);
     }
 
-    /// <summary>Moves a schedule on without firing it, or moves its start back.</summary>
+    /// <summary>Advances a schedule without firing it, or rewinds a start time that lies in the future.</summary>
     private static GroupDecision Skip(GroupState group, ScalingPolicy policy, GroupCommand.FireSchedule skip, string note)
     {
         var (toMs, startMs) = (skip.OccurrenceMs, SkippedRuns.StartOf(group, policy));
@@ -66,7 +66,7 @@ internal static class ExecutionDecisions
             .Logged(skip.Stamp, ActivityKind.ScheduleFired, group.Desired, GroupOutcome.Superseded, policy.Id, note));
     }
 
-    /// <summary>What executing the policy now would be answered, and how many servers would be desired after it.</summary>
+    /// <summary>Computes the outcome and the desired size that executing a policy would produce, without changing the group.</summary>
     public static (GroupOutcome Outcome, int Desired) Weigh(GroupState group, ScalingPolicy policy, long nowMs, double metric) =>
         Weigh(group, policy.Draft.Adjustment, DesiredCapacity.CooldownLeftMs(group, policy, nowMs), metric);
 
@@ -82,7 +82,7 @@ internal static class ExecutionDecisions
         return (desired == group.Desired ? GroupOutcome.NoChange : GroupOutcome.Done, desired);
     }
 
-    /// <summary>For cooldowns, a scheduled run happens at its due time, so a late run has the result of a punctual one.</summary>
+    /// <summary>Cooldowns use a scheduled run's due time, so that a late run has the same result as one that is on time.</summary>
     private static GroupDecision Execute(
         GroupState group, ScalingPolicy policy, in CommandStamp stamp, double metric, ActivityKind kind, Guid subject, long? dueMs = null)
     {

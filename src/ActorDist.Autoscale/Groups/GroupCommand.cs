@@ -1,19 +1,18 @@
 namespace ActorDist.Autoscale.Groups;
 
-/// <summary>What may be asked of a group. <see cref="GroupCommandEncoding"/> has the binary forms.</summary>
-/// <param name="Stamp">Who asks, when, and by what name a retry is known.</param>
+/// <summary>A command on a scaling group, serialized by <see cref="GroupCommandEncoding"/>.</summary>
+/// <param name="Stamp">The command's time and identity.</param>
 public abstract record GroupCommand(CommandStamp Stamp)
 {
     /// <summary>
-    /// Whether a retry is known by its key and answered the same. What converges a group is harmless when repeated, and would only crowd out
-    /// the keys of clients.
+    /// Whether retries are deduplicated by idempotency key. Convergence commands are safe to repeat, so they do not use up space for keys.
     /// </summary>
     public virtual bool IsKeyed => true;
 
-    /// <summary>Reads the group; answered by its binary form.</summary>
+    /// <summary>Reads the group. The reply is its encoded state.</summary>
     public sealed record Get() : GroupCommand(default(CommandStamp));
 
-    /// <summary>Creates the group with as many servers desired as its minimum.</summary>
+    /// <summary>Creates the group at its minimum size.</summary>
     public sealed record Create(
         CommandStamp Stamp,
         ReadOnlyMemory<byte> Secret,
@@ -21,62 +20,61 @@ public abstract record GroupCommand(CommandStamp Stamp)
         ReadOnlyMemory<byte> Launch,
         IReadOnlyList<PolicyDraft> Policies) : GroupCommand(Stamp);
 
-    /// <summary>Deletes the group; one that has servers, or wants some, only by force, and then once they are gone.</summary>
+    /// <summary>
+    /// Deletes the group. If it has servers or a desired size above 0, <c>Force</c> is required and the servers are deleted first.
+    /// </summary>
     public sealed record Delete(CommandStamp Stamp, bool Force) : GroupCommand(Stamp);
 
-    /// <summary>Replaces the configuration. Servers desired are moved within its bounds at once.</summary>
+    /// <summary>Replaces the configuration, and immediately clamps the desired size to the new limits.</summary>
     public sealed record Configure(CommandStamp Stamp, GroupConfiguration Configuration) : GroupCommand(Stamp);
 
-    /// <summary>Replaces the launch configuration, for servers that are made from now on.</summary>
+    /// <summary>Replaces the launch configuration. Existing servers are not affected.</summary>
     public sealed record SetLaunch(CommandStamp Stamp, ReadOnlyMemory<byte> Launch) : GroupCommand(Stamp);
 
-    /// <summary>Adds policies, all or none. Their IDs are derived from the request's.</summary>
+    /// <summary>Adds policies atomically. Their IDs are derived from the request ID.</summary>
     public sealed record AddPolicies(CommandStamp Stamp, IReadOnlyList<PolicyDraft> Policies) : GroupCommand(Stamp);
 
-    /// <summary>Replaces a policy, under a new version. Its type stays.</summary>
+    /// <summary>Replaces a policy and increments its version. The type cannot change.</summary>
     public sealed record PutPolicy(CommandStamp Stamp, Guid PolicyId, PolicyDraft Policy) : GroupCommand(Stamp);
 
     /// <summary>Deletes a policy and its webhooks.</summary>
     public sealed record DeletePolicy(CommandStamp Stamp, Guid PolicyId) : GroupCommand(Stamp);
 
-    /// <summary>Adds webhooks to a policy, all or none. Their IDs are derived from the request's.</summary>
+    /// <summary>Adds webhooks to a policy atomically. Their IDs are derived from the request ID.</summary>
     public sealed record AddWebhooks(CommandStamp Stamp, Guid PolicyId, IReadOnlyList<WebhookDraft> Webhooks) : GroupCommand(Stamp);
 
-    /// <summary>Replaces a webhook's name and metadata; its URL stays.</summary>
+    /// <summary>Replaces a webhook's name and metadata. The URL does not change.</summary>
     public sealed record PutWebhook(CommandStamp Stamp, Guid PolicyId, Guid WebhookId, WebhookDraft Webhook) : GroupCommand(Stamp);
 
     /// <summary>Deletes a webhook.</summary>
     public sealed record DeleteWebhook(CommandStamp Stamp, Guid PolicyId, Guid WebhookId) : GroupCommand(Stamp);
 
-    /// <summary>Executes a policy.</summary>
-    /// <param name="Stamp">Who asks.</param>
-    /// <param name="PolicyId">The policy.</param>
-    /// <param name="Metric">The value of its metric; not a number where none was given.</param>
+    /// <summary>Executes a policy. <c>Metric</c> is NaN if no value was given.</summary>
     public sealed record Execute(CommandStamp Stamp, Guid PolicyId, double Metric) : GroupCommand(Stamp);
 
-    /// <summary>Changes the number of servers without a policy: a scaling request. The group's cooldown holds it back.</summary>
-    /// <param name="Stamp">Who asks; the request's ID is the key.</param>
-    /// <param name="Change">Servers to add, or to remove if negative; not 0.</param>
+    /// <summary>Changes the desired size directly, subject to the group's cooldown.</summary>
+    /// <param name="Stamp">The command's time and identity. The scaling request's ID is the idempotency key.</param>
+    /// <param name="Change">The number of servers to add, or to remove if negative. Must not be 0.</param>
     public sealed record Scale(CommandStamp Stamp, int Change) : GroupCommand(Stamp)
     {
         /// <summary>If set, a group with another name answers <see cref="GroupOutcome.NoSuchGroup"/>. Older nodes reject the field.</summary>
         internal string? ExpectedName { get; init; }
     }
 
-    /// <summary>Executes a policy for somebody who has the URL of one of its webhooks.</summary>
-    /// <param name="Stamp">Who asks.</param>
+    /// <summary>Executes a policy through one of its webhooks.</summary>
+    /// <param name="Stamp">The command's time and identity.</param>
     /// <param name="PolicyId">The policy.</param>
-    /// <param name="WebhookId">Its webhook.</param>
-    /// <param name="CapabilityHash">SHA-256 of the capability that was presented.</param>
-    /// <param name="Metric">The value of its metric; not a number where none was given.</param>
+    /// <param name="WebhookId">The webhook.</param>
+    /// <param name="CapabilityHash">The SHA-256 hash of the capability that the caller presented.</param>
+    /// <param name="Metric">The metric value, or NaN if none was given.</param>
     public sealed record ExecuteWebhook(
         CommandStamp Stamp, Guid PolicyId, Guid WebhookId, ReadOnlyMemory<byte> CapabilityHash, double Metric) : GroupCommand(Stamp);
 
-    /// <summary>Executes a scheduled policy, once an occurrence: one that is not later than the last has fired already.</summary>
-    /// <param name="Stamp">Who asks.</param>
+    /// <summary>Executes one run of a scheduled policy. A run that has already fired is rejected.</summary>
+    /// <param name="Stamp">The command's time and identity.</param>
     /// <param name="PolicyId">The policy.</param>
-    /// <param name="Version">The version of the policy whose schedule it is.</param>
-    /// <param name="OccurrenceMs">When it was due, Unix time in milliseconds.</param>
+    /// <param name="Version">The policy version that the run was computed from.</param>
+    /// <param name="OccurrenceMs">The run's due time in Unix milliseconds.</param>
     public sealed record FireSchedule(CommandStamp Stamp, Guid PolicyId, long Version, long OccurrenceMs) : GroupCommand(Stamp)
     {
         /// <summary>
@@ -88,43 +86,41 @@ public abstract record GroupCommand(CommandStamp Stamp)
         public override bool IsKeyed => false;
     }
 
-    /// <summary>Stops executing and converging. Harmless when repeated.</summary>
+    /// <summary>Suspends scaling and convergence. Idempotent.</summary>
     public sealed record Pause(CommandStamp Stamp) : GroupCommand(Stamp);
 
-    /// <summary>Goes on executing and converging. Harmless when repeated.</summary>
+    /// <summary>Resumes scaling and convergence. Idempotent.</summary>
     public sealed record Resume(CommandStamp Stamp) : GroupCommand(Stamp);
 
     /// <summary>Marks the group dirty, so that it is converged.</summary>
     public sealed record Converge(CommandStamp Stamp) : GroupCommand(Stamp);
 
-    /// <summary>Takes a server out of the group.</summary>
-    /// <param name="Stamp">Who asks.</param>
+    /// <summary>Removes a server from the group.</summary>
+    /// <param name="Stamp">The command's time and identity.</param>
     /// <param name="ServerId">The server.</param>
-    /// <param name="Replace">Whether another takes its place; else one server fewer is desired.</param>
-    /// <param name="Purge">Whether it is deleted; else it runs on, outside of the group.</param>
+    /// <param name="Replace">True to create a replacement, false to decrement the desired size.</param>
+    /// <param name="Purge">True to delete the server, false to leave it running outside the group.</param>
     public sealed record RemoveServer(CommandStamp Stamp, string ServerId, bool Replace, bool Purge) : GroupCommand(Stamp);
 
-    /// <summary>Protects servers from being chosen when the group shrinks, or no longer; all or none.</summary>
+    /// <summary>Atomically sets or clears scale-in protection for the given servers.</summary>
     public sealed record Protect(CommandStamp Stamp, IReadOnlyList<string> ServerIds, bool IsProtected) : GroupCommand(Stamp);
 
     /// <summary>
-    /// Makes somebody the one who converges the group: refused unless the token is the next after the highest that the group has seen, so no
-    /// two have the same.
+    /// Makes the caller the group's owner. The fencing token must be exactly one above the group's current token, so no two owners share
+    /// one.
     /// </summary>
-    /// <param name="Stamp">Who asks.</param>
-    /// <param name="Fence">The fencing token.</param>
     public sealed record Claim(CommandStamp Stamp, long Fence) : GroupCommand(Stamp)
     {
         /// <inheritdoc />
         public override bool IsKeyed => false;
     }
 
-    /// <summary>What a converger found in the cloud. Protection and doom of servers that are still there stay.</summary>
-    /// <param name="Stamp">Who asks.</param>
+    /// <summary>Records the servers that a converger found in the cloud. Known servers keep their protection and removal flags.</summary>
+    /// <param name="Stamp">The command's time and identity.</param>
     /// <param name="Fence">The converger's fencing token.</param>
-    /// <param name="DirtyVersion">The dirty version that was read before it looked.</param>
+    /// <param name="DirtyVersion">The dirty version that the converger read before listing the servers.</param>
     /// <param name="Servers">All servers of the group.</param>
-    /// <param name="Errors">Why it cannot be converged; none where it can.</param>
+    /// <param name="Errors">The errors that prevent convergence, if any.</param>
     public sealed record ReportServers(
         CommandStamp Stamp, long Fence, long DirtyVersion, ServerSet Servers, IReadOnlyList<string> Errors) : GroupCommand(Stamp)
     {
@@ -133,8 +129,8 @@ public abstract record GroupCommand(CommandStamp Stamp)
     }
 
     /// <summary>
-    /// Chooses servers to be deleted, before the first of them is. Refused when the group has become dirty again since, and when fewer
-    /// servers than desired would be left.
+    /// Marks servers for deletion before any delete call is made. Rejected if the dirty version has changed or fewer servers than desired
+    /// would remain.
     /// </summary>
     public sealed record RecordVictims(CommandStamp Stamp, long Fence, long DirtyVersion, IReadOnlyList<string> ServerIds) : GroupCommand(Stamp)
     {
@@ -146,8 +142,8 @@ public abstract record GroupCommand(CommandStamp Stamp)
     }
 
     /// <summary>
-    /// Ends a round of convergence: the group is clean unless it has become dirty again since the version that the round rests on. A group
-    /// that is to be deleted and has no servers is gone then.
+    /// Marks the group as converged, unless its dirty version changed during the round. If the group is being deleted and has no servers
+    /// left, this completes the deletion.
     /// </summary>
     public sealed record ClearDirty(CommandStamp Stamp, long Fence, long DirtyVersion) : GroupCommand(Stamp)
     {
@@ -156,7 +152,7 @@ public abstract record GroupCommand(CommandStamp Stamp)
     }
 }
 
-/// <summary>A webhook as a tenant writes it.</summary>
-/// <param name="Name">For people.</param>
-/// <param name="Metadata">Words of the tenant's own.</param>
+/// <summary>The user-defined part of a webhook.</summary>
+/// <param name="Name">The display name.</param>
+/// <param name="Metadata">User-defined key-value pairs.</param>
 public sealed record WebhookDraft(string Name, IReadOnlyList<KeyValuePair<string, string>> Metadata);

@@ -3,7 +3,7 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Autoscale.Groups;
 
-/// <summary>The binary forms of commands: one format byte, one operation byte, the stamp, then what the operation calls for.</summary>
+/// <summary>Encodes group commands as a format byte, an operation byte, the stamp and the operation's fields.</summary>
 public static class GroupCommandEncoding
 {
     private const byte Format = 1;
@@ -217,7 +217,7 @@ public static class GroupCommandEncoding
     {
         var (fence, dirty) = (reader.NonNegative("fence"), reader.NonNegative("dirty version"));
         var servers = ServerSet.From(encoded[reader.Bytes("servers", GroupLimits.MaxServerBytes)]);
-        // Read now: what is malformed must not reach a register.
+        // Decode eagerly, so that malformed data never reaches a register.
         _ = servers.Items;
         var errors = new string[reader.Count("errors", GroupLimits.MaxErrors)];
         for (var i = 0; i < errors.Length; i++)

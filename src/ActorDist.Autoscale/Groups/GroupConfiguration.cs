@@ -1,12 +1,12 @@
 namespace ActorDist.Autoscale.Groups;
 
-/// <summary>How many servers a group may have, and how it goes about changing their number (Otter's <c>groupConfiguration</c>).</summary>
-/// <param name="Name">For people; need not be unique.</param>
-/// <param name="CooldownSeconds">After an executed policy no policy of the group is executed for so long.</param>
-/// <param name="MinEntities">Fewest servers.</param>
-/// <param name="MaxEntities">Most servers.</param>
-/// <param name="Order">Which servers go first when the group shrinks.</param>
-/// <param name="Metadata">Words of the tenant's own.</param>
+/// <summary>A group's size limits and scaling options (Otter's <c>groupConfiguration</c>).</summary>
+/// <param name="Name">The display name. It need not be unique.</param>
+/// <param name="CooldownSeconds">The minimum time between two scaling actions on the group.</param>
+/// <param name="MinEntities">The minimum number of servers.</param>
+/// <param name="MaxEntities">The maximum number of servers.</param>
+/// <param name="Order">The order in which scale-in removes servers.</param>
+/// <param name="Metadata">User-defined key-value pairs.</param>
 public sealed record GroupConfiguration(
     string Name,
     int CooldownSeconds,

@@ -1,16 +1,15 @@
 namespace ActorDist.Autoscale.Groups;
 
-/// <summary>What a command makes of a group.</summary>
-/// <param name="Outcome">How the command ended.</param>
-/// <param name="Group">The group afterwards; null where there is none, or none any more.</param>
+/// <summary>The result of applying a command to a group.</summary>
+/// <param name="Outcome">Success, or the reason for a rejection.</param>
+/// <param name="Group">The resulting state, or null if the group does not exist afterwards.</param>
 internal readonly record struct GroupDecision(GroupOutcome Outcome, GroupState? Group)
 {
-    /// <summary>The group is no more.</summary>
+    /// <summary>Whether the command deleted the group.</summary>
     public bool IsGone { get; init; }
 
-    /// <summary>Nothing was changed but the memory of the request.</summary>
+    /// <summary>A rejection that leaves the group unchanged.</summary>
     public static GroupDecision Refused(GroupOutcome outcome, GroupState group) => new(outcome, group);
 
-    /// <summary>It was done.</summary>
     public static GroupDecision Done(GroupState group) => new(GroupOutcome.Done, group);
 }

@@ -1,6 +1,6 @@
 namespace ActorDist.Autoscale.Groups;
 
-/// <summary>The rules of a group: what each command makes of it.</summary>
+/// <summary>Applies commands to a group's state.</summary>
 internal static class GroupDecisions
 {
     public static GroupDecision Decide(GroupState? group, GroupCommand command)
@@ -11,7 +11,7 @@ internal static class GroupDecisions
             return new GroupDecision(GroupOutcome.NoSuchGroup, null);
         switch (command)
         {
-            // A group on its way out is still converged, and may be asked again to go.
+            // A group that is being deleted still accepts convergence commands and repeated deletes.
             case GroupCommand.Delete delete:
                 return Delete(group, delete);
             case GroupCommand.Claim claim:
@@ -49,7 +49,7 @@ internal static class GroupDecisions
         };
     }
 
-    /// <summary>Records what happened.</summary>
+    /// <summary>Appends an entry to the group's history.</summary>
     public static GroupState Logged(
         this GroupState group,
         in CommandStamp stamp,
@@ -76,7 +76,7 @@ internal static class GroupDecisions
     {
         if (!delete.Force && group.Status != GroupStatus.Deleting && (group.Desired > 0 || !group.Servers.IsEmpty))
             return GroupDecision.Refused(GroupOutcome.NotEmpty, group);
-        // Where nothing has to be converged, no server can be on its way either.
+        // A clean group has no create calls in flight, so an empty one can be deleted immediately.
         if (group is { Desired: 0, Servers.IsEmpty: true, IsDirty: false })
             return new GroupDecision(GroupOutcome.Done, null) { IsGone = true };
         if (group.Status == GroupStatus.Deleting)
@@ -111,7 +111,7 @@ internal static class GroupDecisions
         ? GroupDecision.Refused(GroupOutcome.Paused, group)
         : GroupDecision.Done(group.Dirtied().Logged(converge.Stamp, ActivityKind.ConvergeAsked, group.Desired));
 
-    /// <summary>What makes the definitions too large is refused.</summary>
+    /// <summary>Rejects a change that would exceed the size limit for definitions.</summary>
     private static GroupDecision Bounded(GroupState group, GroupDecision decision) =>
         decision.Group is { } changed && GroupStateEncoding.DefinitionBytes(changed) > GroupLimits.MaxDefinitionBytes
             ? GroupDecision.Refused(GroupOutcome.TooLarge, group)

@@ -1,68 +1,70 @@
 namespace ActorDist.Autoscale.Groups;
 
 /// <summary>
-/// What a group, its parts and a tenant may have at most. The counts are Otter's; the bytes keep a group within one register
+/// The limits on groups and tenants. The counts follow Otter. The byte limits ensure that a group fits in one register
 /// (<see cref="Core.StateMachines.RegisterState.MaxContentBytes"/>).
 /// </summary>
 public static class GroupLimits
 {
-    /// <summary>Most servers of a group, and the largest bound of one.</summary>
+    /// <summary>The upper limit for a group's minimum, maximum and desired size.</summary>
     public const int MaxEntities = 1000;
 
-    /// <summary>Longest cooldown, in seconds.</summary>
+    /// <summary>The maximum cooldown in seconds.</summary>
     public const int MaxCooldownSeconds = 86_400;
 
-    /// <summary>Longest name, key or value, in characters.</summary>
+    /// <summary>The maximum length of a name, key or value, in characters.</summary>
     public const int MaxText = 256;
 
-    /// <summary>Most entries of metadata.</summary>
+    /// <summary>The maximum number of metadata entries.</summary>
     public const int MaxMetadata = 64;
 
-    /// <summary>Most groups of a tenant.</summary>
+    /// <summary>The maximum number of groups per tenant.</summary>
     public const int MaxGroups = 1000;
 
-    /// <summary>Most policies of a group.</summary>
+    /// <summary>The maximum number of policies per group.</summary>
     public const int MaxPolicies = 100;
 
-    /// <summary>Most webhooks of a policy.</summary>
+    /// <summary>The maximum number of webhooks per policy.</summary>
     public const int MaxWebhooks = 25;
 
-    /// <summary>Most steps of a step policy.</summary>
+    /// <summary>The maximum number of steps in a step policy.</summary>
     public const int MaxSteps = 20;
 
-    /// <summary>Largest launch configuration, in bytes of JSON.</summary>
+    /// <summary>The maximum size of a launch configuration's JSON, in bytes.</summary>
     public const int MaxLaunchBytes = 16 * 1024;
 
-    /// <summary>Configuration, launch configuration, policies and webhooks together, in bytes as they are stored.</summary>
+    /// <summary>
+    /// The maximum encoded size of a group's configuration, launch configuration, policies and webhooks combined, in bytes.
+    /// </summary>
     public const int MaxDefinitionBytes = 22 * 1024;
 
-    /// <summary>Longest ID of a server, in bytes of UTF-8.</summary>
+    /// <summary>The maximum length of a server ID, in UTF-8 bytes.</summary>
     public const int MaxServerId = 64;
 
-    /// <summary>Most servers that a report may name: a full group and what is being replaced in it.</summary>
+    /// <summary>The maximum number of servers in a report. It allows for a full group plus servers that are being replaced.</summary>
     public const int MaxServers = 1100;
 
-    /// <summary>The servers of a report, in bytes as they are stored.</summary>
+    /// <summary>The maximum encoded size of a report's server list, in bytes.</summary>
     public const int MaxServerBytes = 27 * 1024;
 
-    /// <summary>Most reasons of an error.</summary>
+    /// <summary>The maximum number of error messages stored per group.</summary>
     public const int MaxErrors = 8;
 
-    /// <summary>Longest reason of an error, in bytes of UTF-8; longer ones are cut.</summary>
+    /// <summary>The maximum length of an error message, in UTF-8 bytes. Longer messages are truncated.</summary>
     public const int MaxErrorBytes = 240;
 
-    /// <summary>Longest detail of an activity, in bytes of UTF-8; longer ones are cut.</summary>
+    /// <summary>The maximum length of an activity's detail, in UTF-8 bytes. Longer text is truncated.</summary>
     public const int MaxDetailBytes = 64;
 
-    /// <summary>Most activities remembered; the oldest is forgotten first.</summary>
+    /// <summary>The maximum number of history entries. The oldest is evicted first.</summary>
     public const int MaxActivities = 50;
 
-    /// <summary>Most idempotency keys remembered in a group or for a tenant; the oldest is forgotten first.</summary>
+    /// <summary>The maximum number of idempotency keys stored in a group's or tenant's state. The oldest is evicted first.</summary>
     public const int MaxKeys = 128;
 
-    /// <summary>Longest name of a tenant, in characters of <c>A-Z a-z 0-9 . _ -</c>.</summary>
+    /// <summary>The maximum length of a tenant name. The allowed characters are <c>A-Z a-z 0-9 . _ -</c>.</summary>
     public const int MaxTenant = 64;
 
-    /// <summary>Largest percentage of a change, either way.</summary>
+    /// <summary>The maximum absolute value of a percentage change.</summary>
     public const int MaxPercent = 1_000_000;
 }

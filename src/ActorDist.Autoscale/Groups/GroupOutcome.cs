@@ -1,18 +1,18 @@
 namespace ActorDist.Autoscale.Groups;
 
-/// <summary>How a command to a group ended.</summary>
+/// <summary>The outcome of a group command.</summary>
 public enum GroupOutcome : byte
 {
-    /// <summary>It was done.</summary>
+    /// <summary>The command succeeded.</summary>
     Done,
 
     /// <summary>There is no such group, or it is being deleted.</summary>
     NoSuchGroup,
 
-    /// <summary>There is a group of that ID.</summary>
+    /// <summary>A group with this ID already exists.</summary>
     GroupExists,
 
-    /// <summary>The group has no such policy (of that version, where one was named).</summary>
+    /// <summary>The policy does not exist, or does not have the specified version.</summary>
     NoSuchPolicy,
 
     /// <summary>The policy has no such webhook.</summary>
@@ -33,36 +33,36 @@ public enum GroupOutcome : byte
     /// <summary>The group is paused.</summary>
     Paused,
 
-    /// <summary>The group has servers, or wants some.</summary>
+    /// <summary>The group has servers or a desired size above 0.</summary>
     NotEmpty,
 
-    /// <summary>One server fewer would be below the group's minimum.</summary>
+    /// <summary>Removing the server would take the group below its minimum.</summary>
     BelowMin,
 
-    /// <summary>More policies than a group may have.</summary>
+    /// <summary>The command would exceed the limit of policies per group.</summary>
     TooManyPolicies,
 
-    /// <summary>More webhooks than a policy may have.</summary>
+    /// <summary>The command would exceed the limit of webhooks per policy.</summary>
     TooManyWebhooks,
 
-    /// <summary>More bytes than a group's definitions may have.</summary>
+    /// <summary>The group's definitions or state would exceed their size limit.</summary>
     TooLarge,
 
-    /// <summary>The type of a policy stays what it is.</summary>
+    /// <summary>A policy's type cannot be changed.</summary>
     PolicyTypeFixed,
 
     /// <summary>The idempotency key was used for another request.</summary>
     KeyReused,
 
-    /// <summary>The idempotency key is so old that the group may have forgotten it: whether it was used is unknown; nothing was done.</summary>
+    /// <summary>The command was rejected because its idempotency key is too old to check for an earlier use.</summary>
     KeyForgotten,
 
-    /// <summary>The occurrence of a schedule has fired before.</summary>
+    /// <summary>The scheduled run has already fired.</summary>
     AlreadyFired,
 
-    /// <summary>Somebody with a higher fencing token has spoken since.</summary>
+    /// <summary>A newer owner has claimed the group, so the fencing token is stale.</summary>
     Fenced,
 
-    /// <summary>The group has changed since what the command rests on.</summary>
+    /// <summary>The command is based on an outdated state of the group.</summary>
     Superseded,
 }

@@ -2,20 +2,20 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Autoscale.Groups;
 
-/// <summary>A group's answer to a command that may change it.</summary>
-/// <param name="Outcome">How the command ended.</param>
-/// <param name="Desired">Servers desired right after it.</param>
-/// <param name="DirtyVersion">The dirty version right after it.</param>
-/// <param name="RequestId">The request that the answer belongs to: the first with the same key.</param>
+/// <summary>A group's reply to a write command.</summary>
+/// <param name="Outcome">Success, or the reason for a rejection.</param>
+/// <param name="Desired">The desired size after the command.</param>
+/// <param name="DirtyVersion">The dirty version after the command.</param>
+/// <param name="RequestId">The request that produced the reply. For a replay, this is the original request.</param>
 public sealed record GroupReply(GroupOutcome Outcome, int Desired, long DirtyVersion, Guid RequestId)
 {
-    /// <summary>Whether it is the answer to an earlier request with the same key; nothing was done now.</summary>
+    /// <summary>Whether this is the stored reply to an earlier request with the same key. A replay changes nothing.</summary>
     public bool IsReplay { get; init; }
 
-    /// <summary>Whether the group is no more.</summary>
+    /// <summary>Whether the command deleted the group.</summary>
     public bool IsGone { get; init; }
 
-    /// <summary>The binary form.</summary>
+    /// <summary>Encodes the reply.</summary>
     public byte[] Encode() => GroupWire.Encode(this, static (GroupReply reply, ref SpanWriter writer) =>
     {
         writer.Byte((byte)reply.Outcome);
@@ -26,7 +26,7 @@ public sealed record GroupReply(GroupOutcome Outcome, int Desired, long DirtyVer
         writer.Flag(reply.IsGone);
     });
 
-    /// <summary>Reads the binary form.</summary>
+    /// <summary>Decodes a reply.</summary>
     /// <exception cref="FormatException">The bytes are not a reply.</exception>
     public static GroupReply Decode(ReadOnlySpan<byte> encoded)
     {

@@ -1,44 +1,44 @@
 namespace ActorDist.Autoscale.Groups;
 
-/// <summary>A server of a group.</summary>
-/// <param name="Id">The cloud's name for it.</param>
-/// <param name="CreatedMs">When it was created, Unix time in milliseconds.</param>
-/// <param name="Phase">What the last report found it to be.</param>
-/// <param name="LaunchVersion">The version of the launch configuration that it was made from.</param>
+/// <summary>A server as recorded in its group's state.</summary>
+/// <param name="Id">The server's ID in the cloud.</param>
+/// <param name="CreatedMs">The creation time in Unix milliseconds.</param>
+/// <param name="Phase">The last reported phase.</param>
+/// <param name="LaunchVersion">The version of the server's launch configuration.</param>
 public sealed record GroupServer(string Id, long CreatedMs, ServerPhase Phase, long LaunchVersion)
 {
-    /// <summary>Scale-in never chooses it.</summary>
+    /// <summary>Whether the server is protected from scale-in.</summary>
     public bool IsProtected { get; init; }
 
-    /// <summary>What is to become of it.</summary>
+    /// <summary>The server's pending removal, if any.</summary>
     public ServerDoom Doom { get; init; }
 }
 
-/// <summary>What a server is to its group, as the last report found it.</summary>
+/// <summary>A server's last reported lifecycle phase.</summary>
 public enum ServerPhase : byte
 {
-    /// <summary>In service: running, and known to every load balancer it should be known to.</summary>
+    /// <summary>Running and attached to all its load balancers.</summary>
     Active,
 
     /// <summary>Being built, or not in service yet.</summary>
     Pending,
 
-    /// <summary>On its way out: drained of connections, or being deleted.</summary>
+    /// <summary>Draining or being deleted.</summary>
     Leaving,
 
-    /// <summary>Broken; it counts for nothing and is replaced.</summary>
+    /// <summary>Failed. The server does not count toward the desired size and is replaced.</summary>
     Failed,
 }
 
-/// <summary>What is to become of a server. Recorded before anything is done, so that whoever goes on does the same.</summary>
+/// <summary>A server's pending removal. It is recorded before the cloud is called, so that a new owner removes the same servers.</summary>
 public enum ServerDoom : byte
 {
-    /// <summary>It stays.</summary>
+    /// <summary>The server stays in the group.</summary>
     None,
 
-    /// <summary>It is to be deleted.</summary>
+    /// <summary>The server will be deleted.</summary>
     Delete,
 
-    /// <summary>It is to be let go: it runs on, and belongs to the group no more.</summary>
+    /// <summary>The server will leave the group and keep running.</summary>
     Disown,
 }

@@ -1,66 +1,66 @@
 namespace ActorDist.Autoscale.Groups;
 
-/// <summary>Everything that is agreed on about a scaling group. Immutable.</summary>
-/// <param name="Configuration">How many servers it may have.</param>
-/// <param name="Launch">How its servers are made: the tenant's JSON.</param>
-/// <param name="Secret">What its webhooks' capabilities are derived from.</param>
+/// <summary>The replicated state of a scaling group. Immutable.</summary>
+/// <param name="Configuration">The group's name, size limits and cooldown.</param>
+/// <param name="Launch">The launch configuration, as JSON from the tenant.</param>
+/// <param name="Secret">The key from which webhook capabilities are derived.</param>
 public sealed record GroupState(GroupConfiguration Configuration, ReadOnlyMemory<byte> Launch, ReadOnlyMemory<byte> Secret)
 {
-    /// <summary>When it was created, Unix time in milliseconds.</summary>
+    /// <summary>The creation time in Unix milliseconds.</summary>
     public long CreatedMs { get; init; }
 
-    /// <summary>Rises with every other launch configuration; servers keep the one that they were made from.</summary>
+    /// <summary>Increases each time the launch configuration changes. A server keeps the version that it was created with.</summary>
     public long LaunchVersion { get; init; } = 1;
 
-    /// <summary>Its policies, in the order of their creation.</summary>
+    /// <summary>The policies, oldest first.</summary>
     public IReadOnlyList<ScalingPolicy> Policies { get; init; } = [];
 
-    /// <summary>How many servers it should have.</summary>
+    /// <summary>The desired number of servers.</summary>
     public int Desired { get; init; }
 
-    /// <summary>When a policy was executed last, Unix time in milliseconds; 0 for never.</summary>
+    /// <summary>The time of the last scaling action in Unix milliseconds, or 0 if there was none. The cooldown starts from it.</summary>
     public long TouchedMs { get; init; }
 
-    /// <summary>Nothing is executed and nothing converged.</summary>
+    /// <summary>Whether scaling and convergence are suspended.</summary>
     public bool IsPaused { get; init; }
 
-    /// <summary>How it is.</summary>
+    /// <summary>The group's status.</summary>
     public GroupStatus Status { get; init; }
 
-    /// <summary>Why it is in error.</summary>
+    /// <summary>The errors that prevent convergence.</summary>
     public IReadOnlyList<string> Errors { get; init; } = [];
 
-    /// <summary>Rises whenever there may be something to converge.</summary>
+    /// <summary>Increases with each change that may require convergence.</summary>
     public long DirtyVersion { get; init; }
 
     /// <summary>The last dirty version that was converged.</summary>
     public long CleanVersion { get; init; }
 
-    /// <summary>The highest fencing token of those who converged it.</summary>
+    /// <summary>The highest fencing token that the group has seen.</summary>
     public long Fence { get; init; }
 
-    /// <summary>Its servers, as last reported.</summary>
+    /// <summary>The servers, as last reported.</summary>
     public ServerSet Servers { get; init; } = ServerSet.Empty;
 
-    /// <summary>Its servers in service that are to stay.</summary>
+    /// <summary>The servers that are in service and not marked for removal.</summary>
     public IEnumerable<GroupServer> Active => Servers.Items.Where(server => server is { Phase: ServerPhase.Active, Doom: ServerDoom.None });
 
-    /// <summary>What happened to it.</summary>
+    /// <summary>The group's recent events.</summary>
     public ActivityHistory History { get; init; } = ActivityHistory.Empty;
 
-    /// <summary>The requests that it remembers.</summary>
+    /// <summary>The idempotency records stored in the group's state.</summary>
     public RememberedKeys Keys { get; init; } = RememberedKeys.Empty;
 
     /// <summary>
-    /// Whether another round of convergence is due. What marks it dirty during a round raises <see cref="DirtyVersion"/> above the one
-    /// that the round rests on, so the round's end does not make it clean.
+    /// Whether the group has changes that are not yet converged. A change during a round raises <see cref="DirtyVersion"/>, so the group
+    /// stays dirty when that round ends.
     /// </summary>
     public bool IsDirty => DirtyVersion > CleanVersion;
 
-    /// <summary>Whether somebody should converge it now.</summary>
+    /// <summary>Whether the group is dirty and not paused.</summary>
     public bool NeedsConvergence => IsDirty && !IsPaused;
 
-    /// <summary>A group as a command makes it.</summary>
+    /// <summary>Builds the initial state from a create command.</summary>
     public static GroupState Of(GroupCommand.Create create) => new(create.Configuration, create.Launch, create.Secret)
     {
         CreatedMs = create.Stamp.NowMs,
@@ -68,26 +68,25 @@ public sealed record GroupState(GroupConfiguration Configuration, ReadOnlyMemory
         Policies = ScalingPolicy.Of(create.Policies, create.Stamp),
     };
 
-    /// <summary>The policy of an ID; null where there is none.</summary>
+    /// <summary>Returns the policy with this ID, or null.</summary>
     public ScalingPolicy? Policy(Guid id) => Policies.FirstOrDefault(policy => policy.Id == id);
 
-    /// <summary>Marked dirty.</summary>
     internal GroupState Dirtied() => this with { DirtyVersion = DirtyVersion + 1 };
 
-    /// <summary>With another policy in the place of the one of its ID.</summary>
+    /// <summary>Replaces the policy that has the same ID.</summary>
     internal GroupState With(ScalingPolicy policy) =>
         this with { Policies = [.. Policies.Select(old => old.Id == policy.Id ? policy : old)] };
 }
 
-/// <summary>How a group is.</summary>
+/// <summary>The status of a group.</summary>
 public enum GroupStatus : byte
 {
-    /// <summary>As it should be, or on its way there.</summary>
+    /// <summary>The group has converged or is converging.</summary>
     Active,
 
-    /// <summary>It cannot get there; <see cref="GroupState.Errors"/> says why.</summary>
+    /// <summary>The group cannot converge. See <see cref="GroupState.Errors"/>.</summary>
     Error,
 
-    /// <summary>It goes, once its servers are gone.</summary>
+    /// <summary>The group will be removed once its servers are deleted.</summary>
     Deleting,
 }

@@ -72,7 +72,7 @@ public static class GroupStateEncoding
         group.Keys.WriteTo(ref writer);
     });
 
-    /// <summary>How many bytes the definitions of a group take, of <see cref="GroupLimits.MaxDefinitionBytes"/>.</summary>
+    /// <summary>The encoded size that counts against <see cref="GroupLimits.MaxDefinitionBytes"/>.</summary>
     internal static int DefinitionBytes(GroupState group) =>
         GroupWire.Encode(group, static (GroupState group, ref SpanWriter writer) => WriteDefinitions(group, ref writer)).Length;
 

@@ -4,12 +4,12 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Autoscale.Groups;
 
-/// <summary>What the binary forms of commands and states share.</summary>
+/// <summary>Encoding helpers shared by commands and states.</summary>
 internal static class GroupWire
 {
     public const int GuidBytes = 16;
 
-    /// <summary>A state at its limit and the largest command on top of it, twice over.</summary>
+    /// <summary>Twice the combined size of the largest state and the largest command.</summary>
     private const int ScratchBytes = 256 * 1024;
 
     private const int MaxTextBytes = 4 * GroupLimits.MaxText;
@@ -46,7 +46,7 @@ internal static class GroupWire
         }
     }
 
-    /// <summary>The text, or as much of it as fits.</summary>
+    /// <summary>Truncates text to a number of UTF-8 bytes without splitting a surrogate pair.</summary>
     public static string Cut(string text, int bytes)
     {
         if (Encoding.UTF8.GetByteCount(text) <= bytes)
@@ -77,7 +77,7 @@ internal static class GroupWire
 
     public static void Signed(this ref SpanWriter writer, long value) => writer.Unsigned(SpanWriter.ZigZag(value));
 
-    /// <summary>One of the values of an enumeration that counts from 0.</summary>
+    /// <summary>Reads an enum whose values are consecutive from 0.</summary>
     public static TEnum OneOf<TEnum>(this ref SpanReader reader, string field, TEnum last)
         where TEnum : struct, Enum
     {
@@ -116,7 +116,7 @@ internal static class GroupWire
         reader.Fixed64("body hash"),
         reader.NonNegative("key made"));
 
-    /// <summary>Clouds name most servers by UUIDs, whose text is more than twice as long as they are.</summary>
+    /// <summary>Most server IDs are UUIDs. They are written in binary, which takes half the space of their text.</summary>
     public static void ServerId(this ref SpanWriter writer, string id)
     {
         if (Guid.TryParseExact(id, "D", out var guid) && string.Equals(guid.ToString(), id, StringComparison.Ordinal))

@@ -4,12 +4,12 @@ using ActorDist.Autoscale.Cloud;
 namespace ActorDist.Autoscale.Groups;
 
 /// <summary>
-/// The load balancers of a launch configuration, by Otter's names: <c>args.loadBalancers</c>, 0 to 5 of <c>{loadBalancerId, port, type}</c>,
-/// and <c>args.draining_timeout</c>, 30 to 3600 s.
+/// Parses a launch configuration's load balancer settings, in Otter's format: <c>args.loadBalancers</c> (up to 5 entries of
+/// <c>{loadBalancerId, port, type}</c>) and <c>args.draining_timeout</c> (30 to 3600 s).
 /// </summary>
 public static class LaunchBalancing
 {
-    /// <summary>What a stored launch configuration says; the door that took it has seen that it is in order.</summary>
+    /// <summary>Reads the settings from a stored launch configuration, which the API has already validated.</summary>
     public static LoadBalancing Of(ReadOnlySpan<byte> launch)
     {
         if (launch.IndexOf("loadBalancers"u8) < 0)

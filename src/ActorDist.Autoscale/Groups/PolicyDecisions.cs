@@ -1,6 +1,6 @@
 namespace ActorDist.Autoscale.Groups;
 
-/// <summary>The rules of policies and webhooks as definitions.</summary>
+/// <summary>Adds, updates and deletes policies and webhooks.</summary>
 internal static class PolicyDecisions
 {
     public static GroupDecision Add(GroupState group, GroupCommand.AddPolicies add)
@@ -56,7 +56,7 @@ internal static class PolicyDecisions
             Webhooks = [.. policy.Webhooks.Where(webhook => webhook.Id != delete.WebhookId)],
         }));
 
-    /// <summary>The refusal where there is no such webhook.</summary>
+    /// <summary>Returns a rejection if the policy or webhook does not exist, otherwise null.</summary>
     public static GroupDecision? Find(GroupState group, Guid policyId, Guid webhookId, out ScalingPolicy? policy)
     {
         policy = group.Policy(policyId);

@@ -4,17 +4,18 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Autoscale.Groups;
 
 /// <summary>
-/// Idempotency keys and their answers in a group or a tenant of before registers remembered such requests themselves
-/// (<see cref="Cluster.Registers.OperationOptions.IdempotencyKey"/>): whoever comes again with one gets the same. Immutable.
+/// Legacy idempotency records in a group's or tenant's state. They are still replayed to retries, but new requests use
+/// <see cref="Cluster.Registers.OperationOptions.IdempotencyKey"/>. The request ledger and skipped schedule runs are stored here too.
+/// Immutable.
 /// </summary>
 public sealed class RememberedKeys
 {
-    /// <summary>Twice what is promised, for clocks that differ.</summary>
+    /// <summary>Twice the guaranteed retention, to allow for clock skew.</summary>
     private const long LongestMs = 48 * 3600 * 1000;
 
     /// <summary>
-    /// The ledger is stored behind a key that never expires and that no request has. Older nodes ignore the bytes behind a key and
-    /// copy them with every change, so the ledger survives a rollback.
+    /// The ledger is appended to a sentinel record that never expires and matches no request. Older nodes ignore a record's trailing bytes
+    /// but preserve them, so the ledger survives a rollback.
     /// </summary>
     private static readonly byte[] LedgerPrefix = Encode(new RememberedKey(Guid.AllBitsSet, 0, Guid.Empty, long.MaxValue, default, 0));
 
@@ -29,7 +30,7 @@ public sealed class RememberedKeys
     /// <summary>No keys.</summary>
     public static RememberedKeys Empty { get; } = new(BoundedLog.Empty, 0);
 
-    /// <summary>Keys that came at this time or before may have been forgotten; 0 when none was.</summary>
+    /// <summary>The time of the newest evicted record, or 0 if none was evicted.</summary>
     public long ForgottenMs { get; }
 
     /// <summary>The keys, oldest first.</summary>
@@ -38,8 +39,7 @@ public sealed class RememberedKeys
     /// <summary>The group's encoded <see cref="RequestLedger"/>.</summary>
     internal ReadOnlyMemory<byte> Ledger { get; private init; }
 
-    /// <summary>Looks for a key.</summary>
-    /// <returns>What it was answered; null where it was not seen, or was forgotten.</returns>
+    /// <summary>Returns the record for a key, or null if it is unknown or was evicted.</summary>
     public RememberedKey? Find(Guid key)
     {
         Span<byte> wanted = stackalloc byte[GroupWire.GuidBytes];
@@ -53,17 +53,17 @@ public sealed class RememberedKeys
         return null;
     }
 
-    /// <summary>Whether a key that was not found may have been forgotten.</summary>
+    /// <summary>Whether the key is old enough that its record may have been evicted.</summary>
     public bool MayHaveForgotten(in CommandStamp stamp) => stamp.KeyMadeMs > 0 && stamp.KeyMadeMs <= ForgottenMs;
 
-    /// <summary>Remembers a key.</summary>
+    /// <summary>Returns a copy with the record added.</summary>
     public RememberedKeys Add(in RememberedKey key)
     {
         var log = _log.Add(Encode(key), GroupLimits.MaxKeys, out var dropped);
         return new RememberedKeys(log, dropped.IsEmpty ? ForgottenMs : Math.Max(ForgottenMs, Decode(dropped).AtMs)) { Ledger = Ledger };
     }
 
-    /// <summary>Without those that came so long before a time, Unix time in milliseconds, that nobody asks for them any more.</summary>
+    /// <summary>Drops the records once all of them have expired. The ledger is kept.</summary>
     internal RememberedKeys Since(long nowMs) =>
         _log.Entries().Any() && Keys.All(key => key.AtMs < nowMs - LongestMs) ? Empty.WithLedger(Ledger) : this;
 
@@ -120,12 +120,12 @@ public sealed class RememberedKeys
     }
 }
 
-/// <summary>What a request with an idempotency key was answered.</summary>
-/// <param name="Key">The key's ID.</param>
-/// <param name="BodyHash">Of what it asked for.</param>
-/// <param name="RequestId">The request that came first with the key.</param>
-/// <param name="AtMs">When it came, Unix time in milliseconds.</param>
-/// <param name="Outcome">How it ended.</param>
-/// <param name="Desired">Servers desired right after it.</param>
+/// <summary>An idempotency record.</summary>
+/// <param name="Key">The hash of the idempotency key.</param>
+/// <param name="BodyHash">The hash of the request body.</param>
+/// <param name="RequestId">The first request that used the key.</param>
+/// <param name="AtMs">The request's time in Unix milliseconds.</param>
+/// <param name="Outcome">The request's outcome.</param>
+/// <param name="Desired">The desired size after the request.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct RememberedKey(Guid Key, ulong BodyHash, Guid RequestId, long AtMs, GroupOutcome Outcome, int Desired);

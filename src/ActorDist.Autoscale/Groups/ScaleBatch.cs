@@ -12,7 +12,7 @@ internal sealed record ScaleBatch(ScaleBatch.Request[] Requests, ulong[] Closed,
     /// <summary>Keeps the reply below <see cref="RegisterState.MaxReplyBytes"/>.</summary>
     public const int MaxRequests = 32;
 
-    /// <summary>Follows the format of <see cref="GroupCommandEncoding"/>, so that an older node rejects the command.</summary>
+    /// <summary>One above the format of <see cref="GroupCommandEncoding"/>, so that an older node rejects the command.</summary>
     private const byte Format = 2;
 
     public static bool Is(ReadOnlySpan<byte> body) => body is [Format, ..];

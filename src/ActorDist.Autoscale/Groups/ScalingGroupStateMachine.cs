@@ -4,18 +4,18 @@ using ActorDist.Core.StateMachines;
 namespace ActorDist.Autoscale.Groups;
 
 /// <summary>
-/// Kind <c>autoscale-group</c>: a scaling group. Every decision about a group is a command to its register, so decisions are made one after
-/// another, by rules without clock or chance, and stand on the disks of a majority before anybody hears of them.
+/// The state machine of a scaling group (register kind <c>autoscale-group</c>). Every change is a command on the group's register, so
+/// changes are serialized, deterministic, and durable on a majority before they are acknowledged.
 /// </summary>
 public sealed class ScalingGroupStateMachine : IStateMachine
 {
-    /// <summary>First part of the keys: <c>autoscale-group/TENANT/GROUP</c>.</summary>
+    /// <summary>The key prefix, as in <c>autoscale-group/TENANT/GROUP</c>.</summary>
     public const string KindName = "autoscale-group";
 
     /// <inheritdoc/>
     public string Kind => KindName;
 
-    /// <summary>The register of a group.</summary>
+    /// <summary>Returns a group's register key.</summary>
     public static RegisterKey KeyOf(string tenant, Guid groupId) => new(KindName, $"{tenant}/{groupId}");
 
     /// <inheritdoc/>
@@ -55,15 +55,18 @@ public sealed class ScalingGroupStateMachine : IStateMachine
             : Transition.Unchanged(ReplyOf(GroupOutcome.TooLarge, group, command.Stamp).Encode());
     }
 
+    /// <remarks>
+    /// The cloud may have seen epochs newer than the backup, and it rejects lower ones. The current Unix time exceeds all of them, because
+    /// a group is claimed less than once per millisecond.
+    /// </remarks>
     /// <inheritdoc/>
-    /// <remarks>The cloud obeys no epoch below the last that it was told. No group is claimed once a millisecond, so the time is above all of those.</remarks>
     public ReadOnlyMemory<byte> InAnotherCluster(ReadOnlyMemory<byte> content, long nowMs)
     {
         var group = GroupStateEncoding.Decode(content);
         return GroupStateEncoding.Encode(group with { Fence = Math.Max(group.Fence, nowMs) });
     }
 
-    /// <summary>What was decided before registers remembered such requests themselves.</summary>
+    /// <summary>Replays a legacy idempotency record from the group's state, if there is one.</summary>
     private static GroupReply? Recall(GroupState group, in CommandStamp stamp)
     {
         if (group.Keys.Find(stamp.Key) is not { } known)

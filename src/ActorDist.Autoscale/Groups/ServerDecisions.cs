@@ -1,9 +1,11 @@
 namespace ActorDist.Autoscale.Groups;
 
-/// <summary>The rules of taking out and protecting servers by name.</summary>
+/// <summary>Removes and protects individual servers.</summary>
 internal static class ServerDecisions
 {
-    /// <summary>A server that is on its way out already is not found, or taking it out twice would take out two.</summary>
+    /// <summary>
+    /// Treats a server that is already being removed as not found. Otherwise a repeat would decrement the desired size twice.
+    /// </summary>
     public static GroupDecision Remove(GroupState group, GroupCommand.RemoveServer remove)
     {
         if (group.Servers.Find(remove.ServerId) is not { Doom: ServerDoom.None } server)

@@ -3,8 +3,7 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Autoscale.Groups;
 
 /// <summary>
-/// The servers of a group, at most <see cref="GroupLimits.MaxServers"/>. Kept in their binary form until somebody looks: most commands do
-/// not.
+/// The servers of a group, up to <see cref="GroupLimits.MaxServers"/>. They are decoded lazily, because most commands do not need them.
 /// </summary>
 public sealed class ServerSet
 {
@@ -30,18 +29,18 @@ public sealed class ServerSet
     /// <summary>The servers, in the order of the report.</summary>
     public IReadOnlyList<GroupServer> Items => _items.Value;
 
-    /// <summary>Whether there are none.</summary>
+    /// <summary>Whether the set is empty.</summary>
     public bool IsEmpty => Encoded.Length <= 1;
 
     internal ReadOnlyMemory<byte> Encoded { get; }
 
-    /// <summary>A set of these.</summary>
+    /// <summary>Creates a set from the given servers.</summary>
     public static ServerSet Of(IEnumerable<GroupServer> servers) => new([.. servers]);
 
-    /// <summary>The server of an ID; null where the group has none such.</summary>
+    /// <summary>Returns the server with this ID, or null.</summary>
     public GroupServer? Find(string id) => Items.FirstOrDefault(server => string.Equals(server.Id, id, StringComparison.Ordinal));
 
-    /// <summary>The same servers, each as <paramref name="change"/> makes it.</summary>
+    /// <summary>Returns a copy with <paramref name="change"/> applied to each server.</summary>
     public ServerSet Select(Func<GroupServer, GroupServer> change) => Of(Items.Select(change));
 
     internal static ServerSet From(ReadOnlyMemory<byte> encoded) => encoded.IsEmpty ? Empty : new(encoded);

@@ -1,8 +1,8 @@
 namespace ActorDist.Autoscale.Groups;
 
 /// <summary>
-/// A range of a schedule's runs that were skipped as too late, and so have never fired. If the clock was only ahead, their time is
-/// still to come. Ranges are stored among the group's <see cref="RememberedKeys"/>, which older nodes preserve.
+/// A range of scheduled runs that were skipped as too late. If the clock was ahead and is corrected, they can still fire. Ranges are stored
+/// in the group's <see cref="RememberedKeys"/>, which older nodes preserve.
 /// </summary>
 /// <param name="AfterMs">The exclusive start.</param>
 /// <param name="UntilMs">The inclusive end.</param>
@@ -15,16 +15,16 @@ internal sealed record SkippedRuns(long AfterMs, long UntilMs)
     public static IEnumerable<SkippedRuns> Of(GroupState group, ScalingPolicy policy) =>
         Entries(group, policy, Range).Select(key => new SkippedRuns((long)key.BodyHash, key.AtMs));
 
-    /// <summary>This version of the policy has fired no run up to this time, except skipped ones. 0 if that is no longer known.</summary>
+    /// <summary>The time at which this policy version's schedule started, or 0 if it is no longer known.</summary>
     public static long StartOf(GroupState group, ScalingPolicy policy) =>
         Entries(group, policy, Start).Select(key => key.AtMs).FirstOrDefault(policy.TouchedMs == 0 ? policy.OccurrenceMs : 0);
 
-    /// <summary>Notes the start of schedules that were just written, in case the clock is ahead.</summary>
+    /// <summary>Records the start time of new schedules, so that it can be rewound if the clock turns out to have been ahead.</summary>
     public static GroupState Begin(GroupState group, IEnumerable<ScalingPolicy> written) => written
         .Where(policy => policy.Draft.Schedule is not null)
         .Aggregate(group, (begun, policy) => Store(begun, policy, [], policy.OccurrenceMs));
 
-    /// <summary>Like <see cref="Begin"/>, but also notes what the earlier version has fired and skipped.</summary>
+    /// <summary>Like <see cref="Begin"/>, but carries over the previous version's last execution time and skipped runs.</summary>
     public static GroupState Edit(GroupState group, ScalingPolicy earlier, ScalingPolicy edited) => edited.Draft.Schedule is null
         ? group
         : Store(group, edited, Of(group, earlier).Where(runs => runs.UntilMs < edited.OccurrenceMs), edited.OccurrenceMs, earlier.TouchedMs);

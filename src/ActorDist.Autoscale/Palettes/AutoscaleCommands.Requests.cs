@@ -12,7 +12,7 @@ using OutcomeKind = ActorDist.Core.Consensus.OutcomeKind;
 
 namespace ActorDist.Autoscale.Palettes;
 
-/// <summary>The commands about requests to scale.</summary>
+/// <summary>The commands for scaling requests.</summary>
 internal sealed partial class AutoscaleCommands
 {
     private void ProcessRequests(ScalingRequestSettings settings, RequestTelemetry telemetry, GroupEffectStore? effects, RequestLoad.Admit? admit)
@@ -53,7 +53,10 @@ internal sealed partial class AutoscaleCommands
             arguments.Integer("concurrency", 1, RequestLoad.MaxConcurrency))));
     }
 
-    /// <summary>A terminal gets one table. A program gets the group's row if it named a tenant, or else the request's.</summary>
+    /// <summary>
+    /// Submits a request. Terminal output is a table. Other output is the group's result row if the group was given with its tenant, and
+    /// otherwise the request's row.
+    /// </summary>
     private async Task<CommandResponse> SubmitAsync(
         ScalingRequestClient requests, RequestAnswers? answers, ScalingRequest request, string shard, bool hasGroupRow)
     {

@@ -215,7 +215,7 @@ internal sealed partial class AutoscaleCommands : CommandHandlerActor
 
     private static ErroredCommandResponse NoGroup(string name) => new(RowText.Of($"There is no group {name}.")) { Fault = CommandFault.Absent };
 
-    /// <summary>Answers for the group that is meant (<see cref="ScalingGroups.FindAsync"/>).</summary>
+    /// <summary>Resolves a group reference with <see cref="ScalingGroups.FindAsync"/>, then runs the command on that group.</summary>
     private void Answer(string called, Func<string, Task<CommandResponse>> answer) =>
         Answer(async () => await _groups.FindAsync(called) is { } name ? await answer(name) : NoGroup(called));
 

@@ -5,10 +5,10 @@ using ActorDist.Cluster.Names;
 
 namespace ActorDist.Autoscale.Doors;
 
-/// <summary>What the application has names of: groups, their policies, tenants, requests.</summary>
+/// <summary>Lists the names of groups, policies, tenants and requests.</summary>
 public static class AutoscaleNames
 {
-    /// <summary>Each kind with its names.</summary>
+    /// <summary>Returns a name lister for each kind of resource.</summary>
     /// <param name="groups">The groups.</param>
     /// <param name="keys">Lists tenants and requests.</param>
     public static IEnumerable<KeyValuePair<string, NameLister>> Of(ScalingGroups groups, KeyNames keys) =>

@@ -8,12 +8,12 @@ using Akka.Actor;
 
 namespace ActorDist.Autoscale.Doors.Palettes;
 
-/// <summary>The palette <c>autoscale</c>: scaling groups, and requests to scale, from the command line.</summary>
-/// <param name="groups">The typed client.</param>
-/// <param name="explainer">Says what a group's owner would do.</param>
-/// <param name="requests">Limits and timeouts of requests.</param>
-/// <param name="telemetry">Counts, measures and records what is submitted.</param>
-/// <param name="effects">Has groups that are named with their tenant answer requests for themselves.</param>
+/// <summary>The <c>autoscale</c> commands, which manage scaling groups and submit scaling requests.</summary>
+/// <param name="groups">The client for scaling groups.</param>
+/// <param name="explainer">Performs convergence dry runs.</param>
+/// <param name="requests">The limits and timeouts of requests.</param>
+/// <param name="telemetry">Records metrics and traces of submitted requests.</param>
+/// <param name="effects">If set, the output of a request includes the group's reply.</param>
 public sealed class AutoscalePalette(
     ScalingGroups groups,
     ConvergenceExplainer explainer,
@@ -21,7 +21,7 @@ public sealed class AutoscalePalette(
     RequestTelemetry telemetry,
     GroupEffectStore? effects = null) : CommandPaletteHandler(Definition)
 {
-    /// <summary>A palette that submits every request through the shard region.</summary>
+    /// <summary>Creates a palette that reports request outcomes without the group's reply.</summary>
     public AutoscalePalette(ScalingGroups groups, ConvergenceExplainer explainer, ScalingRequestSettings requests, RequestTelemetry telemetry)
         : this(groups, explainer, requests, telemetry, effects: null)
     {

@@ -7,7 +7,7 @@ using ActorDist.Core;
 
 namespace ActorDist.Autoscale.Palettes;
 
-/// <summary>Groups and requests as a terminal shows them.</summary>
+/// <summary>Formats groups and requests as terminal tables.</summary>
 internal static class AutoscaleTables
 {
     private const string Repeat = "repeat, not applied again";

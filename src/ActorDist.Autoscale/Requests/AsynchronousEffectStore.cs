@@ -3,18 +3,18 @@ using System.Collections.Concurrent;
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>
-/// Asynchronous replication, there to show what it costs: a write is acknowledged by its owner alone and handed to the replicas some
-/// seconds later, so what a node acknowledged in its last seconds is lost with it.
+/// Demonstrates the data loss of asynchronous replication. The owner acknowledges a write immediately and replicates it after a delay, so a
+/// crash loses its most recent acknowledged writes.
 /// </summary>
-/// <param name="replicas">The store that effects are handed to.</param>
-/// <param name="lag">How long effects stay with their owner; see <see cref="UsualLag"/>.</param>
-/// <param name="time">For the lag.</param>
+/// <param name="replicas">The replicated store.</param>
+/// <param name="lag">The replication delay. See <see cref="UsualLag"/>.</param>
+/// <param name="time">The clock.</param>
 public sealed class AsynchronousEffectStore(IEffectStore replicas, TimeSpan lag, TimeProvider time) : IEffectStore, IDisposable
 {
-    /// <summary>The most effects that may wait for the replicas.</summary>
+    /// <summary>The maximum number of effects awaiting replication.</summary>
     public const int MaxWaiting = 10_000;
 
-    /// <summary>Long enough that a node that dies under load surely has acknowledged what the replicas do not have yet.</summary>
+    /// <summary>The default delay. It is long enough that a crash under load reliably loses acknowledged writes.</summary>
     public static readonly TimeSpan UsualLag = TimeSpan.FromSeconds(5);
 
     private readonly ConcurrentDictionary<string, ScalingEffect> _waiting = new(StringComparer.Ordinal);
@@ -40,7 +40,7 @@ public sealed class AsynchronousEffectStore(IEffectStore replicas, TimeSpan lag,
             return Task.FromResult(EffectWrite.Written);
         }
 
-        // What has been handed over just now stands with the replicas.
+        // If the entry has just been removed, it is now in the replicated store.
         return _waiting.TryGetValue(effect.RequestId, out var standing)
             ? Task.FromResult(standing == effect ? EffectWrite.Written : EffectWrite.ConflictWith(standing))
             : replicas.WriteAsync(effect);
@@ -49,7 +49,7 @@ public sealed class AsynchronousEffectStore(IEffectStore replicas, TimeSpan lag,
     /// <inheritdoc />
     public Task<EffectPage> ListAsync(string after, int limit) => replicas.ListAsync(after, limit);
 
-    /// <summary>Forgets what still waits.</summary>
+    /// <summary>Stops replication and abandons the pending effects.</summary>
     public void Dispose()
     {
         _stopped.Cancel();

@@ -8,7 +8,9 @@ namespace ActorDist.Autoscale.Requests;
 /// <summary>Keeps one batch in flight from this node to a group. Requests that arrive meanwhile form the next batch.</summary>
 internal sealed class GroupBatcher(string group, IConsensus consensus, IConvergence convergence)
 {
-    /// <summary>More than a ledger holds. A notice that is lost only leaves an entry for the next cleanup.</summary>
+    /// <summary>
+    /// Caps the queued close and cancel notices, above a ledger's capacity. A dropped notice only leaves an entry for the next cleanup.
+    /// </summary>
     private const int MaxNotices = 512;
 
     /// <summary>This node's share of the ledger. Waiting here is cheaper than finding the ledger full.</summary>
@@ -52,7 +54,7 @@ internal sealed class GroupBatcher(string group, IConsensus consensus, IConverge
         }
     }
 
-    /// <summary>Has the next batch wait for a request that is being claimed, which takes less time than another batch.</summary>
+    /// <summary>Delays the next batch until an in-flight claim completes, which is faster than sending another batch for it.</summary>
     public void Expect(Task claim) => Volatile.Write(ref _newestClaim, claim);
 
     /// <summary>Sends a request with a later batch. A repeated one goes first, because it may hold a reservation.</summary>
@@ -71,10 +73,10 @@ internal sealed class GroupBatcher(string group, IConsensus consensus, IConverge
         return answer.Task;
     }
 
-    /// <summary>Has the next batch call <see cref="RequestLedger.Close"/>.</summary>
+    /// <summary>Queues a <see cref="RequestLedger.Close"/> for the next batch.</summary>
     public void Close(ulong token) => Note(_closed, token);
 
-    /// <summary>Has the next batch call <see cref="RequestLedger.Cancel"/>.</summary>
+    /// <summary>Queues a <see cref="RequestLedger.Cancel"/> for the next batch.</summary>
     public void Cancel(ulong token) => Note(_cancelled, token);
 
     /// <summary>Runs a cleanup of the ledger, or joins the one that is running.</summary>

@@ -3,68 +3,68 @@ using ActorDist.Cluster.Registers;
 
 namespace ActorDist.Autoscale.Requests;
 
-/// <summary>Where effects are kept so that the death of a node loses none that was acknowledged.</summary>
+/// <summary>Stores the effects of scaling requests, so that acknowledged requests survive a node failure.</summary>
 public interface IEffectStore
 {
     /// <summary>Whether a write finds an earlier effect by itself, so that the entity need not read first.</summary>
     internal bool DetectsRepeats => false;
 
-    /// <summary>Reads the effect under a request ID: sees every write that was answered before.</summary>
+    /// <summary>Reads a request's effect. The read sees every previously acknowledged write.</summary>
     Task<EffectRead> ReadAsync(string requestId);
 
-    /// <summary>Makes an effect the one under its request ID, unless another stands there. The same effect again changes nothing.</summary>
+    /// <summary>Stores an effect unless its request ID already has one. Repeating the same effect changes nothing.</summary>
     Task<EffectWrite> WriteAsync(ScalingEffect effect);
 
-    /// <summary>Lists effects in order of their IDs; every one whose write was answered before is in the list.</summary>
-    /// <param name="after">Only IDs after this one; empty for the start.</param>
-    /// <param name="limit">At most so many, 1 to 1000.</param>
-    /// <exception cref="QuorumUnavailableException">No quorum answered.</exception>
+    /// <summary>Lists effects in request ID order, including every previously acknowledged write.</summary>
+    /// <param name="after">The ID to start after, or an empty string for the first page.</param>
+    /// <param name="limit">The maximum number of effects, 1 to 1000.</param>
+    /// <exception cref="QuorumUnavailableException">No quorum responded.</exception>
     Task<EffectPage> ListAsync(string after, int limit);
 }
 
-/// <summary>Some of the effects, in order of their IDs.</summary>
-/// <param name="Effects">The effects; there may be none where more follow.</param>
-/// <param name="Next">Where the next page begins; null where none follows.</param>
+/// <summary>A page of effects in request ID order.</summary>
+/// <param name="Effects">The effects. A page can be empty even if more pages follow.</param>
+/// <param name="Next">The cursor for the next page, or null on the last page.</param>
 public sealed record EffectPage(IReadOnlyList<ScalingEffect> Effects, string? Next);
 
-/// <summary>A quorum read's result: the effect, or why there was no quorum.</summary>
-/// <param name="Effect">Null where the request was never executed, and where no quorum answered.</param>
-/// <param name="Error">Why no quorum answered; null where one did.</param>
+/// <summary>The result of reading an effect from a quorum.</summary>
+/// <param name="Effect">The effect, or null if the request was not executed or the read failed.</param>
+/// <param name="Error">Why the read failed, or null on success.</param>
 public sealed record EffectRead(ScalingEffect? Effect, string? Error = null)
 {
-    /// <summary>A quorum knows of no effect.</summary>
+    /// <summary>A successful read that found no effect.</summary>
     public static EffectRead Absent { get; } = new((ScalingEffect?)null);
 }
 
-/// <summary>How a write ended.</summary>
+/// <summary>The outcome of writing an effect.</summary>
 public enum EffectWriteStatus
 {
-    /// <summary>On the disks of a quorum.</summary>
+    /// <summary>The effect is durable on a quorum.</summary>
     Written,
 
-    /// <summary>Another effect stands under the ID: this one was not written and never will be.</summary>
+    /// <summary>The request ID already has a different effect. This one will never be written.</summary>
     Conflict,
 
-    /// <summary>Certainly not written anywhere.</summary>
+    /// <summary>The effect was not written. A retry may succeed.</summary>
     Failed,
 
-    /// <summary>Certainly not written, and it never will be: the group refuses it.</summary>
+    /// <summary>The request was rejected, for example by its group. The effect was not written.</summary>
     Refused,
 
-    /// <summary>Perhaps written, perhaps not: it may still be.</summary>
+    /// <summary>The effect may have been written, or may still be.</summary>
     Unknown,
 }
 
-/// <summary>A quorum write's result.</summary>
-/// <param name="Status">How it ended.</param>
-/// <param name="Error">Why it was not simply written.</param>
-/// <param name="Standing">The effect that stands in its way.</param>
+/// <summary>The result of writing an effect to a quorum.</summary>
+/// <param name="Status">The outcome.</param>
+/// <param name="Error">The reason for an unsuccessful outcome.</param>
+/// <param name="Standing">The effect already stored under the request ID, on a conflict or a replay.</param>
 public sealed record EffectWrite(EffectWriteStatus Status, string? Error = null, ScalingEffect? Standing = null)
 {
-    /// <summary>On the disks of a quorum.</summary>
+    /// <summary>A successful write.</summary>
     public static EffectWrite Written { get; } = new(EffectWriteStatus.Written);
 
-    /// <summary>Another effect stands.</summary>
+    /// <summary>Creates the result for a request ID that already has a different effect.</summary>
     public static EffectWrite ConflictWith(ScalingEffect standing) => new(
         EffectWriteStatus.Conflict, standing.ConflictMessage, standing);
 

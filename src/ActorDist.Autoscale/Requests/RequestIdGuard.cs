@@ -18,8 +18,9 @@ internal sealed class RequestIdGuard(GroupStore groups, IConsensus consensus, Ti
     private readonly RequestAnswers _answers = new(groups, consensus, time);
 
     /// <summary>
-    /// Runs before a group is scaled under an idempotency key. The ID's register decides the race with a request of that ID: either
-    /// its claim is first and answers this call, or the marker is first and the request will use the same key.
+    /// Runs before a group is scaled under an idempotency key, and tries to store a key marker in the register of that ID. If a scaling
+    /// request has already claimed the ID, its result answers this call. Otherwise the marker makes any later request use the same
+    /// idempotency key.
     /// </summary>
     /// <returns>Null if the caller may send its command to the group.</returns>
     public async Task<GroupAnswer?> CheckAsync(string group, string key, GroupCommand.Scale command)
@@ -36,7 +37,8 @@ internal sealed class RequestIdGuard(GroupStore groups, IConsensus consensus, Ti
             if (record.Target is not { IsKeyMarker: false } claimed)
                 return null;
 
-            // A keyed request shares the key within its group. A name that has passed to another group still means the first one.
+            // On the same group, the idempotency key already deduplicates a keyed request, so only a claim needs handling here. On a
+            // different group, the call is a retry if it used the same name and that name has since been reassigned.
             var isRetry = string.Equals(claimed.Group, group, StringComparison.Ordinal)
                 ? record.Claim is not null
                 : name is not null && (claimed.Tenant, claimed.Name) == (group.Split('/')[0], name);

@@ -3,35 +3,35 @@ using System.Text;
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>
-/// Somebody's wish to change a group's number of servers, under an ID that they chose. Under one ID there is one request for ever: a
-/// retry repeats it and gets the first one's answer, and another body under the same ID is refused.
+/// A request to change a group's size, with an ID chosen by the client. While the ID is retained, a retry returns the original result, and
+/// a different request with the same ID is rejected.
 /// </summary>
-/// <param name="RequestId">The ID, unique over all groups: any text that people use for one (<see cref="ValidateId"/>).</param>
-/// <param name="GroupId">The scaling group whose capacity changes: <c>TENANT/ID</c>, <c>TENANT/NAME</c> or its name.</param>
-/// <param name="Change">How many servers to add (positive) or to remove (negative).</param>
+/// <param name="RequestId">The ID, unique across all groups. See <see cref="ValidateId"/>.</param>
+/// <param name="GroupId">The group to scale: <c>TENANT/ID</c>, <c>TENANT/NAME</c> or a name.</param>
+/// <param name="Change">The number of servers to add, or to remove if negative.</param>
 public sealed record ScalingRequest(string RequestId, string GroupId, int Change)
 {
     /// <summary>The longest request or group ID, in characters.</summary>
     public const int MaxIdLength = 256;
 
-    /// <summary>The same in bytes of UTF-8: what the name of a register has room for.</summary>
+    /// <summary>The maximum ID length in UTF-8 bytes, so that the ID fits in a register key.</summary>
     internal const int MaxIdBytes = 480;
 
-    /// <summary>The largest change of one request, either way, in servers.</summary>
+    /// <summary>The maximum number of servers that one request can add or remove.</summary>
     public const int MaxChange = 1000;
 
-    /// <summary>What is wrong with the request, naming the field and its limit, or null where nothing is.</summary>
+    /// <summary>Returns an error that names the invalid field, or null if the request is valid.</summary>
     public string? Validate() =>
         ValidateId("requestId", RequestId)
         ?? ValidateId("groupId", GroupId)
         ?? ValidateChange(Change);
 
-    /// <summary>What is wrong with a change, or null where nothing is.</summary>
+    /// <summary>Returns an error message, or null if the change is valid.</summary>
     public static string? ValidateChange(long change) => change is 0 or < -MaxChange or > MaxChange
         ? $"change must be from -{MaxChange} to {MaxChange} and not 0; it is {change}."
         : null;
 
-    /// <summary>What is wrong with an ID, or null where nothing is.</summary>
+    /// <summary>Returns an error message, or null if the ID is valid.</summary>
     /// <param name="field">The field's name, for the error.</param>
     /// <param name="id">The ID.</param>
     public static string? ValidateId(string field, string? id) => id switch

@@ -7,8 +7,8 @@ using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>
-/// The entity of one request ID: runs a <see cref="ScalingRequestMachine{TWaiter}"/> for the messages of its mailbox and an
-/// <see cref="IEffectStore"/>.
+/// The sharded entity for one request ID. It feeds its messages to a <see cref="ScalingRequestMachine{TWaiter}"/>, and performs the
+/// resulting reads and writes on an <see cref="IEffectStore"/>.
 /// </summary>
 public sealed class ScalingRequestActor : UntypedActor
 {
@@ -19,7 +19,7 @@ public sealed class ScalingRequestActor : UntypedActor
     private bool _isPassivating;
     private bool _stopsWhenIdle;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Creates the actor. Use <see cref="Props"/> to start it.</summary>
     public ScalingRequestActor(
         string requestId, string owner, IEffectStore store, ScalingRequestSettings settings, NodeEventLog events)
     {
@@ -32,12 +32,7 @@ public sealed class ScalingRequestActor : UntypedActor
     /// <summary>Counts this node's entities. Null if their number is not limited.</summary>
     internal RequestEntities? Entities { get; init; }
 
-    /// <summary>The entity's props.</summary>
-    /// <param name="requestId">The entity's ID.</param>
-    /// <param name="owner">The name of the node it lives on.</param>
-    /// <param name="store">Where its effect is kept.</param>
-    /// <param name="settings">Its limits.</param>
-    /// <param name="events">Where it records what it does.</param>
+    /// <summary>Creates the entity's props. <paramref name="owner"/> is the name of the hosting node.</summary>
     public static Props Props(string requestId, string owner, IEffectStore store, ScalingRequestSettings settings, NodeEventLog events) =>
         Akka.Actor.Props.Create(() => new ScalingRequestActor(requestId, owner, store, settings, events));
 

@@ -4,15 +4,12 @@ using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 
 namespace ActorDist.Autoscale.Requests;
 
-/// <summary>Sends to the shard region and bounds the wait for the answer.</summary>
-/// <param name="region">The shard region of scaling requests.</param>
-/// <param name="settings">For the bound.</param>
-/// <param name="telemetry">Counts, measures and records what is submitted.</param>
+/// <summary>Sends scaling requests to their shard region, with retries and a timeout.</summary>
 public sealed class ScalingRequestClient(IActorRef region, ScalingRequestSettings settings, RequestTelemetry telemetry) : IScalingRequests
 {
     private readonly ResendBudget _resends = new(TimeProvider.System);
 
-    /// <summary>With them, what is unanswered when a member is removed is sent again at once.</summary>
+    /// <summary>If set, unanswered requests are resent as soon as a cluster member is removed.</summary>
     public Removals? Removals { get; init; }
 
     /// <inheritdoc />
@@ -35,7 +32,9 @@ public sealed class ScalingRequestClient(IActorRef region, ScalingRequestSetting
         return reply;
     }
 
-    /// <summary>The owner speaks of the copy that it got. Another one, which nobody answered, may have been executed.</summary>
+    /// <summary>
+    /// Turns a failure into an unknown outcome after a resend. The failure covers only one copy, and another may have been executed.
+    /// </summary>
     private static Reply InDoubt(Reply failed) => failed with
     {
         Outcome = Outcome.Unknown,
@@ -44,8 +43,8 @@ public sealed class ScalingRequestClient(IActorRef region, ScalingRequestSetting
     };
 
     /// <summary>
-    /// A message is lost when the node that it goes to leaves or dies just then. Its ID makes it safe to send again, so the caller waits
-    /// for a retry and not for the whole bound.
+    /// Resends a message until it is answered or times out. A message can be lost if its destination leaves or crashes, and the request ID
+    /// makes resending safe.
     /// </summary>
     private async Task<Reply> AskAsync(IToScalingRequest message, CancellationToken cancellation)
     {

@@ -3,14 +3,14 @@ using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>
-/// The state of one request ID at its owner, without actors, clock or storage. It runs one read or write of the store at a time, and
-/// callers that arrive meanwhile share the result. The store lets one effect stand, so a caller with another body gets a conflict. A write
-/// with an unknown outcome stays in doubt until a retry settles it.
+/// The state machine for one request ID on its owner, free of actors, clocks and I/O. It runs one store operation at a time, and callers
+/// that arrive meanwhile share the result. The store keeps one effect per ID, so a caller with a different body gets a conflict. A write
+/// with an unknown outcome stays in doubt until a retry resolves it.
 /// </summary>
-/// <typeparam name="TWaiter">Whoever gets an answer.</typeparam>
-/// <param name="requestId">The ID.</param>
-/// <param name="owner">The name of the node it lives on, for its answers.</param>
-/// <param name="maxWaiting">How many may wait for one read or write.</param>
+/// <typeparam name="TWaiter">Identifies a caller that is waiting for a reply.</typeparam>
+/// <param name="requestId">The request ID.</param>
+/// <param name="owner">The name of the hosting node, which is included in replies.</param>
+/// <param name="maxWaiting">The maximum number of callers that can wait for one store operation.</param>
 public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owner, int maxWaiting)
 {
     private static readonly Output[] Nothing = [];
@@ -30,24 +30,24 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
         Executed,
     }
 
-    /// <summary>What the machine wants done.</summary>
+    /// <summary>An action that the host must perform.</summary>
     public abstract record Output
     {
         private Output()
         {
         }
 
-        /// <summary>Read the ID's effect from a quorum and report them to <see cref="OnRead"/>.</summary>
+        /// <summary>Read the effect from a quorum and report the result to <see cref="OnRead"/>.</summary>
         public sealed record Read : Output;
 
         /// <summary>Write the effect to a quorum and report the result to <see cref="OnWritten"/>.</summary>
         public sealed record Write(ScalingEffect Effect) : Output;
 
-        /// <summary>Answer somebody.</summary>
+        /// <summary>Send a reply to a caller.</summary>
         public sealed record Answer(TWaiter Waiter, Reply Reply) : Output;
     }
 
-    /// <summary>The answer to everybody from now on, once the request was executed.</summary>
+    /// <summary>The final reply, or null until the request is known to be executed.</summary>
     public Reply? Settled { get; private set; }
 
     /// <summary>Whether the store detects repeats itself, so that a submission needs no read.</summary>
@@ -59,7 +59,7 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
     /// <summary>Whether a write may still take effect.</summary>
     internal bool IsInDoubt => Settled is null && _doubted.Count > 0;
 
-    /// <summary>Somebody submits a request with this ID.</summary>
+    /// <summary>Handles a submission.</summary>
     public IReadOnlyList<Output> Submit(ScalingRequest request, TWaiter waiter)
     {
         if (request.Validate() is { } error)
@@ -76,7 +76,7 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
         };
     }
 
-    /// <summary>Somebody asks what became of the ID.</summary>
+    /// <summary>Handles a query for the request's outcome.</summary>
     public IReadOnlyList<Output> Show(TWaiter waiter) => _state switch
     {
         State.Executed => [new Output.Answer(waiter, Settled!)],
@@ -85,7 +85,7 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
         _ => Wait(waiter, request: null),
     };
 
-    /// <summary>The quorum read ended.</summary>
+    /// <summary>Handles the result of a quorum read.</summary>
     public IReadOnlyList<Output> OnRead(EffectRead read)
     {
         if (read.Error is not null)
@@ -100,14 +100,14 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
         }
         else
         {
-            // A write in doubt that no majority has seen may still take effect: it stays in doubt.
+            // A write with an unknown outcome can still take effect, even though this read did not see it.
             _state = IsInDoubt ? State.InDoubt : State.Absent;
         }
 
         return Replay(hasRead: true);
     }
 
-    /// <summary>The quorum write ended.</summary>
+    /// <summary>Handles the result of a quorum write.</summary>
     public IReadOnlyList<Output> OnWritten(EffectWrite write)
     {
         switch (write.Status)
@@ -148,7 +148,7 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
         Settled = new Reply(requestId, Outcome.Executed, effect, owner);
     }
 
-    /// <summary>The answer to a question, or to a submission: executed, where that body was.</summary>
+    /// <summary>Returns the final reply, or a conflict if the caller submitted a different body.</summary>
     private Reply SettledFor(ScalingRequest? request) => request is null || _effect!.IsOf(request)
         ? Settled!
         : Fail(FailureCause.Conflict, _effect.ConflictMessage);
@@ -187,7 +187,7 @@ public sealed class ScalingRequestMachine<TWaiter>(string requestId, string owne
         return [new Output.Read()];
     }
 
-    /// <summary>Treats those who waited for a read as if they came now, in their order.</summary>
+    /// <summary>Processes the waiting callers again, in arrival order.</summary>
     private List<Output> Replay(bool hasRead)
     {
         var waiting = _waiting.ToArray();

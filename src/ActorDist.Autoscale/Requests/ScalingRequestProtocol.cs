@@ -2,74 +2,74 @@ using ActorDist.Cluster.Events;
 
 namespace ActorDist.Autoscale.Requests;
 
-/// <summary>The messages between whoever has a scaling request and the entity that owns its ID.</summary>
+/// <summary>The messages between a client and the entity that owns a request ID.</summary>
 public static class ScalingRequestProtocol
 {
-    /// <summary>Crosses nodes; bound to <see cref="ScalingRequestSerializer"/>.</summary>
+    /// <summary>Marks the remote messages that <see cref="ScalingRequestSerializer"/> handles.</summary>
     public interface IScalingRequestMessage;
 
-    /// <summary>Goes to the entity of a request ID; the shard extractor reads it.</summary>
+    /// <summary>A message that is routed to an entity by its request ID.</summary>
     public interface IToScalingRequest : IScalingRequestMessage
     {
-        /// <summary>The request ID, which is the entity's.</summary>
+        /// <summary>The request ID, which is also the entity ID.</summary>
         string RequestId { get; }
     }
 
-    /// <summary>Execute the request, or say what became of it before. Answered by a <see cref="Reply"/>.</summary>
+    /// <summary>Executes a request, or returns its earlier outcome. The response is a <see cref="Reply"/>.</summary>
     public sealed record Submit(ScalingRequest Request) : IToScalingRequest
     {
         /// <inheritdoc />
         public string RequestId => Request.RequestId;
 
-        /// <summary>The event of its acceptance, where that was recorded.</summary>
+        /// <summary>The event that the receiving node recorded for this request, if it was sampled.</summary>
         public EventStamp CausedBy { get; init; }
 
-        /// <summary>The caller's span in W3C trace context, where the request is traced.</summary>
+        /// <summary>The caller's W3C <c>traceparent</c>, if the request is traced.</summary>
         public string? TraceParent { get; init; }
     }
 
-    /// <summary>Say what became of a request, without executing anything. Answered by a <see cref="Reply"/>.</summary>
+    /// <summary>Queries a request's outcome without executing it. The response is a <see cref="Reply"/>.</summary>
     public sealed record Show(string RequestId) : IToScalingRequest;
 
-    /// <summary>What became of a request.</summary>
+    /// <summary>The outcome of a request.</summary>
     public enum Outcome
     {
-        /// <summary>Its effect is on the disks of a quorum.</summary>
+        /// <summary>The request was executed, and its effect is durable on a quorum.</summary>
         Executed,
 
         /// <summary>This submission was certainly not executed; an earlier one under the same ID may have been.</summary>
         Failed,
 
-        /// <summary>It may or may not have been executed, now or later; the same ID may be submitted again.</summary>
+        /// <summary>The request may have been executed, or may still be. It is safe to resubmit with the same ID.</summary>
         Unknown,
 
-        /// <summary>Nobody executed a request with this ID (the answer to <see cref="Show"/> only).</summary>
+        /// <summary>No request with this ID was executed. Returned only for <see cref="Show"/>.</summary>
         Absent,
     }
 
-    /// <summary>Why a request failed, for those who must react in different ways.</summary>
+    /// <summary>The reason that a request failed.</summary>
     public enum FailureCause
     {
-        /// <summary>It did not fail.</summary>
+        /// <summary>The request did not fail.</summary>
         None,
 
-        /// <summary>Its body is against the rules; repeating it is useless.</summary>
+        /// <summary>The request is invalid. A retry will not help.</summary>
         Invalid,
 
-        /// <summary>Its ID belongs to a request with another body.</summary>
+        /// <summary>The ID belongs to a request with a different body, or the group rejected the request.</summary>
         Conflict,
 
-        /// <summary>No quorum, no room, or too many waiting: try again with the same ID.</summary>
+        /// <summary>There is no quorum, or a capacity limit was reached. Retry with the same ID.</summary>
         Unavailable,
     }
 
-    /// <summary>The answer to <see cref="Submit"/> and <see cref="Show"/>.</summary>
-    /// <param name="RequestId">The request.</param>
-    /// <param name="Outcome">What became of it.</param>
-    /// <param name="Effect">Its effect, where it was executed.</param>
-    /// <param name="Owner">The node that owns the ID and answered.</param>
-    /// <param name="Cause">Why it failed.</param>
-    /// <param name="Error">The same in words: what is wrong and what to do.</param>
+    /// <summary>The response to <see cref="Submit"/> and <see cref="Show"/>.</summary>
+    /// <param name="RequestId">The request ID.</param>
+    /// <param name="Outcome">The request's outcome.</param>
+    /// <param name="Effect">The effect, if the request was executed.</param>
+    /// <param name="Owner">The responding node, which owns the ID.</param>
+    /// <param name="Cause">The reason for a failure.</param>
+    /// <param name="Error">The error message for a failed or unknown outcome.</param>
     public sealed record Reply(
         string RequestId,
         Outcome Outcome,
@@ -78,7 +78,7 @@ public static class ScalingRequestProtocol
         FailureCause Cause = FailureCause.None,
         string Error = "") : IScalingRequestMessage
     {
-        /// <summary>What the owner recorded, where the submission was.</summary>
+        /// <summary>The event that the owner recorded for this outcome, if the submission was sampled.</summary>
         public EventStamp CausedBy { get; init; }
     }
 }

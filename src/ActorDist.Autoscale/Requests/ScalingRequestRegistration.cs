@@ -31,7 +31,7 @@ public static class ScalingRequestRegistration
         {
             var store = services.GetService<IEffectStore>()!;
             RequestTrace.AddDescribers(events.Traces);
-            // Not WithShardRegion, whose options take no allocation strategy.
+            // WithShardRegion cannot be used, because its options accept no allocation strategy.
             registry.Register<ScalingRequestActor>(ClusterSharding.Get(system).Start(
                 TypeName,
                 new RequestEntities(owner, store, settings, events).PropsOf,

@@ -5,10 +5,10 @@ using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 
 namespace ActorDist.Autoscale.Requests;
 
-/// <summary>The scaling requests' messages, as <c>requests.proto</c> describes them.</summary>
+/// <summary>Serializes the messages defined in <c>requests.proto</c>.</summary>
 public sealed class ScalingRequestSerializer : ProtobufSerializer
 {
-    /// <summary>Made by Akka.</summary>
+    /// <summary>Creates the serializer. Called by Akka.</summary>
     public ScalingRequestSerializer(ExtendedActorSystem system)
         : base(system)
     {

@@ -4,12 +4,13 @@ using Akka.Configuration;
 
 namespace ActorDist.Autoscale.Requests;
 
-/// <summary>The section <c>actordist.requests</c> of the node's configuration, which says what each value means.</summary>
-/// <param name="Shards">How many shards the request IDs are partitioned into; fixed for ever.</param>
-/// <param name="WriteToMajority">Whether a write is on a majority's disks before it is acknowledged (else with its owner alone).</param>
-/// <param name="AnswerTimeout">How long a caller waits before the answer is unknown.</param>
-/// <param name="RetryAfter">How long a caller waits before it sends the same request again.</param>
-/// <param name="MaxWaiting">How many callers may wait for one ID.</param>
+/// <summary>The settings under <c>actordist.requests</c>.</summary>
+/// <param name="Shards">The number of shards for request IDs. It must never change.</param>
+/// <param name="WriteToMajority">True to acknowledge a write once it is durable on a majority, false to acknowledge it from the owner's
+/// memory.</param>
+/// <param name="AnswerTimeout">How long the client waits before it reports an unknown outcome.</param>
+/// <param name="RetryAfter">How long the client waits before it resends a request.</param>
+/// <param name="MaxWaiting">The maximum number of callers that can wait for one ID.</param>
 public sealed record ScalingRequestSettings(
     int Shards,
     bool WriteToMajority,
@@ -17,14 +18,14 @@ public sealed record ScalingRequestSettings(
     TimeSpan RetryAfter,
     int MaxWaiting)
 {
-    /// <summary>How long a request is kept at least. Zero keeps it for ever.</summary>
+    /// <summary>The minimum time that a request is kept. Zero disables expiry.</summary>
     public TimeSpan Retention { get; init; }
 
     /// <summary>Whether a request takes one register. If false, its effect goes into a second one, which 0.1.635 can read.</summary>
     public bool SingleRecord { get; init; }
 
     /// <summary>Reads the settings.</summary>
-    /// <exception cref="ConfigurationException">A value is not what its setting takes; the message names both.</exception>
+    /// <exception cref="ConfigurationException">A setting is invalid.</exception>
     public static ScalingRequestSettings From(Config root)
     {
         var requests = root.GetConfig("actordist.requests");

@@ -3,7 +3,7 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Autoscale.Tenants;
 
-/// <summary>What may be asked of a tenant's list of groups.</summary>
+/// <summary>A command on a tenant's list of groups.</summary>
 public abstract record TenantCommand
 {
     private const byte Format = 1;
@@ -20,7 +20,7 @@ public abstract record TenantCommand
         Touch,
     }
 
-    /// <summary>The binary form.</summary>
+    /// <summary>Encodes the command.</summary>
     public byte[] Encode() => GroupWire.Encode(this, static (TenantCommand command, ref SpanWriter writer) =>
     {
         writer.Byte(Format);
@@ -44,8 +44,8 @@ public abstract record TenantCommand
         }
     });
 
-    /// <summary>Reads the binary form.</summary>
-    /// <exception cref="FormatException">Malformed; the message says how.</exception>
+    /// <summary>Decodes a command.</summary>
+    /// <exception cref="FormatException">The data is malformed.</exception>
     public static TenantCommand Decode(ReadOnlySpan<byte> encoded)
     {
         var reader = new SpanReader(encoded);
@@ -63,13 +63,13 @@ public abstract record TenantCommand
         return command;
     }
 
-    /// <summary>Reads the list; answered by its binary form.</summary>
+    /// <summary>Reads the list. The reply is the encoded tenant state.</summary>
     public sealed record Get : TenantCommand;
 
-    /// <summary>Adds a group that is to be created. A key that was used names the group that was added with it.</summary>
+    /// <summary>Adds a group before it is created. A retry with the same key returns the original group ID.</summary>
     public sealed record Add(CommandStamp Stamp, Guid GroupId) : TenantCommand;
 
-    /// <summary>Takes out a group that is no more.</summary>
+    /// <summary>Removes a group that no longer exists.</summary>
     public sealed record Remove(Guid GroupId) : TenantCommand;
 
     /// <summary>Raises the version, so that every node rebuilds its index of the group names.</summary>

@@ -3,19 +3,19 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Autoscale.Tenants;
 
-/// <summary>A tenant's answer to a command that may change its list.</summary>
-/// <param name="Outcome">How the command ended.</param>
-/// <param name="GroupId">The group that was added: by this command, or by the first with the same key.</param>
+/// <summary>The reply to a write command on a tenant's list.</summary>
+/// <param name="Outcome">Success, or the reason for a rejection.</param>
+/// <param name="GroupId">The affected group. For a retry, this is the group of the original command.</param>
 public sealed record TenantReply(TenantOutcome Outcome, Guid GroupId)
 {
-    /// <summary>The binary form.</summary>
+    /// <summary>Encodes the reply.</summary>
     public byte[] Encode() => GroupWire.Encode(this, static (TenantReply reply, ref SpanWriter writer) =>
     {
         writer.Byte((byte)reply.Outcome);
         writer.Id(reply.GroupId);
     });
 
-    /// <summary>Reads the binary form.</summary>
+    /// <summary>Decodes a reply.</summary>
     /// <exception cref="FormatException">The bytes are not a reply.</exception>
     public static TenantReply Decode(ReadOnlySpan<byte> encoded)
     {
@@ -26,24 +26,24 @@ public sealed record TenantReply(TenantOutcome Outcome, Guid GroupId)
     }
 }
 
-/// <summary>How a command to a tenant's list of groups ended.</summary>
+/// <summary>The outcome of a tenant command.</summary>
 public enum TenantOutcome : byte
 {
-    /// <summary>It was done.</summary>
+    /// <summary>The command succeeded.</summary>
     Done,
 
-    /// <summary>It had been done with the same key, and the group is still in the list; its creation may have to be finished.</summary>
+    /// <summary>An earlier command with this key added the group, which is still listed. Its creation may be incomplete.</summary>
     Repeated,
 
-    /// <summary>It had been done with the same key; the group is no more.</summary>
+    /// <summary>An earlier command with this key added the group, which has since been removed.</summary>
     RepeatedAndGone,
 
-    /// <summary>More groups than a tenant may have.</summary>
+    /// <summary>The tenant has reached its group limit.</summary>
     TooManyGroups,
 
     /// <summary>The idempotency key was used for another request.</summary>
     KeyReused,
 
-    /// <summary>The idempotency key is so old that it may have been forgotten; nothing was done.</summary>
+    /// <summary>The command was rejected because its idempotency key is too old to check for an earlier use.</summary>
     KeyForgotten,
 }

@@ -3,16 +3,15 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Autoscale.Tenants;
 
-/// <summary>The groups of a tenant. Immutable.</summary>
-/// <param name="Groups">In the order in which they were added.</param>
+/// <summary>The groups of a tenant, oldest first. Immutable.</summary>
 public sealed record TenantState(IReadOnlyList<TenantGroup> Groups)
 {
     private const byte Format = 1;
 
-    /// <summary>The requests that it remembers itself, from before its register did.</summary>
+    /// <summary>Legacy idempotency records, written before registers supported idempotency keys.</summary>
     public RememberedKeys Keys { get; init; } = RememberedKeys.Empty;
 
-    /// <summary>Reads the binary form; an empty block is a tenant without groups.</summary>
+    /// <summary>Decodes a tenant. Empty input yields a tenant without groups.</summary>
     /// <exception cref="FormatException">The bytes are not a tenant of a known format.</exception>
     public static TenantState Decode(ReadOnlyMemory<byte> encoded)
     {
@@ -31,7 +30,7 @@ public sealed record TenantState(IReadOnlyList<TenantGroup> Groups)
         return new TenantState(groups) { Keys = keys };
     }
 
-    /// <summary>The binary form.</summary>
+    /// <summary>Encodes the tenant.</summary>
     public byte[] Encode() => GroupWire.Encode(this, static (TenantState tenant, ref SpanWriter writer) =>
     {
         writer.Byte(Format);
@@ -50,7 +49,7 @@ public sealed record TenantState(IReadOnlyList<TenantGroup> Groups)
         var stamp = add.Stamp;
         if (Keys.Find(stamp.Key) is { } known)
         {
-            // The request that came first is the group's ID: it is the same whoever asks again.
+            // The record's RequestId field holds the original group ID, so every retry gets the same group.
             return known.BodyHash != stamp.BodyHash
                 ? (TenantOutcome.KeyReused, add.GroupId, null)
                 : (Groups.Any(group => group.Id == known.RequestId) ? TenantOutcome.Repeated : TenantOutcome.RepeatedAndGone,

@@ -5,27 +5,30 @@ using ActorDist.Core.StateMachines;
 namespace ActorDist.Autoscale.Tenants;
 
 /// <summary>
-/// Kind <c>autoscale-tenant</c>: which groups a tenant has. The limit is checked where a group is added, so two that are created at once
-/// cannot both be the last. A group is added here before it is created and taken out after it is deleted; one whose creation stopped in
-/// between is in the list, does not exist, and is taken out by whoever finds that it has been so for long.
+/// Stores a tenant's list of groups (register kind <c>autoscale-tenant</c>). The group limit is checked atomically with each addition, so
+/// concurrent creations cannot exceed it.
 /// </summary>
+/// <remarks>
+/// A group is listed before it is created and unlisted after it is deleted. An interrupted creation therefore leaves an entry without a
+/// group. Old entries of this kind are removed when the tenant reaches its limit.
+/// </remarks>
 public sealed class TenantStateMachine : IStateMachine
 {
-    /// <summary>First part of the keys: <c>autoscale-tenant/TENANT</c>.</summary>
+    /// <summary>The key prefix, as in <c>autoscale-tenant/TENANT</c>.</summary>
     public const string KindName = "autoscale-tenant";
 
-    /// <summary>A group that was added longer ago than this, in milliseconds, and does not exist, will not exist.</summary>
+    /// <summary>The age in milliseconds after which an entry without a group is considered abandoned.</summary>
     public const long AbandonedMs = 10 * 60 * 1000;
 
     /// <inheritdoc/>
     public string Kind => KindName;
 
-    /// <summary>The register of a tenant.</summary>
-    /// <exception cref="FormatException">The name is not allowed; the message says why.</exception>
+    /// <summary>Returns a tenant's register key.</summary>
+    /// <exception cref="FormatException">The tenant name is invalid.</exception>
     public static RegisterKey KeyOf(string tenant) => new(KindName, Checked(tenant));
 
-    /// <summary>The name, if a tenant may have it.</summary>
-    /// <exception cref="FormatException">The name is not allowed; the message says why.</exception>
+    /// <summary>Validates a tenant name and returns it.</summary>
+    /// <exception cref="FormatException">The tenant name is invalid.</exception>
     public static string Checked(string tenant)
     {
         if (tenant.Length is 0 or > GroupLimits.MaxTenant)

@@ -4,16 +4,12 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Autoscale.Webhooks;
 
-/// <summary>Where a webhook is.</summary>
-/// <param name="Tenant">The tenant.</param>
-/// <param name="GroupId">Its group.</param>
-/// <param name="PolicyId">The group's policy.</param>
-/// <param name="WebhookId">The policy's webhook.</param>
+/// <summary>An index entry that locates a webhook by tenant, group and policy.</summary>
 public sealed record WebhookPlace(string Tenant, Guid GroupId, Guid PolicyId, Guid WebhookId)
 {
     private const byte Format = 1;
 
-    /// <summary>The binary form.</summary>
+    /// <summary>Encodes the entry.</summary>
     public byte[] Encode() => GroupWire.Encode(this, static (WebhookPlace place, ref SpanWriter writer) =>
     {
         writer.Byte(Format);
@@ -23,8 +19,8 @@ public sealed record WebhookPlace(string Tenant, Guid GroupId, Guid PolicyId, Gu
         writer.Id(place.WebhookId);
     });
 
-    /// <summary>Reads the binary form.</summary>
-    /// <exception cref="FormatException">The bytes are no place of a webhook.</exception>
+    /// <summary>Decodes an entry.</summary>
+    /// <exception cref="FormatException">The data is malformed.</exception>
     public static WebhookPlace Decode(ReadOnlySpan<byte> encoded)
     {
         var reader = new SpanReader(encoded);

@@ -6,13 +6,12 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Autoscale.Webhooks;
 
 /// <summary>
-/// Kind <c>autoscale-webhook</c>: where the webhook of a capability is, under the capability's hash. It says where to look and grants
-/// nothing: the group compares the hash with that of its own webhook. So one that is left over from a webhook that was never made, or is
-/// deleted, leads nowhere.
+/// An index from capability hashes to webhooks (register kind <c>autoscale-webhook</c>). An entry grants no access, because the group
+/// verifies the hash itself. Entries left over from deleted or never-created webhooks are therefore harmless.
 /// </summary>
 public sealed class WebhookStateMachine : IStateMachine
 {
-    /// <summary>First part of the keys: <c>autoscale-webhook/HASH</c>.</summary>
+    /// <summary>The key prefix, as in <c>autoscale-webhook/HASH</c>.</summary>
     public const string KindName = "autoscale-webhook";
 
     private const byte Format = 1;
@@ -27,17 +26,17 @@ public sealed class WebhookStateMachine : IStateMachine
     /// <inheritdoc/>
     public string Kind => KindName;
 
-    /// <summary>The register of a capability.</summary>
+    /// <summary>Returns the register key for a capability.</summary>
     /// <param name="capabilityHash">SHA-256 of the capability.</param>
     public static RegisterKey KeyOf(ReadOnlySpan<byte> capabilityHash) => new(KindName, Convert.ToHexStringLower(capabilityHash));
 
-    /// <summary>Reads the place; answered by its binary form, empty where there is none.</summary>
+    /// <summary>Encodes a command that reads the entry. The reply is empty if there is none.</summary>
     public static byte[] Get() => [Format, (byte)Operation.Get];
 
-    /// <summary>Records the place.</summary>
+    /// <summary>Encodes a command that stores the entry.</summary>
     public static byte[] Put(WebhookPlace place) => [Format, (byte)Operation.Put, .. place.Encode()];
 
-    /// <summary>Forgets the place.</summary>
+    /// <summary>Encodes a command that deletes the entry.</summary>
     public static byte[] Remove() => [Format, (byte)Operation.Remove];
 
     /// <inheritdoc/>

@@ -7,10 +7,9 @@ using YamlDotNet.RepresentationModel;
 namespace ActorDist.Autoscale.Cloud.OpenStack;
 
 /// <summary>
-/// clouds.yaml, where openstacksdk looks for it: the file of <c>OS_CLIENT_CONFIG_FILE</c>, else this folder's, the user's, the machine's; the first that
-/// there is. A secure.yaml, found the same way, adds what is secret.
+/// Reads clouds.yaml, using openstacksdk's search order: <c>OS_CLIENT_CONFIG_FILE</c>, the current directory, the user's configuration,
+/// then /etc/openstack. Secrets are merged in from secure.yaml, which is located the same way.
 /// </summary>
-/// <param name="environment">The environment's variables.</param>
 internal sealed class CloudsFile(IDictionary environment)
 {
     private const int MaxMergeDepth = 8;
@@ -22,7 +21,10 @@ internal sealed class CloudsFile(IDictionary environment)
     public static string Home(IDictionary environment) => environment["HOME"] as string
         ?? Environment.GetFolderPath(Environment.SpecialFolder.UserProfile, Environment.SpecialFolderOption.DoNotVerify);
 
-    /// <summary>A cloud's keys, with those of <c>auth</c> among them. Later wins: profile, clouds.yaml, secure.yaml, region.</summary>
+    /// <summary>
+    /// Reads a cloud's settings, with <c>auth</c> flattened into them. In rising precedence, the sources are the profile, clouds.yaml,
+    /// secure.yaml and the region.
+    /// </summary>
     /// <param name="cloud">The cloud's name.</param>
     /// <param name="region">The region that the node's settings choose, if any.</param>
     /// <exception cref="ConfigurationException">The file or the cloud is missing or malformed.</exception>

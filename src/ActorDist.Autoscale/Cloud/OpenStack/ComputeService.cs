@@ -17,14 +17,13 @@ internal sealed class ComputeService : IDisposable
     private readonly OpenStackSettings _settings;
     private readonly CloudTraffic _traffic;
 
-    /// <summary>A client of one cloud.</summary>
     public ComputeService(CloudSettings cloud, OpenStackSettings settings, CloudTraffic traffic, TimeProvider time)
     {
         _settings = settings;
         _traffic = traffic;
         var handler = new SocketsHttpHandler
         {
-            // A token must not follow to where somebody else points.
+            // Following a redirect could leak the token to another host.
             AllowAutoRedirect = false,
             ConnectTimeout = cloud.Timeout,
             MaxConnectionsPerServer = cloud.MaxConnections,
@@ -43,15 +42,11 @@ internal sealed class ComputeService : IDisposable
         _session = new KeystoneSession(settings, _http, time);
     }
 
-    /// <summary>A JSON body with its length: the servers in front of OpenStack's services do not all take one in chunks.</summary>
+    /// <summary>Creates a JSON body with a Content-Length, because some proxies in front of OpenStack reject chunked requests.</summary>
     public static StringContent Body(JsonObject body) => new(body.ToJsonString(), Encoding.UTF8, "application/json");
 
-    /// <summary>Sends a request, and once more with a new token where the cloud does not take the one at hand.</summary>
-    /// <param name="method">The method.</param>
-    /// <param name="route">The path behind the endpoint, with its query.</param>
-    /// <param name="body">The body; null for none.</param>
-    /// <param name="cancellation">Gives up.</param>
-    /// <exception cref="KeystoneException">There is no token: nothing was sent.</exception>
+    /// <summary>Sends a request to a route relative to the compute endpoint. After a 401, retries once with a new token.</summary>
+    /// <exception cref="KeystoneException">No token could be obtained. The request had no effect.</exception>
     public async Task<HttpResponseMessage> SendAsync(HttpMethod method, string route, JsonObject? body, CancellationToken cancellation)
     {
         ComputeAccess? refused = null;

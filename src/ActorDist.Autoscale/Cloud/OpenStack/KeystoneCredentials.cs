@@ -3,7 +3,10 @@ using Akka.Configuration;
 
 namespace ActorDist.Autoscale.Cloud.OpenStack;
 
-/// <summary>Who asks Keystone for a token: an application credential, or a user with a password and a project. No record, so that nothing prints the secret.</summary>
+/// <summary>
+/// An application credential, or a user name with a password and a project. This is not a record, because the generated ToString could
+/// print the secret.
+/// </summary>
 internal sealed class KeystoneCredentials
 {
     private const string DefaultDomain = "default";
@@ -16,10 +19,11 @@ internal sealed class KeystoneCredentials
         _isApplication = isApplication;
     }
 
-    /// <summary>Reads them.</summary>
-    /// <param name="names">The names that clouds.yaml has for them.</param>
-    /// <param name="source">Where they are, for the error.</param>
-    /// <exception cref="ConfigurationException">One is missing, or it is another way to log in; the message has no secret.</exception>
+    /// <summary>Reads and validates the credentials.</summary>
+    /// <param name="names">The settings, keyed as in clouds.yaml.</param>
+    /// <param name="source">The origin of the settings, for error messages.</param>
+    /// <exception cref="ConfigurationException">A value is missing or the auth type is unsupported. The message contains no
+    /// secret.</exception>
     public static KeystoneCredentials Of(IReadOnlyDictionary<string, string> names, string source)
     {
         bool Has(string name) => names.GetValueOrDefault(name, "").Length > 0;
@@ -65,7 +69,7 @@ internal sealed class KeystoneCredentials
 
     private JsonObject User() => IdOr("user_id", () => InDomain("user"));
 
-    /// <summary>An ID is unique by itself; a name is one of its domain.</summary>
+    /// <summary>Qualifies a user or project name with its domain. Unlike IDs, names are unique only within a domain.</summary>
     private JsonObject InDomain(string kind)
     {
         string[] keys =

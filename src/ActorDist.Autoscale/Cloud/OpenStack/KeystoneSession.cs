@@ -5,17 +5,14 @@ using System.Text.Json.Nodes;
 namespace ActorDist.Autoscale.Cloud.OpenStack;
 
 /// <summary>
-/// A token of Keystone, identity API v3, and where its catalog has the compute service. One for all calls of a node; a new one shortly
-/// before it expires, or when the cloud takes it no more.
+/// Caches a Keystone v3 token and the compute endpoint for all calls of a node. The token is renewed shortly before it expires, or when the
+/// cloud rejects it.
 /// </summary>
-/// <param name="settings">Who asks, and where.</param>
-/// <param name="http">Sends the request.</param>
-/// <param name="time">The clock.</param>
 internal sealed class KeystoneSession(OpenStackSettings settings, HttpClient http, TimeProvider time) : IDisposable
 {
     private static readonly TimeSpan Margin = TimeSpan.FromMinutes(1);
 
-    /// <summary>Keystone can lock a user out after some wrong passwords: who was refused does not ask again at once.</summary>
+    /// <summary>The delay after a rejected login. Keystone can lock an account after repeated wrong passwords.</summary>
     private static readonly TimeSpan PauseAfterRefusal = TimeSpan.FromSeconds(30);
 
     private readonly SemaphoreSlim _turn = new(1);
@@ -23,10 +20,10 @@ internal sealed class KeystoneSession(OpenStackSettings settings, HttpClient htt
     private KeystoneException? _refusal;
     private DateTimeOffset _refusedUntil;
 
-    /// <summary>The token that is good now.</summary>
-    /// <param name="refused">One that the cloud did not take; null for none.</param>
-    /// <param name="cancellation">Gives up.</param>
-    /// <exception cref="KeystoneException">Keystone does not answer, refuses, or has no such service; nothing was done in the cloud.</exception>
+    /// <summary>Returns a valid token, logging in if necessary.</summary>
+    /// <param name="refused">The token that the cloud just rejected, if any.</param>
+    /// <param name="cancellation">Cancels the login.</param>
+    /// <exception cref="KeystoneException">Keystone is unavailable, rejects the login, or lists no usable compute endpoint.</exception>
     public async Task<ComputeAccess> EnterAsync(ComputeAccess? refused, CancellationToken cancellation)
     {
         try
@@ -84,15 +81,12 @@ internal sealed class KeystoneSession(OpenStackSettings settings, HttpClient htt
             : throw new KeystoneException("Keystone's answer has no token.");
     }
 
-    /// <summary>How long a token lasts, by Keystone's own clock: this node's may be wrong.</summary>
+    /// <summary>Computes a token's lifetime from Keystone's timestamps alone, so that clock skew does not matter.</summary>
     private static TimeSpan LifetimeOf(JsonNode? token) =>
         (DateTimeOffset?)token?["expires_at"] is { } end && (DateTimeOffset?)token["issued_at"] is { } start ? end - start : Margin;
 }
 
-/// <summary>What a call to the compute service needs. No record, so that nothing prints the token.</summary>
-/// <param name="token">The token.</param>
-/// <param name="endpoint">The service.</param>
-/// <param name="expires">When the token ends.</param>
+/// <summary>A token and the compute endpoint. This is not a record, because the generated ToString would print the token.</summary>
 internal sealed class ComputeAccess(string token, Uri endpoint, DateTimeOffset expires)
 {
     public string Token => token;
@@ -102,9 +96,9 @@ internal sealed class ComputeAccess(string token, Uri endpoint, DateTimeOffset e
     public DateTimeOffset Expires => expires;
 }
 
-/// <summary>There is no token, so a call was not sent.</summary>
+/// <summary>Thrown if a call was not sent because the Keystone login failed.</summary>
 internal sealed class KeystoneException(string message, Exception? inner = null) : HttpRequestException(message, inner)
 {
-    /// <summary>How long it wants to be left alone; null where it does not say.</summary>
+    /// <summary>How long to wait before retrying, if known.</summary>
     public TimeSpan? RetryAfter { get; init; }
 }

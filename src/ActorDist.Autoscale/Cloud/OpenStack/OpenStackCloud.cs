@@ -5,14 +5,17 @@ using System.Text.Json.Nodes;
 
 namespace ActorDist.Autoscale.Cloud.OpenStack;
 
-/// <summary>
-/// Servers of OpenStack's compute service, Nova. It knows neither client tokens nor fences, so this class stands in for both as far as one node can:
-/// a creation that ended unknown is looked for before it is asked for again, and an epoch that is over creates nothing more from here. What another
-/// node's late call creates beyond that is found as one server too many, and deleted.
-/// </summary>
+/// <summary>Manages servers through Nova, OpenStack's compute service.</summary>
+/// <remarks>
+/// Nova supports neither client tokens nor fencing, so this class emulates both within one node. It searches for the server before retrying
+/// a create call with an unknown outcome, and it rejects stale epochs locally. A late call from another node can still create an extra
+/// server, which convergence later deletes as surplus.
+/// </remarks>
 public sealed class OpenStackCloud : ICloud, IDisposable
 {
-    /// <summary>Nova asks other services while it creates a server; it may take longer than anybody waits.</summary>
+    /// <summary>
+    /// The minimum wait before resending an unanswered create call. Nova may keep working on it after the client times out.
+    /// </summary>
     private static readonly TimeSpan LeastPatience = TimeSpan.FromMinutes(1);
 
     private readonly ComputeService _compute;
@@ -21,10 +24,7 @@ public sealed class OpenStackCloud : ICloud, IDisposable
     private readonly TimeSpan _timeout;
     private readonly ConcurrentDictionary<string, long> _fences = new(StringComparer.Ordinal);
 
-    /// <summary>A client of one cloud.</summary>
-    /// <param name="cloud">The bounds, and <see cref="CloudSettings.OpenStack"/>.</param>
-    /// <param name="traffic">Counts the calls.</param>
-    /// <param name="time">The clock.</param>
+    /// <summary>Creates a client. <see cref="CloudSettings.OpenStack"/> must be set.</summary>
     public OpenStackCloud(CloudSettings cloud, CloudTraffic traffic, TimeProvider time)
     {
         ArgumentNullException.ThrowIfNull(cloud);
@@ -97,12 +97,12 @@ public sealed class OpenStackCloud : ICloud, IDisposable
 
     private static CloudOutcome OutcomeOf(HttpResponseMessage reply, HttpMethod method) => reply.StatusCode switch
     {
-        // What is to be deleted and is not there is deleted.
+        // Already deleted.
         HttpStatusCode.NotFound when method == HttpMethod.Delete => CloudOutcome.Done,
-        // Somebody locked the server, or something else is being done to it; a creation conflicts with what the launch configuration says.
+        // The server is locked or busy. On a create call, 409 instead means a problem with the launch configuration.
         HttpStatusCode.Conflict when method != HttpMethod.Post => CloudOutcome.Busy,
         HttpStatusCode.Unauthorized or HttpStatusCode.RequestTimeout or HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable => CloudOutcome.Busy,
-        // Nova's older way to say that there were too many requests; without a time it means the body.
+        // Older Nova versions throttle with 413. Without Retry-After, the status means that the body is too large.
         HttpStatusCode.RequestEntityTooLarge when reply.Headers.RetryAfter is not null => CloudOutcome.Busy,
         >= HttpStatusCode.BadRequest and < HttpStatusCode.InternalServerError => CloudOutcome.Refused,
         _ => CloudOutcome.Unknown,

@@ -4,10 +4,10 @@ using System.Text.Json.Nodes;
 
 namespace ActorDist.Autoscale.Cloud.OpenStack;
 
-/// <summary>Errors of OpenStack's services: a map whose one field names the fault and has its message.</summary>
+/// <summary>Parses OpenStack error bodies, which have the form <c>{"faultName": {"message": "..."}}</c>.</summary>
 internal static class OpenStackError
 {
-    /// <summary>The error in words; the status where the body says nothing, as of a proxy.</summary>
+    /// <summary>Returns the error message, or the HTTP status if the body has none, as in a proxy's response.</summary>
     public static async Task<string> OfAsync(HttpResponseMessage reply, CancellationToken cancellation)
     {
         try

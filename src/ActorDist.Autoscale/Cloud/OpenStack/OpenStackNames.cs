@@ -3,12 +3,12 @@ using System.Collections;
 namespace ActorDist.Autoscale.Cloud.OpenStack;
 
 /// <summary>
-/// What OpenStack's own clients call things: <c>auth_url</c>, <c>project_name</c> and so on in clouds.yaml, the same in capitals behind <c>OS_</c> in the
-/// environment, and with hyphens in this program's settings. One reader of them serves all three.
+/// Normalizes OpenStack setting names, so that one parser handles clouds.yaml (<c>auth_url</c>), environment variables (<c>OS_AUTH_URL</c>)
+/// and HOCON (<c>auth-url</c>).
 /// </summary>
 internal static class OpenStackNames
 {
-    /// <summary>The cloud that the variables describe, as openstacksdk calls it.</summary>
+    /// <summary>openstacksdk's name for the cloud that is defined by environment variables.</summary>
     public const string Variables = "envvars";
 
     private const string Prefix = "OS_";
@@ -25,20 +25,20 @@ internal static class OpenStackNames
         ["compute_endpoint_type"] = "compute_interface",
     };
 
-    /// <summary>A name as clouds.yaml has it today.</summary>
+    /// <summary>Converts a setting name or a legacy alias to its current clouds.yaml spelling.</summary>
     public static string Usual(string name)
     {
         var usual = name.Replace('-', '_').ToLowerInvariant();
         return Older.GetValueOrDefault(usual, usual);
     }
 
-    /// <summary>What the environment says, for any program that knows OpenStack.</summary>
+    /// <summary>Reads the standard <c>OS_*</c> environment variables.</summary>
     public static Dictionary<string, string> OfVariables(IDictionary environment)
     {
         var names = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (DictionaryEntry variable in environment)
         {
-            // An empty variable is how openrc files unset one.
+            // openrc files unset a variable by making it empty.
             if (variable is { Key: string name, Value: string { Length: > 0 } value } && name.StartsWith(Prefix, StringComparison.Ordinal))
                 names[Usual(name[Prefix.Length..])] = value;
         }

@@ -5,12 +5,15 @@ using Akka.Configuration;
 
 namespace ActorDist.Autoscale.Cloud.OpenStack;
 
-/// <summary>The section <c>actordist.autoscale.cloud.openstack</c>, which says what each value means. No record, so that nothing prints the secret.</summary>
+/// <summary>
+/// The settings under <c>actordist.autoscale.cloud.openstack</c>. This is not a record, because the generated ToString could print a
+/// secret.
+/// </summary>
 public sealed class OpenStackSettings
 {
     private const string Section = "actordist.autoscale.cloud.openstack";
 
-    /// <summary>From here on a list names servers of a part of the cloud that is down, where it left them out before.</summary>
+    /// <summary>From microversion 2.69, listings include the servers of a cell that is down. Earlier versions omit them.</summary>
     private const int LeastMicroversion = 69;
 
     /// <summary>Ignoring one of these would log in differently from openstacksdk, or reach another service.</summary>
@@ -25,28 +28,28 @@ public sealed class OpenStackSettings
     /// <summary>Keystone's address, with its version.</summary>
     public Uri AuthUrl { get; }
 
-    /// <summary>The region; empty where there is one.</summary>
+    /// <summary>The region. May be empty if the cloud has only one.</summary>
     public string Region { get; private init; } = "";
 
-    /// <summary>Which of the compute service's endpoints is called.</summary>
+    /// <summary>The compute endpoint to use: public, internal or admin.</summary>
     public string Interface { get; private init; } = "";
 
     /// <summary>The version of the compute API.</summary>
     public string Microversion { get; private init; } = "";
 
-    /// <summary>Who may sign the cloud's certificates; null: whom this machine trusts.</summary>
+    /// <summary>The CAs trusted for the cloud's certificates, or null to use the system trust store.</summary>
     public X509Certificate2Collection? Authorities { get; private init; }
 
     /// <summary>Nova's address, if it overrides the service catalog.</summary>
     internal Uri? ComputeEndpoint { get; private init; }
 
-    /// <summary>Who asks for tokens.</summary>
     internal KeystoneCredentials Credentials { get; }
 
-    /// <summary>Reads the settings, and the cloud that they name in clouds.yaml or in the environment; null where they name neither that nor a Keystone.</summary>
-    /// <param name="cloud">The section that has the section <c>openstack</c>.</param>
-    /// <param name="environment">The environment's variables.</param>
-    /// <exception cref="ConfigurationException">A value is not what its setting takes; the message names both, and no secret.</exception>
+    /// <summary>Reads the settings and merges in the named cloud from clouds.yaml or the environment.</summary>
+    /// <param name="cloud">The parent of the <c>openstack</c> section.</param>
+    /// <param name="environment">The environment variables.</param>
+    /// <returns>Null if neither a cloud name nor a Keystone URL is set.</returns>
+    /// <exception cref="ConfigurationException">A setting is invalid. The message contains no secret.</exception>
     public static OpenStackSettings? From(Config cloud, IDictionary environment)
     {
         ArgumentNullException.ThrowIfNull(cloud);
@@ -78,7 +81,7 @@ public sealed class OpenStackSettings
         return Of(names, name.Length > 0 ? $"OpenStack cloud {name}" : Section);
     }
 
-    /// <summary>Whether what is sent there is read by nobody on the way.</summary>
+    /// <summary>Whether it is safe to send credentials to the address: HTTPS, or HTTP on loopback.</summary>
     internal static bool KeepsSecrets(Uri address) => address.Scheme is "https" || (address.Scheme is "http" && address.IsLoopback);
 
     private static OpenStackSettings Of(Dictionary<string, string> names, string source)
@@ -102,7 +105,7 @@ public sealed class OpenStackSettings
             throw new ConfigurationException($"{source}: 'verify: false' and 'insecure' are not supported. Set cacert to the cloud's CA.");
         }
 
-        // Old openrc files name the v2.0 API, which Keystone has removed. v3 is beside it.
+        // Old openrc files name the v2.0 API, which Keystone has removed. v3 has the same base URL.
         var address = new Uri(AddressOf("auth_url", names, source).AbsoluteUri.Replace("/v2.0", "", StringComparison.Ordinal));
         return new OpenStackSettings(Versioned(address, "v3"), KeystoneCredentials.Of(names, source))
         {
@@ -116,7 +119,7 @@ public sealed class OpenStackSettings
         };
     }
 
-    /// <summary>An address with an API's version, as it is or put behind it: catalogs and openrc files have both.</summary>
+    /// <summary>Appends the API version unless the address has one. Catalogs and openrc files use both forms.</summary>
     internal static Uri Versioned(Uri address, string version) =>
         Array.Exists(address.Segments, segment => segment is ['v', >= '0' and <= '9', ..]) ? address : new Uri(address, version + "/");
 

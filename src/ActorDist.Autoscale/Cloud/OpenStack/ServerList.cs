@@ -20,7 +20,7 @@ internal sealed class ServerList(ComputeService compute, TimeSpan pageTimeout, T
     private Task<Project>? _current;
     private long _completedAt;
 
-    /// <summary>The group's servers, or why they are not known.</summary>
+    /// <summary>Returns the group's servers, or the error that prevented the listing.</summary>
     public async Task<CloudListing> ReadAsync(string group, CancellationToken cancellation)
     {
         while (true)

@@ -2,19 +2,21 @@ using System.Text.Json.Nodes;
 
 namespace ActorDist.Autoscale.Cloud.OpenStack;
 
-/// <summary>Servers as Nova is sent and lists them. Metadata of each says whose it is; its name, which others may have too, says nothing.</summary>
+/// <summary>
+/// Converts servers to and from Nova's JSON. Group membership is stored in metadata, because server names are not unique.
+/// </summary>
 internal static class ServerMetadata
 {
-    /// <summary>The metadata's key of the group.</summary>
+    /// <summary>The metadata key that holds the server's group.</summary>
     public const string GroupKey = "actordist:group";
 
     private const string TokenKey = "actordist:token";
     private const string LabelKey = "actordist:label";
 
-    /// <summary>Fields of a request that would make several servers of one creation: how many there are, the group says.</summary>
+    /// <summary>Nova's bulk creation fields. They are stripped so that each request creates exactly one server.</summary>
     private static readonly string[] Several = ["min_count", "max_count", "return_reservation_id"];
 
-    /// <summary>The body that creates a server of a launch configuration; null where that has no <c>args.server</c>.</summary>
+    /// <summary>Builds the body of a create request. Returns null if the launch configuration has no <c>args.server</c>.</summary>
     public static JsonObject? Request(string group, ServerOrder order)
     {
         if (JsonNode.Parse(order.Launch)?["args"]?["server"]?.DeepClone() is not JsonObject server)
@@ -31,7 +33,7 @@ internal static class ServerMetadata
         return new JsonObject { ["server"] = server };
     }
 
-    /// <summary>The group of a listed server; null where it has none. One without metadata is known by its ID only.</summary>
+    /// <summary>The group in a server's metadata, or null. A member that has lost its metadata can be recognized only by its ID.</summary>
     public static string? GroupOf(JsonObject server) => (string?)server["metadata"]?[GroupKey];
 
     /// <summary>
@@ -41,10 +43,9 @@ internal static class ServerMetadata
     public static bool HasLeft(JsonObject server, string group) =>
         GroupOf(server) is { } own ? !string.Equals(own, group, StringComparison.Ordinal) : server["metadata"]?[TokenKey] is not null;
 
-    /// <summary>Whether a server lies in a part of the cloud that is down: then it is listed without what says whose it is.</summary>
+    /// <summary>Whether the server's Nova cell is down. Nova lists such servers without metadata, so their group is unknown.</summary>
     public static bool IsOutOfReach(JsonObject server) => server["metadata"] is null;
 
-    /// <summary>A listed server.</summary>
     public static CloudServer Read(JsonObject server)
     {
         var metadata = server["metadata"]!;
@@ -61,6 +62,5 @@ internal static class ServerMetadata
         };
     }
 
-    /// <summary>Its state.</summary>
     public static ServerStatus StatusOf(JsonObject server) => ServerStatuses.Parse((string?)server["status"] ?? "");
 }

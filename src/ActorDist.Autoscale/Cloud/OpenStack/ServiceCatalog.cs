@@ -7,11 +7,11 @@ internal static class ServiceCatalog
 {
     public const string Version = "v2.1";
 
-    /// <summary>The compute service's address.</summary>
-    /// <param name="catalog">The catalog.</param>
-    /// <param name="region">The region; empty where there is one.</param>
+    /// <summary>Finds the compute service's address.</summary>
+    /// <param name="catalog">The service catalog.</param>
+    /// <param name="region">The region. May be empty if the cloud has only one.</param>
     /// <param name="face">The interface: public, internal or admin.</param>
-    /// <exception cref="KeystoneException">There is none, several regions have one, or the token must not go there.</exception>
+    /// <exception cref="KeystoneException">No endpoint matches, the region is ambiguous, or the endpoint is insecure.</exception>
     public static Uri Compute(JsonNode? catalog, string region, string face)
     {
         var all = (catalog as JsonArray ?? [])

@@ -3,16 +3,16 @@ using System.Collections.Concurrent;
 namespace ActorDist.Autoscale.Cloud.OpenStack;
 
 /// <summary>
-/// Creations whose answer did not come. Nova knows no client tokens, so one that is asked for again makes a second server; it is asked for again only
-/// when the first would have been listed.
+/// Tracks create calls with an unknown outcome. Nova has no client tokens, so a retry could create a duplicate. The retry therefore waits
+/// until the first server would have appeared in listings.
 /// </summary>
-/// <param name="patience">How long Nova may be at a creation.</param>
+/// <param name="patience">How long Nova may take to process a create call.</param>
 /// <param name="time">The clock.</param>
 internal sealed class UnconfirmedCreations(TimeSpan patience, TimeProvider time)
 {
     private readonly ConcurrentDictionary<(string Group, string Token), DateTimeOffset> _until = new();
 
-    /// <summary>A creation ended unknown.</summary>
+    /// <summary>Records a create call with an unknown outcome.</summary>
     public void Add(string group, string token)
     {
         var now = time.GetUtcNow();
@@ -21,7 +21,7 @@ internal sealed class UnconfirmedCreations(TimeSpan patience, TimeProvider time)
         _until[(group, token)] = now + patience;
     }
 
-    /// <summary>How long it is still in doubt; null where it is not.</summary>
+    /// <summary>The time until the call may be resent, or null if it may be sent now.</summary>
     public TimeSpan? Left(string group, string token) =>
         _until.TryGetValue((group, token), out var until) && until - time.GetUtcNow() is var left && left > TimeSpan.Zero ? left : null;
 }

@@ -58,7 +58,7 @@ internal sealed class CloudCommands : CommandHandlerActor
         return new CommandResponse(string.Join('\n', rows), data: ledger).OnTerminal(() => CloudTables.Ledger(ledger, names));
     }
 
-    /// <summary>Asks about the group that is meant, or about all where none is given.</summary>
+    /// <summary>Runs a request for the group in the arguments, or for all groups if none is given.</summary>
     private async Task<JsonObject> GroupedAsync(CommandArguments arguments, Func<string?, Task<JsonObject>> ask) =>
         arguments.ArgumentValue("group") is not { } called ? await ask(null)
         : await _find(called) is { } group ? await ask(group)

@@ -3,12 +3,13 @@ using Akka.Actor;
 
 namespace ActorDist.Autoscale.Cloud.Palettes;
 
-/// <summary>The palette <c>cloud</c>: what the simulated cloud holds and wrote down, and what it shall do wrong.</summary>
-/// <param name="console">The cloud.</param>
-/// <param name="find">The group, <c>TENANT/ID</c>, that people mean; null where there is none. Without it groups go by their IDs.</param>
+/// <summary>The <c>cloud</c> commands, which inspect the simulated cloud and inject faults.</summary>
+/// <param name="console">The simulated cloud's admin client.</param>
+/// <param name="find">Resolves a group name to <c>TENANT/ID</c>, or to null if it is unknown. If omitted, groups must be given by
+/// ID.</param>
 public sealed class CloudPalette(CloudConsole console, Func<string, Task<string?>>? find = null) : CommandPaletteHandler(Definition)
 {
-    /// <summary>The most ledger entries that are shown at once.</summary>
+    /// <summary>The maximum number of ledger entries that one command shows.</summary>
     public const int MaxEntries = 10_000;
 
     /// <summary>A palette that identifies groups by ID only.</summary>

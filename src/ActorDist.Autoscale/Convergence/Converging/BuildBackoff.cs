@@ -25,7 +25,7 @@ internal sealed class BuildBackoff(ConvergerLimits limits)
         (_sinceMs, _hasRetried) = (nowMs, true);
     }
 
-    /// <summary>Learns from a listing how builds ended.</summary>
+    /// <summary>Updates the backoff from the build results in a listing.</summary>
     /// <param name="servers">The group's servers.</param>
     /// <param name="unlisted">The tokens of created servers that are not among them yet.</param>
     /// <param name="launchVersion">The current launch configuration.</param>

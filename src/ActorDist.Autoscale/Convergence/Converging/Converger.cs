@@ -4,19 +4,19 @@ using ActorDist.Autoscale.Convergence.Planning;
 namespace ActorDist.Autoscale.Convergence.Converging;
 
 /// <summary>
-/// One owner's work for one group: claim it, tell the cloud the epoch, then round after round read what the group should be, list what it
-/// is, plan, record victims, and do a bounded number of steps, until the plan is empty and nobody has marked the group dirty meanwhile.
-/// <para>
-/// Whatever ends unknown, in the register or in the cloud, may still be done later. So before the next plan the owner claims the group
-/// again and fences the cloud with the new epoch: from then on what was under way is either listed or refused for ever. That also makes
-/// a second owner harmless: of two, the cloud and the register obey only the one that claimed last.
-/// </para>
-/// Without clock, randomness or I/O; not thread-safe. Every method returns what is to be done next.
+/// The state machine that drives one group's servers toward the desired state. It claims the group, fences the cloud, and then runs rounds.
+/// Each round reads the goal, lists the servers, plans, records the servers selected for deletion, and executes a bounded number of steps.
+/// Rounds continue until the plan is empty and the group has not been marked dirty again.
 /// </summary>
-/// <param name="limits">Bounds and delays.</param>
+/// <remarks>
+/// <para>A register or cloud call with an unknown outcome may still take effect later. Before it plans again, the converger therefore
+/// claims a new epoch and fences the cloud, so that each earlier call has either taken effect or will be rejected. This also makes two
+/// concurrent owners safe: the register and the cloud accept only the latest claim.</para> <para>The class uses no clock, randomness or
+/// I/O, and is not thread-safe. Each method returns the actions that the caller must perform.</para>
+/// </remarks>
 public sealed class Converger(ConvergerLimits limits)
 {
-    /// <summary>The longest time that a cloud can ask to be left alone for: a wrong number must not end a group.</summary>
+    /// <summary>Caps the cloud's Retry-After, so that a bad value cannot stall a group indefinitely.</summary>
     private static readonly TimeSpan LongestHold = TimeSpan.FromMinutes(10);
 
     private static readonly IReadOnlyList<ConvergerOutput> Nothing = [];
@@ -47,16 +47,16 @@ public sealed class Converger(ConvergerLimits limits)
     private bool _settlesConverged;
     private bool _hasUnrecordedServers;
 
-    /// <summary>What the converger is doing.</summary>
+    /// <summary>The current phase.</summary>
     public ConvergerPhase Phase { get; private set; }
 
-    /// <summary>The epoch that was claimed last; 0 before the first.</summary>
+    /// <summary>The most recently claimed epoch, or 0 before the first claim.</summary>
     public long Epoch { get; private set; }
 
-    /// <summary>The group as last read; null before the first time.</summary>
+    /// <summary>The most recently read goal, or null before the first read.</summary>
     public ConvergenceGoal? Goal => _goal;
 
-    /// <summary>Somebody decided something about the group, or wants it looked at.</summary>
+    /// <summary>Requests a round. It is deferred if a round is running or the cloud's retry delay has not passed.</summary>
     public IReadOnlyList<ConvergerOutput> Wake()
     {
         if (Phase is ConvergerPhase.Idle || (Phase is ConvergerPhase.Pausing && _hold == TimeSpan.Zero))
@@ -68,18 +68,18 @@ public sealed class Converger(ConvergerLimits limits)
         return Nothing;
     }
 
-    /// <summary>The group is to have another owner: what is under way ends, nothing new begins, then comes a stop.</summary>
+    /// <summary>Begins a handoff. The converger takes no new steps, and stops once its in-flight calls have finished.</summary>
     public IReadOnlyList<ConvergerOutput> Drain()
     {
         _isDraining = true;
         return Phase is ConvergerPhase.Idle or ConvergerPhase.Pausing ? Stop("handed over") : Nothing;
     }
 
-    /// <summary>A timer's time is over.</summary>
+    /// <summary>Handles an elapsed timer.</summary>
     public IReadOnlyList<ConvergerOutput> OnTimer(long number) =>
         Phase is ConvergerPhase.Pausing && number == _timer ? BeginRound() : Nothing;
 
-    /// <summary>The register answered a claim, a read, a mark, victims or a settlement.</summary>
+    /// <summary>Handles the reply to any command on the group's register.</summary>
     public IReadOnlyList<ConvergerOutput> OnRecord(RecordReply reply)
     {
         if (_isDraining || Phase is ConvergerPhase.Stopped)
@@ -109,7 +109,7 @@ public sealed class Converger(ConvergerLimits limits)
         };
     }
 
-    /// <summary>The cloud answered the fence.</summary>
+    /// <summary>Handles the result of fencing the cloud.</summary>
     public IReadOnlyList<ConvergerOutput> OnFenced(CloudAnswer answer)
     {
         if (_isDraining || Phase is ConvergerPhase.Stopped)
@@ -130,9 +130,9 @@ public sealed class Converger(ConvergerLimits limits)
         }
     }
 
-    /// <summary>The cloud listed the servers, or did not.</summary>
-    /// <param name="listing">The servers.</param>
-    /// <param name="nowMs">The time of this node, Unix time in milliseconds: used where the cloud does not tell its own.</param>
+    /// <summary>Handles the result of listing the servers.</summary>
+    /// <param name="listing">The servers, or an error.</param>
+    /// <param name="nowMs">The local time in Unix milliseconds. It also stands in for the cloud's time if the listing has none.</param>
     public IReadOnlyList<ConvergerOutput> OnGathered(CloudListing listing, long nowMs)
     {
         if (_isDraining || Phase is ConvergerPhase.Stopped)
@@ -152,9 +152,7 @@ public sealed class Converger(ConvergerLimits limits)
         return Carry(wereVictimsRecorded: false);
     }
 
-    /// <summary>The cloud answered a step.</summary>
-    /// <param name="step">The step.</param>
-    /// <param name="answer">How it ended.</param>
+    /// <summary>Handles the result of a step.</summary>
     public IReadOnlyList<ConvergerOutput> OnStepEnded(PlanStep step, CloudAnswer answer)
     {
         _underWay--;
@@ -185,7 +183,7 @@ public sealed class Converger(ConvergerLimits limits)
                 break;
         }
 
-        // After the first trouble nothing new begins: what is true now must be looked at first.
+        // After a failure or during a handoff, drop the remaining steps. Further work needs a fresh listing.
         if (_isDraining || _isStale || _isFailed || _refusals.Count > 0)
         {
             _steps.Clear();
@@ -209,7 +207,7 @@ public sealed class Converger(ConvergerLimits limits)
         return [new ConvergerOutput.Fence(epoch)];
     }
 
-    /// <summary>The goal is known; what is there is looked at after it, never before.</summary>
+    /// <summary>Lists the servers. The goal must be read first, so that the listing is never older than the goal.</summary>
     private IReadOnlyList<ConvergerOutput> Look()
     {
         if (_goal!.IsPaused)
@@ -247,7 +245,7 @@ public sealed class Converger(ConvergerLimits limits)
             return [new ConvergerOutput.MarkDirty(Epoch)];
         }
 
-        // The goal may have dropped again while victims were recorded. The next round chooses the additional ones.
+        // The desired size may have dropped again while the victims were being recorded. The next round selects the additional ones.
         var errors = Errors();
         if (plan.NewVictims.Count > 0 && !wereVictimsRecorded)
         {
@@ -318,7 +316,7 @@ public sealed class Converger(ConvergerLimits limits)
             return _pause is { } pause ? Pause(pause) : BeginRound();
         }
 
-        // Somebody marked the group dirty while it was being converged: the register kept the mark (invariant I8).
+        // If the group was marked dirty during this round, the register keeps it dirty (invariant I8).
         return _goal!.IsDirty ? BeginRound() : Rest();
     }
 
@@ -365,7 +363,7 @@ public sealed class Converger(ConvergerLimits limits)
         return [new ConvergerOutput.StartTimer(++_timer, delay > _hold ? delay : _hold)];
     }
 
-    /// <summary>The cloud wants to be left alone: the next pause is as long, and nobody ends it before.</summary>
+    /// <summary>Applies the cloud's Retry-After. The next pause lasts at least this long, and a wake cannot shorten it.</summary>
     private void Hold(TimeSpan? time)
     {
         if (time > _hold)
@@ -385,7 +383,9 @@ public sealed class Converger(ConvergerLimits limits)
         return [new ConvergerOutput.Stop(reason)];
     }
 
-    /// <summary>A token whose server exists no more creates nothing: another must be taken for its replacement.</summary>
+    /// <summary>
+    /// Records a successful step. A deleted server's token is marked as spent, because reusing it would not create a replacement.
+    /// </summary>
     private void Spend(PlanStep step, in CloudAnswer answer)
     {
         if (step is PlanStep.Create create)
@@ -443,36 +443,36 @@ public sealed class Converger(ConvergerLimits limits)
             .Order(StringComparer.Ordinal)));
 }
 
-/// <summary>What a converger is doing.</summary>
+/// <summary>The phase of a converger.</summary>
 public enum ConvergerPhase
 {
-    /// <summary>Nothing: the group is what it should be, as far as is known, or it is paused.</summary>
+    /// <summary>No work is pending: the group has converged or is paused.</summary>
     Idle,
 
-    /// <summary>Taking a new epoch.</summary>
+    /// <summary>Claiming a new epoch.</summary>
     Claiming,
 
-    /// <summary>Telling the cloud the epoch.</summary>
+    /// <summary>Sending the new epoch to the cloud.</summary>
     Fencing,
 
-    /// <summary>Reading what the group should be.</summary>
+    /// <summary>Reading the group's desired state.</summary>
     Reading,
 
-    /// <summary>Listing what it is.</summary>
+    /// <summary>Listing the group's servers.</summary>
     Gathering,
 
-    /// <summary>Recording victims.</summary>
+    /// <summary>Recording the servers selected for deletion.</summary>
     Recording,
 
-    /// <summary>Calls to the cloud are under way.</summary>
+    /// <summary>Executing the plan's cloud calls.</summary>
     Executing,
 
-    /// <summary>Reporting and clearing the dirty mark.</summary>
+    /// <summary>Reporting the servers, and clearing the dirty flag if the group has converged.</summary>
     Settling,
 
-    /// <summary>Waiting for servers that build, or after a failure.</summary>
+    /// <summary>Waiting to poll again, or backing off after a failure.</summary>
     Pausing,
 
-    /// <summary>Over.</summary>
+    /// <summary>Stopped permanently.</summary>
     Stopped,
 }

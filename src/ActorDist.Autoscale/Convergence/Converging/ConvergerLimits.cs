@@ -2,16 +2,17 @@ using ActorDist.Autoscale.Convergence.Planning;
 
 namespace ActorDist.Autoscale.Convergence.Converging;
 
-/// <summary>The bounds and delays of a converger.</summary>
-/// <param name="Plan">The bounds of a round.</param>
-/// <param name="MaxParallel">Calls to the cloud at once.</param>
-/// <param name="Poll">How long to wait before servers that build are looked at again.</param>
-/// <param name="FirstRetry">The pause after a first failure; it doubles with each one more.</param>
-/// <param name="LastRetry">The longest pause, also after the cloud refused for good.</param>
-/// <param name="MaxRetries">Failures in a row after which the group is reported to be in error; it is tried on.</param>
+/// <summary>The limits and delays of a converger.</summary>
+/// <param name="Plan">The limits of one round.</param>
+/// <param name="MaxParallel">The maximum number of concurrent cloud calls.</param>
+/// <param name="Poll">The polling interval while servers are building.</param>
+/// <param name="FirstRetry">The delay after the first failure. It doubles with each further failure.</param>
+/// <param name="LastRetry">The maximum retry delay. It also applies after a permanent rejection.</param>
+/// <param name="MaxRetries">The number of consecutive failures that puts the group into the error state. Retries continue after
+/// that.</param>
 public sealed record ConvergerLimits(
     PlanLimits Plan, int MaxParallel, TimeSpan Poll, TimeSpan FirstRetry, TimeSpan LastRetry, int MaxRetries)
 {
-    /// <summary>How long the cloud's lists may lag behind what it did.</summary>
+    /// <summary>How long a change may take to appear in the cloud's listings.</summary>
     public TimeSpan ListingLag { get; init; } = TimeSpan.FromSeconds(30);
 }

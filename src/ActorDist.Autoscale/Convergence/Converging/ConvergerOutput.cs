@@ -3,28 +3,30 @@ using ActorDist.Autoscale.Convergence.Planning;
 
 namespace ActorDist.Autoscale.Convergence.Converging;
 
-/// <summary>What a <see cref="Converger"/> wants done. Each but the timer and the stop is answered by one input.</summary>
+/// <summary>
+/// An action that a <see cref="Converger"/> asks its host to perform. The host reports the result of each register or cloud call exactly
+/// once.
+/// </summary>
 public abstract record ConvergerOutput
 {
     private ConvergerOutput()
     {
     }
 
-    /// <summary>Raise the group's epoch in its register; answered by <see cref="Converger.OnRecord"/>.</summary>
+    /// <summary>Increments the group's epoch. Pass the result to <see cref="Converger.OnRecord"/>.</summary>
     public sealed record Claim : ConvergerOutput;
 
-    /// <summary>Read the register; answered by <see cref="Converger.OnRecord"/>.</summary>
+    /// <summary>Reads the group's register. Pass the result to <see cref="Converger.OnRecord"/>.</summary>
     public sealed record Read : ConvergerOutput;
 
-    /// <summary>Mark the group dirty: the cloud differs from what was settled; answered by <see cref="Converger.OnRecord"/>.</summary>
-    /// <param name="Epoch">The owner's.</param>
+    /// <summary>Marks the group dirty because its servers have drifted. Pass the result to <see cref="Converger.OnRecord"/>.</summary>
     public sealed record MarkDirty(long Epoch) : ConvergerOutput;
 
-    /// <summary>Record who is to be deleted; answered by <see cref="Converger.OnRecord"/>.</summary>
-    /// <param name="Epoch">The owner's.</param>
-    /// <param name="Version">Only if the group is still at this version.</param>
-    /// <param name="Victims">The servers.</param>
-    /// <param name="Servers">All that the cloud lists.</param>
+    /// <summary>Records the servers selected for deletion. Pass the result to <see cref="Converger.OnRecord"/>.</summary>
+    /// <param name="Epoch">The owner's epoch.</param>
+    /// <param name="Version">The group version that the selection is based on.</param>
+    /// <param name="Victims">The IDs of the servers to delete.</param>
+    /// <param name="Servers">All servers of the group.</param>
     public sealed record RecordVictims(long Epoch, long Version, IReadOnlyList<string> Victims, IReadOnlyList<CloudServer> Servers)
         : ConvergerOutput
     {
@@ -33,39 +35,33 @@ public abstract record ConvergerOutput
     }
 
     /// <summary>
-    /// Report what the group has become, and clear its dirty mark where it has converged and nobody marked it again; answered by
-    /// <see cref="Converger.OnRecord"/>.
+    /// Reports the group's servers and errors. Also clears the dirty flag if the group has converged and its version is unchanged. Pass the
+    /// result to <see cref="Converger.OnRecord"/>.
     /// </summary>
-    /// <param name="Epoch">The owner's.</param>
-    /// <param name="Version">The version that was carried out.</param>
-    /// <param name="Servers">All that the cloud lists.</param>
-    /// <param name="Errors">Why it does not become what it should be.</param>
-    /// <param name="IsConverged">Whether it is what it should be.</param>
+    /// <param name="Epoch">The owner's epoch.</param>
+    /// <param name="Version">The group version that the round was based on.</param>
+    /// <param name="Servers">All servers of the group.</param>
+    /// <param name="Errors">The errors that prevent convergence.</param>
+    /// <param name="IsConverged">Whether the group has reached its desired state.</param>
     public sealed record Settle(
         long Epoch, long Version, IReadOnlyList<CloudServer> Servers, IReadOnlyList<string> Errors, bool IsConverged) : ConvergerOutput;
 
-    /// <summary>Tell the cloud the epoch; answered by <see cref="Converger.OnFenced"/>.</summary>
-    /// <param name="Epoch">The owner's.</param>
+    /// <summary>Sends the owner's epoch to the cloud. Pass the result to <see cref="Converger.OnFenced"/>.</summary>
     public sealed record Fence(long Epoch) : ConvergerOutput;
 
-    /// <summary>List the group's servers; answered by <see cref="Converger.OnGathered"/>.</summary>
+    /// <summary>Lists the group's servers. Pass the result to <see cref="Converger.OnGathered"/>.</summary>
     public sealed record Gather : ConvergerOutput
     {
         /// <summary>The servers to look up by ID if the listing omits them.</summary>
         internal IReadOnlyList<CloudServer> Known { get; init; } = [];
     }
 
-    /// <summary>Call the cloud; answered by <see cref="Converger.OnStepEnded"/>.</summary>
-    /// <param name="Epoch">The owner's.</param>
-    /// <param name="Step">What to do.</param>
+    /// <summary>Executes one step in the cloud. Pass the result to <see cref="Converger.OnStepEnded"/>.</summary>
     public sealed record Execute(long Epoch, PlanStep Step) : ConvergerOutput;
 
-    /// <summary>Call <see cref="Converger.OnTimer"/> after a delay.</summary>
-    /// <param name="Number">Which timer; only the last one counts.</param>
-    /// <param name="Delay">The delay.</param>
+    /// <summary>Schedules a call to <see cref="Converger.OnTimer"/>. The converger ignores all but the latest timer number.</summary>
     public sealed record StartTimer(long Number, TimeSpan Delay) : ConvergerOutput;
 
-    /// <summary>Nothing of this owner is under way any more, and nothing more will come.</summary>
-    /// <param name="Reason">Why.</param>
+    /// <summary>Signals that the converger has stopped and has no calls in flight.</summary>
     public sealed record Stop(string Reason) : ConvergerOutput;
 }

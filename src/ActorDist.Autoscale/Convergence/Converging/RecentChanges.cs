@@ -4,10 +4,10 @@ using ActorDist.Autoscale.Convergence.Planning;
 namespace ActorDist.Autoscale.Convergence.Converging;
 
 /// <summary>
-/// What an owner has done and the cloud's lists may not show yet: clouds answer a creation before they list the server, and list a deleted
-/// one until it is gone. Without clock; not thread-safe.
+/// Tracks the owner's changes that listings may not show yet. A cloud acknowledges a create call before it lists the server, and keeps
+/// listing a deleted server for a while. Not thread-safe.
 /// </summary>
-/// <param name="lag">How long a list may lag behind.</param>
+/// <param name="lag">How long a change may take to appear in listings.</param>
 internal sealed class RecentChanges(TimeSpan lag)
 {
     private readonly Dictionary<string, long> _created = new(StringComparer.Ordinal);
@@ -45,14 +45,15 @@ internal sealed class RecentChanges(TimeSpan lag)
             .Concat(_unanswered.UnionBy(creates, create => create.Order.Token, StringComparer.Ordinal).Take(creates.Length));
     }
 
-    /// <summary>A server was created under a token.</summary>
     public void Created(string token, long nowMs) => _created[token] = nowMs;
 
-    /// <summary>A server was deleted, perhaps not for the first time.</summary>
+    /// <summary>Records the times of the first and the latest delete call for a server.</summary>
     public void Deleted(string server, long nowMs) =>
         _deleted[server] = (_deleted.TryGetValue(server, out var before) ? before.FirstMs : nowMs, nowMs);
 
-    /// <summary>What a list does not show yet. A server that should be there by now is asked for again, under its token.</summary>
+    /// <summary>
+    /// Returns the changes that a listing does not show yet. A created server that is overdue is dropped, so the planner requests it again.
+    /// </summary>
     public ListingGap Compare(IReadOnlyList<CloudServer> servers, long nowMs)
     {
         var tokens = servers.Select(server => server.Token).ToHashSet(StringComparer.Ordinal);

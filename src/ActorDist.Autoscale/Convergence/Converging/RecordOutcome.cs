@@ -1,20 +1,20 @@
 namespace ActorDist.Autoscale.Convergence.Converging;
 
-/// <summary>What is known of a command to a group's register.</summary>
+/// <summary>The outcome of a command on a group's register.</summary>
 public enum RecordOutcome
 {
-    /// <summary>It is on the disks of a majority.</summary>
+    /// <summary>The command is durable on a majority of replicas.</summary>
     Done,
 
-    /// <summary>Certainly not done: another owner has claimed the group since.</summary>
+    /// <summary>The command was rejected because another owner has claimed the group.</summary>
     Stale,
 
-    /// <summary>Certainly not done: there is no such group, or no longer.</summary>
+    /// <summary>The group does not exist or has been deleted.</summary>
     Gone,
 
-    /// <summary>Certainly not done; it may succeed later.</summary>
+    /// <summary>The command had no effect. A retry may succeed.</summary>
     Failed,
 
-    /// <summary>Done, not done, or done later.</summary>
+    /// <summary>The command may have taken effect, or may still do so.</summary>
     Unknown,
 }

@@ -2,9 +2,9 @@ using ActorDist.Autoscale.Convergence.Planning;
 
 namespace ActorDist.Autoscale.Convergence.Converging;
 
-/// <summary>A register's answer to a group's owner.</summary>
-/// <param name="Outcome">What is known of the command.</param>
-/// <param name="Epoch">The group's epoch, once done.</param>
-/// <param name="Goal">What the group should be, once done.</param>
-/// <param name="Error">Why it was not done.</param>
+/// <summary>The result of an owner's command on a group's register.</summary>
+/// <param name="Outcome">Whether the command took effect.</param>
+/// <param name="Epoch">The group's epoch, on success.</param>
+/// <param name="Goal">The group's desired state, on success.</param>
+/// <param name="Error">The reason for a failure.</param>
 public sealed record RecordReply(RecordOutcome Outcome, long Epoch = 0, ConvergenceGoal? Goal = null, string Error = "");

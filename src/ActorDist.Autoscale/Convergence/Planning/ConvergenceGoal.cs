@@ -5,19 +5,19 @@ using ActorDist.Autoscale.Groups;
 
 namespace ActorDist.Autoscale.Convergence.Planning;
 
-/// <summary>What a group's register says that its servers should be.</summary>
-/// <param name="Desired">How many servers; 0 for a group that is being deleted.</param>
-/// <param name="Version">Rises with every decision about the group, and whenever it is marked dirty; the sequence number of client tokens.</param>
-/// <param name="IsDirty">Whether the group may differ from what it should be.</param>
+/// <summary>A group's desired state, as read from its register.</summary>
+/// <param name="Desired">The desired number of servers. It is 0 while the group is being deleted.</param>
+/// <param name="Version">Increases each time the group is marked dirty. Client tokens are derived from it.</param>
+/// <param name="IsDirty">Whether the servers may differ from the desired state.</param>
 public sealed record ConvergenceGoal(int Desired, long Version, bool IsDirty)
 {
-    /// <summary>Nothing may be done for the group until it is resumed.</summary>
+    /// <summary>Whether convergence is suspended until the group is resumed.</summary>
     public bool IsPaused { get; init; }
 
-    /// <summary>The group is to vanish once it has no server; even protected servers go.</summary>
+    /// <summary>Whether the group is being deleted. All its servers are deleted first, including protected ones.</summary>
     public bool IsDeleting { get; init; }
 
-    /// <summary>Which servers in service go first.</summary>
+    /// <summary>The order in which scale-in removes active servers.</summary>
     public DeletionOrder Order { get; init; }
 
     /// <summary>The version of the launch configuration.</summary>
@@ -26,25 +26,25 @@ public sealed record ConvergenceGoal(int Desired, long Version, bool IsDirty)
     /// <summary>The launch configuration, JSON.</summary>
     public string Launch { get; init; } = "{}";
 
-    /// <summary>The load balancers that servers made from it are to serve.</summary>
+    /// <summary>The load balancers to attach new servers to.</summary>
     public LoadBalancing Balancing { get; init; } = LoadBalancing.None;
 
-    /// <summary>What names of servers begin with.</summary>
+    /// <summary>The prefix of server names.</summary>
     public string ServerName { get; init; } = "server";
 
-    /// <summary>Servers that are to be deleted: recorded before the first of them is.</summary>
+    /// <summary>The servers selected for deletion. The selection is recorded before any of them is deleted.</summary>
     public ImmutableHashSet<string> Victims { get; init; } = [];
 
-    /// <summary>Servers that are to be taken out of the group.</summary>
+    /// <summary>The servers to remove from the group without deleting them.</summary>
     public ImmutableHashSet<string> Disowned { get; init; } = [];
 
     /// <summary>Servers that scale-in never chooses.</summary>
     public ImmutableHashSet<string> Protected { get; init; } = [];
 
-    /// <summary>When its scheduled policies fire.</summary>
+    /// <summary>The schedules of the group's policies.</summary>
     public IReadOnlyList<GroupSchedule> Schedules { get; init; } = [];
 
-    /// <summary>The servers that the register has recorded. Each exists until the cloud confirms otherwise.</summary>
+    /// <summary>The servers recorded in the register. Each is assumed to exist until the cloud confirms otherwise.</summary>
     internal IReadOnlyList<CloudServer> Servers { get; init; } = [];
 
     internal bool HasErrors { get; init; }

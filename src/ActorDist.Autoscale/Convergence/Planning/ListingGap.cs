@@ -1,14 +1,15 @@
 namespace ActorDist.Autoscale.Convergence.Planning;
 
-/// <summary>What an owner knows better than the cloud's list.</summary>
-/// <param name="Created">Client tokens of servers that were created and are not listed yet.</param>
-/// <param name="Deleted">Servers that were deleted and are listed still.</param>
-/// <param name="Lingering">Those that were deleted so long ago that they may never go: they take nobody's place, and are deleted again.</param>
+/// <summary>The owner's recent changes that the cloud's listing does not show yet.</summary>
+/// <param name="Created">The client tokens of created servers that are not yet listed.</param>
+/// <param name="Deleted">The deleted servers that are still listed.</param>
+/// <param name="Lingering">The deleted servers that are still listed after the listing lag. They are deleted again and do not block
+/// replacements.</param>
 public sealed record ListingGap(IReadOnlySet<string> Created, IReadOnlySet<string> Deleted, IReadOnlySet<string> Lingering)
 {
     private static readonly HashSet<string> Nothing = new(StringComparer.Ordinal);
 
-    /// <summary>The list is all there is to know.</summary>
+    /// <summary>An empty gap, for a listing that is up to date.</summary>
     public static ListingGap None { get; } = new(Nothing, Nothing, Nothing);
 
     /// <summary>Servers whose steps keep failing. They do not hold up a replacement.</summary>

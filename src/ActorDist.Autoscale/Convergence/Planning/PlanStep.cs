@@ -9,7 +9,7 @@ public abstract record PlanStep
     {
     }
 
-    /// <summary>The step for people; nothing of a launch configuration, which may have secrets.</summary>
+    /// <summary>A description for logs and output. It omits the launch configuration, which may contain secrets.</summary>
     public abstract string Words { get; }
 
     /// <summary>The existing server that the step changes, or null for a creation.</summary>
@@ -24,52 +24,43 @@ public abstract record PlanStep
     };
 
     /// <summary>Creates a server.</summary>
-    /// <param name="Ordinal">Which one of this version's.</param>
-    /// <param name="Order">What to create.</param>
+    /// <param name="Ordinal">The server's zero-based index within the group version.</param>
+    /// <param name="Order">The create request.</param>
     public sealed record Create(int Ordinal, ServerOrder Order) : PlanStep
     {
         /// <inheritdoc/>
         public override string Words => $"create {Order.Name}";
     }
 
-    /// <summary>Deletes a server.</summary>
-    /// <param name="Server">The server.</param>
-    /// <param name="Reason">Why, for people.</param>
+    /// <summary>Deletes a server. The reason is for display only.</summary>
     public sealed record Delete(CloudServer Server, string Reason) : PlanStep
     {
         /// <inheritdoc/>
         public override string Words => $"delete {Server.Id}: {Reason}";
     }
 
-    /// <summary>Takes a server out of the group.</summary>
-    /// <param name="Server">The server.</param>
+    /// <summary>Removes a server from the group and leaves it running.</summary>
     public sealed record Disown(CloudServer Server) : PlanStep
     {
         /// <inheritdoc/>
         public override string Words => $"remove {Server.Id} from the group";
     }
 
-    /// <summary>Has a load balancer send connections to a server.</summary>
-    /// <param name="Server">The server.</param>
-    /// <param name="Balancer">The load balancer.</param>
+    /// <summary>Adds a server to a load balancer.</summary>
     public sealed record Attach(CloudServer Server, LoadBalancer Balancer) : PlanStep
     {
         /// <inheritdoc/>
         public override string Words => $"attach {Server.Id} to load balancer {Balancer.Id}, port {Balancer.Port}";
     }
 
-    /// <summary>Has a load balancer send no new connections to a server that is to go.</summary>
-    /// <param name="Server">The server.</param>
-    /// <param name="Balancer">The load balancer.</param>
+    /// <summary>Stops a load balancer from sending new connections to a server that is being removed.</summary>
     public sealed record Drain(CloudServer Server, LoadBalancer Balancer) : PlanStep
     {
         /// <inheritdoc/>
         public override string Words => $"drain {Server.Id} at load balancer {Balancer.Id}";
     }
 
-    /// <summary>Takes a server's node from a load balancer.</summary>
-    /// <param name="Server">The server.</param>
-    /// <param name="Balancer">The load balancer's name.</param>
+    /// <summary>Removes a server from a load balancer.</summary>
     public sealed record Detach(CloudServer Server, string Balancer) : PlanStep
     {
         /// <inheritdoc/>

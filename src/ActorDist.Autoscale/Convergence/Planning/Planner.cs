@@ -3,30 +3,30 @@ using ActorDist.Autoscale.Groups;
 
 namespace ActorDist.Autoscale.Convergence.Planning;
 
-/// <summary>
-/// What to do about a group: a function of what it should be and what the cloud lists. A group that is what it should be has an empty
-/// plan, and applying plans over and over ends there (invariant I10). Nothing is created while a server that does not count still exists,
-/// so there are never more servers than desired; those whose connections are ending may be there beside them.
-/// </summary>
+/// <summary>Computes a group's next steps as a pure function of its desired state and the cloud's listing.</summary>
+/// <remarks>
+/// A converged group has an empty plan, and applying plans repeatedly reaches that state (invariant I10). To stay within the desired size,
+/// a server is deleted before its replacement is created. Servers that are draining or cannot be deleted do not delay their replacements.
+/// </remarks>
 public static class Planner
 {
-    /// <summary>Plans one round.</summary>
-    /// <param name="goal">What the group should be, read before the servers were listed.</param>
-    /// <param name="servers">All that the cloud lists for it.</param>
-    /// <param name="spent">Client tokens whose servers exist no more.</param>
-    /// <param name="nowMs">The time, Unix time in milliseconds.</param>
-    /// <param name="limits">The bounds of the round.</param>
+    /// <summary>Plans one round, assuming that the listing is up to date.</summary>
+    /// <param name="goal">The desired state. It must be read before the servers are listed.</param>
+    /// <param name="servers">The group's servers in the cloud.</param>
+    /// <param name="spent">The client tokens of deleted servers, which must not be reused.</param>
+    /// <param name="nowMs">The current time in Unix milliseconds.</param>
+    /// <param name="limits">The limits of the round.</param>
     public static ConvergencePlan Plan(
         ConvergenceGoal goal, IReadOnlyList<CloudServer> servers, IReadOnlySet<string> spent, long nowMs, PlanLimits limits) =>
         Plan(goal, servers, spent, nowMs, limits, ListingGap.None);
 
     /// <summary>Plans one round.</summary>
-    /// <param name="goal">What the group should be, read before the servers were listed.</param>
-    /// <param name="servers">All that the cloud lists for it.</param>
-    /// <param name="spent">Client tokens whose servers exist no more.</param>
-    /// <param name="nowMs">The time, Unix time in milliseconds.</param>
-    /// <param name="limits">The bounds of the round.</param>
-    /// <param name="gap">What the list does not show yet.</param>
+    /// <param name="goal">The desired state. It must be read before the servers are listed.</param>
+    /// <param name="servers">The group's servers in the cloud.</param>
+    /// <param name="spent">The client tokens of deleted servers, which must not be reused.</param>
+    /// <param name="nowMs">The current time in Unix milliseconds.</param>
+    /// <param name="limits">The limits of the round.</param>
+    /// <param name="gap">The recent changes that the listing does not show yet.</param>
     public static ConvergencePlan Plan(
         ConvergenceGoal goal, IReadOnlyList<CloudServer> servers, IReadOnlySet<string> spent, long nowMs, PlanLimits limits, ListingGap gap)
     {
@@ -62,7 +62,7 @@ public static class Planner
         bool IsDue(PlanStep step) => !gap.Deferred.Contains(step.ServerId!);
     }
 
-    /// <summary>Servers that go whatever the number desired, and those that count.</summary>
+    /// <summary>Separates the servers that must be removed in any case from those that count toward the desired size.</summary>
     private static Sorted Sort(ConvergenceGoal goal, IReadOnlyList<CloudServer> servers, long nowMs, PlanLimits limits, ListingGap gap)
     {
         var leaving = new List<PlanStep>();
@@ -73,7 +73,7 @@ public static class Planner
             var destiny = ServerDestinies.Of(server.Status);
             if (destiny is ServerDestiny.Gone)
             {
-                // It vanished, and load balancers still send connections to where it was.
+                // The server no longer exists, but load balancers may still route to it.
                 leaving.AddRange(Detaches(server));
             }
             else if (gap.Deleted.Contains(server.Id))
@@ -107,20 +107,20 @@ public static class Planner
         return new Sorted(leaving, staying, draining, going);
     }
 
-    /// <summary>Whether connections of a server may still end by themselves: it goes when all have, or had the time to.</summary>
+    /// <summary>Whether a server still needs to drain. Draining ends when its connections have closed or the timeout has passed.</summary>
     private static bool IsServing(CloudServer server, long nowMs) => server.Balancing.DrainingSeconds > 0 && server.Nodes.Any(node =>
         !node.IsDraining || (node.Connections > 0 && nowMs - node.ChangedMs < server.Balancing.DrainingSeconds * 1000L));
 
     private static IEnumerable<PlanStep> Drains(CloudServer server) => server.Nodes.Where(node => !node.IsDraining)
         .Select(node => new PlanStep.Drain(server, new LoadBalancer(node.Balancer, node.Port)));
 
-    /// <summary>A server leaves its load balancers before it is deleted, so that none sends connections to where nobody is.</summary>
+    /// <summary>Detaches a server before deleting it, so that no load balancer routes to a deleted server.</summary>
     private static IEnumerable<PlanStep> Goes(CloudServer server, string reason) =>
         server.Nodes.Count > 0 ? Detaches(server) : [new PlanStep.Delete(server, reason)];
 
     private static IEnumerable<PlanStep> Detaches(CloudServer server) => server.Nodes.Select(node => new PlanStep.Detach(server, node.Balancer));
 
-    /// <summary>The surplus servers. The deletion order decides only among servers that serve equally well.</summary>
+    /// <summary>Selects the surplus servers, starting with those not in service. The configured deletion order only breaks ties.</summary>
     private static string[] Victims(ConvergenceGoal goal, List<CloudServer> staying, out int shortOf)
     {
         var tooMany = Math.Max(0, staying.Count - goal.Desired);
@@ -153,7 +153,9 @@ public static class Planner
         _ => 3,
     };
 
-    /// <summary>The lowest ordinals that no server has and none had: a creation whose answer was lost is asked for again under its token.</summary>
+    /// <summary>
+    /// Plans create calls with the lowest unused ordinals, so that a call whose response was lost is retried with the same token.
+    /// </summary>
     private static IEnumerable<PlanStep> Creates(
         ConvergenceGoal goal, IReadOnlyList<CloudServer> servers, IEnumerable<string> used, int count)
     {
@@ -176,10 +178,10 @@ public static class Planner
         }
     }
 
-    /// <summary>The servers of a group.</summary>
-    /// <param name="Leaving">What is to be done for those that go.</param>
-    /// <param name="Staying">Those that count.</param>
-    /// <param name="Draining">How many of those that go have connections that may still end.</param>
-    /// <param name="Going">How many were deleted and are listed still.</param>
+    /// <summary>A group's servers, classified for planning.</summary>
+    /// <param name="Leaving">The steps for servers that are being removed.</param>
+    /// <param name="Staying">The servers that count toward the desired size.</param>
+    /// <param name="Draining">The number of servers that are still draining.</param>
+    /// <param name="Going">The number of deleted servers that are still listed.</param>
     private sealed record Sorted(List<PlanStep> Leaving, List<CloudServer> Staying, int Draining, int Going);
 }

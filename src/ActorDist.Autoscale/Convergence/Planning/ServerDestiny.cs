@@ -2,39 +2,44 @@ using ActorDist.Autoscale.Cloud;
 
 namespace ActorDist.Autoscale.Convergence.Planning;
 
-/// <summary>What a server's state means for its group (Otter's convergence, planning rules).</summary>
+/// <summary>How the planner treats a server in a given status. The rules follow Otter, Rackspace's autoscaler.</summary>
 public enum ServerDestiny
 {
-    /// <summary>In service; counts.</summary>
+    /// <summary>The server is running and counts toward the desired size.</summary>
     Available,
 
-    /// <summary>Being built; counts until it has taken too long, then it is deleted and replaced.</summary>
+    /// <summary>The server is building. It counts toward the desired size, but is replaced if the build times out.</summary>
     WaitWithTimeout,
 
-    /// <summary>Busy with something that ends by itself; counts, and is waited for.</summary>
+    /// <summary>
+    /// The server is in a transient state, such as a reboot. It counts toward the desired size, and the planner waits for it.
+    /// </summary>
     Wait,
 
-    /// <summary>Somebody works on it; counts, and is neither waited for nor replaced.</summary>
+    /// <summary>
+    /// An operator has intervened, for example by suspending the server. It counts toward the desired size, and the planner neither waits
+    /// for it nor replaces it.
+    /// </summary>
     Avoid,
 
-    /// <summary>Broken; does not count, and is deleted.</summary>
+    /// <summary>The server has failed or is powered off, and must be deleted.</summary>
     Delete,
 
-    /// <summary>Gone already.</summary>
+    /// <summary>The server is already deleted.</summary>
     Gone,
 
-    /// <summary>Not understood; it does not count, and is left alone.</summary>
+    /// <summary>The status is unknown. The server is left alone and does not count toward the desired size.</summary>
     Ignore,
 }
 
-/// <summary>Destinies by state.</summary>
+/// <summary>Maps server statuses to planning rules.</summary>
 public static class ServerDestinies
 {
     /// <summary>Whether a server counts as active: it is built, and all of its load balancers send it connections.</summary>
     internal static bool IsInService(CloudServer server) =>
         Of(server.Status) is ServerDestiny.Available or ServerDestiny.Avoid && !server.Unserved.Any();
 
-    /// <summary>The destiny of a state.</summary>
+    /// <summary>Returns how the planner treats a server in this status.</summary>
     public static ServerDestiny Of(ServerStatus status) => status switch
     {
         ServerStatus.Active => ServerDestiny.Available,

@@ -4,16 +4,16 @@ using ActorDist.Autoscale.Groups;
 
 namespace ActorDist.Autoscale.Convergence.Running;
 
-/// <summary>Says what a group's owner would do now; nothing is done.</summary>
-/// <param name="settings">The bounds of a round.</param>
-/// <param name="time">The time.</param>
-/// <param name="cloud">The cloud; null where none is configured.</param>
+/// <summary>Performs a dry run of a group's next convergence round.</summary>
+/// <param name="settings">The convergence settings.</param>
+/// <param name="time">The clock.</param>
+/// <param name="cloud">The cloud, or null if none is configured.</param>
 public sealed class ConvergenceExplainer(ConvergenceSettings settings, TimeProvider time, ICloud? cloud = null)
 {
-    /// <summary>Plans as the owner does, from the cloud's list.</summary>
-    /// <param name="name">The group, <c>TENANT/GROUP</c>.</param>
-    /// <param name="group">What is agreed on about it.</param>
-    /// <param name="cancellation">Ends it.</param>
+    /// <summary>Lists the group's servers and plans a round without executing it.</summary>
+    /// <param name="name">The group, as <c>TENANT/ID</c>.</param>
+    /// <param name="group">The group's current state.</param>
+    /// <param name="cancellation">Cancels the listing.</param>
     public async Task<ConvergenceExplanation> ExplainAsync(string name, GroupState group, CancellationToken cancellation)
     {
         if (cloud is null)
@@ -42,10 +42,10 @@ public sealed class ConvergenceExplainer(ConvergenceSettings settings, TimeProvi
     }
 }
 
-/// <summary>What a group's owner would do now, in words.</summary>
-/// <param name="Servers">How many servers the cloud lists; null where it was not asked.</param>
-/// <param name="Steps">The steps of the next round, those that were chosen to go among them.</param>
-/// <param name="Waiting">Servers that are waited for.</param>
-/// <param name="Postponed">Steps left for later rounds.</param>
-/// <param name="Note">Why there are no steps, or fewer than one might think.</param>
+/// <summary>The result of a convergence dry run.</summary>
+/// <param name="Servers">The number of servers in the cloud, or null if they could not be listed.</param>
+/// <param name="Steps">Descriptions of the next steps, including newly selected deletions.</param>
+/// <param name="Waiting">The number of servers that the planner is waiting for.</param>
+/// <param name="Postponed">The number of steps left for later rounds.</param>
+/// <param name="Note">Additional status, such as the reason that the group makes no progress.</param>
 public sealed record ConvergenceExplanation(int? Servers, IReadOnlyList<string> Steps, int Waiting, int Postponed, string Note);

@@ -4,10 +4,10 @@ using static ActorDist.Autoscale.Convergence.Running.ConvergenceProtocol;
 
 namespace ActorDist.Autoscale.Convergence.Running;
 
-/// <summary>The convergers' messages, as <c>convergence.proto</c> describes them.</summary>
+/// <summary>Serializes the messages defined in <c>convergence.proto</c>.</summary>
 public sealed class ConvergenceSerializer : ProtobufSerializer
 {
-    /// <summary>Made by Akka.</summary>
+    /// <summary>Creates the serializer. Called by Akka.</summary>
     public ConvergenceSerializer(ExtendedActorSystem system)
         : base(system)
     {

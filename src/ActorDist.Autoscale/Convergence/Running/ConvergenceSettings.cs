@@ -5,22 +5,24 @@ using Akka.Configuration;
 
 namespace ActorDist.Autoscale.Convergence.Running;
 
-/// <summary>The section <c>actordist.autoscale.convergence</c>, which says what each value means.</summary>
-/// <param name="Shards">How many shards the groups are partitioned into; fixed for ever.</param>
-/// <param name="Converger">Bounds and delays of a group's owner.</param>
-/// <param name="SweepInterval">How often groups that were marked dirty and that nobody converges are looked for.</param>
-/// <param name="HealInterval">How often a group that is what it should be is compared with the cloud.</param>
-/// <param name="MisfireWindow">How late an occurrence of a schedule may fire.</param>
+/// <summary>The settings under <c>actordist.autoscale.convergence</c>.</summary>
+/// <param name="Shards">The number of shards for groups. It must never change.</param>
+/// <param name="Converger">The limits and delays of a group's owner.</param>
+/// <param name="SweepInterval">How often to check for dirty groups whose owner needs waking.</param>
+/// <param name="HealInterval">How often a converged group is reconciled with the cloud.</param>
+/// <param name="MisfireWindow">How late a scheduled run may still fire.</param>
 public sealed record ConvergenceSettings(
     int Shards, ConvergerLimits Converger, TimeSpan SweepInterval, TimeSpan HealInterval, TimeSpan MisfireWindow)
 {
     private const string Section = "actordist.autoscale.convergence";
 
-    /// <summary>How many groups a second are compared with the cloud at most; where there are more than fit into <see cref="HealInterval"/>, it takes longer.</summary>
+    /// <summary>
+    /// The maximum number of groups reconciled per second. With many groups, a pass can take longer than <see cref="HealInterval"/>.
+    /// </summary>
     public int HealRate { get; init; } = 100;
 
     /// <summary>Reads the settings.</summary>
-    /// <exception cref="ConfigurationException">A value is not what its setting takes; the message names both.</exception>
+    /// <exception cref="ConfigurationException">A setting is invalid.</exception>
     public static ConvergenceSettings From(Config root)
     {
         var section = root.GetConfig(Section);

@@ -7,10 +7,13 @@ using static ActorDist.Autoscale.Convergence.Running.ConvergenceProtocol;
 namespace ActorDist.Autoscale.Convergence.Running;
 
 /// <summary>
-/// Wakes the owners of groups that are dirty or have schedules: a wake may get lost, and an owner ends when its shard moves. Every node looks after its own
-/// <see cref="FollowUps"/>, so groups at rest cost nothing. Only when a member is gone, or the leader is new, does the leader search all groups; two that take
-/// themselves for the leader wake twice, which does no harm.
+/// Wakes the owners of groups that are dirty or have schedules. This is needed because wake messages can be lost, and an owner stops when
+/// its shard moves.
 /// </summary>
+/// <remarks>
+/// Each node checks only its own <see cref="FollowUps"/>, so idle groups cost nothing. The leader scans all groups only after a member is
+/// removed or the leader changes. Two concurrent leaders merely send duplicate wakes.
+/// </remarks>
 internal sealed class ConvergenceSweep : ReceiveActor, IWithTimers
 {
     private const int Page = 500;
@@ -22,13 +25,15 @@ internal sealed class ConvergenceSweep : ReceiveActor, IWithTimers
     private readonly ConvergenceParts _parts;
     private readonly IActorRef _region;
 
-    /// <summary>The last group that the search has seen; null once it has seen all.</summary>
+    /// <summary>The cursor of the full scan, or null once the scan is complete.</summary>
     private string? _searched = "";
 
-    /// <summary>Before the next sweep. Wakes get lost until the regions know that a member is gone, so it is short then, and doubles.</summary>
+    /// <summary>
+    /// The delay before the next sweep. After a member is removed, it starts short and doubles, because wakes are lost until the shard
+    /// regions learn of the removal.
+    /// </summary>
     private TimeSpan _pause;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
     public ConvergenceSweep(ConvergenceParts parts, IActorRef region)
     {
         _parts = parts;
@@ -52,7 +57,6 @@ internal sealed class ConvergenceSweep : ReceiveActor, IWithTimers
     /// <inheritdoc />
     public ITimerScheduler Timers { get; set; } = null!;
 
-    /// <summary>The actor's props.</summary>
     public static Props Props(ConvergenceParts parts, IActorRef region) => Akka.Actor.Props.Create(() => new ConvergenceSweep(parts, region));
 
     /// <inheritdoc />
@@ -82,7 +86,7 @@ internal sealed class ConvergenceSweep : ReceiveActor, IWithTimers
         _pause *= 2;
     }
 
-    /// <summary>One page at a time, so that sweeps go on between them.</summary>
+    /// <summary>Scans one page of groups, so that sweeps can run between pages.</summary>
     private async Task SearchAsync()
     {
         if (!_cluster.SelfAddress.Equals(_cluster.State.Leader))
@@ -106,7 +110,10 @@ internal sealed class ConvergenceSweep : ReceiveActor, IWithTimers
         }
     }
 
-    /// <summary>Dirty groups are woken until they are clean. Those with schedules are woken once, so they wait until wakes arrive.</summary>
+    /// <summary>
+    /// Wakes dirty groups and queues them to be checked again. A clean group with schedules gets only one wake, so that wake is deferred
+    /// until the shard regions have had time to recover.
+    /// </summary>
     private async Task LookAsync(IEnumerable<string> groups)
     {
         foreach (var some in groups.Chunk(ReadsAtOnce))

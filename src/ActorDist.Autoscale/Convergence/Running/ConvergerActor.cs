@@ -9,8 +9,8 @@ using static ActorDist.Autoscale.Convergence.Running.ConvergenceProtocol;
 namespace ActorDist.Autoscale.Convergence.Running;
 
 /// <summary>
-/// The entity that owns a group: runs a <see cref="Converger"/> over the group's register and the cloud, and fires its schedules. It stops
-/// only when nothing of it is under way, so a hand-off waits for the calls that were begun.
+/// The sharded entity that owns a group. It runs a <see cref="Converger"/> against the group's register and the cloud, and fires the
+/// group's schedules. A handoff waits for the converger's in-flight calls.
 /// </summary>
 public sealed class ConvergerActor : UntypedActor, IWithTimers
 {
@@ -27,7 +27,7 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
     private bool _isFiring;
     private bool _isDrained;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
+    /// <summary>Creates the actor. Use <see cref="Props"/> to start it.</summary>
     public ConvergerActor(string group, ConvergenceParts parts)
     {
         _group = group;
@@ -39,9 +39,9 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
     /// <inheritdoc />
     public ITimerScheduler Timers { get; set; } = null!;
 
-    /// <summary>The entity's props.</summary>
-    /// <param name="group">The entity's ID, <c>TENANT/GROUP</c>.</param>
-    /// <param name="parts">What it works with.</param>
+    /// <summary>Creates the entity's props.</summary>
+    /// <param name="group">The entity ID, as <c>TENANT/ID</c>.</param>
+    /// <param name="parts">The entity's dependencies.</param>
     public static Props Props(string group, ConvergenceParts parts) => Akka.Actor.Props.Create<ConvergerActor>(group, parts);
 
     /// <inheritdoc />
@@ -100,7 +100,7 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
 
     private long NowMs => _parts.Time.GetUtcNow().ToUnixTimeMilliseconds();
 
-    /// <summary>In a large fleet, the owners of such groups come and go all the time, which would fill the log.</summary>
+    /// <summary>Suppresses start and stop messages for clean groups, which would flood the log in a large fleet.</summary>
     private bool IsAtRest => _converger.Goal is { IsDirty: false };
 
     private void Do(IReadOnlyList<ConvergerOutput> outputs)
@@ -262,14 +262,10 @@ public sealed class ConvergerActor : UntypedActor, IWithTimers
     }
 }
 
-/// <summary>What an owner works with.</summary>
-/// <param name="Records">The groups' registers.</param>
-/// <param name="Cloud">The cloud.</param>
-/// <param name="Settings">Bounds and delays.</param>
-/// <param name="Time">The clock.</param>
+/// <summary>The dependencies that all group owners on a node share.</summary>
 public sealed record ConvergenceParts(IGroupRecords Records, ICloud Cloud, ConvergenceSettings Settings, TimeProvider Time)
 {
-    /// <summary>The groups that this node's sweep looks after.</summary>
+    /// <summary>The groups that this node's sweep must check.</summary>
     internal FollowUps FollowUps { get; init; } = new();
 
     internal RoundBudget Budget { get; } = new();

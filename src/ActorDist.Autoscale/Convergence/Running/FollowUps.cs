@@ -3,8 +3,8 @@ using System.Collections.Concurrent;
 namespace ActorDist.Autoscale.Convergence.Running;
 
 /// <summary>
-/// The groups that may need an owner because of something that happened at this node: a decision, or the end of their owner. In memory only: what
-/// a dead node had here, the leader finds.
+/// The groups that may need a wake because this node changed them or their owner stopped here. The queue is in memory only. If the node
+/// dies, the leader's full scan finds these groups.
 /// </summary>
 internal sealed class FollowUps
 {
@@ -17,7 +17,7 @@ internal sealed class FollowUps
             _order.Enqueue(group);
     }
 
-    /// <summary>Removes the oldest entries before they are read, so that a decision made meanwhile adds its group again.</summary>
+    /// <summary>Dequeues the oldest groups. The caller reads them afterwards, so a concurrent change queues its group again.</summary>
     public IReadOnlyList<string> Take(int limit)
     {
         var taken = new List<string>();

@@ -3,26 +3,27 @@ using Akka.Actor;
 
 namespace ActorDist.Autoscale.Convergence.Running;
 
-/// <summary>The typed client of the convergers, for whoever decides something about a group.</summary>
+/// <summary>Notifies a group's owner that the group has changed.</summary>
 public interface IConvergence
 {
     /// <summary>
-    /// Has a group's owner look at it now. To be called once a decision is durable, or may be; where the message is lost, the sweep finds the group.
+    /// Asks a group's owner to run a round. Call this after a write that succeeded or has an unknown outcome. If the message is lost, the
+    /// periodic sweep wakes the owner.
     /// </summary>
     /// <param name="group">The group, <c>TENANT/GROUP</c>.</param>
     void Wake(string group);
 }
 
 /// <summary>
-/// Tells the shard region, and has this node's sweep look after the group. The first wake is sent at once. Those that follow it closely are
-/// merged into one message per gap, and the gap doubles while they keep coming.
+/// Sends wakes to the shard region and queues the group for this node's sweep. The first wake is sent immediately. Further wakes are
+/// coalesced into one per interval, and the interval doubles while they keep arriving.
 /// </summary>
 internal sealed class ConvergenceClient(IActorRef region, FollowUps followUps, TimeProvider time) : IConvergence
 {
     private const int FirstGapMs = 25;
     private const int LongestGapMs = 400;
 
-    /// <summary>The groups that are within a gap, and whether another wake has arrived during it.</summary>
+    /// <summary>The groups whose wakes are being coalesced. The value is true if a wake is waiting to be sent.</summary>
     private readonly ConcurrentDictionary<string, bool> _pending = new(StringComparer.Ordinal);
 
     /// <inheritdoc/>
@@ -47,7 +48,7 @@ internal sealed class ConvergenceClient(IActorRef region, FollowUps followUps, T
     }
 }
 
-/// <summary>For nodes that have no cloud: groups are kept, and nobody converges them.</summary>
+/// <summary>A no-op for nodes without a cloud, which store groups but never converge them.</summary>
 internal sealed class NoConvergence : IConvergence
 {
     /// <inheritdoc/>

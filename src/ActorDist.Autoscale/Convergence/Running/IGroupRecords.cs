@@ -4,16 +4,16 @@ using ActorDist.Cluster.Registers;
 
 namespace ActorDist.Autoscale.Convergence.Running;
 
-/// <summary>The groups' registers as their owners use them. Groups are named <c>TENANT/GROUP</c>.</summary>
+/// <summary>The register operations that a group's owner needs. Groups are identified as <c>TENANT/ID</c>.</summary>
 public interface IGroupRecords
 {
-    /// <summary>Raises the group's epoch and reads it: whoever claimed it before is refused from now on.</summary>
+    /// <summary>Increments the group's epoch, which fences out earlier owners, and reads the group.</summary>
     Task<RecordReply> ClaimAsync(string group);
 
-    /// <summary>Reads it: sees every command that was answered before.</summary>
+    /// <summary>Performs a linearizable read of the group.</summary>
     Task<RecordReply> ReadAsync(string group);
 
-    /// <summary>Carries out what a converger wants of the register.</summary>
+    /// <summary>Applies a converger's command to the group's register.</summary>
     Task<RecordReply> MarkDirtyAsync(string group, ConvergerOutput.MarkDirty command);
 
     /// <inheritdoc cref="MarkDirtyAsync"/>
@@ -22,31 +22,31 @@ public interface IGroupRecords
     /// <inheritdoc cref="MarkDirtyAsync"/>
     Task<RecordReply> SettleAsync(string group, ConvergerOutput.Settle command);
 
-    /// <summary>Executes a scheduled policy, once an occurrence whoever asks.</summary>
+    /// <summary>Executes a scheduled policy. Each occurrence fires at most once, even with several callers.</summary>
     Task<RecordReply> FireAsync(string group, Occurrence occurrence);
 
     /// <summary>Records in the history that runs were too late to fire, and reads the group. The default only reads it.</summary>
     internal Task<RecordReply> SkipAsync(string group, Occurrence expired) => ReadAsync(group);
 
-    /// <summary>Whether somebody should look at the group; where no majority answers, somebody should.</summary>
+    /// <summary>Checks whether the group has work for its owner. Without a quorum, assumes that it needs convergence.</summary>
     Task<GroupNeeds> NeedsAsync(string group);
 
-    /// <summary>Lists groups by name; every one whose creation was answered before the call is among them.</summary>
-    /// <param name="after">Only names after this one; empty for the start.</param>
-    /// <param name="limit">At most so many.</param>
-    /// <exception cref="QuorumUnavailableException">No majority answered.</exception>
+    /// <summary>Lists groups in key order, including every group whose creation was acknowledged before the call.</summary>
+    /// <param name="after">The key to start after, or an empty string for the first page.</param>
+    /// <param name="limit">The maximum number of groups.</param>
+    /// <exception cref="QuorumUnavailableException">No quorum responded.</exception>
     Task<IReadOnlyList<string>> ListAsync(string after, int limit);
 }
 
-/// <summary>What a group needs of its owner.</summary>
+/// <summary>The work that a group has for its owner.</summary>
 public enum GroupNeeds
 {
-    /// <summary>Nothing now; it is compared with the cloud from time to time.</summary>
+    /// <summary>The group needs only periodic reconciliation.</summary>
     Nothing,
 
-    /// <summary>An owner that keeps awake, for its schedules.</summary>
+    /// <summary>The group needs a running owner to fire its schedules.</summary>
     Attention,
 
-    /// <summary>To be converged.</summary>
+    /// <summary>The group needs a convergence round.</summary>
     Convergence,
 }

@@ -23,12 +23,14 @@ internal sealed class ReconciliationWalk : ReceiveActor, IWithTimers
     private readonly IActorRef _region;
     private Queue<string> _listed = new();
 
-    /// <summary>The last group that was listed; null when it was the last of all. It stays while another node leads, or a walk might never reach its end.</summary>
+    /// <summary>
+    /// The listing cursor, or null after the last page. It is kept while another node leads, so that frequent leader changes cannot prevent
+    /// a pass from finishing.
+    /// </summary>
     private string? _after;
 
     private long _began;
 
-    /// <summary>Made by <see cref="Props"/>.</summary>
     public ReconciliationWalk(ConvergenceParts parts, IActorRef region)
     {
         _parts = parts;
@@ -39,7 +41,6 @@ internal sealed class ReconciliationWalk : ReceiveActor, IWithTimers
     /// <inheritdoc />
     public ITimerScheduler Timers { get; set; } = null!;
 
-    /// <summary>The actor's props.</summary>
     public static Props Props(ConvergenceParts parts, IActorRef region) =>
         Akka.Actor.Props.Create(() => new ReconciliationWalk(parts, region));
 

@@ -10,9 +10,7 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Autoscale.Convergence.Running;
 
-/// <summary>Groups' registers as <see cref="ScalingGroupStateMachine"/> keeps them.</summary>
-/// <param name="consensus">The replicated state machines.</param>
-/// <param name="time">Stamps commands.</param>
+/// <summary>Implements the owner's register operations as commands to <see cref="ScalingGroupStateMachine"/>.</summary>
 public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time) : IGroupRecords
 {
     private const int ClaimTries = 3;
@@ -32,7 +30,7 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
                 return claimed;
             }
 
-            // What the group should be may have changed since it was read; who else claimed it in between has shown that it did.
+            // Read again: the goal may have changed, or another owner may have claimed the group in the meantime.
             reply = await ReadAsync(group);
             if (claimed.Outcome is RecordOutcome.Done && reply.Outcome is RecordOutcome.Done)
             {
@@ -59,7 +57,7 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
     /// <inheritdoc/>
     public async Task<RecordReply> RecordVictimsAsync(string group, ConvergerOutput.RecordVictims command)
     {
-        // The register lets only servers that it knows be chosen.
+        // Report the servers first, because the register rejects victims that it does not know.
         var reported = await ReportAsync(group, command.Epoch, command.Version, command.Servers, command.Errors, command.Victims);
         if (reported.Outcome is not RecordOutcome.Done)
             return reported;
@@ -103,7 +101,7 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
         var outcome = (await consensus.ExecuteAsync(KeyOf(group), Get, new OperationOptions(ReadMode.Linearizable))).Outcome;
         if (outcome.Kind is not OutcomeKind.Done)
         {
-            // Not known here: its owner will know.
+            // The read failed, so let the owner check.
             return GroupNeeds.Convergence;
         }
 
@@ -121,7 +119,6 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
         return [.. keys.Select(key => key.Text[(ScalingGroupStateMachine.KindName.Length + 1)..])];
     }
 
-    /// <summary>What a group should be, as its owner sees it.</summary>
     internal static ConvergenceGoal GoalOf(GroupState state) => new(state.Desired, state.DirtyVersion, state.IsDirty)
     {
         IsPaused = state.IsPaused,
@@ -143,7 +140,7 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
 
     private static RegisterKey KeyOf(string group) => new(ScalingGroupStateMachine.KindName, group);
 
-    /// <summary>Names of servers are for people: what is neither letter nor digit becomes a hyphen.</summary>
+    /// <summary>Derives a server name prefix from a group name. Characters other than ASCII letters and digits become hyphens.</summary>
     private static string ServerNameOf(string name)
     {
         var letters = new string([.. name.Take(MaxNameLetters).Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : '-')]).Trim('-');
@@ -169,7 +166,7 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
         _ => ServerPhase.Failed,
     };
 
-    /// <summary>Null where the register answered.</summary>
+    /// <summary>Converts a failed or unknown outcome to a reply. Returns null on success.</summary>
     private static RecordReply? ReplyOf(in Outcome outcome) => outcome.Kind switch
     {
         OutcomeKind.Done => null,
@@ -213,7 +210,7 @@ public sealed class RegisterGroupRecords(IConsensus consensus, TimeProvider time
         var reply = GroupReply.Decode(answer.Outcome.Reply.Span);
         if (reply.IsGone)
         {
-            // Where this is not done, whoever finds the list full does it.
+            // Best effort. A leftover entry is cleaned up when the tenant reaches its group limit.
             var slash = group.IndexOf('/', StringComparison.Ordinal);
             await consensus.ExecuteAsync(
                 TenantStateMachine.KeyOf(group[..slash]), new TenantCommand.Remove(Guid.Parse(group.AsSpan(slash + 1))).Encode(), default);

@@ -38,7 +38,7 @@ internal static class ScheduleRunner
 
         return null;
 
-        // The register of an older node cannot record a skip. The log has it, so this owner moves on.
+        // An older node cannot record a skip in the register. The skip has been logged, so advance the schedule locally.
         GroupSchedule MoveOn(GroupSchedule schedule) =>
             schedule.SkippedUntilMs is null ? schedule with { AfterMs = Math.Max(schedule.AfterMs, nowMs - windowMs) } : schedule;
     }

@@ -7,8 +7,8 @@ using ActorDist.Cluster.Registers.Receipts;
 namespace ActorDist.Autoscale.GroupAccess;
 
 /// <summary>
-/// Finds whom names mean. A key is remembered by the group that did the change, and a name may stand for another group or policy when the request comes again, or for
-/// none: so under a key they mean what they meant the first time.
+/// Resolves group, policy and webhook names to IDs. Idempotency records are kept per group, and a name can be reassigned or deleted before
+/// a retry. So the first resolution is stored under the idempotency key, and retries reuse it.
 /// </summary>
 internal sealed class AddresseeFinder(GroupFinder groups, GroupReads reads, NamedEffects? effects)
 {
@@ -30,7 +30,7 @@ internal sealed class AddresseeFinder(GroupFinder groups, GroupReads reads, Name
             : found!;
     }
 
-    /// <summary>The group that a name meant when a tenant's route was called with this key. Null if there was no such call.</summary>
+    /// <summary>The group that a name resolved to in an earlier tenant API call with this key, or null if there was no such call.</summary>
     public async Task<string?> RecallAsync(string tenant, string group, string key)
     {
         if (effects is null)

@@ -1,18 +1,15 @@
 namespace ActorDist.Autoscale.Doors;
 
-/// <summary>
-/// What people call groups, policies and webhooks. An ID means the one that has it, a name the only one that is called so: names need not
-/// differ, so where several are, nobody guesses.
-/// </summary>
+/// <summary>Looks up groups, policies and webhooks by ID or name. Names need not be unique, and an ambiguous name is an error.</summary>
 public static class Called
 {
-    /// <summary>The one that is meant; null where there is none.</summary>
-    /// <param name="all">Those that there are.</param>
+    /// <summary>Finds an item by ID, or else by name. Returns null if none matches.</summary>
+    /// <param name="all">The items to search.</param>
     /// <param name="called">An ID or a name.</param>
-    /// <param name="id">An item's ID.</param>
-    /// <param name="name">An item's name.</param>
-    /// <param name="what">What they are, such as <c>policies</c>.</param>
-    /// <exception cref="AmbiguousNameException">Several are called so.</exception>
+    /// <param name="id">Gets an item's ID.</param>
+    /// <param name="name">Gets an item's name.</param>
+    /// <param name="what">A plural noun for the error message, such as <c>policies</c>.</param>
+    /// <exception cref="AmbiguousNameException">Several items have the name.</exception>
     public static T? Find<T>(IEnumerable<T> all, string called, Func<T, Guid> id, Func<T, string> name, string what)
         where T : class
     {
@@ -26,5 +23,5 @@ public static class Called
     }
 }
 
-/// <summary>Several things have the name that was given; the message lists their IDs.</summary>
+/// <summary>Thrown if a name matches several items. The message lists their IDs.</summary>
 public sealed class AmbiguousNameException(string message) : Exception(message);

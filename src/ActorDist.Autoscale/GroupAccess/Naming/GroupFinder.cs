@@ -4,15 +4,21 @@ using ActorDist.Autoscale.Tenants;
 
 namespace ActorDist.Autoscale.GroupAccess;
 
-/// <summary>Finds a group by name or ID. If the index has no single hit that the group confirms, it reads all candidates.</summary>
+/// <summary>
+/// Finds a group by name or ID. It tries the index first, and reads all candidates if that yields no unique, verified match.
+/// </summary>
 internal sealed class GroupFinder(GroupReads reads, TimeProvider time)
 {
     private const int ReadsAtOnce = 32;
 
     private readonly GroupIndex _index = new(reads, time);
 
-    /// <summary>Looks only in the index, so the cost does not depend on the number of groups. Null if a search is needed.</summary>
-    /// <remarks>A caller whose command carries the name needs no confirmation, because the group checks it.</remarks>
+    /// <summary>
+    /// Resolves a group from the index alone, so the cost does not grow with the number of groups. Returns null if a full search is needed.
+    /// </summary>
+    /// <remarks>
+    /// Verifying the match can be skipped if the caller's command includes the expected name, because the group then checks it.
+    /// </remarks>
     public async Task<string?> TryFindAsync(string group, bool confirms = true)
     {
         var (tenant, called) = Split(group);
@@ -32,11 +38,11 @@ internal sealed class GroupFinder(GroupReads reads, TimeProvider time)
         if (tenant is not null)
             return isId ? $"{tenant}/{id}" : await FindAsync(tenant, called);
 
-        // Whoever names no tenant goes on with the same group when another tenant makes one of that name.
+        // Try the default tenant first, so that an unqualified name keeps working if another tenant creates a group with that name.
         if (!isId)
             return await FindAsync(GroupNames.UsualTenant, called) ?? await SearchAsync(await ListAllAsync(), called);
 
-        // An ID is part of its group's key, so the others are read only where it must be a name.
+        // An ID can be matched against the register keys. Only if none matches, treat it as a name and read all groups.
         var (all, ending) = (await ListAllAsync(), $"/{id}");
         return await SearchAsync(all.Where(one => one.EndsWith(ending, StringComparison.Ordinal)), called) ?? await SearchAsync(all, called);
     }

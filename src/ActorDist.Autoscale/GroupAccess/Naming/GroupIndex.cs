@@ -13,7 +13,9 @@ internal sealed class GroupIndex(GroupReads reads, TimeProvider time)
     private const int MaxTenants = 10_000;
     private const int ReadsAtOnce = 32;
 
-    /// <summary>Catches a rename that did not raise the version, because its node was older or crashed.</summary>
+    /// <summary>
+    /// A periodic rebuild catches renames that did not raise the version, because the renaming node crashed or ran an older release.
+    /// </summary>
     private static readonly TimeSpan RebuildAfter = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan CheckAfter = TimeSpan.FromSeconds(1);
 
@@ -94,6 +96,8 @@ internal sealed class GroupIndex(GroupReads reads, TimeProvider time)
 
     private sealed record Cached<T>(long Since, Lazy<Task<T>> Load);
 
-    /// <summary>A group is listed before it is created, so the missing ones may appear without a new version.</summary>
+    /// <summary>
+    /// One tenant's index. A group is listed before it is created, so those in <c>Missing</c> can appear without a version change.
+    /// </summary>
     private sealed record Names(long Version, long BuiltAt, ILookup<string, string> Groups, string[] Missing);
 }

@@ -6,10 +6,10 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Autoscale.Doors;
 
-/// <summary>The groups that requests name. A name is looked up once in a while, and a group that does not exist is made.</summary>
+/// <summary>Resolves and caches the group names in scaling requests, and creates missing groups on demand.</summary>
 public sealed class GroupNames
 {
-    /// <summary>Whose groups are made for requests that name a group which does not exist.</summary>
+    /// <summary>The tenant of automatically created groups, unless the request specifies one.</summary>
     public const string UsualTenant = "default";
 
     private const int MaxKnown = 20_000;
@@ -31,8 +31,8 @@ public sealed class GroupNames
     internal GroupNames(GroupFinder finder, GroupCreator creator, TimeProvider time) =>
         (_finder, _creator, _time) = (finder, creator, time);
 
-    /// <summary>The group; made for the usual tenant, without servers, where nobody has one of that name.</summary>
-    /// <param name="called">What somebody calls it.</param>
+    /// <summary>Finds a group, or creates an empty one. A name without a tenant is created in the default tenant.</summary>
+    /// <param name="called">The group's name or ID, optionally prefixed with <c>TENANT/</c>.</param>
     /// <inheritdoc cref="ScalingGroups.FindAsync"/>
     public async Task<GroupAnswer> FindOrCreateAsync(string called)
     {
@@ -45,7 +45,7 @@ public sealed class GroupNames
             return new GroupAnswer(found, OutcomeKind.Done, null, "");
         }
 
-        // Who comes while it is made waits for the same one, whether it names the usual tenant or none.
+        // Concurrent callers share one creation, whether or not they spell out the default tenant.
         var slash = called.IndexOf('/', StringComparison.Ordinal);
         var meant = slash > 0 ? (called[..slash], called[(slash + 1)..]) : (UsualTenant, called);
         var making = _making.GetOrAdd(meant, static (group, names) => new Lazy<Task<GroupAnswer>>(() => names.CreateAsync(group.Tenant, group.Name)), this);
@@ -62,7 +62,9 @@ public sealed class GroupNames
         }
     }
 
-    /// <summary>A guess that may be seconds old, so the group must check its name. Null if a search is needed.</summary>
+    /// <summary>
+    /// Resolves a name from the cache or index, or returns null. The result may be seconds old, so the group must verify its name.
+    /// </summary>
     internal async ValueTask<string?> TryFindAsync(string called, Func<bool> groupChecksName)
     {
         if (Known(called) is { } known)
@@ -76,7 +78,10 @@ public sealed class GroupNames
     private string? Known(string called) =>
         _known.TryGetValue(called, out var known) && _time.GetElapsedTime(known.Since) < KnownFor ? known.Group : null;
 
-    /// <summary>Two nodes that do it at once make one group: its name is the key. One that was used for a group that is gone or renamed has a new key.</summary>
+    /// <summary>
+    /// Uses the name as the idempotency key, so that concurrent nodes create only one group. If the key belongs to a group that has since
+    /// been deleted or renamed, derives a new key and tries again.
+    /// </summary>
     private async Task<GroupAnswer> CreateAsync(string tenant, string name)
     {
         var configuration = new GroupConfiguration(name, 0, 0, GroupLimits.MaxEntities, DeletionOrder.OldestFirst, []);

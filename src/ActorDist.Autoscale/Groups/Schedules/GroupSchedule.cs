@@ -2,12 +2,12 @@ using ActorDist.Autoscale.Groups;
 
 namespace ActorDist.Autoscale.Convergence.Schedules;
 
-/// <summary>A scheduled policy of a group.</summary>
+/// <summary>The schedule of one policy, with its progress.</summary>
 /// <param name="PolicyId">The policy.</param>
-/// <param name="Version">The policy's version; another schedule has another.</param>
-/// <param name="AtMs">Once: Unix time in milliseconds.</param>
-/// <param name="Cron">Again and again: a cron expression of five fields, UTC.</param>
-/// <param name="AfterMs">Occurrences up to here are over: they fired, or lie before the policy. Unix time in milliseconds.</param>
+/// <param name="Version">The policy's version, which changes with every edit.</param>
+/// <param name="AtMs">The time of a one-time run, in Unix milliseconds.</param>
+/// <param name="Cron">A five-field cron expression in UTC, for recurring runs.</param>
+/// <param name="AfterMs">Only runs after this time are still pending. In Unix milliseconds.</param>
 public sealed record GroupSchedule(Guid PolicyId, long Version, long? AtMs, string? Cron, long AfterMs)
 {
     /// <summary>Set if this stands for a range of <see cref="SkippedRuns"/>, which come due only if the clock goes back.</summary>

@@ -4,8 +4,8 @@ using Cronos;
 namespace ActorDist.Autoscale.Convergence.Schedules;
 
 /// <summary>
-/// Says which occurrences of a group's schedules are due and when the next one is. What has fired is in the group's register, so an
-/// occurrence fires once whoever owns the group; one that nobody fired for longer than the misfire window is skipped.
+/// Computes the due and upcoming runs of a group's schedules. Progress is stored in the group's register, so a run fires only once even if
+/// the owner changes. A run that is overdue by more than the misfire window is skipped.
 /// </summary>
 public static class ScheduleClock
 {
@@ -14,22 +14,20 @@ public static class ScheduleClock
 
     private const int MaxCounted = 10_000;
 
-    /// <summary>Whether a text is a cron expression of five fields; names of times such as @daily are none.</summary>
+    /// <summary>Whether the text is a five-field cron expression. Macros such as <c>@daily</c> are not accepted.</summary>
     public static bool IsCron(string text) => !text.StartsWith('@') && CronExpression.TryParse(text, out _);
 
-    /// <summary>The occurrences that are due, in the order of their times.</summary>
+    /// <summary>Returns the due runs in chronological order.</summary>
     /// <param name="schedules">The schedules.</param>
-    /// <param name="nowMs">The time, Unix time in milliseconds.</param>
-    /// <param name="misfireMs">How late an occurrence may fire.</param>
+    /// <param name="nowMs">The current time in Unix milliseconds.</param>
+    /// <param name="misfireMs">How late a run may still fire.</param>
     public static IReadOnlyList<Occurrence> Due(IEnumerable<GroupSchedule> schedules, long nowMs, long misfireMs) =>
     [
         .. schedules.SelectMany(schedule => Between(schedule, Math.Max(schedule.AfterMs, nowMs - misfireMs), nowMs).Take(MaxMissed))
             .OrderBy(occurrence => occurrence.AtMs).ThenBy(occurrence => occurrence.Schedule.PolicyId),
     ];
 
-    /// <summary>When the next occurrence is due; null where there is none.</summary>
-    /// <param name="schedules">The schedules.</param>
-    /// <param name="nowMs">The time, Unix time in milliseconds.</param>
+    /// <summary>Returns the time of the next run, or null if there is none. Times are in Unix milliseconds.</summary>
     public static long? Next(IEnumerable<GroupSchedule> schedules, long nowMs) => schedules.Min(schedule =>
     {
         var afterMs = Math.Max(nowMs, schedule.AfterMs);
@@ -66,8 +64,8 @@ public static class ScheduleClock
             : null);
 
     /// <summary>
-    /// Where both the day of the month and the day of the week are restricted, either will do (crontab(5), POSIX crontab); Cronos wants both to
-    /// match. A field that begins with a star restricts nothing in this sense.
+    /// Splits an expression that restricts both the day of the month and the day of the week. POSIX cron fires if either matches, but
+    /// Cronos requires both. As in crontab(5), a field that starts with <c>*</c> counts as unrestricted.
     /// </summary>
     private static string[] Alternatives(string cron) =>
         cron.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries) is [var minute, var hour, [not ('*' or '?'), ..] day, var month, [not ('*' or '?'), ..] weekday]

@@ -5,8 +5,9 @@ using ActorDist.Core.StateMachines.Receipts;
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>
-/// Tells whether the idempotency record of a keyed request can have expired. Records expire by periods of cluster uptime, but a
-/// <see cref="RequestTarget"/> has only a wall-clock time. So the cluster notes the period in which each hour of that clock was first used.
+/// Checks whether a keyed request's idempotency record may have expired. Records expire by cluster uptime, but a
+/// <see cref="RequestTarget"/> has only a wall-clock time. To relate the two, the cluster stores a note with the uptime period in which
+/// each wall-clock hour was first seen.
 /// </summary>
 internal sealed class KeyLifetime(RequestRegisters registers, ReceiptSettings settings, bool countsUptime)
 {
@@ -24,7 +25,7 @@ internal sealed class KeyLifetime(RequestRegisters registers, ReceiptSettings se
         Volatile.Write(ref _noted, SlotOf(target));
     }
 
-    /// <summary>Older nodes make no notes, so the wall clock must agree.</summary>
+    /// <summary>Requires the request to be recent by both uptime and wall clock, because older nodes do not write uptime notes.</summary>
     public async Task<bool> MayResendAsync(RequestTarget target, long nowMs) =>
         Math.Abs(nowMs - target.AtMs) < settings.Remember.TotalMilliseconds / 2 && await UptimeSinceAsync(target) < settings.Remember / 2;
 

@@ -6,8 +6,8 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>
-/// Everything that older nodes and their records need. They change a group with the request ID as its idempotency key, and store the
-/// effect in a second register. A request also runs that way if its group may already know the ID as a key.
+/// The legacy request protocol, for older nodes and their records. It changes the group with the request ID as the idempotency key, and
+/// stores the effect in a second register. It is also used if the group may already have seen the ID as a key.
 /// </summary>
 internal sealed class RequestCompatibility(
     RegisterEffectStore effects,
@@ -75,7 +75,10 @@ internal sealed class RequestCompatibility(
             ? new EffectRead((await RecordEffectAsync(target.Effect)).Standing ?? target.Effect)
             : EffectRead.Absent;
 
-    /// <summary>Asks once. No request waits for the answer.</summary>
+    /// <summary>
+    /// Whether the cluster has any <c>request/ID</c> register. The check runs once in the background, and the result is true until it
+    /// completes.
+    /// </summary>
     private async ValueTask<bool> HadEffectsAsync()
     {
         var listing = _firstEffect is { IsFaulted: false } asked ? asked : _firstEffect = consensus.ListAsync(EffectStateMachine.KindName, "", 1);

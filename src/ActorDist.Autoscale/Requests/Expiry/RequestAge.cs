@@ -14,8 +14,8 @@ internal sealed record RequestAge(TimeSpan Retention, TimeSpan PeriodLength, lon
         IsOldByWallClock(record) && StampOf(record) is { } seen && (Period - seen - 1) * PeriodLength >= Retention;
 
     /// <summary>
-    /// The record with a stamp, or null if it needs none now. Format 1 has no spare field, so the stamp replaces its time. That waits
-    /// until older nodes consider the record expired anyway.
+    /// Returns the record stamped with the current period, or null if no stamp is needed now. Format 1 has no spare field, so the stamp
+    /// overwrites the timestamp, but only once older nodes would consider the record expired anyway.
     /// </summary>
     public byte[]? Stamp(RequestRecord record) => StampOf(record) is not null ? null
         : record.Claim is { } claim ? (claim with { SeenInPeriod = Period }).Encode()
@@ -24,7 +24,9 @@ internal sealed record RequestAge(TimeSpan Retention, TimeSpan PeriodLength, lon
 
     private bool IsOldByWallClock(RequestRecord record) => NowMs - record.Target!.AtMs >= Retention.TotalMilliseconds;
 
-    /// <summary>A value above the current period is a time, or a stamp from another cluster's backup.</summary>
+    /// <summary>
+    /// Reads the stamp. A value above the current period is ignored: it is a wall-clock time, or comes from another cluster's backup.
+    /// </summary>
     private long? StampOf(RequestRecord record) =>
         (record.Claim is { } claim ? claim.SeenInPeriod : record.Target!.AtMs) is { } seen && seen <= Period ? seen : null;
 }

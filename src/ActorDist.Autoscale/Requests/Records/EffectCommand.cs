@@ -5,13 +5,13 @@ public static class EffectCommand
 {
     internal const byte Format = 1;
 
-    /// <summary>Where a command's effect begins.</summary>
+    /// <summary>The length of the header that precedes the effect.</summary>
     internal const int HeadBytes = 2;
 
-    /// <summary>Reads the effect that stands.</summary>
+    /// <summary>Encodes a command that reads the stored effect.</summary>
     public static byte[] Get() => [Format, (byte)EffectOperation.Get];
 
-    /// <summary>Makes an effect the one that stands, unless one does.</summary>
+    /// <summary>Encodes a command that stores an effect if the register is empty.</summary>
     public static byte[] Record(ScalingEffect effect) =>
         [Format, (byte)EffectOperation.Record, .. EffectEncoding.Encode(effect)];
 }

@@ -4,8 +4,7 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>
-/// The binary form of an effect, in a command, in a register and in a reply: one format byte, the group, the change. The request's ID is
-/// the register's name.
+/// Encodes an effect as a format byte, the group and the change. The request ID is omitted, because it is part of the register key.
 /// </summary>
 public static class EffectEncoding
 {
@@ -24,10 +23,8 @@ public static class EffectEncoding
         return buffer;
     }
 
-    /// <summary>Reads an effect.</summary>
-    /// <param name="requestId">The request that had it.</param>
-    /// <param name="encoded">Its binary form.</param>
-    /// <exception cref="FormatException">The bytes are not an effect, or break a limit; the message says which.</exception>
+    /// <summary>Decodes the effect of the given request.</summary>
+    /// <exception cref="FormatException">The data is malformed or exceeds a limit.</exception>
     public static ScalingEffect Decode(string requestId, ReadOnlySpan<byte> encoded)
     {
         var reader = new SpanReader(encoded);

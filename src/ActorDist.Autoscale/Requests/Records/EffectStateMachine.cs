@@ -5,24 +5,22 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>
-/// Kind <c>request</c>: under each request ID at most one effect, until it expires. Whoever records one is answered with the effect that stands,
-/// so of two bodies under one ID the second learns of the first.
+/// Stores at most one effect per request ID until it expires (register kind <c>request</c>). A write returns the stored effect, so a caller
+/// with a different body can detect the conflict.
 /// </summary>
 public sealed class EffectStateMachine : IStateMachine
 {
-    /// <summary>First part of the keys: <c>request/ID</c>.</summary>
+    /// <summary>The key prefix, as in <c>request/ID</c>.</summary>
     public const string KindName = "request";
 
     /// <inheritdoc/>
     public string Kind => KindName;
 
-    /// <summary>The register of a request.</summary>
+    /// <summary>Returns a request's register key.</summary>
     public static RegisterKey KeyOf(string requestId) => new(KindName, requestId);
 
-    /// <summary>The effect that a reply names; null where none stands.</summary>
-    /// <param name="requestId">The request that was asked for.</param>
-    /// <param name="reply">The reply to a command.</param>
-    /// <exception cref="FormatException">The bytes are not a reply of a known format.</exception>
+    /// <summary>Decodes the stored effect from a reply. Returns null if the register is empty.</summary>
+    /// <exception cref="FormatException">The reply is malformed or has an unknown format.</exception>
     public static ScalingEffect? Standing(string requestId, ReadOnlySpan<byte> reply) =>
         reply.IsEmpty ? null : EffectEncoding.Decode(requestId, reply);
 

@@ -4,10 +4,8 @@ using ActorDist.Core.Consensus;
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>
-/// Keeps effects in the replicated state machines, a register a request: decided once by a majority of the replicas and durable on their
-/// disks before anybody hears of it.
+/// Stores each request's effect in its own register. An effect is written once, and is durable on a majority before it is acknowledged.
 /// </summary>
-/// <param name="consensus">The replicated state machines.</param>
 public sealed class RegisterEffectStore(IConsensus consensus) : IEffectStore
 {
     private static readonly byte[] Get = EffectCommand.Get();

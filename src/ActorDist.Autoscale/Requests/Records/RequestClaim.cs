@@ -27,7 +27,7 @@ internal sealed record RequestClaim(RequestTarget Target, ulong Token, long Sequ
     /// <summary>The group's decision with the resulting size, for routes that report it.</summary>
     public ScaleResult? Decision { get; init; }
 
-    /// <summary>See <see cref="RequestAge"/>.</summary>
+    /// <summary>The uptime period in which the expiry sweep first saw the claim. See <see cref="RequestAge"/>.</summary>
     public long? SeenInPeriod { get; init; }
 
     /// <summary>The answer to a retry, or null if this record has no outcome.</summary>

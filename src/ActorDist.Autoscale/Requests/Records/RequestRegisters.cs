@@ -4,7 +4,7 @@ using ActorDist.Core.StateMachines.Receipts;
 
 namespace ActorDist.Autoscale.Requests;
 
-/// <summary>The registers of a request. An operation that is not done throws <see cref="QuorumUnavailableException"/>.</summary>
+/// <summary>Reads and writes a request's registers. A failed or unknown outcome throws <see cref="QuorumUnavailableException"/>.</summary>
 internal sealed class RequestRegisters(IConsensus consensus)
 {
     private static readonly byte[] Prepare = [EffectCommand.Format, (byte)EffectOperation.Prepare];
@@ -46,7 +46,7 @@ internal sealed class RequestRegisters(IConsensus consensus)
     /// <summary>The claim with this token, or null if it has expired.</summary>
     public async Task<RequestClaim?> ReadClaimAsync(string id, ulong token) => ClaimIn(await ReadTargetAsync(id), id, token);
 
-    /// <summary>Returns the claim after the update, which it may have refused, or null if it has expired.</summary>
+    /// <summary>Tries to update a claim. Returns the stored claim whether or not it changed, or null if it has expired.</summary>
     public async Task<RequestClaim?> UpdateAsync(RequestClaim claim) =>
         ClaimIn(await WriteTargetAsync(claim.Id, RequestTargetStateMachine.Update(claim)), claim.Id, claim.Token);
 

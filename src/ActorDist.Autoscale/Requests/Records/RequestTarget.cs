@@ -5,11 +5,11 @@ using ActorDist.Core.StateMachines.Encoding;
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>
-/// Which group a request scales, settled before anything is done: a name may stand for another group by the time that the request comes again.
+/// Binds a request to a group before it is executed. A retry then reaches the same group even if the name has been reassigned.
 /// </summary>
-/// <param name="Effect">What was asked for.</param>
-/// <param name="Group">The group, <c>TENANT/GROUP</c>.</param>
-/// <param name="AtMs">When it was settled, Unix time in milliseconds.</param>
+/// <param name="Effect">The requested change.</param>
+/// <param name="Group">The resolved group, as <c>TENANT/ID</c>.</param>
+/// <param name="AtMs">The time of the binding, in Unix milliseconds.</param>
 public sealed record RequestTarget(ScalingEffect Effect, string Group, long AtMs)
 {
     private const byte Format = 1;
@@ -27,14 +27,15 @@ public sealed record RequestTarget(ScalingEffect Effect, string Group, long AtMs
     /// <summary>The name that the group must have, or null if the request gave the group's ID.</summary>
     internal string? Name => GroupFinder.NameIn(Effect.GroupId, Group);
 
-    /// <summary>An older node takes a marker for a request with another body, so it does not apply the ID either.</summary>
+    /// <summary>
+    /// Creates the marker for an ID that is used as an idempotency key. An older node sees it as a conflicting request, and so rejects the
+    /// ID.
+    /// </summary>
     internal static RequestTarget KeyMarker(ScalingEffect effect, long nowMs) =>
         new(effect with { GroupId = $"{effect.GroupId} (by Idempotency-Key)" }, MarkerGroup, nowMs);
 
-    /// <summary>Reads the binary form.</summary>
-    /// <param name="requestId">The request.</param>
-    /// <param name="encoded">The bytes.</param>
-    /// <exception cref="FormatException">The bytes are not a target of a known format.</exception>
+    /// <summary>Decodes the target of the given request.</summary>
+    /// <exception cref="FormatException">The data is malformed or has an unknown format.</exception>
     public static RequestTarget Decode(string requestId, ReadOnlySpan<byte> encoded) =>
         RequestClaim.Decode(requestId, encoded)?.Target ?? DecodeFormat1(requestId, encoded);
 
@@ -49,7 +50,7 @@ public sealed record RequestTarget(ScalingEffect Effect, string Group, long AtMs
         return new RequestTarget(EffectEncoding.Decode(requestId, encoded[reader.Position..]), group, at);
     }
 
-    /// <summary>The binary form.</summary>
+    /// <summary>Encodes the target.</summary>
     public byte[] Encode()
     {
         var group = Encoding.UTF8.GetBytes(Group);

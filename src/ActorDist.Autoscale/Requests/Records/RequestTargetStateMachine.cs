@@ -5,10 +5,13 @@ using ActorDist.Core.StateMachines.Encoding;
 
 namespace ActorDist.Autoscale.Requests;
 
-/// <summary>Kind <c>request-target</c>: under each request ID the first target that was settled. Every command is answered by the one that stands.</summary>
+/// <summary>
+/// Stores the target that each request ID is bound to (register kind <c>request-target</c>). The first binding wins. Reads and writes both
+/// return the stored target.
+/// </summary>
 public sealed class RequestTargetStateMachine : IStateMachine
 {
-    /// <summary>First part of the keys: <c>request-target/ID</c>.</summary>
+    /// <summary>The key prefix, as in <c>request-target/ID</c>.</summary>
     public const string KindName = "request-target";
 
     private const byte Format = 1;
@@ -25,13 +28,13 @@ public sealed class RequestTargetStateMachine : IStateMachine
     /// <inheritdoc/>
     public string Kind => KindName;
 
-    /// <summary>The register of a request.</summary>
+    /// <summary>Returns a request's register key.</summary>
     public static RegisterKey KeyOf(string requestId) => new(KindName, requestId);
 
-    /// <summary>Reads the target; answered by nothing where there is none.</summary>
+    /// <summary>Encodes a command that reads the target. The reply is empty if there is none.</summary>
     public static byte[] Get() => [Format, (byte)Operation.Get];
 
-    /// <summary>Makes a target the one that stands, unless one does.</summary>
+    /// <summary>Encodes a command that stores a target unless the request ID is already bound.</summary>
     public static byte[] Settle(RequestTarget target) => [Format, (byte)Operation.Settle, .. target.Encode()];
 
     /// <summary>Stores a claim if the register is empty.</summary>
@@ -79,7 +82,7 @@ public sealed class RequestTargetStateMachine : IStateMachine
 
     private static bool Writes(in Snapshot current, ReadOnlySpan<byte> body) => (Operation)body[1] switch
     {
-        // A marker keeps out claims only.
+        // A key marker blocks a claim, but a plain target may overwrite it.
         Operation.Settle => !current.Exists
             || (RequestClaim.Decode("", body[HeadBytes..]) is null && RequestTarget.Decode("", current.Content.Span).IsKeyMarker),
         Operation.Swap => current.Exists && current.Content.Span.SequenceEqual(body[ExpectedIn(body)]),

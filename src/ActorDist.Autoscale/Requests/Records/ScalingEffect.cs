@@ -1,12 +1,12 @@
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>
-/// What an executed request did to its group. It says nothing of who executed it or when, so that two nodes that execute the same
-/// request (one takes over while the other's write is in doubt) record the same effect, and neither is refused.
+/// The recorded change of an executed request. It omits the executing node and the time, so that an old and a new owner record identical
+/// effects during a failover and do not conflict.
 /// </summary>
-/// <param name="RequestId">The request.</param>
-/// <param name="GroupId">The group that changed.</param>
-/// <param name="Change">By how many servers.</param>
+/// <param name="RequestId">The request ID.</param>
+/// <param name="GroupId">The group, as given in the request.</param>
+/// <param name="Change">The number of servers to add, or to remove if negative.</param>
 public sealed record ScalingEffect(string RequestId, string GroupId, int Change)
 {
     /// <summary>The error for another request with this ID.</summary>
@@ -16,6 +16,6 @@ public sealed record ScalingEffect(string RequestId, string GroupId, int Change)
     /// <summary>The effect of a request.</summary>
     public static ScalingEffect Of(ScalingRequest request) => new(request.RequestId, request.GroupId, request.Change);
 
-    /// <summary>Whether a request's body is the one that had this effect.</summary>
+    /// <summary>Whether the request has this effect's ID, group and change.</summary>
     public bool IsOf(ScalingRequest request) => this == Of(request);
 }

@@ -2,7 +2,7 @@ using ActorDist.Cluster.Registers;
 
 namespace ActorDist.Autoscale.Requests;
 
-/// <summary>A group as its requests made it.</summary>
+/// <summary>The totals of a group's executed requests.</summary>
 /// <param name="GroupId">The group.</param>
 /// <param name="Capacity">The sum of its requests' changes, in servers.</param>
 /// <param name="Requests">How many requests changed it.</param>
@@ -10,7 +10,7 @@ public sealed record GroupCapacity(string GroupId, long Capacity, int Requests)
 {
     private const int Page = 1000;
 
-    /// <summary>Sums all effects; every one whose write was answered before is counted, and those written meanwhile may be.</summary>
+    /// <summary>Sums the effects by group. All previously acknowledged writes are included, and concurrent writes may be.</summary>
     /// <param name="store">The store to sum over.</param>
     /// <returns>The groups, in order of their IDs.</returns>
     /// <exception cref="QuorumUnavailableException">No quorum answered.</exception>

@@ -30,7 +30,9 @@ internal sealed class RequestAnswers(GroupStore groups, IConsensus consensus, Ti
             ?? new RequestReport { IsRepeat = record.State == RequestState.Claimed && await IsAppliedAsync(record.Claim!) };
     });
 
-    /// <summary>The group that had the request's name when its ID was used as a key with that name, or null.</summary>
+    /// <summary>
+    /// If the ID was first used as an idempotency key, returns the group that the name resolved to at that time. Otherwise null.
+    /// </summary>
     public async Task<string?> FirstMeantAsync(ScalingEffect effect, RequestRecord record) =>
         record.Target is { IsKeyMarker: true } marker
             ? await groups.Addressees.RecallAsync(marker.Tenant, effect.GroupId, effect.RequestId)
@@ -51,7 +53,10 @@ internal sealed class RequestAnswers(GroupStore groups, IConsensus consensus, Ti
         }
     }
 
-    /// <summary>An owner may have died between the decision and its record. A ledger entry is dropped only after that record.</summary>
+    /// <summary>
+    /// Checks the ledger first, because an owner may have crashed before recording the outcome. A ledger entry is dropped only after the
+    /// outcome is recorded.
+    /// </summary>
     private async Task<bool> IsAppliedAsync(RequestClaim claim) =>
         RequestLedger.Decode((await groups.Reads.ReadAsync(claim.Target.Group))?.Keys.Ledger ?? default)
             .DecisionOf(claim.Token) is { } decision

@@ -8,7 +8,7 @@ internal static class RequestPhases
 {
     private const string Route = "route", Create = "create", Claim = "claim", Decide = "decide", Record = "record", Check = "check";
 
-    /// <returns>Nothing if the request did not reach a recorded outcome. Then the single messages explain more.</returns>
+    /// <returns>An empty list if the request has no recorded outcome. The individual messages are more useful in that case.</returns>
     public static IReadOnlyList<TracePhase> Of(IReadOnlyList<TraceRow> rows)
     {
         if (rows.LastOrDefault(row => row.To is TraceRecorder.Client) is not { } reply
@@ -88,7 +88,7 @@ internal static class RequestPhases
     /// <summary>The <c>3.n1</c> in <c>accept 3.n1: group size 4 (autoscale-group)</c>.</summary>
     private static string? BallotOf(TraceRow row) => row.Text.Split(' ', ':').ElementAtOrDefault(1);
 
-    /// <summary>The <c>group size 4</c> in the same text.</summary>
+    /// <summary>Extracts <c>group size 4</c> from <c>accept 3.n1: group size 4 (autoscale-group)</c>.</summary>
     private static string StateOf(TraceRow accept) => accept.Text.Split(": ")[^1].Split(" (")[0];
 
     private static bool Is(TraceRow row, string type) => Same(row.Text.Split(' ')[0], type);

@@ -3,7 +3,7 @@ using ActorDist.Autoscale.Groups;
 
 namespace ActorDist.Autoscale.Requests;
 
-/// <summary>What the registers say about a submitted request. A value is null if they do not prove it.</summary>
+/// <summary>The details of a submitted request, read from its registers. Values that cannot be determined are null.</summary>
 /// <param name="Answer">The group's answer.</param>
 /// <param name="Before">The desired size before the group's decision.</param>
 /// <param name="After">The desired size after it.</param>

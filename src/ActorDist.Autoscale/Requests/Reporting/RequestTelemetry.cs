@@ -7,12 +7,12 @@ using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 namespace ActorDist.Autoscale.Requests;
 
 /// <summary>
-/// What can be seen of scaling requests where they come in: a histogram of their durations by outcome, how many are under way, a span, and
-/// for some the events of their way. Costs a clock and a few additions when nobody looks.
+/// Instruments scaling requests on the receiving node: a duration histogram by outcome, an in-flight count, spans and sampled events.
+/// Without listeners, the cost is only timestamps and counter updates.
 /// </summary>
 public sealed class RequestTelemetry : IDisposable
 {
-    /// <summary>The meter and the source of spans.</summary>
+    /// <summary>The name of the meter and the activity source.</summary>
     public const string SourceName = "ActorDist.Requests";
 
     internal const string OutcomeTag = "actordist.request.outcome";
@@ -21,7 +21,7 @@ public sealed class RequestTelemetry : IDisposable
 
     private static readonly ActivitySource Spans = new(SourceName);
 
-    /// <summary>Tag sets are made once: one an outcome.</summary>
+    /// <summary>One preallocated tag per outcome.</summary>
     private static readonly KeyValuePair<string, object?>[] OutcomeTags =
         [.. Enum.GetValues<Outcome>().Select(outcome => new KeyValuePair<string, object?>(OutcomeTag, NameOf(outcome)))];
 
@@ -31,7 +31,7 @@ public sealed class RequestTelemetry : IDisposable
     private long _underWay;
     private long _answered;
 
-    /// <summary>Makes the instruments.</summary>
+    /// <summary>Creates the instruments.</summary>
     /// <param name="events">This node's events.</param>
     public RequestTelemetry(NodeEventLog events)
     {
@@ -45,13 +45,13 @@ public sealed class RequestTelemetry : IDisposable
     /// <summary>Requests submitted here and not answered yet.</summary>
     public long UnderWay => Volatile.Read(ref _underWay);
 
-    /// <summary>Requests answered here, since the start.</summary>
+    /// <summary>The number of requests that this node has answered since it started.</summary>
     public long Answered => Volatile.Read(ref _answered);
 
     /// <summary>The recorder while a trace is open.</summary>
     internal TraceRecorder? Traces => _events.Traces.IsOn ? _events.Traces : null;
 
-    /// <summary>An outcome's name on every door.</summary>
+    /// <summary>Returns the name that all APIs use for an outcome.</summary>
     public static string NameOf(Outcome outcome) => outcome switch
     {
         Outcome.Executed => "executed",
@@ -60,19 +60,19 @@ public sealed class RequestTelemetry : IDisposable
         _ => "absent",
     };
 
-    /// <summary>A request comes in.</summary>
+    /// <summary>Starts tracking a request.</summary>
     public Submission Begin(ScalingRequest request) => new(this, request);
 
     /// <inheritdoc />
     public void Dispose() => _meter.Dispose();
 
-    /// <summary>The owner's part of a traced request; null when it is not traced.</summary>
+    /// <summary>Starts the owner's span. Returns null if the request is not traced.</summary>
     internal static Activity? StartOwned(Submit submit) =>
         submit.TraceParent is { } parent && ActivityContext.TryParse(parent, traceState: null, isRemote: true, out var context)
             ? Spans.StartActivity("execute request", ActivityKind.Consumer, context)?.SetTag(IdTag, submit.RequestId)
             : null;
 
-    /// <summary>A request from its submission to its answer.</summary>
+    /// <summary>Tracks one request from submission to reply.</summary>
     public sealed class Submission : IDisposable
     {
         private readonly RequestTelemetry _telemetry;
@@ -95,10 +95,10 @@ public sealed class RequestTelemetry : IDisposable
             };
         }
 
-        /// <summary>What to send to the owner.</summary>
+        /// <summary>The message to send to the request's owner.</summary>
         public Submit Message { get; }
 
-        /// <summary>The request was answered.</summary>
+        /// <summary>Records the request's outcome and duration.</summary>
         public void End(Reply reply)
         {
             var telemetry = _telemetry;
@@ -116,7 +116,7 @@ public sealed class RequestTelemetry : IDisposable
             }
         }
 
-        /// <summary>It is no longer under way, answered or not.</summary>
+        /// <summary>Ends the span and decrements the in-flight count, even if there was no reply.</summary>
         public void Dispose()
         {
             if (_ended)

@@ -6,7 +6,7 @@ using static ActorDist.Autoscale.Requests.ScalingRequestProtocol;
 
 namespace ActorDist.Autoscale.Requests;
 
-/// <summary>A scaling request's messages and registers as traces show them.</summary>
+/// <summary>Describes a scaling request's messages and registers for traces.</summary>
 internal static class RequestTrace
 {
     public const string KnowsAnswer = ", knows the answer";
