@@ -41,7 +41,7 @@ internal sealed class LiveSession : IAsyncDisposable
         if (Stopwatch.GetElapsedTime(sentAt) < lease / 3)
             return new LiveSession(nodes, id, lease, sentAt);
 
-        // The lease counts from before the request, and a failover has used up much of it.
+        // The lease is measured from before the request was sent. A slow reply has used up much of it, so renew immediately.
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(lease);
         var renewedAt = await RenewAsync(nodes, id, lease, limit.Token);

@@ -103,7 +103,7 @@ internal sealed class NodeRequests : IDisposable
             if (repetition == Repetition.Named)
                 _keys.Learn(reply, began);
 
-            // During a downgrade, an older node takes the retry of a short-lived key for a different request.
+            // During a downgrade, an older node mistakes a retry with a short-lived key for a different request.
             var isMisread = mayBeDone && epoch is not null && reply.Status == 422 && !reply.Headers.ContainsKey(GeneratedKeys.EpochHeader);
             var isTooOld = repetition == Repetition.AsksUpgradedNode && reply.Status == 404;
             if (reply.Outcome == Outcome.Decided && !isMisread && !isTooOld)
@@ -118,7 +118,8 @@ internal sealed class NodeRequests : IDisposable
                 await LookAroundAsync(node, cancellation);
             mayBeDone |= repetition is not (Repetition.Asks or Repetition.AsksUpgradedNode) && reply.Outcome == Outcome.Unknown;
             var (now, retryAfter) = (Stopwatch.GetElapsedTime(began), reply.RetryAfter);
-            // The key may have been rejected for its epoch or for the limit. It can be replaced while no attempt can have succeeded.
+            // The key may have been rejected because its epoch expired or the key limit was reached. Replacing it is safe only if no
+            // attempt can have succeeded.
             if (repetition == Repetition.Named && !mayBeDone && _keys.EpochFor(_options.Patience) is { } current && current != epoch)
                 (epoch, name, retryAfter) = (current, GeneratedKeys.Next(current), null);
             retries ??= new RetrySchedule(Random.Shared);

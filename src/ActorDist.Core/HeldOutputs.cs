@@ -14,7 +14,7 @@ internal sealed class HeldOutputs<T>
         list.Add(output);
     }
 
-    /// <summary>Hands out everything up to and including a commit.</summary>
+    /// <summary>Releases the outputs that were waiting for this commit or an earlier one.</summary>
     public void Release(long commit, Action<T> leave)
     {
         while (_byCommit.Count > 0 && _released < commit)

@@ -27,7 +27,8 @@ internal sealed record LocalCluster(NodeAddress DefaultAddress, string Home)
                 {
                     errors.WriteLine($"note: {DefaultAddress} does not answer; using {connection.Hello.Node} at {address}");
 
-                    // With --free-ports, the first node is not at the default address, but is still the intended one.
+                    // Record a fallback only if this is not the cluster's first node. With --free-ports, even that node has a non-default
+                    // address.
                     if (ReadNodes(failures) is [var first, ..] && first.Pbm != address)
                         connection.InsteadOf = first.Name ?? first.Pbm.ToString();
                 }

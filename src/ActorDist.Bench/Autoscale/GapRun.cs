@@ -38,7 +38,7 @@ internal static class GapRun
         if (owner is null)
             throw new ClusterException($"{group.Name} has no owner.");
 
-        // The same request while the owner lives, to compare with.
+        // Measure a baseline before killing the owner.
         var askedAt = DateTimeOffset.UtcNow;
         await cluster.ExecuteAsync([group], 1, cancellation);
         var usual = await cluster.CreatedAsync(group, 2, cancellation) - askedAt;
@@ -71,8 +71,8 @@ internal static class GapRun
     }
 }
 
-/// <summary>One kill of a group's owner.</summary>
-/// <param name="UsualSeconds">From a request until the cloud had created the server, while the owner lived.</param>
-/// <param name="AcknowledgedSeconds">From the kill until a survivor acknowledged a request to the group.</param>
-/// <param name="GapSeconds">From the kill until the cloud had created the server for the next owner.</param>
+/// <summary>The timings of one owner failover.</summary>
+/// <param name="UsualSeconds">The baseline time from a request to the server's creation, without a failure.</param>
+/// <param name="AcknowledgedSeconds">The time from the kill until a survivor acknowledged a request.</param>
+/// <param name="GapSeconds">The time from the kill until the new owner created the server.</param>
 internal sealed record GapRow(double UsualSeconds, double AcknowledgedSeconds, double GapSeconds);

@@ -4,7 +4,7 @@ using ActorDist.Bench.Registers.Nodes;
 
 namespace ActorDist.Bench.Curves;
 
-/// <summary>64 clients, spread over all nodes, that make and use the items of a population.</summary>
+/// <summary>Creates and accesses the benchmark's items with 64 clients, spread over all nodes.</summary>
 internal sealed class ItemClients(IReadOnlyList<ISystemMember> members) : IDisposable
 {
     private readonly NodeConnection[] _nodes = [.. members.Select(member => new NodeConnection(member.Address))];

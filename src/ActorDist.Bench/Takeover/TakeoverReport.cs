@@ -16,7 +16,7 @@ internal sealed record TakeoverReport(
     /// <summary>Whether every failover finished and no live member was downed.</summary>
     public bool IsClean => Kills.All(kill => kill is { Answered: not null, RemovedAll: not null, FalseDownings: 0 });
 
-    /// <summary>Sums up the kills.</summary>
+    /// <summary>Builds the report, with the failover times grouped by system and case.</summary>
     public static TakeoverReport Of(BenchMachine machine, TakeoverOptions options, IReadOnlyList<TakeoverKill> kills) =>
         new(machine, options, [.. kills.GroupBy(kill => (kill.System, kill.Case)).Select(TakeoverStages.Of)], kills);
 
@@ -66,7 +66,7 @@ internal sealed record TakeoverStages(
     Spread? Answered,
     int FalseDownings)
 {
-    /// <summary>Sums up the kills of one case.</summary>
+    /// <summary>Aggregates the failover times of one case.</summary>
     public static TakeoverStages Of(IEnumerable<TakeoverKill> ofOneCase)
     {
         TakeoverKill[] kills = [.. ofOneCase];

@@ -32,7 +32,7 @@ internal sealed class RecipeClient(
     /// <summary>The maximum number of attempts for an idempotent command whose outcome is unknown.</summary>
     public const int Attempts = 3;
 
-    /// <summary>Sessions per renewal command. This many numbers fit into its reply however long they are.</summary>
+    /// <summary>The number of sessions per renewal command. The reply can hold this many session numbers of maximum length.</summary>
     private const int RenewalBatch = 50;
 
     private static readonly OperationTimes Times = new("recipe", "kind");
@@ -255,7 +255,7 @@ internal sealed class RecipeClient(
     private static bool MayHold(RecipeCommand command) =>
         command.Operation is RecipeOperation.Acquire or RecipeOperation.Join or RecipeOperation.Take;
 
-    /// <summary>Sets the token of an acquire as <see cref="GrantTicket"/> describes. The caller's own token has no meaning there.</summary>
+    /// <summary>Replaces an acquire command's token with a <see cref="GrantTicket"/> value. Other commands are unchanged.</summary>
     private static RecipeCommand WithTicket(RecipeCommand command, long token) =>
         command.Operation == RecipeOperation.Acquire ? command with { Token = token } : command;
 

@@ -153,7 +153,7 @@ internal sealed class RecipeWaiter(
         bool Matters(Snapshot state) => Seen(state).Look(kind, command, since) is { Reply: not null } or { IsWorthTrying: true };
     }
 
-    /// <summary>The contender was granted. The register decides whether this call gets the grant.</summary>
+    /// <summary>Claims the contender's grant for this call. If several calls share the contender, the register picks one.</summary>
     private async Task<RecipeResult> ClaimAsync()
     {
         var claim = await send(command with { NoWait = true, Reentrant = false }, StepKey("claim"));

@@ -53,10 +53,11 @@ public readonly record struct OperationOptions(ReadMode? Read = null, string? Id
     public bool HasSteps { get; init; }
 }
 
-/// <summary>A command's answer.</summary>
-/// <param name="Outcome">How it ended.</param>
-/// <param name="Age">Stale read: how long ago the state was last known to be current; null if not since this node started.</param>
-/// <param name="LastQuorumContact">How long ago a quorum last answered this node; null if none has since it started.</param>
+/// <summary>The result of a command.</summary>
+/// <param name="Outcome">The command's outcome.</param>
+/// <param name="Age">For a stale read, the time since the state was last confirmed as current. Null if it has not been confirmed since this
+/// node started.</param>
+/// <param name="LastQuorumContact">The time since a quorum last responded to this node, or null if none has since it started.</param>
 public sealed record ConsensusAnswer(Outcome Outcome, TimeSpan? Age, TimeSpan? LastQuorumContact)
 {
     /// <summary>
@@ -65,6 +66,6 @@ public sealed record ConsensusAnswer(Outcome Outcome, TimeSpan? Age, TimeSpan? L
     /// </summary>
     public string? StepKeyPrefix { get; init; }
 
-    /// <summary>Whether a forwarded copy may have taken effect or still may, whatever this node's own attempt was told.</summary>
+    /// <summary>Whether a forwarded copy of the command has an unknown outcome, regardless of the local attempt's result.</summary>
     internal bool HasCopyInDoubt { get; init; }
 }

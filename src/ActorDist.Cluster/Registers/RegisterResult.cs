@@ -14,10 +14,12 @@ namespace ActorDist.Cluster.Registers;
 public sealed record RegisterResult(
     OutcomeKind Outcome, RegisterStatus Status, long? Version, ReadOnlyMemory<byte> Value, long Number, string? Error)
 {
-    /// <summary>Stale read: how long ago the value was last known to be current; null if not since this node started.</summary>
+    /// <summary>
+    /// For a stale read, the time since the value was last confirmed as current. Null if it has not been confirmed since this node started.
+    /// </summary>
     public TimeSpan? Age { get; init; }
 
-    /// <summary>Stale read: how long ago a quorum last answered this node; null if none has since it started.</summary>
+    /// <summary>For a stale read, the time since a quorum last responded to this node, or null if none has since it started.</summary>
     public TimeSpan? LastQuorumContact { get; init; }
 
     /// <summary>Whether its idempotency key was used for another request; nothing was done.</summary>

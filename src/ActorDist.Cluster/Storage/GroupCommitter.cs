@@ -1,8 +1,8 @@
 namespace ActorDist.Cluster.Storage;
 
 /// <summary>
-/// Group commit: callers enqueue batches, one thread writes all that wait as one synced write and then completes the callers in order.
-/// While it syncs, the next group gathers; so the cost of a sync is shared by as many as arrive during one.
+/// Implements group commit. One thread combines all queued batches into a single synced write, then completes their callers in order.
+/// Batches that arrive during a sync share the next one.
 /// </summary>
 internal sealed class GroupCommitter : IDisposable
 {

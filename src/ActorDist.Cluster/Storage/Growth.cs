@@ -9,6 +9,6 @@ internal sealed record Growth(long From, IReplicatedData Delta)
 {
     private static long _last;
 
-    /// <summary>A number for a new state.</summary>
+    /// <summary>Returns a process-wide unique number for a new state.</summary>
     public static long NextNumber() => Interlocked.Increment(ref _last);
 }

@@ -46,7 +46,7 @@ internal sealed class TlsAssociation : AssociationHandle
     /// <inheritdoc/>
     public override bool Write(ByteString payload)
     {
-        // Akka writes from one actor, so the bound is passed by no more than one frame.
+        // Akka writes from a single actor, so the queue exceeds its limit by at most one frame.
         if (Volatile.Read(ref _queued) > _largestQueue || !_frames.Writer.TryWrite(payload))
             return false;
         Interlocked.Add(ref _queued, payload.Length);

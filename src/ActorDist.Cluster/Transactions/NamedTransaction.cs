@@ -27,7 +27,7 @@ internal sealed class NamedTransaction(TransactionRequest request, string name)
             return null;
         var result = TransactionResult.Decode(record.Content);
 
-        // Stored fingerprints include the delta of steps that have no use for it: 0 from pbm and C#, 1 from HTTP.
+        // Stored fingerprints include Delta even for steps that ignore it. It is 0 from pbm and C#, and 1 from HTTP, so accept both.
         ulong[] spellings = [Fingerprint, FingerprintWith(unusedDelta: 0), FingerprintWith(unusedDelta: 1)];
         return Array.Exists(spellings, each => KeyedRequest.IsSame(result.Request, each) || result.Request == OfRejected(each))
             ? TransactionAnswerEncoding.DecodeAnswer(result.Answer)
@@ -43,7 +43,10 @@ internal sealed class NamedTransaction(TransactionRequest request, string name)
         ? answer
         : answer with { Outcome = GeneratedKey.OutcomeWithoutLookup(name), Error = ReceiptBook.NotLookedUp(answer.Error) };
 
-    /// <summary>An older node would replay a rejection as a success. With a different fingerprint it answers that nothing was done.</summary>
+    /// <summary>
+    /// The fingerprint stored with a rejection. An older node would replay the rejection as a success, but a different fingerprint makes it
+    /// reject the retry instead.
+    /// </summary>
     private static ulong OfRejected(ulong fingerprint) => KeyedRequest.EpochOf(fingerprint) is null ? fingerprint ^ 1 : fingerprint;
 
     private static ulong FingerprintOf(TransactionRequest named) =>

@@ -16,7 +16,9 @@ internal sealed class PlainSteps(IConsensus consensus)
 {
     private static readonly byte[] Get = RegisterCommand.Get();
 
-    /// <summary>Whether it is one change of one register and nothing else.</summary>
+    /// <summary>
+    /// Whether the request is a single unconditional put, increment or delete, without an idempotency key, prior reads or a timestamp.
+    /// </summary>
     public static bool IsOneChange(TransactionRequest request) =>
         request is { Compare.Count: 0, Success: [{ Kind: not (TransactionOperationKind.Get or TransactionOperationKind.Append) }], Name: null, Reads.Count: 0, Timestamp: null };
 

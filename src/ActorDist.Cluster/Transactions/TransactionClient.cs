@@ -130,7 +130,8 @@ internal sealed class TransactionClient(
             answer = TransactionAnswer.Failed(tooLarge, TransactionRefusal.TooLarge);
         if (answer.Outcome != OutcomeKind.Done)
         {
-            // A rejection is recorded too, or a retry could succeed after it. With a memo the steps differ from run to run.
+            // Record the rejection too, or a retry could succeed after it. Requests with a memo are exempt, because their steps vary
+            // between runs.
             if (named is null || request.Memo is not null)
                 return answer;
             (draft, record) = (new TransactionDraft(read, request.Isolation), named.Record(answer, period));

@@ -18,7 +18,7 @@ public sealed record BroadcastView(long Epoch, ImmutableSortedSet<ReplicaId> Mem
     /// <summary>The member sets that each require a majority. A joint configuration has two.</summary>
     public ImmutableArray<ImmutableSortedSet<ReplicaId>> Sets { get; init; } = [Members];
 
-    /// <summary>The members of a configuration. While it is joint all of both sets take part.</summary>
+    /// <summary>Creates the view of a configuration. A joint configuration includes both the old and the new members.</summary>
     public static BroadcastView Of(Configuration configuration)
     {
         ArgumentNullException.ThrowIfNull(configuration);

@@ -176,7 +176,7 @@ public sealed class CausalBroadcast
             Send(member, have);
     }
 
-    /// <summary>Tells a member what this replica has, as soon as it is durable: an acknowledgement without waiting for the next tick.</summary>
+    /// <summary>Acknowledges the delivered operations to a member as soon as they are durable, without waiting for the next tick.</summary>
     public void Tell(ReplicaId member)
     {
         if (IsMember && View.Members.Contains(member))

@@ -6,12 +6,12 @@ public enum Causality
     /// <summary>The same events.</summary>
     Equal,
 
-    /// <summary>All of its events are in the other, which has more.</summary>
+    /// <summary>This history happened before the other: its events are a strict subset.</summary>
     Before,
 
-    /// <summary>It has all events of the other and more.</summary>
+    /// <summary>This history happened after the other: its events are a strict superset.</summary>
     After,
 
-    /// <summary>Each has events that the other has not.</summary>
+    /// <summary>Each history has events that the other lacks.</summary>
     Concurrent,
 }

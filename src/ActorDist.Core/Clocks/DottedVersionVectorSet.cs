@@ -56,7 +56,7 @@ public sealed class DottedVersionVectorSet<T> : IEquatable<DottedVersionVectorSe
     /// <summary>Creates a value without history, for a blind write.</summary>
     public static DottedVersionVectorSet<T> New(T value) => new([], [value]);
 
-    /// <summary>A value that replaces what its writer saw.</summary>
+    /// <summary>Creates a value that supersedes all writes in the given causal context.</summary>
     public static DottedVersionVectorSet<T> New(VectorClock context, T value) => new(History(context), [value]);
 
     /// <summary>Creates a set from entries in any order.</summary>

@@ -32,8 +32,8 @@ public readonly record struct Outcome(OutcomeKind Kind, long? Version, ReadOnlyM
     public long Releases { get; init; }
 
     /// <summary>
-    /// The <see cref="Command.MinVersion"/> for another attempt. Set with <see cref="NameVerdict.LookAgain"/>, and if a copy failed
-    /// because its own value did not fit the register.
+    /// The <see cref="Command.MinVersion"/> to use for a retry. Set with <see cref="NameVerdict.LookAgain"/>, or if the register rejected
+    /// the command's minimum version.
     /// </summary>
     public long? RetryFrom { get; init; }
 

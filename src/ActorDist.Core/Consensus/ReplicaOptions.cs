@@ -45,7 +45,10 @@ public sealed record ReplicaOptions(ReplicaId Self, long Incarnation, string Clu
     /// <summary>The most operations without an idempotency key that a register remembers. Simulations lower it.</summary>
     public int RememberedOperations { get; init; } = RegisterState.MaxOperations;
 
-    /// <summary>Milliseconds for which the next round of a busy register may wait for the clients that the last one has answered; null for never.</summary>
+    /// <summary>
+    /// How long a busy register may delay its next round to batch follow-up requests from the previous round's clients, in milliseconds.
+    /// Null disables the delay.
+    /// </summary>
     public long? GatherFor { get; init; }
 
     /// <summary>Maximum number of idle registers whose state and prepared ballot are cached.</summary>

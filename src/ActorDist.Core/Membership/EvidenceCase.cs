@@ -36,7 +36,7 @@ internal sealed class EvidenceCase
 
     public bool HasFinishedARound { get; private set; }
 
-    /// <summary>Rounds in a row without a sign of death.</summary>
+    /// <summary>The number of consecutive probe rounds without evidence of a crash.</summary>
     public int QuietRounds { get; private set; }
 
     public TimeSpan? MajoritySince { get; set; }

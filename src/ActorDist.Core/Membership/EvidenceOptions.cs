@@ -19,7 +19,7 @@ public sealed record EvidenceOptions
     /// <summary>How long a vote is valid. It must exceed the longest delay between rounds, so that repeated votes do not lapse.</summary>
     public TimeSpan Fresh { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long a majority waits for the votes of all other members: one of them may have a veto.</summary>
+    /// <summary>How long to wait for the remaining votes once a majority agrees, since any member can still veto.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromMilliseconds(300);
 
     /// <summary>How long the decider waits before downing a member again if it is still present.</summary>

@@ -3,7 +3,7 @@ using ActorDist.Core.Consensus;
 
 namespace ActorDist.Core.Quorum;
 
-/// <summary>The messages that replicas exchange. Whatever an answer reports is durable before it is sent.</summary>
+/// <summary>The messages between quorum replicas. A reply is sent only after the state that it reports is durable.</summary>
 public static class QuorumProtocol
 {
     /// <summary>The base type of all protocol messages.</summary>
@@ -53,9 +53,9 @@ public static class QuorumProtocol
     /// <param name="Objects">The objects.</param>
     public sealed record HandOff(long Batch, IReadOnlyList<KeyedObject> Objects) : Message;
 
-    /// <summary>Answer to <see cref="HandOff"/>: the fallback need not keep them longer.</summary>
-    /// <param name="Batch">The batch's number.</param>
-    /// <param name="Refused">Keys of the batch that were not taken.</param>
+    /// <summary>Acknowledges a <see cref="HandOff"/>, so that the fallback can delete the accepted hints.</summary>
+    /// <param name="Batch">The batch number.</param>
+    /// <param name="Refused">The keys that were rejected.</param>
     public sealed record HandedOff(long Batch, IReadOnlyList<QuorumKey> Refused) : Message;
 
     /// <summary>Anti-entropy: hashes of the branches of the tree that both replicas keep of the keys they share.</summary>

@@ -37,7 +37,7 @@ public sealed record QuorumReplicaOptions(ReplicaId Self, long Incarnation, stri
     /// <summary>Milliseconds that a last-write-wins timestamp may be ahead of this node's clock.</summary>
     public long MaxClockSkew { get; init; } = 500;
 
-    /// <summary>Milliseconds by which the clock's high-water mark is raised ahead.</summary>
+    /// <summary>How far ahead of the clock its stored high-water mark is set, in milliseconds.</summary>
     public long ClockLease { get; init; } = 1000;
 
     /// <summary>Maximum number of hints kept for others; more are refused.</summary>

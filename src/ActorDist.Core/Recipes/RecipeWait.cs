@@ -8,7 +8,7 @@ namespace ActorDist.Core.Recipes;
 /// <param name="IsWorthTrying">Whether a retry of the command may now succeed.</param>
 public readonly record struct RecipeWait(RecipeReply? Reply, bool IsWorthTrying = false)
 {
-    /// <summary>Whether an answer means that waiting may change it.</summary>
+    /// <summary>Whether the reply is one that the caller can wait on: a pending request, an empty queue or a raised barrier.</summary>
     public static bool CanEnd(string kind, RecipeCommand command, in RecipeReply reply) =>
         reply.Status is RecipeStatus.Waiting or RecipeStatus.Empty
         || string.Equals(kind, BarrierMachine.KindName, StringComparison.Ordinal)

@@ -6,22 +6,26 @@ namespace ActorDist.Core.StateMachines;
 public sealed record Command(OpId Id, ReadOnlyMemory<byte> Body)
 {
     /// <summary>
-    /// Operations of the same session with a lower sequence are over; the register may forget them and refuses late copies.
+    /// All of the session's operations with a lower sequence number have finished. The register may drop their records, and rejects late
+    /// duplicates.
     /// </summary>
     public ulong Settled { get; init; }
 
     /// <summary>
-    /// A version of the register that was current before the operation was first presented, if known. When the register has
-    /// forgotten operations later than that, it refuses to guess whether this one was applied.
+    /// A version that the register had before the operation was first submitted, if known. If the register has evicted operation records
+    /// newer than this, it cannot detect a duplicate and reports an unknown outcome.
     /// </summary>
     public long? Since { get; init; }
 
     /// <summary>
-    /// Makes copies of one operation safe at any delay, in place of <see cref="Since"/>. No copy takes effect below this version, so
-    /// a register that has forgotten nothing from this version on knows whether another copy did. Any other register rejects the copy.
-    /// Every value is safe if all copies carry the same one and each proposer gets at most one copy.
-    /// With <see cref="Releases"/> it is the version at which that count was read, because garbage collection resets the count.
+    /// The lowest register version at which the operation may take effect. It replaces <see cref="Since"/>, and makes duplicates safe
+    /// however late they arrive.
     /// </summary>
+    /// <remarks>
+    /// A register that has all its operation records from this version on can detect a duplicate. Any other register rejects the command.
+    /// Any value is safe if all copies carry the same one and each proposer gets at most one copy. With <see cref="Releases"/>, it is the
+    /// version at which that count was read, because garbage collection resets the count.
+    /// </remarks>
     public long? MinVersion { get; init; }
 
     /// <summary>

@@ -12,10 +12,12 @@ public enum Evaluation
     /// <summary>It had been applied before; the reply is the remembered one.</summary>
     Duplicate,
 
-    /// <summary>A late copy of an operation whose session has declared it over; not applied.</summary>
+    /// <summary>Not applied, because it is a late duplicate of an operation that its session has finished.</summary>
     Settled,
 
-    /// <summary>The register has forgotten operations of that time, so whether it was applied is not known; not applied now.</summary>
+    /// <summary>
+    /// Not applied, because the records needed to detect a duplicate were evicted. An earlier attempt may have succeeded.
+    /// </summary>
     Forgotten,
 
     /// <summary>

@@ -10,7 +10,7 @@ public sealed class OperationIds(ulong session)
     private readonly HashSet<ulong> _doneAhead = [];
     private ulong _last;
 
-    /// <summary>Every operation of the session with a lower number is over and will never be presented again.</summary>
+    /// <summary>All of the session's operations with a lower number have finished and will not be resubmitted.</summary>
     public ulong Settled { get; private set; } = 1;
 
     /// <summary>Takes the next ID.</summary>

@@ -37,8 +37,8 @@ public sealed class StateEvaluation
     public long BaseVersion => _base.Version;
 
     /// <summary>
-    /// The highest version at which another proposer may have recorded an operation. A busy register forgets quickly, but records
-    /// above this version cannot be those of a copy that ran elsewhere.
+    /// The highest version at which another proposer may have recorded an operation. A duplicate that ran elsewhere cannot be above it, so
+    /// evicting newer records does not affect duplicate detection.
     /// </summary>
     internal long InheritedVersion { get; init; } = long.MaxValue;
 
@@ -181,7 +181,10 @@ public sealed class StateEvaluation
         return isUnsafe ? new Evaluated(Evaluation.Forgotten, _version, default) : null;
     }
 
-    /// <summary>At exactly that version no copy has changed anything, and a copy that was rejected there is rejected again.</summary>
+    /// <summary>
+    /// Whether duplicates can be detected from this version on. If the register is still at that version, no copy has changed it, and an
+    /// earlier rejection would simply repeat.
+    /// </summary>
     private bool KnowsAllCopiesFrom(long minVersion) =>
         _version == minVersion || _version > minVersion && Math.Min(_forgotten, InheritedVersion) < minVersion;
 

@@ -9,7 +9,8 @@ namespace ActorDist.Core.Transactions;
 public readonly record struct Stamp(long Version, long Fence)
 {
     /// <summary>
-    /// The register had no value. Its version may then have been only a replica's version floor, which a value written later can get too.
+    /// Whether the register was absent. If so, the version may be just one replica's version floor, and a later write can get the same
+    /// version.
     /// </summary>
     internal bool WasAbsent { get; init; }
 }

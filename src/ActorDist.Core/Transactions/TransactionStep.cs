@@ -15,7 +15,10 @@ public sealed record TransactionStep(StepKind Kind, TransactionLock Lock, Stamp 
 {
     private const byte Mark = 0xFF;
 
-    /// <summary>Carries <see cref="Stamp.WasAbsent"/> among the spent IDs, where older nodes ignore it. Real IDs have odd sessions.</summary>
+    /// <summary>
+    /// A sentinel in the list of spent IDs that encodes <see cref="Stamp.WasAbsent"/>. Older nodes ignore it. It cannot collide with a real
+    /// ID, because real session numbers are odd.
+    /// </summary>
     private static readonly OpId AbsentMark = new(ulong.MaxValue - 1, 1);
 
     /// <summary>Transactions that have finished on all participants. The register forgets them during this step.</summary>

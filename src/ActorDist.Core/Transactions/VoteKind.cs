@@ -6,10 +6,10 @@ public enum VoteKind : byte
     /// <summary>The register holds the transaction's lock or has committed it.</summary>
     Voted,
 
-    /// <summary>It has not voted and never will.</summary>
+    /// <summary>The register has not voted for the transaction and never will.</summary>
     Never,
 
-    /// <summary>It will not vote, and no longer knows whether it did.</summary>
+    /// <summary>The register will not vote now, and no longer knows whether it voted earlier.</summary>
     Forgotten,
 
     /// <summary>Another transaction holds a conflicting lock.</summary>

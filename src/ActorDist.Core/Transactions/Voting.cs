@@ -44,8 +44,8 @@ internal static class Voting
         if (!isOutdated || register.Version < stamp.Version)
             return Deny(register, stamp);
 
-        // The version of an absent register may be a floor that only one replica has. The copy of the locks makes this step a write,
-        // so that every later majority refuses too. Only a register that remembers all since the stamp knows that it never voted.
+        // The register can answer Never only if it still has all records since the stamp. An absent register's version may be a floor that
+        // only one replica has. Copying the locks then forces a write, so that every later majority also refuses.
         var refusal = new Vote(register.Forgotten > stamp.Version ? VoteKind.Forgotten : VoteKind.Never);
         return new Voted(refusal, register.Exists || locks.IsInUse ? locks : locks with { });
     }

@@ -64,7 +64,8 @@ internal sealed record RoundResult(
             coverage = Answered(coverage, workload, Main, "during the faults");
         }
 
-        // A randomly drawn fault that could not be injected is reported but not claimed. SoakVerdict checks those that the user named.
+        // A random fault that could not be injected is reported, but excluded from the verdict. SoakVerdict checks the faults that the user
+        // requested.
         RunFault[] injected = [.. Faults.Where(fault => fault.NotMade is null)];
         coverage = coverage.Require(Workloads.Count > 0, "there was no workload").Faults(injected).Require(
             injected.Length > 0, "no fault was injected");

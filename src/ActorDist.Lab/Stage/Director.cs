@@ -190,7 +190,7 @@ internal sealed class Director(ClusterHome standing, string reports, bool withCl
 
         lock (_lock)
         {
-            // A step is not a run of the experiment with the same name.
+            // A tour step must not overwrite the verdict of an experiment with the same name.
             if (!_steps.ContainsValue(act))
                 _verdicts[act.Experiment] = act.View();
         }

@@ -7,7 +7,7 @@ namespace ActorDist.Lab.Stage;
 /// <summary>A numbered buffer of recent client operations for the dashboard. Thread-safe.</summary>
 internal sealed class OperationFeed
 {
-    /// <summary>More than the operations between two dashboard polls.</summary>
+    /// <summary>The buffer size. It exceeds the number of operations expected between two dashboard polls.</summary>
     private const int Kept = 4000;
 
     private readonly Lock _lock = new();

@@ -16,7 +16,7 @@ internal sealed class MemberPoller : ReceiveActor
     private const string RegionQuery = "region";
     private const string SingletonQuery = "singleton";
 
-    // A wildcard query has no last reply, so a fact is dropped if the member answers this many polls without confirming it.
+    // A wildcard query does not signal its end, so an entry expires after this many answered polls that do not confirm it.
     private const int SingletonRounds = 2;
     private const int ShardRounds = 10;
 
@@ -53,7 +53,8 @@ internal sealed class MemberPoller : ReceiveActor
                 reporter.Tell(OverviewProtocol.Ask.Instance);
                 break;
             case (ReporterQuery, null):
-                // The local system gives the same reply if it cannot deliver the query. Only a live member identifies its guardian.
+                // The local system also replies with null if it cannot deliver the query. Identify the /user guardian to check that the
+                // member is alive.
                 Identify("/user", AliveQuery);
                 break;
             case (AliveQuery, not null) when _reporter is null:

@@ -92,7 +92,7 @@ public static class NodeJson
     [method: JsonConstructor]
     public sealed record LostBody(long Lost, IReadOnlyList<GapBody>? Gaps = null)
     {
-        /// <summary>A loss without known gaps.</summary>
+        /// <summary>Creates a notice of lost events without gap details.</summary>
         public LostBody(long Lost)
             : this(Lost, Gaps: null)
         {

@@ -89,7 +89,7 @@ internal static class ForcedRecovery
         }
     }
 
-    /// <summary>The node's own settings, changed so that no peer, client or cloud meets a half-restored cluster.</summary>
+    /// <summary>Overrides the node's settings to isolate the partly restored cluster from peers, clients and the cloud.</summary>
     private static NodeOptions Isolated(NodeOptions options, string data)
     {
         using var probe = new TcpListener(IPAddress.Loopback, 0);

@@ -103,7 +103,7 @@ internal static class Scheduler
         next.Give();
     }
 
-    /// <summary>Runs a thread pool work item. The thread is null if the caller is in the middle of another one.</summary>
+    /// <summary>Runs a thread pool work item. Pass a null thread for an item that runs nested inside another.</summary>
     public static void RunWorkItem(object work, Thread? poolThread)
     {
         if (work is Task task)
@@ -211,7 +211,7 @@ internal static class Scheduler
             Current.Machine.Crash(e);
         }
 
-        // As the real thread pool does between work items.
+        // Reset the thread's context between work items, as the real thread pool does.
         Ownership.EndStep(thread);
         SynchronizationContext.SetSynchronizationContext(null);
         Statics.EndStep();

@@ -18,7 +18,7 @@ internal sealed class FaultInjector(ClusterPlan plan, IReadOnlyList<SimulatedNod
     // One operator does one thing at a time. Other faults overlap with it freely.
     private readonly SemaphoreSlim _operatorTurn = new(0);
 
-    /// <summary>The replica change that lasts until the operator has repaired the cluster.</summary>
+    /// <summary>Marks a replica change as in progress. It is disposed once the operator has repaired the cluster.</summary>
     private IDisposable? _change = plan.GrowsFromOne ? place.Faults.BeginReplicaChange() : null;
     private double? _think = plan.Think;
     private long? _began;

@@ -5,7 +5,7 @@ internal static class RequestTrail
 {
     private static readonly AsyncLocal<Action<HttpRequestMessage>?> Current = new();
 
-    /// <summary>Applies to the rest of the calling async method.</summary>
+    /// <summary>Registers a callback for the HTTP requests sent during the rest of the calling async method.</summary>
     public static void Follow(Action<HttpRequestMessage> sent) => Current.Value = sent;
 
     public static HttpRequestMessage Note(HttpRequestMessage request)

@@ -136,7 +136,7 @@ internal sealed class ClusterControl(ClusterHome home)
             }
             catch (HttpRequestException)
             {
-                // The next one may answer.
+                // Try the next node.
             }
         }
 
@@ -172,7 +172,7 @@ internal sealed class ClusterControl(ClusterHome home)
             }
             catch (HttpRequestException)
             {
-                // It is starting.
+                // The node is still starting.
                 return null;
             }
         }

@@ -36,7 +36,7 @@ internal static class FreePorts
         throw new ClusterException($"No port from {First} to {Last} is free on {NodeSpec.Loopback}; end what listens there.");
     }
 
-    /// <summary>Whether nobody listens on a loopback port.</summary>
+    /// <summary>Whether a loopback port can be bound.</summary>
     public static bool IsFree(int port)
     {
         using var probe = new TcpListener(IPAddress.Parse(NodeSpec.Loopback), port);

@@ -67,7 +67,7 @@ internal sealed record NodeSpec(string Name, int Port, int HttpPort, int Http2Po
     /// <summary>The documented ports of node number i: remoting 4052+i, HTTP 8080+i, HTTP/2 9080+i, commands 9109+i.</summary>
     public static NodeSpec WithDefaultPorts(int number) => new($"n{number}", 4052 + number, 8080 + number, 9080 + number, 9109 + number);
 
-    /// <summary>Ports that nobody listens on now.</summary>
+    /// <summary>Creates a node spec with ports that are currently free.</summary>
     public static NodeSpec WithFreePorts(int number) =>
         new($"n{number}", FreePorts.Next(), FreePorts.Next(), FreePorts.Next(), FreePorts.Next());
 }

@@ -18,7 +18,7 @@ public static class SecondOpinion
             throw new ArgumentException(
                 $"Cannot combine results for different properties: '{first.Property}' and '{second.Property}'.", nameof(second));
 
-        // If neither decides, an exhausted budget is the reason to report, not that the other checker does not apply.
+        // If both verdicts are unknown, prefer the reason from the checker that applies to this history, such as an exhausted budget.
         if (first.Verdict == Verdict.Unknown)
             return second.Reason == UnknownReason.NotJudgeable ? first : second;
         if (second.Verdict == Verdict.Unknown || second.Verdict == first.Verdict)

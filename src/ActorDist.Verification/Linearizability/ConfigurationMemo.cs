@@ -42,8 +42,8 @@ internal sealed class ConfigurationMemo<TState>
     }
 
     /// <summary>
-    /// Linearizes one more operation. False if the resulting configuration was visited before, or one that differs only by having used
-    /// fewer unknown operations: that one can reach everything that this one can.
+    /// Linearizes one more operation. Returns false if the resulting configuration was already visited, or is subsumed by a visited one
+    /// that differs only in using fewer unknown operations.
     /// </summary>
     /// <param name="operation">The operation.</param>
     /// <param name="isUnknown">Whether its outcome is unknown.</param>
@@ -93,7 +93,9 @@ internal sealed class ConfigurationMemo<TState>
         _current = slot.Parent;
     }
 
-    /// <summary>Whether all operations of a stored configuration are linearized now. Only those off the current path need a look.</summary>
+    /// <summary>
+    /// Whether all operations of a stored configuration are currently linearized. Only those off the current path need checking.
+    /// </summary>
     private bool IsSubset(int index)
     {
         // Configurations with equal hashes usually differ in their unknown operations, so these are compared first.

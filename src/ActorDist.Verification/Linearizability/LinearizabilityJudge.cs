@@ -74,8 +74,8 @@ public sealed class LinearizabilityJudge<TState, TInput, TOutput>(
     }
 
     /// <summary>
-    /// Searches all keys. The first violated key in the order of the history ends the search of those after it only, so that which key is
-    /// reported does not depend on the scheduling of threads.
+    /// Searches all keys in parallel. A violation cancels only the keys that come later in the history, so the reported key does not depend
+    /// on thread scheduling.
     /// </summary>
     private Found[] SearchAll(KeyPartitions<TInput, TOutput> partitions, CancellationToken cancellation)
     {

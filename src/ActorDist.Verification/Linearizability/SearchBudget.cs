@@ -13,8 +13,8 @@ public sealed record SearchBudget(TimeSpan Time, long Steps, long MemoryBytes)
     public static SearchBudget Default { get; } = new(TimeSpan.FromMinutes(1), long.MaxValue, 512L << 20);
 
     /// <summary>
-    /// Called regularly by a linearizability search with the number of completed operations that it has got past since its last call.
-    /// Keys are searched in parallel, so the callback must be thread-safe.
+    /// Reports the progress of a linearizability search, as the number of completed operations processed since the previous report. Keys
+    /// are searched in parallel, so the callback must be thread-safe.
     /// </summary>
     public Action<int>? Progress { get; init; }
 }

@@ -30,7 +30,7 @@ public interface ISequentialModel<TState, TInput, TOutput>
     /// <summary>Bytes on the heap that a state keeps alive beyond its own fields; counts toward the memory budget.</summary>
     int HeapBytes(in TState state) => 0;
 
-    /// <summary>A state as the end of "the register could only ...", for example <c>hold 2</c>.</summary>
+    /// <summary>Describes a state as a phrase that completes "the register could only ...", such as <c>hold 2</c>.</summary>
     string DescribeState(in TState state);
 
     /// <summary>A request with its reply, for example <c>read returned 0</c>.</summary>

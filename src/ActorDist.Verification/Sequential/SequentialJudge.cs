@@ -130,7 +130,10 @@ public sealed class SequentialJudge<TState, TInput, TOutput>(
 
         private IEnumerable<int> Indexes => Enumerable.Range(0, _processes.Length);
 
-        /// <summary>One step: held when an order is complete, violated when there is none, else unknown.</summary>
+        /// <summary>
+        /// Advances the search by one step. Returns held if a valid order was found, violated if none exists, and unknown while the search
+        /// continues.
+        /// </summary>
         public Verdict Advance()
         {
             if (!_stack.TryPop(out var frame))

@@ -45,7 +45,7 @@ internal sealed class TransactionHistory(IEnumerable<Operation> operations, stri
     /// </summary>
     public void See(int transaction) => _seen.Add(transaction);
 
-    /// <summary>Whether a transaction is known to have happened.</summary>
+    /// <summary>Whether a transaction is known to have committed.</summary>
     public bool DidHappen(int transaction) => _operations[transaction].Outcome switch
     {
         OperationOutcome.Ok => true,
@@ -53,7 +53,7 @@ internal sealed class TransactionHistory(IEnumerable<Operation> operations, stri
         _ => _seen.Contains(transaction),
     };
 
-    /// <summary>Whether a transaction certainly did not happen.</summary>
+    /// <summary>Whether a transaction definitely did not commit.</summary>
     public bool DidFail(int transaction) => _operations[transaction].Outcome == OperationOutcome.Failed;
 
     /// <summary>Adds all dependencies: those through objects, the order of each process, and real time.</summary>
@@ -66,7 +66,9 @@ internal sealed class TransactionHistory(IEnumerable<Operation> operations, stri
         AddRealTimeOrder();
     }
 
-    /// <summary>Process order and real-time order among some transactions that happened, renumbered from 0.</summary>
+    /// <summary>
+    /// Builds the graph of process order and real-time order for the given committed transactions. Graph nodes are indexes into the array.
+    /// </summary>
     public DirectedGraph TimeOrderOf(int[] members)
     {
         var part = new TransactionHistory(members.Select(each => _operations[each]), wrote, written);

@@ -28,7 +28,10 @@ internal sealed class UnorderedWrites(TransactionHistory history, string model, 
         return (history.Impossible(IsolationLevels.NoOrderPrefix + model, witness, why), false);
     }
 
-    /// <summary>Unread writes can follow a topological order of the known dependencies, unless two of them lie on a cycle.</summary>
+    /// <summary>
+    /// Whether a search over write orders is needed. Writes that were never read can be ordered topologically, unless two writers of a key
+    /// lie on a dependency cycle.
+    /// </summary>
     private bool DoesOrderMatter()
     {
         if (model is "read-uncommitted" or "read-committed")

@@ -139,7 +139,9 @@ internal static class BenchScalingCommand
         return new Measurement(summary.PerSecond, summary.P50Ms, summary.P99Ms, cpu, 0, summary.Failed, summary.Unknown, null);
     }
 
-    /// <summary>As <c>actordist init</c> configures a new cluster. The other program may not know the setting.</summary>
+    /// <summary>
+    /// The settings that <c>actordist init</c> gives a new cluster. They are omitted for the compared version, which may not know them.
+    /// </summary>
     private static string[] InitSettingsOf(string name) => name is Other ? [] : ["actordist.requests.single-record=on"];
 
     private static string? ProgramOf(ParseResult parsed, string name) => name is Other ? parsed.GetRequiredValue(Beside).FullName : null;

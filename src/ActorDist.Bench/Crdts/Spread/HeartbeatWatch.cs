@@ -51,7 +51,7 @@ internal sealed class HeartbeatWatch(IReadOnlyList<NodeProcess> nodes)
             }
             catch (HttpRequestException)
             {
-                // It was killed, or is starting.
+                // The node was killed or is still starting.
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested)
             {

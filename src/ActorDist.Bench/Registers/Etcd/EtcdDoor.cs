@@ -128,7 +128,7 @@ internal sealed class EtcdDoor : IRegisterDoor, IDisposable
         };
     }
 
-    /// <summary>The client leaves the value alone until it is answered, so it need not be copied.</summary>
+    /// <summary>Wraps the value without copying. The caller does not modify it until the call completes.</summary>
     private static PutRequest Put(ByteString key, ReadOnlyMemory<byte> value) =>
         new() { Key = key, Value = UnsafeByteOperations.UnsafeWrap(value) };
 }

@@ -10,9 +10,9 @@ internal static class KeyLoader
     private const int Attempts = 10;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>Writes the keys from <paramref name="first"/> on; returns when all are acknowledged.</summary>
-    /// <returns>Attempts that were not acknowledged and were made again.</returns>
-    /// <exception cref="ClusterException">A key was not acknowledged at any attempt.</exception>
+    /// <summary>Writes the keys starting at <paramref name="first"/>, and waits until all are acknowledged.</summary>
+    /// <returns>The number of retries.</returns>
+    /// <exception cref="ClusterException">All attempts to write a key failed.</exception>
     public static Task<long> LoadAsync(ISystemUnderTest system, int first, int count, CancellationToken cancellation) => LoadAsync(
         first,
         count,

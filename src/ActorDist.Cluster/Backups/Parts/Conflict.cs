@@ -12,6 +12,6 @@ internal enum Conflict
     /// <summary>A transaction or an idempotency record in the backup may depend on the entry.</summary>
     Dependent,
 
-    /// <summary>The entry is one part of a set.</summary>
+    /// <summary>The entry holds only part of a large set that is split across several backup entries.</summary>
     Partial,
 }

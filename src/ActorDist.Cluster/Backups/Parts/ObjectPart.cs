@@ -69,7 +69,10 @@ internal sealed class ObjectPart(
         return (key.Bucket.ToString(), value.Mode);
     }
 
-    /// <summary>A bucket whose mode was changed has objects of several modes, so it is enough that one of them is configured.</summary>
+    /// <summary>
+    /// Checks that each bucket's configured mode occurs in the backup. One match is enough, because a bucket whose mode was changed holds
+    /// objects of several modes.
+    /// </summary>
     /// <exception cref="BackupException">No object of a bucket would be readable.</exception>
     public void CheckModes(IReadOnlySet<(string Bucket, BucketMode Mode)> written)
     {

@@ -77,7 +77,7 @@ internal sealed class RegisterSnapshots(ActorSystem system, ReplicaEngine engine
         if (await MajorityAsync(nodes.ConvertAll(node => AskAsync(node, hold))) is not { } held)
             return null;
 
-        // All are released, but a replica that had not answered yet may have opened its view too late.
+        // Release all replicas, but count only those that confirmed the hold. The others may have opened their views too late.
         var released = nodes.ToDictionary(node => node, node => AskAsync(node, new SnapshotRequest { Id = id, Step = Step.Release }));
         return await MajorityAsync(held.ConvertAll(node => released[node]));
 

@@ -25,7 +25,7 @@ internal sealed class OperationActor : ReceiveActor, IWithTimers
     /// <summary>Clients cannot create objects beyond this number. Objects that other replicas have accepted are always stored.</summary>
     private const int MaxObjects = 1024;
 
-    /// <summary>Tombstones take turns in the periodic exchange of clocks, so its traffic does not grow with their number.</summary>
+    /// <summary>The number of tombstones per clock exchange. They rotate, so that traffic does not grow with the total.</summary>
     private const int TombstonesPerRound = 2048;
 
     /// <summary>The interval for checking the replica set. Every fifth tick also sends this replica's clocks to its peers.</summary>

@@ -14,7 +14,9 @@ internal sealed record OperationFrame(ReplicaId From, ImmutableArray<OperationFr
 
     public ulong Lamport { get; init; }
 
-    /// <summary>An empty frame asks for the clocks of the objects that its sender may be behind on. Old versions ignore it.</summary>
+    /// <summary>
+    /// Creates an empty frame, which requests the clocks of objects that may be out of date on the sender. Older versions ignore it.
+    /// </summary>
     public static OperationFrame Question(ReplicaId from) => new(from, []);
 
     /// <summary>A broadcast message for one CRDT.</summary>

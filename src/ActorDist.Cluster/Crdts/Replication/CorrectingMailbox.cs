@@ -66,7 +66,8 @@ internal sealed class CorrectingMailbox(Settings settings, Config config)
     }
 
     /// <summary>
-    /// Nodes of 0.1.868 and earlier send Akka's deltas. The replicator declines a delta that follows a gap, and gets the whole state.
+    /// Forces a full-state transfer instead of the Akka deltas that nodes of 0.1.868 and earlier send. It fakes a gap in the sequence
+    /// numbers, which makes the replicator reject the delta.
     /// </summary>
     private static DeltaPropagation Decline(DeltaPropagation message) => new(
         message.FromNode,

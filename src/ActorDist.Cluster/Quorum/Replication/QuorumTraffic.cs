@@ -2,9 +2,9 @@ using System.Runtime.InteropServices;
 
 namespace ActorDist.Cluster.Quorum.Replication;
 
-/// <summary>Bytes that a quorum replica has sent to others since its start, as encoded.</summary>
-/// <param name="Requests">Reads, writes and their answers, read repair among them.</param>
-/// <param name="HandOff">Hints given to their primaries.</param>
-/// <param name="AntiEntropy">Hashes compared and objects exchanged.</param>
+/// <summary>The encoded bytes that a quorum replica has sent to its peers since it started.</summary>
+/// <param name="Requests">Reads, writes and their replies, including read repair.</param>
+/// <param name="HandOff">Hints delivered to their primaries.</param>
+/// <param name="AntiEntropy">Hash comparisons and object exchanges.</param>
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct QuorumTraffic(long Requests, long HandOff, long AntiEntropy);

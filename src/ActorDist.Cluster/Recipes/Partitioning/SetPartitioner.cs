@@ -231,7 +231,10 @@ public sealed class SetPartitioner : IAsyncDisposable
             await _recipes.ExecuteAsync(PartitionMachine.KindName, _name, Command(RecipeOperation.Release) with { Items = drained });
     }
 
-    /// <summary>Takes items that their owners have not released within the deadline, counted from when this member saw them move.</summary>
+    /// <summary>
+    /// Revokes items that their owners have not released within the drain deadline. The deadline starts when this member sees the
+    /// reassignment.
+    /// </summary>
     private async Task RevokeAsync()
     {
         foreach (var (item, epoch) in _movingSince.Where(moving => HasElapsed(_options.DrainDeadline, moving.Value))

@@ -83,7 +83,8 @@ internal sealed class SessionGrants(IRecipes recipes, SessionId session, Cancell
         if (result.Is(RecipeStatus.Waiting))
             return null;
 
-        // After a lost reply the cluster cannot tell which call was granted. Calls take turns here, so it is this one or the one in use.
+        // After a lost reply, the cluster cannot tell which call got the grant. Local calls are serialized, so the grant is either this
+        // call's or the one already in use. The token comparison below tells them apart.
         if (result is { Outcome: OutcomeKind.Unknown, Reply.Status: RecipeStatus.AlreadyHeld })
             result = new RecipeResult(OutcomeKind.Done, result.Reply with { Status = RecipeStatus.Ok }, result.Version);
         if (result.Outcome == OutcomeKind.Unknown)
@@ -117,8 +118,8 @@ internal sealed class SessionGrants(IRecipes recipes, SessionId session, Cancell
     }
 
     /// <summary>
-    /// An inner release is sent only once, because a repeat could release the outer grant. The last user removes the entries that
-    /// unknown outcomes have left.
+    /// Releases one local use of a grant. A nested release is never retried, because a repeat could release the outer grant. The last user
+    /// releases any levels left over from unknown outcomes.
     /// </summary>
     private Task<RecipeResult> LeaveAsync(ContenderKey key, LocalContender contender, Holding holding, bool hasEntry)
     {
@@ -201,7 +202,9 @@ internal sealed class SessionGrants(IRecipes recipes, SessionId session, Cancell
         public Task CleanUp { get; set; } = Task.CompletedTask;
     }
 
-    /// <summary>All grants with one token. They are not outermost if they re-entered a lock that was taken through another API.</summary>
+    /// <summary>
+    /// The local users of one fencing token. <c>IsOutermost</c> is false if they re-entered a lock acquired through another API.
+    /// </summary>
     private sealed class Holding(long token, bool isOutermost)
     {
         public long Token => token;

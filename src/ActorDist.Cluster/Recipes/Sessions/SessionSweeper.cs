@@ -42,7 +42,9 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
     private readonly TimeSpan _interval;
     private readonly TimeSpan _lateCopies;
 
-    /// <summary>Ended sessions with unlisted keys that wait for the next scan. True if they may be forgotten after it.</summary>
+    /// <summary>
+    /// Ended sessions that need a scan because their key lists are incomplete. The value is true if the session can be removed afterwards.
+    /// </summary>
     private readonly Dictionary<SessionId, bool> _toScan = [];
 
     private Task _scan = Task.CompletedTask;
@@ -92,7 +94,10 @@ internal sealed class SessionSweeper : ReceiveActor, IWithTimers
         }
     }
 
-    /// <summary>A scan may take long, so it runs beside the sweeps. The sessions of an incomplete one come up again in a later sweep.</summary>
+    /// <summary>
+    /// Starts a scan in the background, so that it does not delay sweeps. If the scan is incomplete, a later sweep queues its sessions
+    /// again.
+    /// </summary>
     private void StartScan()
     {
         if (_scan.Exception is { } error)

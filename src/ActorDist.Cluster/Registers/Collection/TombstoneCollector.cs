@@ -89,7 +89,7 @@ internal sealed class TombstoneCollector : ReceiveActor, IWithTimers
         {
             foreach (var seen in ripe)
             {
-                // Collecting a record that another replica has collected since would write it again.
+                // Skip a record that another replica has already collected. Collecting it again would recreate it.
                 if (_store.Load(seen.Key, out _) is not { } record)
                     continue;
                 var state = RegisterState.Decode(record.State);

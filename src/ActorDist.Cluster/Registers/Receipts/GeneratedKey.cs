@@ -28,8 +28,8 @@ internal static class GeneratedKey
     }
 
     /// <summary>
-    /// The outcome of an attempt that did nothing and could not look its key up. An earlier attempt may have succeeded. Only a
-    /// client that generated the key has seen every attempt, and combines their outcomes itself.
+    /// The outcome to report if the key lookup failed and nothing was executed. It is normally unknown, because an earlier attempt may have
+    /// succeeded. For a generated key it is a failure, because the client library tracks its earlier attempts itself.
     /// </summary>
     public static OutcomeKind OutcomeWithoutLookup(string key) => Is(key) ? OutcomeKind.Failed : OutcomeKind.Unknown;
 }

@@ -42,7 +42,7 @@ internal sealed class ReceiptBook(ConsensusClient registers, RegisterSettings se
             : $"the short-lived idempotency key of epoch {epoch} is not valid in epoch {now}; this attempt did nothing";
     }
 
-    /// <summary>Why a request whose record was not found cannot write one now, or null if it can.</summary>
+    /// <summary>Returns the reason that a new idempotency record cannot be written (limit reached or key expired), or null.</summary>
     public async ValueTask<string?> RefusalAsync(ulong request) => NoRoomFor(request) ?? await ExpiredAsync(request);
 
     /// <summary>Looks up a receipt with a linearizable read.</summary>

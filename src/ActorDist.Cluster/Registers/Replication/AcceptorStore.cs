@@ -86,7 +86,7 @@ internal sealed class AcceptorStore : IAcceptorStore
     /// <summary>Increases whenever a sync may have written a tombstone. Safe to read from any thread.</summary>
     public long Deletions => Volatile.Read(ref _deletions);
 
-    /// <summary>Notices promises that no write followed.</summary>
+    /// <summary>Tracks Paxos promises that were not followed by a write.</summary>
     public BarePromises BarePromises { get; } = new();
 
     private long OpenCommit => DurableCommit + 1;

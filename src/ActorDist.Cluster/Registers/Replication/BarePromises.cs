@@ -27,7 +27,7 @@ internal sealed class BarePromises
         }
     }
 
-    /// <summary>Returns a number that rises if a promise has stayed bare since before the previous call.</summary>
+    /// <summary>Returns the running count of promises that had no write for a full interval between two calls.</summary>
     public long Check()
     {
         _findings += _older.Count;

@@ -105,7 +105,7 @@ internal sealed class OperationDesk(
             Settled = forward.Settled,
             IsRetry = isKeyed,
 
-            // An older sender sets none, which reads as 0: its hedge may have run at any version.
+            // Older senders omit MinVersion. The default of 0 is correct, because their hedged attempt may have run at any version.
             MinVersion = isKeyed && !forward.HasReleases ? null : forward.MinVersion,
             Releases = forward.HasReleases ? forward.Releases : null,
         };

@@ -184,7 +184,7 @@ internal sealed class ReplicaEngine : Engine<ReplicaEngine>
         Replica.Durable(now, _store.DurableCommit, _outbox);
         Drain(now);
 
-        // When more has arrived meanwhile, these answers travel with the next turn's requests: half as many frames under load.
+        // If more input is waiting, send these replies with the next turn's requests. This halves the number of frames under load.
         if (!HasArrived())
             _frames.Flush(now);
         return true;

@@ -42,7 +42,7 @@ internal sealed class Segment
         _end = end;
     }
 
-    /// <summary>Lets readers see what was appended.</summary>
+    /// <summary>Makes the appended writes visible to readers.</summary>
     public void Show()
     {
         foreach (var (family, place) in _appended)

@@ -1,8 +1,8 @@
 namespace ActorDist.Core.Consensus;
 
 /// <summary>
-/// Recently chosen ballots by register, in memory only and bounded: two generations, of which the older is dropped when the newer is
-/// full. Losing one makes a stale read older, never wrong.
+/// A bounded in-memory cache of each register's latest chosen ballot. It keeps two generations and drops the older when the newer is full.
+/// An eviction can make a stale read older, but never incorrect.
 /// </summary>
 internal sealed class ChosenMarks(int capacity)
 {

@@ -30,8 +30,8 @@ internal sealed class MarkSaver(IAcceptorStore store, ReplicaOptions options)
     /// <summary>When <see cref="Wake"/> is due.</summary>
     public long NextWake => _due.TryPeek(out _, out var due) ? Math.Max(_notBefore, due) : long.MaxValue;
 
-    /// <summary>Saves that a ballot is chosen, if it is the accepted one.</summary>
-    /// <returns>The record as it is then, with the commit that makes it durable.</returns>
+    /// <summary>Marks a ballot as chosen if it is the register's accepted ballot.</summary>
+    /// <returns>The resulting record.</returns>
     public static RegisterRecord? Save(IAcceptorStore store, RegisterKey key, Ballot chosen, out long commit)
     {
         var record = store.Load(key, out commit);

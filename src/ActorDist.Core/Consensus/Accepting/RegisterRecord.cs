@@ -12,6 +12,6 @@ public sealed record RegisterRecord(
     /// <summary>A register that this acceptor has never heard of.</summary>
     public static RegisterRecord Empty { get; } = new(Ballot.None, Ballot.None, default, Ballot.None, default);
 
-    /// <summary>The chosen state that this replica knows of: what a stale read may show.</summary>
+    /// <summary>The latest state that this replica knows to be chosen. Stale reads return it.</summary>
     public ReadOnlyMemory<byte> Committed => Chosen == Accepted ? State : ChosenState;
 }

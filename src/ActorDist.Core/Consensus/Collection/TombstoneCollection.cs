@@ -4,15 +4,16 @@ using static ActorDist.Core.Consensus.RegisterProtocol;
 namespace ActorDist.Core.Consensus;
 
 /// <summary>
-/// Removes tombstones so that they can never come back: every replica accepts the tombstone under one ballot, then every replica keeps a
-/// floor above that ballot on disk, then each may drop the tombstone if it is still that one. A late accept below the floor is refused,
-/// and a register made anew starts above the floor in ballot and version (after CASPaxos, section 3.1 "deletion", with a floor for all
-/// registers in place of an age for every proposer).
-/// <para>
-/// A client may have read the register as absent at any replica's floor, before it was created from a lower one. The new floor is above
-/// all of them. Otherwise the register could return to the version that the client saw, and accept a late copy that it had ruled out.
-/// </para>
+/// Garbage-collects tombstones without letting deleted values return. First, every replica accepts the tombstone under one ballot. Next,
+/// every replica stores a floor above that ballot. Finally, each drops the tombstone if it is unchanged. Late accepts below the floor are
+/// rejected, and a recreated register starts above the floor in both ballot and version. This follows CASPaxos, section 3.1, with one floor
+/// for all registers instead of an age per proposer.
 /// </summary>
+/// <remarks>
+/// The new floor must exceed every replica's current floor. A client may have read the register as absent at one replica's floor, before it
+/// was created from a lower one. If the register could return to that version, it could accept a delayed command that it had already ruled
+/// out.
+/// </remarks>
 internal sealed class TombstoneCollection(IReplicaPort port, Proposer proposer) : IInternalClient
 {
     private readonly HashSet<RegisterKey> _confirming = [];

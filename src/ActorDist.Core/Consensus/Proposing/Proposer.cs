@@ -99,7 +99,7 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
         }
     }
 
-    /// <summary>The configuration changed: nothing promised under the old one counts.</summary>
+    /// <summary>Discards the promises of the old configuration and restarts the active rounds.</summary>
     public void ConfigurationChanged(long now)
     {
         (_silent, _lastQuorum) = (0, 0);
@@ -127,7 +127,7 @@ internal sealed class Proposer(IReplicaPort port, ReplicaOptions options)
     /// <summary>A read ID that is unique across restarts, so that a reply from before a crash cannot satisfy a later read.</summary>
     public long NextRead() => ++_reads;
 
-    /// <summary>These members did not answer in time; they are not among the <see cref="Answering"/> until they are heard again.</summary>
+    /// <summary>Excludes members that timed out from <see cref="Answering"/> until they respond again.</summary>
     public void Silent(uint members) => _silent |= members;
 
     /// <summary>A minimal read quorum: this replica, then responsive members in rotation to spread the load.</summary>

@@ -11,10 +11,13 @@ internal sealed class RoundBatch(int remembered)
 
     public bool OnlyReads => _items.TrueForAll(item => item.IsRead);
 
-    /// <summary>Whether a new ballot must be accepted even if no command changes anything.</summary>
+    /// <summary>
+    /// Whether the round needs an accept phase even if nothing changed. If a command was proposed earlier and is now rejected, the
+    /// rejection is final only once a higher ballot without that command is chosen.
+    /// </summary>
     /// <remarks>
-    /// A command that was proposed before and is now rejected is definite only when its old proposal can never surface, that is, when
-    /// a higher ballot without it is chosen.
+    /// A command that was proposed before and is now rejected is definite only when its old proposal can never surface, that is, when a
+    /// higher ballot without it is chosen.
     /// </remarks>
     public bool MustWrite => _items.Exists(item => item.AcceptSent
         || item.Request.Purpose is not (RequestPurpose.Command or RequestPurpose.Inspect or RequestPurpose.Restore));
@@ -98,7 +101,7 @@ internal sealed class RoundBatch(int remembered)
             // An earlier attempt may have built on a higher version that was never chosen.
             item.Since = Math.Min(item.Since ?? baseVersion, baseVersion);
 
-            // No copy is in this chosen state, so after a conflict only later records matter.
+            // The chosen base state does not contain this operation, so a retry only needs to check later versions for duplicates.
             if (isBaseChosen && item.Result.Kind == Evaluation.Applied && item.MinVersion < baseVersion)
                 item.MinVersion = baseVersion;
         }

@@ -164,7 +164,7 @@ internal sealed class Reconfiguration(IReplicaPort port, ReplicaOptions options)
         var installed = Votes(stable);
         if (stable.IsMajority(installed))
         {
-            // The rest learn it when their next message is fenced.
+            // The other replicas learn the configuration when their next message is rejected for its old epoch.
             End(ReconfigurationPhase.Done, failure: null);
             return;
         }

@@ -78,7 +78,7 @@ public sealed record HandOverStep
     /// <summary>The handover round that every node must start, or 0 for none.</summary>
     public long Round { get; init; }
 
-    /// <summary>Whether the old replicas may go.</summary>
+    /// <summary>Whether the handover is complete, so that the old replicas can be removed.</summary>
     public bool IsDone { get; init; }
 
     /// <summary>Nodes that have not adopted the joint configuration and must be sent it.</summary>

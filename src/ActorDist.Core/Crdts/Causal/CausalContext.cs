@@ -77,7 +77,7 @@ public sealed class CausalContext
         return context.Cloud.Count == cloud.Length ? context : throw new FormatException("cloud: an event that is not after a gap");
     }
 
-    /// <summary>Whether the clocks differ, or the numbers of events after a gap.</summary>
+    /// <summary>A cheap inequality test that compares only the clocks and the sizes of the dot clouds.</summary>
     internal bool DiffersAtSight(CausalContext other) => Clock != other.Clock || Cloud.Count != other.Cloud.Count;
 
     /// <summary>Lists all events, or returns null if there are more than the limit.</summary>

@@ -87,7 +87,7 @@ public sealed class ResetRemoveMap : CausalCrdt<ResetRemoveMap, DotMap<MapField,
             FieldType.Counter, path, FieldStore.Of(DotFun<Amount>.Of(Context.Next(origin), total)), own.Select(pair => pair.Key));
     }
 
-    /// <summary>Removes a field with all that this replica has seen in it.</summary>
+    /// <summary>Removes a field, including all nested updates that this replica has observed.</summary>
     /// <param name="type">Its type.</param>
     /// <param name="path">The names of the maps and of the field.</param>
     /// <returns>The delta.</returns>

@@ -3,9 +3,8 @@ using System.Runtime.InteropServices;
 namespace ActorDist.Core.Crdts.Text;
 
 /// <summary>
-/// A run of characters next to each other in the sequence, with consecutive ids of one origin, all visible or all deleted. The first has
-/// <see cref="Left"/> as its left origin, each other one the character before it; all have the same right origin, because the author
-/// typed on before the same neighbour.
+/// A run of adjacent characters with consecutive IDs from one author, either all visible or all deleted. The first character's left origin
+/// is <see cref="Left"/>, and each later one's is its predecessor. They share one right origin, because they were typed in sequence.
 /// </summary>
 [StructLayout(LayoutKind.Auto)]
 internal struct Piece

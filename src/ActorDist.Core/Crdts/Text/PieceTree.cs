@@ -122,7 +122,7 @@ internal sealed class PieceTree
         return (leaf, slot);
     }
 
-    /// <summary>Takes a handle without visible characters out of a leaf that has others.</summary>
+    /// <summary>Removes a fully deleted piece from a leaf. It must not be the leaf's only piece.</summary>
     public void Remove(Leaf leaf, int slot)
     {
         Debug.Assert(leaf.Count > 1 && leaf.Lengths[slot] == 0, "only what is deleted leaves, and never the last");

@@ -163,7 +163,7 @@ internal sealed class SequenceOperations(TextSequence sequence)
 
     private CharId Translate(TextBatch batch, int[] names, CharId id) => id.IsEdge ? id : new CharId(NameIn(batch, names, id.Agent), id.Seq);
 
-    /// <summary>How far an origin's log was read.</summary>
+    /// <summary>A read position in an origin's log.</summary>
     [StructLayout(LayoutKind.Auto)]
     private struct LogReader(int piece, int deletion)
     {

@@ -25,7 +25,7 @@ internal sealed class HashForest
     /// <summary>Whether every object is counted.</summary>
     public bool IsBuilt { get; private set; }
 
-    /// <summary>Empties the trees for other replicas, to be built with <see cref="Count"/>.</summary>
+    /// <summary>Resets the per-peer hash trees. Use <see cref="Count"/> to rebuild them.</summary>
     public void Reset(Placement placement)
     {
         _placement = placement;

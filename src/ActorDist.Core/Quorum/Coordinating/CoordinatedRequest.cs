@@ -17,7 +17,7 @@ internal abstract class CoordinatedRequest(
     /// <summary>The placement epoch at the start of the request.</summary>
     public long Epoch { get; } = port.Placement.Epoch;
 
-    /// <summary>Nothing more is to be done.</summary>
+    /// <summary>Whether the request has no work left.</summary>
     public bool IsOver { get; private set; }
 
     /// <summary>When <see cref="Wake"/> is due.</summary>

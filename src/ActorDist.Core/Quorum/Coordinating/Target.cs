@@ -34,16 +34,16 @@ internal sealed class Target(Member replica, Member? standsFor, uint rings)
     /// <summary>Put: whether the replica was asked to assign the write's dot.</summary>
     public bool IsAskedToMint { get; set; }
 
-    /// <summary>A fallback was taken in its place.</summary>
+    /// <summary>Whether a fallback has replaced this replica.</summary>
     public bool IsReplaced { get; set; }
 
     /// <summary>When it was asked first.</summary>
     public long AskedAt { get; set; }
 
-    /// <summary>When a fallback takes its place if it is silent until then.</summary>
+    /// <summary>The time at which a fallback replaces this replica unless it has responded.</summary>
     public long ReplacedAt { get; set; } = long.MaxValue;
 
-    /// <summary>When it is asked again if it is silent until then.</summary>
+    /// <summary>The time at which the request is resent unless the replica has responded.</summary>
     public long ResendAt { get; set; } = long.MaxValue;
 
     /// <summary>The current resend delay in milliseconds.</summary>

@@ -13,7 +13,7 @@ public sealed record CausalContext(VectorClock Clock, HybridTimestamp WrittenAt)
     /// <summary>The origin of the observed write in a last-write-wins bucket. It breaks timestamp ties.</summary>
     public Origin WrittenBy { get; init; }
 
-    /// <summary>Whether it has all that the other has seen.</summary>
+    /// <summary>Whether this context includes every write in the other.</summary>
     public bool Covers(CausalContext other) => IsWrittenSince(other) && Clock.Descends(other.Clock);
 
     /// <summary>The union of two contexts.</summary>

@@ -12,7 +12,7 @@ public readonly record struct ContextToken(ReadOnlyMemory<byte> Bytes)
     private const string What = "context";
     private const byte Version = 2;
 
-    /// <summary>Makes the token for what a reader of a key has seen.</summary>
+    /// <summary>Encodes a key's causal context as a token for the client.</summary>
     public static ContextToken Issue(string cluster, QuorumKey key, BucketMode mode, CausalContext context) =>
         new(CausalTokenEncoding.Write([Version], cluster, key, mode, context));
 

@@ -4,9 +4,9 @@ using ActorDist.Core.Clocks;
 namespace ActorDist.Core.Quorum;
 
 /// <summary>
-/// Concurrent values under one vector clock with server identities, as Riak kept them before dots. A write that has not seen
-/// everything must keep everything, since the clock cannot say which values it did see. Merging is not even associative: in some orders
-/// of exchange a value that was replaced comes back as a sibling. Nothing is lost.
+/// Siblings that share one vector clock keyed by server, as in Riak before dotted version vectors. The clock cannot tell which siblings a
+/// writer saw, so a write with an incomplete context keeps them all. Merging is not associative: depending on the order, a replaced value
+/// can reappear as a sibling. No write is lost.
 /// </summary>
 /// <param name="clock">The history of all values together.</param>
 /// <param name="contents">The values, each once.</param>

@@ -35,12 +35,13 @@ public readonly record struct SessionToken(ReadOnlyMemory<byte> Bytes)
         return new SessionToken(new[] { Version, (byte)guarantees });
     }
 
-    /// <summary>Makes the token for what a session has seen of a key.</summary>
+    /// <summary>Encodes a session's guarantees and its causal context for one key as a token.</summary>
     public static SessionToken Issue(SessionGuarantees guarantees, string cluster, QuorumKey key, BucketMode mode, CausalContext seen) =>
         new(CausalTokenEncoding.Write([Version, (byte)guarantees], cluster, key, mode, seen));
 
-    /// <summary>Reads what the session has seen.</summary>
-    /// <exception cref="FormatException">It is damaged, of another version, or was given for something else; the message says which.</exception>
+    /// <summary>Decodes the session's causal context.</summary>
+    /// <exception cref="FormatException">The token is corrupt, has an unsupported version, or belongs to another cluster, key or
+    /// mode.</exception>
     public CausalContext Read(string cluster, QuorumKey key, BucketMode mode)
     {
         var bytes = Bytes.Span;

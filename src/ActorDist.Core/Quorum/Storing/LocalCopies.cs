@@ -121,8 +121,8 @@ internal sealed class LocalCopies(IQuorumPort port, QuorumReplicaOptions options
     }
 
     /// <summary>
-    /// The timestamp of a last-write-wins write, later than the versions that it replaces. If one of those is ahead of the clock, the
-    /// clock cannot make the timestamp unique, so a new epoch does.
+    /// Returns a last-write-wins timestamp later than the versions being replaced. If one of them is ahead of the clock, the timestamp may
+    /// not be unique, so a new epoch breaks ties.
     /// </summary>
     private (HybridTimestamp At, ulong Epoch) Stamp(VersionedObject? held, CausalContext context, long wall)
     {

@@ -1,8 +1,8 @@
 namespace ActorDist.Core.Recipes.Fencing;
 
 /// <summary>
-/// Kind <c>fenced</c>: a resource that does the check which a lock needs. A write carries the token of its grant and is refused when a
-/// higher one has written: the write of a holder that was paused, and lost the lock meanwhile, changes nothing.
+/// A value protected by fencing tokens (kind <c>fenced</c>). A write is rejected if an earlier write had a higher token, so a paused client
+/// that has lost its lock cannot overwrite its successor's data.
 /// </summary>
 public sealed class FencedMachine() : RecipeMachine<FencedState>(KindName, RecipeOperation.Put)
 {

@@ -90,7 +90,9 @@ public abstract class GrantMachine(string kind, params RecipeOperation[] operati
             : Changed(RecipeStatus.Waiting, ticket, state.WaiterList.Count);
     }
 
-    /// <summary>The latest waiting call takes over the place, because the node of an earlier call may have died.</summary>
+    /// <summary>
+    /// Transfers a waiter's queue position to its latest call, because the node that served an earlier call may have died.
+    /// </summary>
     private static (RecipeReply Reply, bool IsChanged) WaitInPlace(GrantState state, int place, RecipeCommand command, long ticket)
     {
         var waiter = state.WaiterList[place];

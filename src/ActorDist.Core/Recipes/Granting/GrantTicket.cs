@@ -16,10 +16,15 @@ public static class GrantTicket
     /// <summary>The data of the reply to a claim that another call has won.</summary>
     internal static ReadOnlyMemory<byte> Taken { get; } = new byte[] { 1 };
 
-    /// <summary>The token that presents a ticket, or <see cref="None"/> for 0. A release spares the place of a later call.</summary>
+    /// <summary>
+    /// Encodes a ticket as a command token, or returns <see cref="None"/> for 0. A release with this token does not cancel a later call's
+    /// wait.
+    /// </summary>
     public static long Present(long ticket) => Math.Min(-ticket, None);
 
-    /// <summary>The reply to pass to the caller. An older node that applies a claim only says that the contender is the holder.</summary>
+    /// <summary>
+    /// Normalizes a reply for the caller. An older node answers a claim with a plain <c>AlreadyHeld</c>, which counts as success.
+    /// </summary>
     public static RecipeReply Resolve(RecipeCommand command, RecipeReply reply) => reply.Status == RecipeStatus.AlreadyHeld
         ? reply with { Status = IsClaim(command) && reply.Data.IsEmpty ? RecipeStatus.Ok : reply.Status, Data = default }
         : reply;

@@ -65,7 +65,7 @@ internal abstract class SplitExperiment : IClusterExperiment
             await watching;
         }
 
-        // A node that shuts down takes its count of dropped frames with it.
+        // A stopped node cannot report its dropped frames, so treat the shutdown itself as evidence of the partition.
         if (watch.Ended.Count > 0)
             cluster.Observed($"{Names.Of(watch.Ended.Select(node => node.Name))} shut down");
         foreach (var node in watch.Ended)

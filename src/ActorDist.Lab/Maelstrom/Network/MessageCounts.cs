@@ -2,9 +2,9 @@ using ActorDist.Lab.Maelstrom.Protocol;
 
 namespace ActorDist.Lab.Maelstrom.Network;
 
-/// <summary>How many messages were sent: with clients at one end, and among nodes and services.</summary>
-/// <param name="Clients">With a client at one end.</param>
-/// <param name="Servers">Among nodes and services.</param>
+/// <summary>The number of messages sent.</summary>
+/// <param name="Clients">Messages to or from a client.</param>
+/// <param name="Servers">Messages between nodes and services.</param>
 internal sealed record MessageCounts(long Clients, long Servers)
 {
     /// <summary>Returns the counts with one message added.</summary>

@@ -34,7 +34,7 @@ internal sealed class TestFaults(
     private (long BetweenNodes, long Servers) _atStart;
     private int _broken;
 
-    /// <summary>The most that any injection of a fault achieved.</summary>
+    /// <summary>The strongest effect that any injection of a fault had.</summary>
     private enum Effect
     {
         NotInjected,
@@ -198,7 +198,7 @@ internal sealed class TestFaults(
         {
             random.Shuffle(drawn);
 
-            // One, a minority, a majority or all.
+            // Choose one node, a minority, a majority or all nodes.
             drawn = drawn[..(random.Next(4) switch { 0 => 1, 1 => Math.Max(1, (drawn.Length - 1) / 2), 2 => (drawn.Length / 2) + 1, _ => drawn.Length })];
         }
 

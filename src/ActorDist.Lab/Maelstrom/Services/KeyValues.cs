@@ -15,7 +15,7 @@ internal sealed class KeyValues
     /// <summary>No values.</summary>
     public static KeyValues Empty { get; } = new(ImmutableDictionary.Create<string, (long, JsonNode?)>(StringComparer.Ordinal), 0);
 
-    /// <summary>Executes a request; tells whether a value differs afterwards.</summary>
+    /// <summary>Executes a request. Returns the new state, the reply, and whether a value changed.</summary>
     public (KeyValues Next, JsonObject Answer, bool IsChange) Apply(JsonObject request)
     {
         var type = request["type"]?.ToString() ?? "";

@@ -9,7 +9,9 @@ internal sealed class Counter(SeededRandom random, bool onlyGrows) : Workload
 {
     private const int Most = 4;
 
-    /// <summary>A single number can be right by luck. Each final read is the last of its process, so all of them are checked.</summary>
+    /// <summary>
+    /// Several final reads are needed, because one could be correct by chance. Each is the last read of its process, so all are checked.
+    /// </summary>
     private const int FinalReads = 3;
 
     /// <inheritdoc/>

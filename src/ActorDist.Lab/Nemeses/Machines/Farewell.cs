@@ -3,15 +3,15 @@ namespace ActorDist.Lab.Nemeses.Machines;
 /// <summary>How and when a node departs during a replica set change.</summary>
 internal enum Farewell
 {
-    /// <summary>It dies; the change follows.</summary>
+    /// <summary>The node crashes before the replica change.</summary>
     Died,
 
-    /// <summary>It leaves the cluster; the change follows.</summary>
+    /// <summary>The node leaves the cluster before the replica change.</summary>
     Left,
 
-    /// <summary>It dies while the change is under way.</summary>
+    /// <summary>The node crashes during the replica change.</summary>
     DiesMeanwhile,
 
-    /// <summary>It leaves the cluster when the change is done.</summary>
+    /// <summary>The node leaves the cluster after the replica change.</summary>
     LeavesAfter,
 }

@@ -57,7 +57,7 @@ internal sealed class ChosenLedger(ViolationLog log, ConfigurationMonitor config
         }
     }
 
-    /// <summary>Whether a ballot is chosen; in a newer configuration one may become so without another vote.</summary>
+    /// <summary>Whether a ballot is chosen. After a configuration change, its existing votes may form a majority.</summary>
     public bool IsChosen(RegisterKey key, Ballot ballot)
     {
         if (!LineOf(key).Proposals.TryGetValue(ballot, out var proposal))

@@ -24,7 +24,7 @@ internal class ReplicaFactory
             ResendAfter = 40,
             WidenReadAfter = 12,
             NoticeAfter = 10,
-            // Every other node has its promises only in its records.
+            // Disable the cache of prepared registers on half of the nodes, so that they rely on their stored promises.
             PreparedRegisters = node.Index % 2 * 2,
             ChosenMarks = 8,
             SaveChosenAfter = 50,

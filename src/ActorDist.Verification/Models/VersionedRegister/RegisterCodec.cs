@@ -4,8 +4,9 @@ using ActorDist.Verification.Histories;
 namespace ActorDist.Verification.Models.VersionedRegister;
 
 /// <summary>
-/// Events of a versioned register: <c>get put cas increment append delete</c> with a map of arguments (<c>value expected amount
-/// if-version</c>), answered by a map <c>status value number version</c>. A refusal is an ok event: the register was asked and answered.
+/// Converts versioned register operations to and from history events. The functions are <c>get, put, cas, increment, append, delete</c>.
+/// Arguments are a map with the keys <c>value, expected, amount, if-version</c>, and replies a map with <c>status, value, number,
+/// version</c>. A rejection is an <c>ok</c> event, because the register processed the request.
 /// </summary>
 public sealed class RegisterCodec : IOperationCodec<RegisterCommand, RegisterReply>
 {

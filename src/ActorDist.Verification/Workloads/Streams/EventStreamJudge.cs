@@ -67,7 +67,7 @@ public sealed class EventStreamJudge
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct StreamPlace(string Source, long Start, long Number)
 {
-    /// <summary>Whether it comes after another place of the same source.</summary>
+    /// <summary>Whether this position follows another position from the same source.</summary>
     public bool IsAfter(StreamPlace other) => (Start, Number).CompareTo((other.Start, other.Number)) > 0;
 
     /// <inheritdoc/>
@@ -89,7 +89,7 @@ public sealed record ToldEvent(long Time, StreamPlace Place) : Told(Time);
 /// <param name="Before">The first event after the gap, or null if the gap covers the rest of the incarnation.</param>
 public sealed record ToldGap(long Time, StreamPlace? After, StreamPlace? Before) : Told(Time)
 {
-    /// <summary>Whether a place lies in the gap.</summary>
+    /// <summary>Whether a position lies in the gap.</summary>
     public bool Covers(StreamPlace place) =>
         string.Equals((After ?? Before)?.Source, place.Source, StringComparison.Ordinal)
         && (After is not { } after || place.IsAfter(after))

@@ -49,7 +49,7 @@ public sealed class StateStreamJudge
                 Property, $"{streams.Count} watchers received {size.Operations} states of {sure.Length} acknowledged ones. None went "
                     + "backwards, and all ended at the newest state.", size);
 
-        // The newest acknowledged state that is no newer than one that was shown.
+        // Finds the newest acknowledged state at or before the given one.
         long NewestUntil(long state)
         {
             var index = Array.BinarySearch(sure, state);
@@ -66,8 +66,8 @@ public sealed class StateStreamJudge
 /// <summary>The states that one watcher received over all of its connections, in order.</summary>
 public sealed record WatchedStates(string Watcher, IReadOnlyList<ShownState> Shown);
 
-/// <summary>A state that a watcher was shown.</summary>
-/// <param name="Time">When, in nanoseconds.</param>
-/// <param name="State">Its number.</param>
-/// <param name="MayBeOlder">Whether the watcher was told that it may be older than what it had.</param>
+/// <summary>A state delivered to a watcher.</summary>
+/// <param name="Time">The delivery time in nanoseconds.</param>
+/// <param name="State">The state's number.</param>
+/// <param name="MayBeOlder">Whether the delivery was flagged as possibly older than the previous one.</param>
 public sealed record ShownState(long Time, long State, bool MayBeOlder = false);

@@ -51,7 +51,10 @@ internal sealed class BankClients(WorkloadPlace place) : ISoakWorkload
         _counted = (await TotalsAsync(cancellation))[^1];
     }
 
-    /// <summary>The backup has every transfer that was acknowledged before it, and resending all transfers applies exactly the others.</summary>
+    /// <summary>
+    /// Checks that the backup has every transfer acknowledged before it began, and that resending all transfers applies only the missing
+    /// ones.
+    /// </summary>
     public async Task<string?> CheckRestoredAsync(long backupBegan)
     {
         var acknowledged = History.Operations.Count(each => each is { Function: "transfer", Outcome: OperationOutcome.Ok } && each.Return < backupBegan);
