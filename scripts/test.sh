@@ -6,7 +6,7 @@
 #   test.sh --full --install            first installs the tools that the full tier uses (apt-get as root, and npm)
 #   test.sh --fast                      the default tier without processes and actor systems
 #   test.sh Cluster                     both tiers of one project: Architecture, Autoscale, Cluster, Coordination, Core,
-#                                       Lab, Node, Pbm, System, Testbed or Verification
+#                                       Examples, Lab, Node, Pbm, System, Testbed or Verification
 #   test.sh Cluster Core --filter Lock  the tests of both tiers with "Lock" in their namespace, class or method name
 # The last line is "N passed, N failed, N skipped". Logs and timings are kept in artifacts/test-results/.
 # Exit code 0: at least one test passed and none failed. 1: otherwise. 2: bad options.

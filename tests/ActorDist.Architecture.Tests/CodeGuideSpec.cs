@@ -9,15 +9,18 @@ public sealed partial class CodeGuideSpec
     private static readonly string Docs = Path.GetFullPath("../../../../docs", AppContext.BaseDirectory);
     private static readonly string Guide = File.ReadAllText(Path.Combine(Docs, "code-guide.md")).ReplaceLineEndings("\n");
 
-    [GeneratedRegex(@"(?<=\]\()\.\./src/[^)]+", RegexOptions.None, 10_000)]
+    [GeneratedRegex(@"(?<=\]\()\.\./(?:src|examples)/[^)]+", RegexOptions.None, 10_000)]
     private static partial Regex SourceLink { get; }
 
     [GeneratedRegex(@"(?<=^```csharp\n).+?(?=^```)", RegexOptions.Multiline | RegexOptions.Singleline, 10_000)]
     private static partial Regex Excerpt { get; }
 
     [Fact]
-    public void The_guide_needs_at_most_twelve_files() =>
-        Assert.InRange(SourceLink.Matches(Guide).DistinctBy(link => link.Value, StringComparer.Ordinal).Count(), 1, 12);
+    public void The_guide_needs_at_most_twelve_files_of_the_node()
+    {
+        var files = SourceLink.Matches(Guide).Select(link => link.Value).Distinct(StringComparer.Ordinal);
+        Assert.InRange(files.Count(file => file.StartsWith("../src/", StringComparison.Ordinal)), 1, 12);
+    }
 
     [Fact]
     public void Every_excerpt_is_in_its_file()
