@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using ActorDist.Simulation.Running;
 using ActorDist.Simulation.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
@@ -13,6 +14,11 @@ internal sealed class TestbedSimulator : ISimulator
     {
         AkkaFields.CheckAkka();
         (TestedCluster.Simulator, ScenarioRun.OwnerOf) = (new TestbedSimulator(), ActorSystems.OwnerOf);
+        ScenarioRun.CounterexampleOf = failure => ((failure as NotHeldException)?.Judgement.Witness ?? []).Select(operation =>
+            new TimelineEvent(
+                Stopwatch.GetElapsedTime(TimeHooks.StartTimestamp, operation.Return ?? operation.Call).TotalSeconds,
+                "counterexample",
+                operation.Text.Length > 80 ? $"{operation.Text[..80]}..." : operation.Text));
         // The disk model sees the framework's sync, but not an embedded replica's direct call to libc.
         AppContext.SetSwitch("ActorDist.Storage.PortableSync", isEnabled: true);
     }

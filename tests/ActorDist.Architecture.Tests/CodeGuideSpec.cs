@@ -38,5 +38,14 @@ public sealed partial class CodeGuideSpec
         });
     }
 
+    [Fact]
+    public void The_simulation_guide_shows_a_test_that_runs()
+    {
+        var guide = File.ReadAllText(Path.Combine(Docs, "simulate-your-application.md")).ReplaceLineEndings("\n");
+        var test = Excerpt.Matches(guide).Single(excerpt => excerpt.Value.StartsWith("[SimulatedFact", StringComparison.Ordinal));
+        var source = File.ReadAllText(Path.Combine(Docs, "../examples/shop/tests/SimulatedGuestBookTests.cs"));
+        Assert.Contains(Unindented(test.Value), Unindented(source), StringComparison.Ordinal);
+    }
+
     private static string Unindented(string code) => string.Join('\n', code.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries));
 }

@@ -14,6 +14,9 @@ internal sealed class ErrorWatch
     private long _second;
     private bool _followsHeader;
 
+    /// <summary>Each machine's first error in each second.</summary>
+    public List<TimelineEvent> Events { get; } = [];
+
     public void Read(Machine machine, string line)
     {
         // Microsoft's console logger puts the message on the line after the level.
@@ -22,10 +25,13 @@ internal sealed class ErrorWatch
         if (!isError)
             return;
         var now = Scheduler.Now.TotalSeconds;
-        machine.LastError = FormattableString.Invariant($"{line[..Math.Min(line.Length, MostLength)].Trim()} (at {now:0.000} s)");
+        var text = line[..Math.Min(line.Length, MostLength)].Trim();
+        machine.LastError = FormattableString.Invariant($"{text} (at {now:0.000} s)");
         if (_second != (long)now)
             _errors.Clear();
         _second = (long)now;
+        if (!_errors.ContainsKey(machine.Name))
+            Events.Add(new TimelineEvent(now, machine.Name, $"logs {text}"));
         if ((_errors[machine.Name] = _errors.GetValueOrDefault(machine.Name) + 1) > MostErrorsPerSecond)
             Simulator.Stop($"{machine.Name} fails in a loop: it logged {MostErrorsPerSecond} errors in one simulated second. {machine.LastError}");
     }

@@ -12,20 +12,14 @@ internal sealed class FailureReport(SeedRequest request, SeedOutcome outcome, st
 
     public string Page => Path.Combine(folder, "report.html");
 
-    public string Details
-    {
-        get
-        {
-            var faults = outcome.Events.SkipWhile(each => each.Text is Timeline.Starts).ToList();
-            var heading = faults.Count > ListedEvents ? $"Faults (the last {ListedEvents} of {faults.Count} events):" : "Faults:";
-            string[] lines =
-            [
-                .. outcome.Hints, faults is [] ? "No faults were injected." : heading, .. faults.TakeLast(ListedEvents).Select(each => $"{each}"),
-                $"Log: {Path.Combine(folder, MachineLog.FileName)}", $"Report: {Page}", $"Replay: {replay}",
-            ];
-            return string.Join('\n', lines);
-        }
-    }
+    public string Details => string.Join('\n', [
+        .. outcome.Hints, .. Surroundings ?? LastFaults(),
+        $"Log: {Path.Combine(folder, MachineLog.FileName)}", $"Report: {Page}", $"Replay: {replay}",
+    ]);
+
+    private string[]? Surroundings => outcome.AroundCounterexample is []
+        ? null
+        : ["Events nearest to the counterexample (the log has all):", .. outcome.AroundCounterexample.Select(each => $"{each}")];
 
     public void Save() => File.WriteAllText(Page, $$"""
         <!DOCTYPE html>
@@ -38,7 +32,7 @@ internal sealed class FailureReport(SeedRequest request, SeedOutcome outcome, st
         </style></head><body>
         <h1>Seed {{request.Seed}} failed</h1>
         <p>{{Escape(request.Name)}}: {{Escape(outcome)}}</p>
-        <pre>{{Escape(string.Join('\n', outcome.Hints.Prepend(outcome.Failure)))}}</pre>
+        <pre>{{Escape(string.Join('\n', outcome.Hints.Concat(Surroundings ?? []).Prepend(outcome.Failure)))}}</pre>
         <h2>Timeline</h2>
         <p>A triangle is a start. A circle is the beginning or end of a fault. The <a href="{{MachineLog.FileName}}">log</a> uses the same clock.</p>
         {{Draw()}}
@@ -48,6 +42,13 @@ internal sealed class FailureReport(SeedRequest request, SeedOutcome outcome, st
         """);
 
     private static string Escape(object text) => WebUtility.HtmlEncode($"{text}");
+
+    private string[] LastFaults()
+    {
+        var faults = outcome.Events.SkipWhile(each => each.Text is Timeline.Starts).ToList();
+        var heading = faults.Count > ListedEvents ? $"Faults (the last {ListedEvents} of {faults.Count} events):" : "Faults:";
+        return [faults is [] ? "No faults were injected." : heading, .. faults.TakeLast(ListedEvents).Select(each => $"{each}")];
+    }
 
     private string Draw()
     {

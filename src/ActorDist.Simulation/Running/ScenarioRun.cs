@@ -12,9 +12,14 @@ namespace ActorDist.Simulation.Running;
 internal static class ScenarioRun
 {
     private static readonly TimeSpan AttachTimeout = TimeSpan.FromMinutes(10);
+    private static readonly ErrorWatch Errors = new();
+    private static TimelineEvent[] RejectedOperations = [];
 
     /// <summary>The rule for <see cref="Ownership.Track"/>. The testbed sets it for Akka's mailboxes.</summary>
     public static Func<object, SimulatedProcess?> OwnerOf { get; set; } = _ => null;
+
+    /// <summary>The operations that an exception names as its counterexample. The testbed sets it for its checkers.</summary>
+    public static Func<Exception, IEnumerable<TimelineEvent>> CounterexampleOf { get; set; } = _ => [];
 
     public static void RunAndExit(string folder)
     {
@@ -26,6 +31,7 @@ internal static class ScenarioRun
         {
             FaultsDrawn = RandomFaults.Drawn,
             Events = [.. Timeline.Events],
+            AroundCounterexample = Counterexample.Surroundings(RejectedOperations, Timeline.Events, Errors.Events),
             Hints =
             [
                 .. Network.Machines.Where(each => each.LastError is not null).Select(each => $"Last error on {each.Name}: {each.LastError}"),
@@ -47,7 +53,7 @@ internal static class ScenarioRun
 
     private static string? Simulate(SeedRequest request, string folder)
     {
-        MachineLog.Capture(folder).Written = new ErrorWatch().Read;
+        MachineLog.Capture(folder).Written = Errors.Read;
         (SimulatedWorld.IsActive, SimulatedWorld.Seed, RandomFaults.Selected) = (true, request.Seed, request.Faults);
         AppContext.SetSwitch("ActorDist.Verification.CountCpuTime", isEnabled: true);
         if (request.IsCopy)
@@ -66,6 +72,7 @@ internal static class ScenarioRun
             }
             catch (Exception e)
             {
+                RejectedOperations = [.. CounterexampleOf(e.GetBaseException())];
                 Simulator.Stop(e.ToString());
             }
         });

@@ -23,6 +23,8 @@ internal sealed record SeedOutcome(string? Failure, double SimulatedSeconds, dou
 
     public IReadOnlyList<TimelineEvent> Events { get; init; } = [];
 
+    public IReadOnlyList<TimelineEvent> AroundCounterexample { get; init; } = [];
+
     /// <summary>Facts that may explain a failure.</summary>
     public IReadOnlyList<string> Hints { get; init; } = [];
 
