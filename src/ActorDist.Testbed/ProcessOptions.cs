@@ -14,8 +14,8 @@ public sealed class ProcessOptions(string program)
     public Action<ProcessNode, IDictionary<string, string?>>? Environment { get; init; }
 
     /// <summary>
-    /// Patterns for the files beside the program that are copied to each node's folder, its working directory. A file that the test has
-    /// written there is not replaced. The default is <c>appsettings*.json</c>, <c>*.conf</c> and <c>*.hocon</c>.
+    /// The file patterns to copy from the program's directory to each node's working directory. Files that the test has already written
+    /// there are not overwritten. The default is <c>appsettings*.json</c>, <c>*.conf</c> and <c>*.hocon</c>.
     /// </summary>
     public IReadOnlyList<string> Files { get; init; } = ["appsettings*.json", "*.conf", "*.hocon"];
 

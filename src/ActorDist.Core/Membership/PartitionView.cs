@@ -15,7 +15,9 @@ internal sealed class PartitionView(
     /// <summary>The search is exponential in the number of broken links. Up to 12 members cannot reach this bound.</summary>
     private const int MaxSteps = 10_000;
 
-    /// <summary>The links whose ends have both reported. They are alive, and still connected through other members.</summary>
+    /// <summary>
+    /// The broken links that both endpoints have reported. Both endpoints are therefore alive and connected through other members.
+    /// </summary>
     public IEnumerable<(int Observer, int Subject)> ConfirmedLinks =>
         reports.Where(report => report.Observer < report.Subject && IsConfirmed(report)).Order();
 

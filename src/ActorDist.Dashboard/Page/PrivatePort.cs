@@ -13,8 +13,8 @@ using Microsoft.Extensions.Options;
 namespace ActorDist.Dashboard.Page;
 
 /// <summary>
-/// A second listener, on loopback. A proxy on this machine can send the same bytes as a local browser, but it forwards only to the
-/// application's own port.
+/// Serves local browsers on a separate loopback port. On the application's own port, requests from a local reverse proxy can be
+/// indistinguishable from theirs.
 /// </summary>
 internal sealed class PrivatePort(IServiceProvider services, RequestDelegate serve) : IHttpApplication<HttpContext>
 {

@@ -198,7 +198,10 @@ internal static class UpCommand
             ? spec.WithClockSkew(name, skew)
             : throw new ClusterException($"--clock-skew takes NODE=SKEW, e.g. n2=250ms; got '{given}'.");
 
-    /// <summary>A cluster that had members without data keeps its number of replicas. In any other, every node is a replica.</summary>
+    /// <summary>
+    /// The replica count for a restarted cluster. The previous count is kept if some nodes were not replicas. Otherwise all nodes are
+    /// replicas.
+    /// </summary>
     private static int KeptReplicas(ClusterSpec? earlier, int nodes) =>
         earlier is not null && earlier.Replicas < earlier.Nodes.Count ? Math.Min(earlier.Replicas, nodes) : nodes;
 }

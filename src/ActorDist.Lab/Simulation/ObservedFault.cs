@@ -9,7 +9,7 @@ internal enum ObservedFault
     /// <summary>Messages delivered twice.</summary>
     MessagesDoubled,
 
-    /// <summary>Messages that came long after later ones.</summary>
+    /// <summary>Messages delayed so long that they arrived far out of order.</summary>
     MessagesLate,
 
     /// <summary>Messages dropped by a cut link.</summary>

@@ -81,7 +81,8 @@ internal sealed class RegisterPart(IConsensus consensus, ReplicaEngine engine, E
         if (IsOwnToCluster(key.Kind))
             return RestoreAction.Keep;
 
-        // Do not adopt a backup twice: a register deleted since the first restore looks the same as one that was never restored.
+        // If this backup was restored before, do not import its register states again. That could bring back a register deleted since then,
+        // which looks the same as one that was never restored.
         var mayAdopt = plan.Origin is not BackupOrigin.RestoredBefore;
         if (!plan.Options.Compares)
             return mayAdopt && await AdoptAsync(key, state, plan) ? RestoreAction.Create : RestoreAction.Keep;

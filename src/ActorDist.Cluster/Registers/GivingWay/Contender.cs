@@ -6,7 +6,8 @@ namespace ActorDist.Cluster.Registers.GivingWay;
 internal sealed class Contender(RightOfWay way, IReadOnlyCollection<RegisterKey> keys, TimeSpan timeout) : IDisposable
 {
     /// <summary>
-    /// Milliseconds from the first conflict to the claim. Most operations succeed within a few rounds without delaying others.
+    /// How long to keep retrying after the first conflict before claiming the registers, in milliseconds. A claim delays other operations,
+    /// and most succeed within a few rounds without one.
     /// </summary>
     private const long Patience = 50;
 

@@ -18,6 +18,6 @@ public enum RegisterFunction
     /// <summary>Append to the value; an absent register counts as empty.</summary>
     Append,
 
-    /// <summary>Remove the value. The version stays, and only rises.</summary>
+    /// <summary>Remove the value without resetting the version.</summary>
     Delete,
 }
